@@ -1,1 +1,1 @@
-"""HDFS: spoken to by Hadoop RPC and HTTP; no JVM is started."""
+"""HDFS support through Hadoop RPC and HTTP, without a JVM."""

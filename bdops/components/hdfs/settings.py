@@ -1,4 +1,4 @@
-"""What the inventory may say of HDFS: one nameservice, its roles and their ports."""
+"""The inventory settings of HDFS: one nameservice, its roles and their ports."""
 
 from __future__ import annotations
 
@@ -12,71 +12,79 @@ from bdops.plugin.driver import RestartRules
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HdfsRules(RestartRules):
-    """The numbers of the gates and verifications of HDFS."""
+    """The limits that HDFS safety checks and restart verifications use."""
 
     gate_timeout_s: float = 600.0
-    """How long a gate that says `wait` is asked again before it counts as a refusal; longer than elsewhere, for the
-    NameNode replaces stale and missing copies in its own time."""
+    """How long to wait for a safety check before refusing.
+
+    The NameNode can be slow to replace stale and missing replicas.
+    """
     contact_age_s: float = 10.0
-    """A DataNode that the NameNode has not heard of for longer does not count as serving."""
+    """A DataNode whose last heartbeat is older does not count as serving."""
     standby_lag_txns: int = 1_000_000
-    """With more transactions to apply a standby does not count as ready to take over."""
+    """A standby with more transactions to apply is not ready to take over."""
     standby_edits_age_s: float = 1800.0
-    """A standby that lacks edits, be it a few, and has read none for longer is not ready to take over: it cannot read
-    them. A checkpoint of a large image holds it up for some minutes. Higher where dfs.ha.log-roll.period is longer, or
-    negative."""
+    """A standby that is behind and has read no edits for longer is not ready to take over.
+
+    A large checkpoint pauses it for some minutes. Raise this if dfs.ha.log-roll.period is longer or negative.
+    """
     journal_lag_txns: int = 10_000
-    """With more transactions to write a JournalNode does not count as caught up."""
+    """A JournalNode that lags by more transactions is not in sync."""
     blocks_share: float = 0.99
-    """The part of its blocks that a DataNode must have again after its restart."""
+    """The fraction of its blocks that a DataNode must report again after a restart."""
     pending_slack: int = 20
-    """So many more copies may be on the way than before: blocks being written count as such for a moment
-    (BlockManager.addExpectedReplicasToPending, HDFS-11755)."""
+    """How many more blocks may be pending replication than at the start.
+
+    Blocks that are being written count briefly (HDFS-11755).
+    """
     surveyed_files: int = 5_000_000
-    """How many files the walk looks at that finds files of one copy; what it did not see is unknown, and hence
-    refused."""
+    """How many files are scanned for single replicas.
+
+    If there are more, the result is unknown and the stop is refused.
+    """
     survey_timeout_s: float = 60.0
-    """How long a job may spend on that walk, or on the block lists of DataNodes."""
+    """How long a job may spend on that scan, or on the block lists of DataNodes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """One type for all roles; a port that a role does not use is ignored. Ports are Hadoop 3's defaults."""
+    """The settings of all roles. A role ignores ports that it does not use. The default ports are those of Hadoop 3."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     nameservice: str = "hdfs"
     """`dfs.nameservices`."""
     journal_id: str | None = None
-    """The journal's name in the URI of the shared edits; null: that of the nameservice."""
+    """The journal's name in the shared edits URI; null for the nameservice's name."""
     nn_id: str | None = None
-    """A NameNode's id, of `dfs.ha.namenodes.*`; for a NameNode's instance."""
+    """The ID of a NameNode instance, from `dfs.ha.namenodes.*`."""
     user: str = "hdfs"
-    """The name that RPC and HTTP calls state: an HDFS superuser."""
+    """The HDFS superuser as whom bdops makes RPC and HTTP calls."""
     security: Literal["simple", "kerberos"] = "simple"
     """`hadoop.security.authentication`."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with `security: kerberos`; null: whoever ran `kinit`."""
+    """The principal of bdops with `security: kerberos`; null for the ticket from `kinit`."""
     server_name: str | None = None
-    """The host's name in its servers' principals (`hdfs/NAME@REALM`); null: its address, or that one's name."""
+    """The host name in the servers' principals (`hdfs/NAME@REALM`); null to derive it from the address."""
     tls: Tls | None = None
-    """TLS of the web servers, where `dfs.http.policy` is HTTPS_ONLY; null: they speak plain text."""
+    """TLS for the web servers, if `dfs.http.policy` is HTTPS_ONLY; null for plain HTTP."""
     http_scheme: Literal["http", "https"] = "http"
-    """`https` is an older way to say `tls`."""
+    """`https` is an older way to enable `tls`."""
     ca_file: str | None = None
-    """The older name of `tls.ca`; it counts with `http_scheme: https`."""
+    """The older name of `tls.ca`; it applies with `http_scheme: https`."""
     rpc_port: int = 8020
-    """The port of the role's RPC."""
+    """The role's RPC port."""
     http_port: int = 9870
-    """The port of the role's web server, of either scheme."""
+    """The role's web port, for HTTP or HTTPS."""
     data_port: int = 9866
-    """The port at which a DataNode hands out and takes blocks."""
+    """A DataNode's data transfer port."""
     ipc_port: int = 9867
-    """The port of a DataNode's own RPC."""
+    """A DataNode's RPC port."""
     data_dirs: tuple[str, ...] = ()
-    """The role's data folders on the host: whose disks are checked."""
-    # Cloudera and Bigtop, Ambari, and others. Hadoop's scripts name the files `hadoop-USER-ROLE-HOST.log`, Cloudera
-    # Manager `hadoop-cmf-hdfs-NAMENODE-HOST.log.out`. A SecondaryNameNode is another server.
+    """The role's data directories on the host. Their disks are checked."""
+    # These are the log directories of Cloudera and Bigtop, Ambari, and others. Hadoop names the files
+    # `hadoop-USER-ROLE-HOST.log`, and Cloudera Manager `hadoop-cmf-hdfs-NAMENODE-HOST.log.out`. The NameNode's pattern
+    # must not match a SecondaryNameNode.
     LOGS: ClassVar = LogFiles(
         places=("/var/log/hadoop-hdfs", "/var/log/hadoop/hdfs", "/var/log/hadoop"),
         names={
@@ -87,44 +95,44 @@ class Settings:
         },
     )
     log_dir: str | None = None
-    """The folder on the host with the servers' own log files: its disk is checked, and `bdops host look` brings
-    their ends."""
+    """The servers' log directory on the host.
+
+    Its disk is checked, and `bdops host look` shows the ends of its files.
+    """
     named_objects: int = 1000
-    """How many corrupt files and under-replicated blocks are named at the most."""
+    """The maximum number of corrupt files and under-replicated blocks that are listed."""
     scanned_files: int = 2000
     """A namespace with up to this many files and directories is listed by checks and safety checks. For a larger one,
     bdops queries the NameNode's block lists."""
     snapshot_dirs: tuple[str, ...] = ()
-    """The directories in HDFS that snapshots are kept of, the first one the default destination."""
+    """The HDFS directories that should have snapshots. The first is the default destination."""
     quota_dirs: tuple[str, ...] = ()
-    """The directories in HDFS that have a quota, whose use is checked. Name none without: all below it would be
-    counted."""
+    """The HDFS directories whose quotas are checked. List only directories with a quota; others must be counted."""
     routers: tuple[str, ...] = ()
     """Web servers of a federation's routers to check: `host:port` of dfs.federation.router.http-address."""
     snapshot_catalogue: str = "/.bdops"
-    """The directory in HDFS where bdops notes what it knows of snapshots (the superuser's alone), and where drills copy
-    to."""
+    """The HDFS directory for snapshot records and restore tests. Only the superuser can read it."""
     snapshot_max_age_h: float = 26.0
     """How old the newest good snapshot may be before it is a warning; critical at twice the age."""
     hadoop_command: str = "hadoop"
-    """Hadoop's own program on the cluster's hosts, by which restores copy: a path, or a name to be looked up."""
+    """The path or name of the `hadoop` program on the cluster's hosts, for restores and the balancer."""
     site_file: str = "/etc/hadoop/conf/hdfs-site.xml"
     """The server's hdfs-site.xml on its host. It is parsed before a stop. `disks --add`, `--remove` and
     `decommission --streams` change it."""
     image_dir: str | None = None
-    """The folder, on the machine that bdops runs on, for images of the NameNode."""
+    """The directory for NameNode images on the machine that runs bdops."""
     hadoop_home: str | None = None
-    """An unpacked Hadoop on that machine, whose jars the drill of an image runs; null: the lab's jars."""
+    """An unpacked Hadoop on that machine, for restore tests of images; null for the lab's jars."""
     image_max_age_h: float = 26.0
     """How old the newest good image may be before it is a warning; critical at twice the age."""
     backup_proved_max_age_d: float | None = None
-    """How old the last drill that proved a snapshot may be; null: none is asked for."""
+    """How old the last successful restore test may be; null to require none."""
     restart: HdfsRules = HdfsRules()
-    """How patient a restart is, and the numbers of its gates."""
+    """The timeouts and safety limits of a restart."""
 
     @property
     def web_tls(self) -> Tls | None:
-        """TLS of the web servers, by whichever name it was given; None: plain text."""
+        """Return the TLS settings of the web servers under either name, or None for plain HTTP."""
         return self.tls or (Tls(ca=self.ca_file) if self.http_scheme == "https" else None)
 
 

@@ -1,7 +1,7 @@
-"""What the HDFS checks, lists and planners work on: plain, frozen data, as read or as written by hand.
+"""The state of a nameservice: frozen data that checks, views and planners work on, and the format of saved states.
 
-Every reading may be absent (None); `unread` then says why. Of servers that did not answer there is a record
-with an `error`. Sizes are bytes, ages and intervals seconds.
+A field is None if it was not collected, and `unread` then has the reason. A server that did not respond has a record
+with an `error`. Sizes are in bytes, and ages in seconds. Field names are stored keys, and must not change.
 """
 
 from __future__ import annotations
@@ -18,17 +18,20 @@ HaState = Literal["initializing", "active", "standby", "observer"]
 AdminState = Literal["normal", "decommissioning", "decommissioned", "entering_maintenance", "in_maintenance"]
 RoleName = Literal["namenode", "zkfc", "journalnode", "datanode"]
 ErrorKind = Literal["not_running", "answered", "silent", "refused"]
-"""Why a server has an error: nothing listens on its port, it answered with an error, it says nothing in time, or bdops
-was not let in (no ticket, another login, no superuser): how the server is, nobody knows then."""
+"""`not_running`: nothing listens on the port.
+
+`answered`: the server returned an error. `silent`: it did not respond in time. `refused`: it rejected the credentials,
+so its status is unknown.
+"""
 
 FORBID_EXTRA: dict[str, str] = {"extra": "forbid"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedInstance:
-    """An instance of the inventory. `name` is `prod/hdfs/node1/zkfc`, `port` its RPC port or a DataNode's data port.
+    """An instance of the inventory, with a `name` such as `prod/hdfs/node1/zkfc`.
 
-    `ips`: where its `address` leads to, when that is a name and had to be looked up.
+    `port` is its RPC port, or a DataNode's data port. `ips` are the resolved addresses if `address` is a host name.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -45,17 +48,17 @@ class ExpectedInstance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NameNodeState:
-    """One NameNode. `error`: its RPC did not answer; `http_error`: its /jmx did not, so what comes from there is None.
+    """One NameNode. `error` is the failure of its RPC port, and `http_error` that of its JMX.
 
-    `last_txid` is the last transaction written (active) or applied (standby). `failed_name_dirs` are the
-    directories for image and edits that it has given up. Of the DataNodes that *this* NameNode holds for live
-    (`live_datanodes`) `reported_datanodes` have told it of all their blocks. `rpc_wait_ms`: how long calls waited
-    for their turn of late, on average; `rpc_waiting` wait now. `state_since`: its last failover. `long_pauses`: how
-    often it has stood still for ten seconds or more since its start. `upgrade_finalized`: false while it keeps the
-    state before an upgrade (`-upgrade`). `open_web`: with Kerberos, whether its WebHDFS lets in who has no ticket.
-    `edits_age_s`: of a standby, since when it has read no edits. `out_of_service`: the DataNodes (`host:port`)
-    that *this* NameNode has as decommissioned, in maintenance, or on the way there. `hosts_file`: the names that its
-    hosts file takes out of service, each with its `adminState`; None if the file was not read.
+    `last_txid` is the last transaction written (active) or applied (standby). `failed_name_dirs` are the image and
+    edits directories that it no longer uses. Of the `live_datanodes` that this NameNode sees, `reported_datanodes` have
+    sent it a full block report. `rpc_wait_ms` is the recent average RPC queue time, and `rpc_waiting` the queue length.
+    `state_since` is its last HA transition. `long_pauses` counts JVM pauses of ten seconds or more since its start.
+
+    `upgrade_finalized` is false while it keeps the rollback data of an `-upgrade`. `open_web` says whether WebHDFS
+    accepts callers without a Kerberos ticket. `edits_age_s` is the time since a standby last read edits.
+    `out_of_service` are the DataNodes (`host:port`) that this NameNode lists as decommissioned, in maintenance, or on
+    the way there. `hosts_file` maps the names that its hosts file excludes to their `adminState`.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -94,7 +97,7 @@ class NameNodeState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZkfcState:
-    """One failover controller: that it answers, or why not."""
+    """One failover controller, with the error if it did not respond."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -105,9 +108,9 @@ class ZkfcState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JournalNodeState:
-    """One JournalNode as it sees itself. What comes over HTTP goes through a metrics cache of up to ten seconds.
+    """A JournalNode's own report. Values from HTTP may be cached for ten seconds.
 
-    `txns_written` counts since its process started: 0 is one that takes part in no edit log segment yet.
+    `txns_written` counts since the process started, so 0 means that it has not joined an edit log segment yet.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -123,9 +126,9 @@ class JournalNodeState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JournalStream:
-    """How far the *active* NameNode has got with writing to one JournalNode (`address` is host:port).
+    """The active NameNode's progress in writing to the JournalNode at `address` (host:port).
 
-    `out_of_sync`: the NameNode has stopped writing to it until the next edit log segment begins.
+    `out_of_sync` means that it has stopped writing to it until the next edit log segment.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -139,10 +142,7 @@ class JournalStream:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolumeState:
-    """One data directory of a DataNode as the NameNode knows it. None: not told.
-
-    `kind`: its storage type, such as DISK. `mount`: where its disk is mounted on the host.
-    """
+    """One data directory of a DataNode, as the NameNode reports it. `kind` is its storage type, such as DISK."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -157,10 +157,10 @@ class VolumeState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Leaving:
-    """How far a DataNode is with leaving. None: not told.
+    """The progress of a decommission or maintenance. None means not reported.
 
-    `low_redundancy`: its blocks that still need copies elsewhere; of these `only_copies` have none in service, and
-    `open_files` are being written. `for_s`: since when it leaves.
+    `low_redundancy` blocks still need replicas elsewhere. Of these, `only_copies` have no replica in service, and
+    `open_files` are being written. `for_s` is the time since it began.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -171,18 +171,15 @@ class Leaving:
     for_s: float | None = None
 
 
-RUNS = "it runs"
-"""How the `probe` begins of a DataNode that answers while the NameNode does not hear from it."""
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataNodeState:
-    """One DataNode as the active NameNode knows it.
+    """One DataNode, as the active NameNode reports it.
 
-    `remaining_bytes` is what HDFS may still use. `contact_age_s` is the age of the last heartbeat,
-    `block_report_age_s` of the last full block report (None: never came). `failed_volumes` are paths.
-    `probe` is what the DataNode itself said when it was asked because it is not live. `transfers`: so many threads of
-    it read and write blocks now. `maintenance_left_s`: until its maintenance ends; None: it has none, or not read."""
+    `remaining_bytes` is what HDFS may still use. `contact_age_s` is the age of the last heartbeat, and
+    `block_report_age_s` that of the last full block report (None if there was none). `probe` is the result of querying
+    a dead DataNode directly. `transfers` is its number of transfer threads. `maintenance_left_s` is the time until its
+    maintenance ends.
+    """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -210,7 +207,7 @@ class DataNodeState:
 
     @property
     def other_bytes(self) -> int:
-        """What other programs have on its volumes ("non DFS used")."""
+        """Return the space that other programs use on its volumes (non-DFS used)."""
         return max(0, self.capacity_bytes - self.used_bytes - self.remaining_bytes)
 
     @property
@@ -220,7 +217,7 @@ class DataNodeState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataNodeProbe:
-    """What a DataNode itself said when it was asked: that it runs and since when, or nothing, and why."""
+    """The result of querying a DataNode directly: its uptime, or the error."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -232,11 +229,11 @@ class DataNodeProbe:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockCounts:
-    """Blocks by trouble. `low_redundancy`: fewer good copies than wanted; `highest_priority`: of these, none to spare.
+    """The NameNode's counts of degraded blocks. None means that this Hadoop version does not report the count.
 
-    `corrupt`: with a corrupt copy; `missing`: with no good copy left (of these `missing_rf1` never had a second).
-    `badly_distributed`: with all copies, on too few racks; these count as `low_redundancy` too.
-    `total`: all there are, in trouble or not. None: this Hadoop does not tell.
+    `low_redundancy` blocks are under-replicated, and `highest_priority` of them have no replica to spare. `corrupt`
+    blocks have a corrupt replica. `missing` blocks have no good one, and `missing_rf1` of them have replication factor
+    1. `badly_distributed` blocks are on too few racks, and count as under-replicated too. `total` counts all blocks.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -253,10 +250,7 @@ class BlockCounts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pending:
-    """Work that the NameNode has before it. `reconstruction`: copies being made now; `total_blocks`: all there are.
-
-    `total_files` counts files and directories.
-    """
+    """The NameNode's pending replications and deletions, and its totals. `total_files` includes directories."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -268,7 +262,7 @@ class Pending:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorruptFiles:
-    """Files with a block that has no good copy. `complete`: these are all; otherwise the first of more."""
+    """Files with a block that has no good replica. Unless `complete`, these are only the first."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -278,12 +272,11 @@ class CorruptFiles:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockState:
-    """A block (or erasure-coded group) of a file: copies wanted and good, and where copies are (host:port).
+    """A block or erasure-coded group, with its `wanted` and `live` replicas and their `locations` (host:port).
 
-    `corrupt`: no copy is good; `corrupt_on`: where copies are known to be corrupt. `needed`: without so many copies
-    (units, of a group) it cannot be read. `racks`: on how many racks the copies are, None: not told.
-    `being_written`: the last block of an open file. The NameNode counts it in nothing before it is written.
-    `volumes`: the id of the volume at each of its `locations`, where that is told.
+    `corrupt` means that no replica is good; `corrupt_on` has the known corrupt replicas. It is unreadable with fewer
+    than `needed` replicas or units. `racks` is the number of racks that it spans. `being_written` marks the last block
+    of an open file, which is in none of the NameNode's counts. `volumes` has the volume ID at each location.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -305,18 +298,18 @@ class BlockState:
 
     @property
     def missing(self) -> bool:
-        """No good copy, or (erasure-coded) too few of them to compute the rest."""
+        """Return whether no good replica is left, or too few units to reconstruct a group."""
         return self.corrupt or (self.live + self.leaving == 0 and self.wanted > 0 and not self.being_written)
 
     @property
     def under_replicated(self) -> bool:
-        """Fewer copies than wanted. A block that is being written has as many as its writer has DataNodes."""
+        """Return whether replicas are lacking. A block that is being written has only those of its pipeline."""
         return self.live < self.wanted and not self.being_written
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DegradedBlocks:
-    """Under-replicated and missing blocks by name. `scanned_files` were looked at; `complete`: that is all files."""
+    """The under-replicated and missing blocks among `scanned_files`. `complete` means that these are all."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -327,9 +320,9 @@ class DegradedBlocks:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenBlocks:
-    """The blocks that are being written, one of each open file. `complete`: these are all of them.
+    """The last block of each open file. `complete` means that these are all.
 
-    Read only while some block has a corrupt copy: a copy that a DataNode missed while it was down counts as that until
+    They are collected only while a replica is corrupt, because a replica that missed an append counts as corrupt until
     its file is closed.
     """
 
@@ -341,9 +334,9 @@ class OpenBlocks:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SingleCopies:
-    """Blocks of files that want one copy alone, all on one DataNode (`address` is host:port). `files` are the first.
+    """The blocks with replication factor 1 on the DataNode at `address` (host:port), and the first of their `files`.
 
-    `being_written`: so many of the blocks are the last ones of open files.
+    `being_written` of the blocks belong to open files.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -356,7 +349,7 @@ class SingleCopies:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WantedCopies:
-    """How many blocks want so many copies, and the first of their files. `striped`: units of an erasure-coded group."""
+    """The number of blocks with one replication factor (or group width, if `striped`), and the first of their files."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -368,16 +361,13 @@ class WantedCopies:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockSurvey:
-    """What a walk through all files told of redundancy. `complete`: these were all files, those that only snapshots
-    have included; `unseen`: what could not be looked at, and why.
+    """The redundancy of the blocks, from a walk through all files including snapshots.
 
-    `lowest_copies`: the fewest copies that any file wants, those of one copy aside; `lowest_parity`: the fewest units
-    that any erasure-coded group can lose; None where there is no such file. `single` are the blocks that want one
-    copy, `degraded` those with less than they want (`degraded_complete`: all of them). `on_one_rack` counts the blocks
-    of several copies that are all on one rack, None: not looked at. `being_written`: blocks of open files with fewer
-    copies than wanted, or all on one rack; one for each set of DataNodes. `wanted`: by how many copies they want, None:
-    not looked at. `outdated`: the NameNode counts others in
-    trouble by now, or none, and the next walk is not made yet.
+    `unseen` has the reasons why it is not `complete`. `lowest_copies` is the lowest replication factor above 1, and
+    `lowest_parity` the fewest parity units of any group. `single` has the blocks with replication factor 1, and
+    `degraded` the under-replicated ones (all of them if `degraded_complete`). `on_one_rack` counts replicated blocks on
+    a single rack. `being_written` has one open block per set of DataNodes that is short of replicas or on one rack.
+    `wanted` counts the blocks by replication factor. `outdated` means that the NameNode's counts have changed since.
 
     With `datanodes` (host:port), the survey covers only the blocks on these DataNodes and those of open files. Then
     `degraded` has one block for each set of DataNodes that the placement rules do not protect.
@@ -402,7 +392,7 @@ class BlockSurvey:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RollingUpgrade:
-    """Whether a rolling upgrade is under way, since when, and whether its image to roll back to has been made."""
+    """Whether a rolling upgrade is in progress, since when, and whether its rollback image exists."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -413,10 +403,7 @@ class RollingUpgrade:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SlowServer:
-    """A DataNode, or one `disk` of it, that others say (or it says itself) is far slower than is usual.
-
-    `address`: its host. `said_by`: so many DataNodes say so. `latency_ms`: how long it takes; None: not told.
-    """
+    """A DataNode (`address` is its host), or one `disk` of it, that `said_by` DataNodes report as slow."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -428,10 +415,7 @@ class SlowServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RouterState:
-    """One router of a federation: its `status` (RUNNING, SAFEMODE), or why it does not answer.
-
-    `without_active`: the nameservices of which it knows no active NameNode.
-    """
+    """A federation router's `status` (RUNNING, SAFEMODE) or error, and the nameservices `without_active` NameNode."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -443,7 +427,7 @@ class RouterState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuotaUse:
-    """What a directory has of its quotas: names (files and directories), and bytes with all copies. None: no quota."""
+    """A directory's use of its name and space quotas. Space includes all replicas. None means no quota."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -453,12 +437,12 @@ class QuotaUse:
     names_quota: int | None = None
     space_quota_bytes: int | None = None
     block_bytes: int | None = None
-    """What a new block takes of the quota, with all copies, by the NameNode's defaults. None: not read."""
+    """A new block takes this much of the quota, by the NameNode's defaults."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotsWanted:
-    """What the inventory asks of snapshots: of which directories, how old they may be, and the last proof of one."""
+    """The inventory's snapshot policy: the directories, the maximum age, and that of the last restore test."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -469,10 +453,11 @@ class SnapshotsWanted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DirectorySnapshots:
-    """The snapshots of one directory; `limit`: so many it may have, None: none may be made of it.
+    """The snapshots of one directory. `limit` is None if it is not snapshottable.
 
-    Only of directories that the inventory asks for the rest is known. `gone` are those that were noted and that
-    somebody else has deleted.
+    The other fields are collected only for directories in the inventory. `gone` are recorded snapshots that were
+    deleted outside bdops. `proved_at` is the last successful restore test, and `failed_drill` the error of a failed
+    one.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -489,7 +474,7 @@ class DirectorySnapshots:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockPool:
-    """A block pool that DataNodes have: one for each nameservice. `namenodes` are hosts, as a DataNode names them."""
+    """The block pool of one nameservice on the DataNodes. `namenodes` are hosts, as a DataNode names them."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
@@ -501,12 +486,11 @@ class BlockPool:
 class HdfsState:
     """One nameservice, observed at `taken_at`. `expected` are the inventory's instances.
 
-    `block_pools`: all that its DataNodes have. `beside`: the inventory's other nameservices on the same DataNodes.
-    `slow_servers`: None where HDFS does not measure it. `quotas`: of the directories that the inventory names.
+    `block_pools` are all pools on its DataNodes. `beside` are the inventory's other nameservices on the same DataNodes.
+    `slow_servers` is None if HDFS does not measure them. `quotas` covers the inventory's `quota_dirs`.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
-    NO_LEADER: ClassVar[str] = "no NameNode is active"
 
     component: Literal["hdfs"] = "hdfs"
     version: Literal[1] = 1
@@ -537,9 +521,9 @@ class HdfsState:
     quotas: tuple[QuotaUse, ...] | None = None
     routers: tuple[RouterState, ...] | None = None
     images: SnapshotStatus | None = None
-    """Of the NameNode, in the inventory's `image_dir`."""
+    """The NameNode images in the inventory's `image_dir`."""
     logs: tuple[ServerLog, ...] | None = None
-    """Of the servers that do not serve; None where nobody looked."""
+    """The logs of the servers that are down."""
 
     def expected_of(self, role: RoleName) -> tuple[ExpectedInstance, ...]:
         return tuple(e for e in self.expected or () if e.role == role)
@@ -547,7 +531,7 @@ class HdfsState:
 
 Places = Mapping[tuple[RoleName, str, int], ExpectedInstance]
 _last: tuple[object, Places] = (None, {})
-"""The index of the instances that were asked for last: checks ask for thousands of servers, one after the other."""
+"""This caches the index of the last inventory, because checks look up thousands of servers in a row."""
 
 
 def _places(expected: tuple[ExpectedInstance, ...] | None) -> Places:
@@ -561,7 +545,7 @@ def _places(expected: tuple[ExpectedInstance, ...] | None) -> Places:
 
 
 def instance_at(state: HdfsState, host: str, port: int | str, role: RoleName = "datanode") -> ExpectedInstance | None:
-    """The inventory's instance at a host (its address or its name, with a domain or without) and port."""
+    """Return the inventory's instance at a port and a host, given by address or by name with or without its domain."""
     if isinstance(port, str) and not port.isdigit():
         return None
     places, host = _places(state.expected), host.lower()
@@ -569,20 +553,20 @@ def instance_at(state: HdfsState, host: str, port: int | str, role: RoleName = "
 
 
 def instance_of(state: HdfsState, datanode: DataNodeState) -> ExpectedInstance | None:
-    """The inventory's instance of a DataNode; None when it is unknown to the inventory."""
+    """Return the inventory's instance of a DataNode, or None."""
     port = datanode.port
     return instance_at(state, datanode.address, port) or instance_at(state, datanode.hostname, port)
 
 
 def name_of(state: HdfsState, datanode: DataNodeState) -> str:
-    """The inventory's name of a DataNode; its own when it is unknown to the inventory."""
+    """Return a DataNode's instance name, or its own name if it is not in the inventory."""
     expected = instance_of(state, datanode)
     return expected.name if expected else datanode.name
 
 
 Records = Mapping[str, Sequence[DataNodeState]]
 _last_records: tuple[object, Records] = (None, {})
-"""The index of the DataNodes that were asked for last, by address and port."""
+"""This caches the index of the last DataNode list, by address and port."""
 
 
 def _records(datanodes: tuple[DataNodeState, ...] | None) -> Records:
@@ -601,18 +585,18 @@ def records_at(state: HdfsState, address: str) -> Sequence[DataNodeState]:
 
 
 def datanode_at(state: HdfsState, address: str) -> str | None:
-    """The name of the inventory's DataNode at host:port; None when it has none there.
+    """Return the instance name of the DataNode at host:port, or None.
 
-    Blocks are on IP addresses, and the inventory may have names: the NameNode's record of the DataNode has both.
+    Block locations are IP addresses, while the inventory may have host names. The NameNode's record has both.
     """
     host, _, port = address.rpartition(":")
     records = records_at(state, address)
-    found = instance_of(state, records[-1]) if records else instance_at(state, host, port)
-    return found.name if found else None
+    expected = instance_of(state, records[-1]) if records else instance_at(state, host, port)
+    return expected.name if expected else None
 
 
 def unreported(state: HdfsState) -> tuple[str, ...]:
-    """Live DataNodes that have not told the active NameNode of their blocks, while others have."""
+    """Return the live DataNodes that have sent no block report to the active NameNode, while others have."""
     live = [d for d in state.datanodes or () if d.live]
     if all(d.block_report_age_s is None for d in live):
         return ()

@@ -1,1 +1,1 @@
-"""What all of Hadoop's servers have in common: RPC, the web port, Kerberos, and the texts of their files."""
+"""What all Hadoop servers share: RPC, HTTP, Kerberos and configuration file formats."""

@@ -1,4 +1,4 @@
-"""How an instance's RPC and web ports are reached, and who we are there."""
+"""Open authenticated connections to an instance's RPC and web ports."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _LINES = {"HADOOP_KERBEROS": "security: kerberos", "KERBEROS_NOT_OFFERED": "secu
 
 
 class Settings(Protocol):
-    """What is needed of a component's settings, beside `http_port` and `server_name` of an instance's."""
+    """The component settings that a connection needs, besides an instance's `http_port` and `server_name`."""
 
     @property
     def user(self) -> str: ...
@@ -36,86 +36,90 @@ class Settings(Protocol):
 
 
 def web_sign(service: str) -> Signature:
-    """How the web server of a `NameNode`, or another service as its beans name it, is known."""
+    """Return the signature of the web server of a JMX service, such as `NameNode`."""
     return Signature(system=f"the web server of a {service}", ask=_JMX, answer=f"service={service},".encode())
 
 
-def describe_login(s: Settings) -> str:
-    """Who bdops is there, for people."""
-    if s.security == "simple":
-        return f"{s.user}, not proved"
-    return f"{s.kerberos.principal if s.kerberos and s.kerberos.principal else 'whoever ran kinit'} by Kerberos"
+def describe_login(settings: Settings) -> str:
+    """Describe the identity that bdops uses."""
+    if settings.security == "simple":
+        return f"{settings.user}, simple authentication"
+    principal = settings.kerberos.principal if settings.kerberos else None
+    return f"{principal or 'the ticket from kinit'}, Kerberos"
 
 
 def suggest_security_setting(code: str, tls: bool, timeout_s: float) -> str | None:
-    """What the inventory must say where a server takes another login: `Door.mend`."""
+    """Return the inventory setting that fixes an error about the authentication method."""
     return _LINES.get(code)
 
 
 def rpc(instance: Instance, port: int, *, timeout_s: float, until: float | None = None) -> Connection:
-    """A connection to one of an instance's RPC ports, which is made with the first call."""
+    """Return a connection to one of an instance's RPC ports. It connects with the first call."""
     from bdops.transport.hadoop.rpc import Connection  # A check of YARN needs no protobuf.
 
-    s: Settings = instance.settings
+    settings: Settings = instance.settings
     timeout_s = request_timeout(timeout_s)
-    login = None if s.security == "simple" else _login(instance, timeout_s)
-    return Connection(instance.host.address, port, user=s.user, timeout_s=timeout_s, until=until, login=login)
+    login = None if settings.security == "simple" else _login(instance, timeout_s)
+    return Connection(instance.host.address, port, user=settings.user, timeout_s=timeout_s, until=until, login=login)
 
 
 def web(instance: Instance, *, timeout_s: float, until: float | None = None) -> HttpServer:
-    """An instance's web server."""
-    s: Settings = instance.settings
+    """Return a client of an instance's web server."""
+    settings: Settings = instance.settings
     timeout_s = request_timeout(timeout_s)
     return HttpServer(
         instance.host.address,
         instance.settings.http_port,
-        user=s.user,
+        user=settings.user,
         timeout_s=timeout_s,
-        tls=s.web_tls,
+        tls=settings.web_tls,
         until=until,
-        negotiate=negotiation(s, partial(principal_host, instance), timeout_s=timeout_s),
+        negotiate=negotiation(settings, partial(principal_host, instance), timeout_s=timeout_s),
     )
 
 
-def negotiation(s: Settings, name: Callable[[], str], *, timeout_s: float) -> Negotiate | None:
-    """What proves to a web server who we are, where it asks. Only then is the `name` looked up: DNS may be slow."""
-    if s.security == "simple":
+def negotiation(settings: Settings, name: Callable[[], str], *, timeout_s: float) -> Negotiate | None:
+    """Return the SPNEGO callback.
+
+    It resolves `name` only when a server demands authentication, because DNS may be slow.
+    """
+    if settings.security == "simple":
         return None
     from bdops.transport.kerberos.login import KerberosLogin
 
-    own = KerberosLogin(s.kerberos or Kerberos(), timeout_s=timeout_s)
-    return lambda: own.negotiate(name())
+    login = KerberosLogin(settings.kerberos or Kerberos(), timeout_s=timeout_s)
+    return lambda: login.negotiate(name())
 
 
-def kerberos_ticket(s: Settings, *, timeout_s: float) -> Ticket | None:
-    """What ends by itself of that which proves who we are. Raises BdopsError when there is no ticket."""
-    if s.security == "simple":
+def kerberos_ticket(settings: Settings, *, timeout_s: float) -> Ticket | None:
+    """Return the Kerberos ticket, or None with simple authentication. Raises BdopsError if there is none."""
+    if settings.security == "simple":
         return None
     from bdops.transport.kerberos.login import KerberosLogin
 
-    return KerberosLogin(s.kerberos or Kerberos(), timeout_s=timeout_s).ticket()
+    return KerberosLogin(settings.kerberos or Kerberos(), timeout_s=timeout_s).ticket()
 
 
 def _login(instance: Instance, timeout_s: float) -> Login:
     from bdops.transport.hadoop.sasl import logged_in
     from bdops.transport.kerberos.login import KerberosLogin
 
-    own = KerberosLogin(instance.settings.kerberos or Kerberos(), timeout_s=timeout_s)
-    return lambda channel, where, until: logged_in(channel, own, partial(matches_hostname, instance), where, until)
+    login = KerberosLogin(instance.settings.kerberos or Kerberos(), timeout_s=timeout_s)
+    return lambda channel, where, until: logged_in(channel, login, partial(matches_hostname, instance), where, until)
 
 
 def principal_host(instance: Instance) -> str:
-    """The host's name in its servers' principals."""
+    """Return the host name in the instance's principals."""
     from bdops.transport.kerberos.login import host_name
 
     return host_name(instance.host.address, instance.settings.server_name, instance.host.name)
 
 
-def matches_hostname(instance: Instance, said: str) -> bool:
-    """Whether a server that says it is on this host can be the instance's."""
-    host, told = instance.host, instance.settings.server_name
-    if told:
-        return bool(said.lower() == told.lower())
-    if said.lower() in (host.address.lower(), host.name.lower()):
+def matches_hostname(instance: Instance, claimed: str) -> bool:
+    """Return whether the host name that a server claims belongs to the instance."""
+    host, configured = instance.host, instance.settings.server_name
+    if configured:
+        return bool(claimed.lower() == configured.lower())
+    if claimed.lower() in (host.address.lower(), host.name.lower()):
         return True
-    return bool(resolve_addresses(said) & resolve_addresses(host.address))
+    return bool(resolve_addresses(claimed) & resolve_addresses(host.address))

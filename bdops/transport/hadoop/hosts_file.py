@@ -1,11 +1,9 @@
-"""The texts that tell NameNodes which DataNodes are to leave, or to rest for a while. Pure.
+"""Parse and edit the hosts files that take DataNodes and NodeManagers out of service.
 
-The ResourceManagers' exclude file is a plain one too, with names without a port.
-
-`dfs.hosts.exclude` has names, any number on a line (HostsFileReader). With CombinedHostFileManager there is that of
-`dfs.hosts` alone, a JSON list with the state of each DataNode (CombinedHostsFileReader). A name is a host, with a port
-or without. A DataNode that several entries name leaves where one says so. Its `upgradeDomain` comes from any one of
-them (CombinedHostFileManager), so every entry that bdops adds repeats the other fields of those that are there.
+A plain exclude file has any number of names per line (HostsFileReader). With CombinedHostFileManager, `dfs.hosts` is a
+JSON list with the state of each DataNode (CombinedHostsFileReader). A name is a host, with or without a port. If
+several entries name a DataNode, any one of them can exclude it, and its `upgradeDomain` may come from any of them. So
+every entry that bdops adds repeats the other fields of the existing ones.
 """
 
 from __future__ import annotations
@@ -17,24 +15,21 @@ from typing import Any
 Entry = dict[str, Any]
 NORMAL, DECOMMISSIONED, IN_MAINTENANCE = "NORMAL", "DECOMMISSIONED", "IN_MAINTENANCE"
 EXPIRED: Entry = {"adminState": IN_MAINTENANCE, "maintenanceExpireTimeInMS": 1}
-"""A state that has no effect. Unlike NORMAL, it does not turn the file into a list of the only DataNodes allowed."""
+"""This state has no effect. Unlike NORMAL, it does not turn the file into an include list."""
 _KNOWN_FIELDS = ("hostName", "port", *EXPIRED)
 CLOUDERA = "/cloudera-scm-agent/process/"
-"""Cloudera Manager writes the files of a server anew with each of its starts, here."""
+"""Cloudera Manager regenerates a server's files under this path at every start."""
 
 
 def parse_exclusions(text: str, now_s: float) -> dict[str, str]:
-    """The names (in small letters) that are not to serve, with the state that they are to have.
-
-    A maintenance that is over counts no more, though its entry stays in the file.
-    """
+    """Return the admin state of each excluded name, in lowercase. An expired maintenance does not count."""
     if _is_json(text):
         return {_name(e): _state(e) for e in _entries(text) if _state(e) != NORMAL and not _is_over(e, now_s)}
     return {word.lower(): DECOMMISSIONED for line in text.splitlines() for word in _words(line)[0]}
 
 
 def maintenance_expiry_times(text: str) -> dict[str, float]:
-    """When the maintenance of each name (in small letters) ends, in s since 1970. Raises ValueError for bad JSON."""
+    """Return the end of each lowercase name's maintenance in epoch seconds. Raises ValueError for invalid JSON."""
     entries = _entries(text) if _is_json(text) else ()
     ends_ms = {_name(e): e.get("maintenanceExpireTimeInMS") for e in entries if _state(e) == IN_MAINTENANCE}
     return {name: float(ms) / 1000 for name, ms in ends_ms.items() if ms}
@@ -48,9 +43,9 @@ def add_exclusions(
     until: float | None = None,
     aliases: Mapping[str, Collection[str]] | None = None,
 ) -> str:
-    """The text by which these DataNodes (host:port) are to leave too, or to rest `until` a moment (s since 1970).
+    """Return the text with these DataNodes (host:port) decommissioned, or in maintenance `until` an epoch time.
 
-    `combined`: it is the JSON one, also while it is empty. `aliases`: the other names of each DataNode.
+    `combined` selects the JSON format, even for an empty file. `aliases` has the other names of each DataNode.
     """
     if not combined:
         end = "" if not text or text.endswith("\n") else "\n"
@@ -61,18 +56,18 @@ def add_exclusions(
     entries = _entries(text)
     for datanode in datanodes:
         names = {datanode.lower(), datanode.rpartition(":")[0].lower(), *(aliases or {}).get(datanode, ())}
-        own = [e for e in entries if _name(e) in names]
-        entry = _place(datanode) | _other_fields(own)
-        replaced = [e for e in own if _state(e) != NORMAL and (_name(e) == datanode.lower() or e | EXPIRED == e)]
+        existing = [e for e in entries if _name(e) in names]
+        entry = _place(datanode) | _other_fields(existing)
+        replaced = [e for e in existing if _state(e) != NORMAL and (_name(e) == datanode.lower() or e | EXPIRED == e)]
         entries = [e for e in entries if e not in replaced]
-        if replaced and _has_normal(entries) and not _has_normal(own):
+        if replaced and _has_normal(entries) and not _has_normal(existing):
             entries.append(entry)  # It stays allowed to register if the job is aborted.
         entries.append(entry | state)
     return _dumped(entries)
 
 
 def remove_exclusions(text: str, names: Collection[str]) -> str:
-    """The text without the entries by which these names are not to serve. All others stay."""
+    """Return the text without the entries that exclude these names."""
     if not _is_json(text):
         return "".join(_lines_without(text, names))
     entries = _entries(text)
@@ -86,9 +81,9 @@ def remove_exclusions(text: str, names: Collection[str]) -> str:
 
 
 def readmitted(text: str, names: Collection[str]) -> str:
-    """The text by which one DataNode, which has all these names, serves again, whoever has taken it out.
+    """Return the text with one DataNode, given by all its names, back in service, whoever excluded it.
 
-    Where the JSON list has others that are in service, a DataNode that is not in it at all may not register.
+    If the JSON list has entries in service, a DataNode that is absent from it may not register, so it gets an entry.
     """
     after = remove_exclusions(text, names)
     if after == text or not _is_json(text) or not _has_normal(entries := _entries(after)):
@@ -111,16 +106,16 @@ def _other_fields(entries: Iterable[Entry]) -> Entry:
 
 
 def _is_json(text: str) -> bool:
-    # Hadoop 3 still reads objects without a list around them, which `_entries` refuses: no host's name begins so.
+    # Hadoop 3 also reads objects without a list around them, which `_entries` rejects. No host name begins like this.
     return text.lstrip().startswith(("[", "{"))
 
 
 def _entries(text: str) -> list[Entry]:
-    """Raises ValueError when it is no JSON list of objects."""
-    found = json.loads(text) if text.strip() else []
-    if not isinstance(found, list) or not all(isinstance(e, dict) and "hostName" in e for e in found):
+    """Raise ValueError unless the text is a JSON list of objects."""
+    entries = json.loads(text) if text.strip() else []
+    if not isinstance(entries, list) or not all(isinstance(e, dict) and "hostName" in e for e in entries):
         raise ValueError("not a JSON list of objects with a hostName")
-    return found
+    return entries
 
 
 def _dumped(entries: list[Entry]) -> str:
@@ -146,7 +141,7 @@ def _is_over(entry: Entry, now_s: float) -> bool:
 
 
 def _words(line: str) -> tuple[list[str], list[str]]:
-    """The names on a line, and the words of its comment."""
+    """Split a line into its names and the words of its comment."""
     words = line.split()
     end = next((n for n, word in enumerate(words) if word.startswith("#")), len(words))
     return words[:end], words[end:]
@@ -154,9 +149,9 @@ def _words(line: str) -> tuple[list[str], list[str]]:
 
 def _lines_without(text: str, names: Collection[str]) -> Iterator[str]:
     for line in text.splitlines(keepends=True):
-        there, comment = _words(line)
-        left = [word for word in there if word.lower() not in names]
-        if left == there:
+        listed, comment = _words(line)
+        left = [word for word in listed if word.lower() not in names]
+        if left == listed:
             yield line
         elif left or comment:
             yield " ".join([*left, *comment]) + "\n"

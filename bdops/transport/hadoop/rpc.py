@@ -1,8 +1,8 @@
-"""Hadoop RPC: one connection to one server, one protobuf message out and one back.
+"""A Hadoop RPC connection, which sends one protobuf request and receives one response per call.
 
-The wire format is Hadoop's IPC version 9 (org.apache.hadoop.ipc.Client and Server, `RpcHeader.proto`): a
-seven-byte preamble and a connection context, then calls as length-prefixed frames of varint-delimited
-messages. Without a login the user's name is stated, not proved (SIMPLE authentication); sasl.py has that by Kerberos.
+The wire format is Hadoop IPC version 9 (org.apache.hadoop.ipc.Client, `RpcHeader.proto`): a seven-byte preamble and a
+connection context, then calls as length-prefixed frames of varint-delimited messages. With SIMPLE authentication the
+user name is only stated. `sasl` implements Kerberos.
 """
 
 from __future__ import annotations
@@ -29,17 +29,17 @@ from bdops.transport.http_errors import unresolved
 M = TypeVar("M", bound=Message)
 
 PREAMBLE = b"hrpc" + bytes([9, 0, 0])
-"""Magic, IPC version 9, service class 0, authentication protocol NONE (that is: SIMPLE)."""
+"""The preamble is the magic, IPC version 9, service class 0, and authentication protocol NONE (SIMPLE)."""
 CONTEXT_CALL_ID = -3
 SASL_CALL_ID = 2**32 - 33
-"""-33 as the response header's unsigned number: the server talks SASL."""
-CLOSED = "the server closed the connection without an answer (it stopped, or the port speaks TLS or something else)"
+"""This is -33 as an unsigned number. A response with this ID is a SASL message."""
+CLOSED = "the server closed the connection without a response (it stopped, or the port speaks TLS or another protocol)"
 IDLE_LIMIT_S = 5.0
-"""Servers close idle connections (`ipc.client.connection.maxidletime`, 10 s): bdops opens a new one before that."""
+"""A connection is reopened after this idle time, before the server closes it (ipc.client.connection.maxidletime)."""
 
 
 class Channel(typing.Protocol):
-    """What a connection needs of a socket."""
+    """The part of a socket that a connection uses."""
 
     def sendall(self, data: bytes, /) -> None: ...
     def recv(self, size: int, /) -> bytes: ...
@@ -48,8 +48,10 @@ class Channel(typing.Protocol):
 
 
 Login = Callable[[Channel, str, float], Channel]
-"""Proves on a new connection who we are; gives what is to be used from then on. Also told: the server's address, and
-the moment of time.monotonic() by which it must be done."""
+"""A function that authenticates a new channel, given the server's address and a monotonic deadline.
+
+It returns the channel to use from then on.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,11 +66,14 @@ META = Protocol("org.apache.hadoop.ipc.ProtocolMetaInfoPB")
 
 
 class NotListening(Unreachable):
-    """Nothing listens on the server's port, and its host says so: it does not run."""
+    """The host refused the connection, so the server is not running."""
 
 
 class RemoteError(BdopsError):
-    """The server executed the call and threw. `exception` is the Java class, `message` the first line of its text."""
+    """An exception that the server threw.
+
+    `exception` is its Java class, and `message` has the first line of its text.
+    """
 
     default_code = "HADOOP_REMOTE_ERROR"
 
@@ -80,21 +85,20 @@ class RemoteError(BdopsError):
 
     @property
     def is_standby(self) -> bool:
-        """The server does not serve this call because it is not the active one (or is not ready yet)."""
+        """Return whether the server rejected the call because it is not active, or not ready yet."""
         return self.exception.endswith((".StandbyException", ".RetriableException", ".ObserverRetryOnActiveException"))
 
     @property
     def is_unknown_method(self) -> bool:
-        """The server is older than this call."""
+        """Return whether the server's version lacks the call."""
         return self.exception.endswith(".RpcNoSuchMethodException")
 
 
 class Connection:
-    """A connection to one server, opened at the first call and kept; opened anew after a failure or a pause.
+    """A thread-safe connection to one server. It opens with the first call, and reopens after a failure or idle time.
 
-    `timeout_s` is the default deadline of a call, connecting included; `until` a moment of time.monotonic()
-    after which no call goes on. `login` proves who we are on each new connection; without one `user` is stated.
-    Thread-safe: one call at a time.
+    `timeout_s` is the default limit of a call, including connecting. No call continues after the monotonic time
+    `until`. `login` authenticates each new connection; without it, `user` is only stated.
     """
 
     def __init__(
@@ -141,11 +145,11 @@ class Connection:
         about: Protocol | None = None,
         max_bytes: int = LARGEST_RESPONSE_BYTES,
     ) -> M:
-        """Call one method and return its answer. `about`: the protocol that is asked about, where it is another.
+        """Call one method and return its response. `about` is the connection's protocol, if that differs.
 
-        Raises Unreachable when the server cannot be reached, is late, or does not speak Hadoop RPC (NotListening
-        when its host answers for it);
-        NotAuthorised when it wants Kerberos or denies the user; RemoteError for what it throws otherwise.
+        Raises Unreachable when the server cannot be reached, times out or does not speak Hadoop RPC (NotListening if
+        the connection is refused). Raises NotAuthorised when it requires Kerberos or denies the user, and RemoteError
+        for other exceptions.
         """
         limit_s = self._timeout_s if timeout_s is None else request_timeout(timeout_s)
         if self._until is not None:
@@ -157,14 +161,14 @@ class Connection:
                     self._open(about or protocol, deadline)
                     self._send(protocol, method, request)
                 except (ConnectionResetError, BrokenPipeError):
-                    # A server that refuses us says why and closes, perhaps before all was sent: read that first.
+                    # A server that rejects the client sends the reason and closes, perhaps mid-request. Read that.
                     if self._socket is None:
                         raise
                 return self._receive(self._calls - 1, answer, deadline, max_bytes)
             except TimeoutError:
                 self.close()
                 raise Unreachable(
-                    f"no answer to {method} within {format_duration(limit_s)}", where=self.where
+                    f"no response to {method} within {format_duration(limit_s)}", where=self.where
                 ) from None
             except (ConnectionResetError, BrokenPipeError):
                 self.close()
@@ -183,10 +187,10 @@ class Connection:
                 raise
 
     def versions(self, protocol: Protocol, *, timeout_s: float | None = None) -> tuple[int, ...]:
-        """The versions of a protocol that the server offers: a question that every Hadoop server answers.
+        """Return the versions of a protocol that the server offers. Every Hadoop server supports this call.
 
-        The connection is opened for that protocol: with `hadoop.security.authorization` a server takes only those that
-        its policy knows (ServiceAuthorizationManager), and the one of this question is in no policy.
+        The connection is opened for that protocol, because with `hadoop.security.authorization` a server accepts only
+        the protocols in its policy (ServiceAuthorizationManager), which never includes this call's own.
         """
         request = ipc.GetProtocolSignatureRequestProto(protocol=protocol.name, rpcKind="RPC_PROTOCOL_BUFFER")
         answer = ipc.GetProtocolSignatureResponseProto
@@ -202,9 +206,9 @@ class Connection:
             try:
                 self._socket = self._login(connected, self.where, deadline) if self._login else connected
             except BaseException:
-                connected.close()  # half a login is of no use to the next call
+                connected.close()  # The next call cannot reuse an incomplete login.
                 raise
-            # Who has proved who it is names nobody: that would be to act for another one.
+            # An authenticated client names no user, because that would request impersonation.
             user = None if self._login else ipc.UserInformationProto(effectiveUser=self._user)
             context = ipc.IpcConnectionContextProto(userInfo=user, protocol=protocol.name)
             begin = b"" if self._login else PREAMBLE
@@ -224,10 +228,10 @@ class Connection:
         assert self._socket is not None
         call_id = self._calls
         self._calls += 1
-        what = ipc.RequestHeaderProto(
+        method_header = ipc.RequestHeaderProto(
             methodName=method, declaringClassProtocolName=protocol.name, clientProtocolVersion=protocol.version
         )
-        self._socket.sendall(frame(self._header(call_id), what, request))
+        self._socket.sendall(frame(self._header(call_id), method_header, request))
 
     def _receive(self, call_id: int, answer: type[M], deadline: float, max_bytes: int) -> M:
         data = self._read(length_of(self._read(4, deadline), self.where, max_bytes), deadline)
@@ -248,35 +252,37 @@ class Connection:
                 raise Unreachable(f"the server answered call {header.callId}, not {call_id}", where=self.where)
             return
         if header.status == ipc.RpcResponseHeaderProto.FATAL:
-            self.close()  # the server closes its end after a fatal error
+            self.close()  # The server closes its end after a fatal error.
         exception, text = header.exceptionClassName, header.errorMsg
         if exception.endswith(".AccessControlException") and "SIMPLE authentication is not enabled" in text:
             raise self._kerberos(text)
         if "No rules applied to" in text:
             raise NotAuthorised(
-                f"the server knows no user for our principal: {text.strip().splitlines()[0]}",
+                f"the server cannot map the principal to a user: {text.strip().splitlines()[0]}",
                 where=self.where,
-                hint="`hadoop.security.auth_to_local` in its core-site.xml needs a rule for that realm",
+                hint="Add a rule for that realm to hadoop.security.auth_to_local in its core-site.xml.",
                 code="HADOOP_KERBEROS_RULES",
             )
         if exception.endswith((".AccessControlException", ".AuthorizationException")):
-            who = "our principal" if self._login else f"user {self._user}"
+            who = "the principal" if self._login else f"user {self._user}"
             raise NotAuthorised(
                 f"{who} may not do this: {text.strip().splitlines()[0] if text.strip() else exception}",
                 where=self.where,
-                hint="make it an administrator. HDFS: dfs.permissions.superusergroup and dfs.cluster.administrators. "
-                "YARN: yarn.admin.acl"
+                hint="Make it an administrator: dfs.permissions.superusergroup and dfs.cluster.administrators "
+                "for HDFS, "
+                "yarn.admin.acl for YARN."
                 if self._login
-                else "set `user` of the component in the inventory to an HDFS superuser, or to one of yarn.admin.acl",
+                else "Set `user` of the component in the inventory to an HDFS superuser, or a member of "
+                "yarn.admin.acl.",
             )
         raise RemoteError(exception, text, where=self.where)
 
     def _kerberos(self, text: str) -> NotAuthorised:
         methods = text.partition("Available:")[2].strip() or "SASL"
         return NotAuthorised(
-            f"the server demands {methods} authentication, and the inventory says `security: simple`",
+            f"the server requires {methods} authentication, but the inventory has `security: simple`",
             where=self.where,
-            hint="`security: kerberos` of the component; then `kinit`, or `kerberos.keytab`",
+            hint="Set `security: kerberos` for the component. Then run `kinit`, or set `kerberos.keytab`.",
             code="HADOOP_KERBEROS",
         )
 

@@ -1,6 +1,6 @@
-"""The login to a Hadoop RPC server by Kerberos: SaslRpcClient's messages, and RFC 4752's choice of a protection.
+"""Kerberos authentication for Hadoop RPC: the messages of SaslRpcClient, and the protection negotiation of RFC 4752.
 
-With `hadoop.rpc.protection` integrity or privacy all that follows travels sealed, in messages of the same kind.
+With `hadoop.rpc.protection` set to integrity or privacy, all later traffic is wrapped in the same kind of message.
 """
 
 from __future__ import annotations
@@ -19,16 +19,16 @@ from bdops.transport.kerberos.gssapi import Context, GssError
 from bdops.transport.kerberos.login import SERVER_REJECTED_HINT, KerberosLogin
 
 PREAMBLE = b"hrpc" + bytes([9, 0, 0xDF])
-"""Magic, IPC version 9, service class 0, authentication protocol -33: SASL."""
+"""The preamble is the magic, IPC version 9, service class 0, and authentication protocol -33 (SASL)."""
 CALL_ID = -33
 PROTECTIONS = {"privacy": 4, "integrity": 2, "authentication": 1}
-"""By their bits, the strongest first."""
+"""These are the protection levels and their bits, the strongest first."""
 MOST_BYTES = 0xFFFFFF
 Message = ipc.RpcSaslProto
 
 
 class _Sealed:
-    """A socket on which everything travels sealed, in both directions."""
+    """A channel that wraps and unwraps all traffic with the security context."""
 
     def __init__(self, messages: _Messages, context: Context, *, encrypted: bool, most_bytes: int) -> None:
         self._messages, self._context, self._encrypted, self._most = messages, context, encrypted, most_bytes
@@ -39,7 +39,7 @@ class _Sealed:
             try:
                 token = self._context.wrap(data[at : at + self._most], encrypted=self._encrypted)
             except GssError as e:
-                raise Unreachable(f"the login is of no use any more: {e}", where=self._messages.where) from None
+                raise Unreachable(f"the security context is no longer valid: {e}", where=self._messages.where) from None
             self._messages.send(Message(state=Message.WRAP, token=token))
 
     def recv(self, size: int, /) -> bytes:
@@ -51,11 +51,11 @@ class _Sealed:
                 data, encrypted = self._context.unwrap(message.token)
             except GssError as e:
                 raise Unreachable(
-                    f"what the server said is not sealed as agreed: {e}", where=self._messages.where
+                    f"the server's message is not protected as negotiated: {e}", where=self._messages.where
                 ) from None
             if self._encrypted and not encrypted:
                 raise Unreachable(
-                    "the server said something in clear where privacy was agreed", where=self._messages.where
+                    "the server sent plain text although privacy was negotiated", where=self._messages.where
                 )
             self._have = BytesIO(data)
             part = self._have.read(size)
@@ -70,7 +70,7 @@ class _Sealed:
 
 
 class _Messages:
-    """SASL's messages on a socket; `until` is a moment of time.monotonic()."""
+    """Sends and receives SASL messages until the monotonic time `until`."""
 
     def __init__(self, channel: Channel, where: str, until: float) -> None:
         self.channel, self.where, self.until = channel, where, until
@@ -86,7 +86,10 @@ class _Messages:
         self.channel.sendall(frame(header, message))
 
     def read(self) -> ipc.RpcSaslProto | None:
-        """The next one; None when the server has closed. Raises NotAuthorised, and Unreachable for garbage."""
+        """Return the next message, or None if the server has closed.
+
+        Raises NotAuthorised, or Unreachable for garbage.
+        """
         start = self._exactly(4)
         body = self._exactly(length_of(start, self.where)) if start else None
         if body is None:
@@ -98,12 +101,12 @@ class _Messages:
                 raise _refused(header, self.where)
             return take(stream, ipc.RpcSaslProto)
         except DecodeError as e:
-            raise Unreachable(f"garbage instead of Hadoop's login: {e}", where=self.where) from None
+            raise Unreachable(f"garbage instead of a Hadoop SASL message: {e}", where=self.where) from None
 
     def _exactly(self, count: int) -> bytes | None:
         data = bytearray()
         while len(data) < count:
-            # Anew for each part: a server that drips a byte now and then would never be late.
+            # Recompute the timeout for each part, so that a server that trickles bytes still times out.
             if (left_s := self.until - time.monotonic()) <= 0:
                 raise TimeoutError
             self.channel.settimeout(left_s)
@@ -115,11 +118,11 @@ class _Messages:
 
 
 def _refused(header: ipc.RpcResponseHeaderProto, where: str) -> NotAuthorised:
-    said = header.errorMsg.splitlines()[0] if header.errorMsg else header.exceptionClassName
+    reason = header.errorMsg.splitlines()[0] if header.errorMsg else header.exceptionClassName
     return NotAuthorised(
-        f"the server refuses the Kerberos login: {said}",
+        f"the server rejected the Kerberos login: {reason}",
         where=where,
-        hint=SERVER_REJECTED_HINT if "GSS initiate failed" in said else "the server's log says more",
+        hint=SERVER_REJECTED_HINT if "GSS initiate failed" in reason else "Read the server's log.",
         code="KERBEROS_REFUSED",
     )
 
@@ -127,10 +130,10 @@ def _refused(header: ipc.RpcResponseHeaderProto, where: str) -> NotAuthorised:
 def logged_in(
     channel: Channel, login: KerberosLogin, is_host: Callable[[str], bool], where: str, until: float
 ) -> Channel:
-    """Log in on a new connection; what is to be used from then on.
+    """Authenticate on a new connection, and return the channel to use from then on.
 
-    `is_host` says whether a name is that of the server's host: else any host's key could pose as this one.
-    Raises NotAuthorised, Unreachable, ConfigError.
+    `is_host` verifies the host name that the server claims; otherwise any host's key could impersonate it. Raises
+    NotAuthorised, Unreachable or ConfigError.
     """
     messages = _Messages(channel, where, until)
     channel.sendall(PREAMBLE)
@@ -139,16 +142,16 @@ def logged_in(
     auth = next((a for a in offer.auths if a.method == "KERBEROS"), None)
     if auth is None:
         raise NotAuthorised(
-            f"the server offers {', '.join(a.method for a in offer.auths) or 'no login'}, and not Kerberos",
+            f"the server offers {', '.join(a.method for a in offer.auths) or 'no authentication'}, but not Kerberos",
             where=where,
-            hint="`security: simple` of the component in the inventory",
+            hint="Set `security: simple` for the component in the inventory.",
             code="KERBEROS_NOT_OFFERED",
         )
     if not is_host(auth.serverId):
         raise NotAuthorised(
-            f"the server says that it is {auth.protocol}/{auth.serverId}, and that is no name of this host",
+            f"the server claims to be {auth.protocol}/{auth.serverId}, which is not a name of this host",
             where=where,
-            hint=f"if it is, say so in the inventory: `server_name: {auth.serverId}`",
+            hint=f"If it is, set `server_name: {auth.serverId}` in the inventory.",
             code="KERBEROS_OTHER_SERVER",
         )
     context, token = login.context(auth.protocol, auth.serverId)
@@ -164,34 +167,34 @@ def logged_in(
 
 def _expected(message: ipc.RpcSaslProto | None, where: str) -> ipc.RpcSaslProto:
     if message is None:
-        raise Unreachable("the server closed the connection at the login", where=where)
+        raise Unreachable("the server closed the connection during authentication", where=where)
     return message
 
 
 def _agreed(messages: _Messages, context: Context) -> Channel:
-    """Answer until the server is content; the strongest protection that it offers is taken."""
-    protection, theirs = None, 0
+    """Complete the exchange, choosing the strongest protection that the server offers."""
+    protection, server_limit = None, 0
     while True:
-        answer = _expected(messages.read(), messages.where)
-        if answer.state == Message.SUCCESS:
+        message = _expected(messages.read(), messages.where)
+        if message.state == Message.SUCCESS:
             break
         if not context.complete:
-            reply = context.step(answer.token)
+            reply = context.step(message.token)
         else:
-            offered, _ = context.unwrap(answer.token)
-            theirs = int.from_bytes(offered[1:4], "big")
+            offered, _ = context.unwrap(message.token)
+            server_limit = int.from_bytes(offered[1:4], "big")
             protection = next((name for name, bit in PROTECTIONS.items() if offered[:1] and offered[0] & bit), None)
             if protection is None:
-                raise Unreachable("the server offers no protection that there is", where=messages.where)
-            mine = 0 if protection == "authentication" else MOST_BYTES
-            reply = context.wrap(bytes([PROTECTIONS[protection]]) + mine.to_bytes(3, "big"), encrypted=False)
+                raise Unreachable("the server offers no known protection level", where=messages.where)
+            own_limit = 0 if protection == "authentication" else MOST_BYTES
+            reply = context.wrap(bytes([PROTECTIONS[protection]]) + own_limit.to_bytes(3, "big"), encrypted=False)
         messages.send(Message(state=Message.RESPONSE, token=reply))
     if protection is None:
         raise NotAuthorised("the server ended the login too early", where=messages.where, code="KERBEROS_REFUSED")
     if protection == "authentication":
         return messages.channel
     encrypted = protection == "privacy"
-    most_bytes = context.most_bytes(theirs, encrypted=encrypted)
+    most_bytes = context.most_bytes(server_limit, encrypted=encrypted)
     if not most_bytes:
-        raise Unreachable(f"the server takes messages of {theirs} bytes: too few for any", where=messages.where)
+        raise Unreachable(f"the server's message limit of {server_limit} bytes is too small", where=messages.where)
     return _Sealed(messages, context, encrypted=encrypted, most_bytes=most_bytes)

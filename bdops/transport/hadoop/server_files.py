@@ -1,4 +1,4 @@
-"""What a Hadoop server that bdops runs itself (for a drill, in the lab) is started with: its files, as texts. Pure."""
+"""Generate the configuration files of a Hadoop server that bdops runs itself, for a restore test or in the lab."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from xml.sax.saxutils import escape
 
 WEBAPPS = ("hdfs", "datanode", "journal", "secondary", "cluster", "node", "static")
-"""The folders that Hadoop's HTTP servers demand on the class path; the jars do not bring them, empty ones do."""
+"""Hadoop's HTTP servers require these directories on the class path. The jars lack them, and empty ones suffice."""
 
 _LOG4J = """\
 log4j.rootLogger=INFO,console
@@ -18,12 +18,12 @@ log4j.appender.console.layout.ConversionPattern=%d{ISO8601} %p %c{2}: %m%n
 
 
 def log4j(*quiet: str) -> str:
-    """A log4j.properties: all to the standard output, of these loggers warnings alone."""
+    """Return a log4j.properties that logs to standard output, with the `quiet` loggers limited to warnings."""
     return _LOG4J + "".join(f"log4j.logger.{name}=WARN\n" for name in quiet)
 
 
 def xml(properties: Mapping[str, str]) -> str:
-    """A Hadoop configuration file."""
+    """Return a Hadoop configuration file."""
     entries = "".join(
         f"  <property><name>{escape(name)}</name><value>{escape(value)}</value></property>\n"
         for name, value in properties.items()

@@ -1,4 +1,4 @@
-"""The text of an hdfs-site.xml, a hive-site.xml or the like. Pure."""
+"""Parse Hadoop configuration files such as hdfs-site.xml and hive-site.xml."""
 
 from __future__ import annotations
 
@@ -6,34 +6,34 @@ import re
 from xml.etree import ElementTree
 
 _OTHER_ENCODING = re.compile(r"(?i)encoding\s*=\s*[\"'](?!utf-8|iso-8859-1|us-ascii)")
-# It adds to XML 1.0 only references to control characters, and names and line ends beyond ASCII.
+# XML 1.1 adds only references to control characters, and names and line ends beyond ASCII.
 _XML_1_1 = re.compile(r"\ufeff?<\?xml\s+version\s*=\s*.1\.1")
 _ONLY_IN_1_1 = re.compile(r"&#|[^\x00-\x7f\ufeff]")
-# How a file in UTF-32 or EBCDIC begins (XML 1.0, appendix F).
+# A file in UTF-32 or EBCDIC begins with one of these (XML 1.0, appendix F).
 _OTHER_STARTS = (b"\0\0\xfe\xff", b"\xff\xfe\0\0", b"\0\0\0<", b"<\0\0\0", "<?xm".encode("cp037"))
 
 
 class NotXml(ValueError):
-    """Java cannot parse it either. It names the line and the column, and quotes nothing."""
+    """A file that Java cannot parse either. The message has the line and column, but none of the content."""
 
 
 def parse_site_xml(text: str, *, trimmed: bool = True) -> dict[str, str]:
-    """What a Hadoop configuration file says. Raises ValueError.
+    """Return the file's properties. Raises ValueError.
 
-    Of a key that is there twice the last value counts, unless one before it is final (`Configuration.loadProperty`).
+    If a key occurs twice, the last value wins unless an earlier one is final (`Configuration.loadProperty`).
     """
     values: dict[str, str] = {}
     final = set()
-    for one in _root(text).iter("property"):
-        if (key := _field(one, "name").strip()) not in final:
-            values[key] = _field(one, "value") or values.get(key, "")
-        if _field(one, "final") == "true":
+    for element in _root(text).iter("property"):
+        if (key := _field(element, "name").strip()) not in final:
+            values[key] = _field(element, "value") or values.get(key, "")
+        if _field(element, "final") == "true":
             final.add(key)
     return {key: value.strip() if trimmed else value for key, value in values.items()}
 
 
 def has_includes(text: str) -> bool:
-    """Whether it takes in other files, by XInclude. Raises as `values_in`."""
+    """Return whether the file includes others with XInclude. Raises ValueError."""
     return _root(text).find(".//{*}include") is not None
 
 
@@ -54,4 +54,4 @@ def _root(text: str) -> ElementTree.Element:
             raise ValueError(str(e)) from None
         raise NotXml(f"it is not valid XML: {e}") from None
     except LookupError:
-        raise ValueError("its encoding is not known") from None
+        raise ValueError("its encoding is unknown") from None

@@ -1,4 +1,4 @@
-"""The XML files that a server of HDFS or YARN would read at its next start, over SSH."""
+"""Check over SSH that the XML files which an HDFS or YARN server would read at its next start are valid."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ READ_S = 20.0
 
 
 def check_startup(pool: SshPool, servers: Sequence[Instance]) -> Mapping[str, StartupCheck]:
-    """By each server's `site_file`, and the core-site.xml beside it. Never raises for a host."""
+    """Check each server's `site_file` and the core-site.xml beside it. An unreachable host raises nothing."""
     with ThreadPoolExecutor(MAX_CONNECTS) as threads:
         return dict(threads.map(lambda server: (server.name, _next_start(pool, server)), servers))
 
@@ -26,7 +26,7 @@ def _next_start(pool: SshPool, server: Instance) -> StartupCheck:
     own, unchecked = server.settings.site_file, []
     for path in (own, posixpath.join(posixpath.dirname(own), "core-site.xml")):
         try:
-            # Many sudoers allow only systemctl, and report each other try.
+            # Many sudoers files allow only systemctl, and report every other attempt.
             if has_includes(read_text(pool, server, path, timeout_s=READ_S, sudo=False)):
                 unchecked.append(f"{path} includes other files, which bdops does not read")
         except NotXml as e:

@@ -1,4 +1,4 @@
-"""The frames of Hadoop RPC: protobuf messages with their lengths."""
+"""Encode and decode the length-prefixed protobuf frames of Hadoop RPC."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from bdops.errors import Unreachable
 M = TypeVar("M", bound=Message)
 
 LARGEST_RESPONSE_BYTES = 128 * 1024 * 1024
-"""Hadoop's `ipc.maximum.response.length`."""
+"""This is the default of Hadoop's `ipc.maximum.response.length`."""
 CHECKED_BYTES = 4096
 """Foreign bytes can pass for a short message, so its required fields are checked. That doubles the parsing time."""
 
 
 def frame(*messages: Message) -> bytes:
-    """Messages, each with its varint length, under one four-byte length: what one call looks like on the wire."""
+    """Return one call's frame: a four-byte length, then each message with its varint length."""
     body = BytesIO()
     for message in messages:
         proto.serialize_length_prefixed(message, body)
@@ -28,11 +28,11 @@ def frame(*messages: Message) -> bytes:
 
 
 def take(stream: BytesIO, kind: type[M]) -> M:
-    """The next message of a frame. Raises DecodeError when there is none of that kind."""
+    """Return the next message of a frame. Raises DecodeError if there is none of that kind."""
     start = stream.tell()
     try:
         message = proto.parse_length_prefixed(kind, stream)
-    except ValueError as e:  # a truncated message
+    except ValueError as e:  # The message is truncated.
         raise DecodeError(str(e)) from None
     if message is None:
         raise DecodeError(f"no {kind.DESCRIPTOR.name} in the frame")
@@ -42,7 +42,7 @@ def take(stream: BytesIO, kind: type[M]) -> M:
 
 
 def foreign_protocol(start: bytes) -> str | None:
-    """What a server speaks whose first bytes are these, when it is plainly not Hadoop RPC."""
+    """Name the protocol that begins with these bytes, if it is clearly not Hadoop RPC."""
     if start[:2] in (b"\x15\x03", b"\x16\x03"):
         return "the server speaks TLS"
     if start[:4] in (b"HTTP", b"<htm", b"<!DO"):
@@ -53,13 +53,13 @@ def foreign_protocol(start: bytes) -> str | None:
 
 
 def length_of(start: bytes, where: str, largest: int = LARGEST_RESPONSE_BYTES) -> int:
-    """The length of the frame that begins so. Raises Unreachable when it is none of Hadoop RPC."""
+    """Return the length of the frame that begins with these bytes. Raises Unreachable if it is not Hadoop RPC."""
     if problem := foreign_protocol(start):
         raise Unreachable(
-            f"this is no Hadoop RPC port: {problem}",
+            f"this is not a Hadoop RPC port: {problem}",
             where=where,
-            hint="check the port: NameNode RPC is 8020, ZKFC 8019, DataNode IPC 9867, JournalNode RPC 8485, "
-            "ResourceManager admin 8033",
+            hint="Check the port. NameNode RPC is 8020, ZKFC 8019, DataNode IPC 9867, JournalNode RPC 8485, "
+            "ResourceManager admin 8033.",
         )
     (length,) = struct.unpack(">I", start)
     if length > largest:

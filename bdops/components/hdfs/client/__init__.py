@@ -1,0 +1,1 @@
+"""Clients for the RPC and HTTP interfaces of HDFS servers."""

@@ -1,4 +1,4 @@
-"""Blocks as the NameNode lists them: walked lazily, so that any number of them fits in little memory."""
+"""Convert the NameNode's listings to blocks, lazily, so that any namespace fits in little memory."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.transport.hadoop.rpc import RemoteError
 
 @dataclass(frozen=True, slots=True)
 class EcPolicy:
-    """How a group is cut: units of data and of parity, in cells of so many bytes."""
+    """The layout of an erasure-coded group: its data units, parity units and cell size."""
 
     data_units: int
     parity_units: int
@@ -23,8 +23,9 @@ class EcPolicy:
 
 
 BUILT_IN_POLICIES = {1: EcPolicy(6, 3), 2: EcPolicy(3, 2), 3: EcPolicy(6, 3), 4: EcPolicy(2, 1), 5: EcPolicy(10, 4)}
-"""RS-6-3, RS-3-2, RS-LEGACY-6-3, XOR-2-1 and RS-10-4, all in cells of 1024k: the NameNode sends their ids alone
-(SystemErasureCodingPolicies, PBHelperClient)."""
+"""These are RS-6-3, RS-3-2, RS-LEGACY-6-3, XOR-2-1 and RS-10-4. The NameNode sends only their IDs
+(SystemErasureCodingPolicies, PBHelperClient).
+"""
 
 
 NAMED_HEALTHY = 5
@@ -33,7 +34,7 @@ SKIPPED_RUN = 256
 
 @dataclass
 class Scanned:
-    """How many files a walk has seen so far, and what it could not look at, with the reason.
+    """The number of files that a walk has seen, and the reasons for what it could not examine.
 
     With `skip_healthy`, the walk leaves out most closed files whose blocks have all of their two or more replicas.
     `skipped` counts these blocks by replication factor, and `skipped_on_one_rack` those that are on a single rack.
@@ -73,10 +74,9 @@ class Scanned:
 def walk(
     listing: Callable[[str], Iterator[FileEntry]], path: str, *, directories: bool = False
 ) -> Iterator[tuple[str, FileEntry]]:
-    """Every file under a path, depth first, with its full path. With `directories`, each precedes its content.
+    """Yield every file under a path, depth first, with its full path. With `directories`, each precedes its content.
 
-    `listing` gives a directory's entries page by page; of each directory on the way down only the current
-    page is held.
+    `listing` returns a directory's entries page by page, so only one page per level is in memory.
     """
     base = path.rstrip("/")
     levels: list[tuple[str, Iterator[FileEntry]]] = [(base, listing(path))]
@@ -94,7 +94,7 @@ def walk(
 
 
 def blocks_under(namenode: NameNode, path: str, scanned: Scanned | None = None) -> Iterator[BlockState]:
-    """The blocks of all files under a path, as they come."""
+    """Yield the blocks of all files under a path."""
     for full, entry in walk(lambda folder: namenode.listing(folder, with_blocks=True), path):
         if scanned is not None:
             scanned.files += 1
@@ -125,52 +125,51 @@ def file_blocks(path: str, entry: FileEntry) -> Iterator[BlockState]:
     for block in located.blocks[:]:
         if written is None or block.b.blockId != written.b.blockId:
             yield block_state(path, entry.replication, located, block)
-    if written is not None:  # among the blocks it is only once something of it has been synced
+    if written is not None:  # `blocks` includes it only after its first sync.
         yield replace(block_state(path, entry.replication, located, written), being_written=True)
 
 
 def last_if_written(located: pb.LocatedBlocksProto) -> pb.LocatedBlockProto | None:
-    """The last block of an open file while it is being written: it has as many copies as its writer has DataNodes."""
+    """Return the last block of an open file if it is still being written."""
     if not located.underConstruction or located.isLastBlockComplete or not located.HasField("lastBlock"):
         return None
     return located.lastBlock
 
 
 def block_being_written(namenode: NameNode, path: str) -> BlockState | None:
-    """The last block of an open file, with the copies that its pipeline has; None when it has none, or is closed.
+    """Return the last block of an open file with its pipeline, or None if it has none or is closed.
 
-    By a listing: `getBlockLocations` would note an access time.
+    This uses a listing, because `getBlockLocations` would update the access time.
     """
     for entry in namenode.listing(path, with_blocks=True):
         located = entry.located
         if located is not None and located.underConstruction and located.HasField("lastBlock"):
-            found = block_state(path, entry.replication, located, located.lastBlock)
-            return replace(found, being_written=not located.isLastBlockComplete)
+            block = block_state(path, entry.replication, located, located.lastBlock)
+            return replace(block, being_written=not located.isLastBlockComplete)
     return None
 
 
 def blocks_being_written(namenode: NameNode, until: float) -> Iterator[BlockState]:
-    """The last blocks of all open files.
+    """Yield the last blocks of all open files.
 
-    Before Hadoop 2.9 no call lists these: then all files are looked at. Raises TimeoutError when that is not done by a
-    moment of monotonic().
+    Before Hadoop 2.9 this walks all files, and raises TimeoutError at the monotonic time `until`.
     """
     try:
         blocks = [block for block in blocks_of_open_files(namenode) if block.being_written]
     except RemoteError as e:
         if not e.is_unknown_method:
             raise
-        for each in blocks_under(namenode, "/", Scanned(skip_healthy=True)):
+        for candidate in blocks_under(namenode, "/", Scanned(skip_healthy=True)):
             if time.monotonic() > until:
                 raise TimeoutError from None
-            if each.being_written:
-                yield each
+            if candidate.being_written:
+                yield candidate
         return
     yield from blocks
 
 
 def block_state(file: str, replication: int, located: pb.LocatedBlocksProto, block: pb.LocatedBlockProto) -> BlockState:
-    """One block: copies wanted, good ones, and those on DataNodes that are leaving."""
+    """Convert a located block: its replication factor, its live replicas, and those on leaving DataNodes."""
     policy = ec_policy(located.ecPolicy) if located.HasField("ecPolicy") else None
     live, leaving, where = 0, 0, []
     kept = _holders(block)
@@ -183,12 +182,12 @@ def block_state(file: str, replication: int, located: pb.LocatedBlocksProto, blo
             leaving += 1
     if policy is not None:
         wanted = striped_width(block.b.numBytes, policy)
-        # Without as many units as hold data the group cannot be computed back.
+        # A group cannot be reconstructed from fewer units than it has data units.
         needed = wanted - policy.parity_units
         corrupt = block.corrupt or live + leaving < needed
     else:
         wanted, needed, corrupt = replication, 1, block.corrupt
-    if block.corrupt:  # its locations are then the corrupt copies
+    if block.corrupt:  # The locations are then those of the corrupt replicas.
         live, leaving = 0, 0
     return BlockState(
         file=file,
@@ -208,26 +207,28 @@ def block_state(file: str, replication: int, located: pb.LocatedBlocksProto, blo
 
 
 def _holders(block: pb.LocatedBlockProto) -> Collection[int]:
-    """Which of its locations have copies. Of an erasure-coded group one for each unit: a unit that is there twice, as
-    while its DataNode leaves, makes up for no other (HDFS-16566)."""
+    """Return the indices of the locations that count.
+
+    An erasure-coded unit counts once, even if it exists twice, as during a decommission (HDFS-16566).
+    """
     if block.corrupt or len(block.blockIndices) != len(block.locs):
         return range(len(block.locs))
-    found: dict[int, int] = {}
+    by_unit: dict[int, int] = {}
     for number, (index, datanode) in enumerate(zip(block.blockIndices, block.locs, strict=True)):
-        if index not in found or ADMIN_STATES[datanode.adminState] == "normal":
-            found[index] = number
-    return list(found.values())
+        if index not in by_unit or ADMIN_STATES[datanode.adminState] == "normal":
+            by_unit[index] = number
+    return list(by_unit.values())
 
 
 def ec_policy(policy: pb.ErasureCodingPolicyProto) -> EcPolicy:
-    """A file's policy: one of its own, or one that every Hadoop has."""
+    """Return a file's custom or built-in policy."""
     if policy.HasField("schema"):
         return EcPolicy(policy.schema.dataUnits, policy.schema.parityUnits, policy.cellSize or 1 << 20)
     return BUILT_IN_POLICIES.get(policy.id, EcPolicy(1, 0))
 
 
 def striped_width(length_bytes: int, policy: EcPolicy) -> int:
-    """The units that a group of this length has: a short one does without the data units it cannot fill."""
+    """Return the number of units of a group of this length. A short group omits the data units that it cannot fill."""
     return min(-(-length_bytes // policy.cell_bytes), policy.data_units) + policy.parity_units
 
 

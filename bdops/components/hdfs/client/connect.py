@@ -1,4 +1,4 @@
-"""Clients of a nameservice as the inventory describes it."""
+"""Open clients for the nameservice of an inventory deployment, and read blocks through them."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from bdops.transport.hadoop import connections
 
 HEARTBEAT_POLL_S = 0.05
 _FAILOVERS: defaultdict[str, Failover] = defaultdict(Failover)
-"""By deployment, for the whole process. A job makes many clients."""
+"""This remembers the active NameNode of each deployment, because a job opens many clients."""
 
 
 @contextmanager
 def nameservice(deployment: Deployment, *, timeout_s: float) -> Iterator[Nameservice]:
-    """A client of the active NameNode; `timeout_s` is the deadline of each call."""
+    """Open a client of the active NameNode. `timeout_s` applies to each call."""
     servers = {
         i.settings.nn_id or i.name: NameNode(connections.rpc(i, i.settings.rpc_port, timeout_s=timeout_s))
         for i in deployment.instances
@@ -54,34 +54,34 @@ def active_namenode(deployment: Deployment, *, timeout_s: float) -> Iterator[Act
 
 
 def await_heartbeat(deployment: Deployment, uuid: str, *, timeout_s: float) -> None:
-    """Return just after the active NameNode has heard from a DataNode anew, or after `timeout_s`.
+    """Return just after a DataNode's next heartbeat has reached the active NameNode, or after `timeout_s`.
 
-    That is the safe moment for `shutdownDatanode`. For up to a second after that call, a DataNode counts its transfers
-    below zero (DataXceiverServer.closeAllPeers sets 0, and each thread that ends takes off one more). A heartbeat in
-    that second lowers the average load until the DataNode is back. With few DataNodes the NameNode then finds the
-    others too busy (BlockPlacementPolicyDefault.excludeNodeByLoad), and writes fail. Raises what the calls raise.
+    That is the safe moment for `shutdownDatanode`. For up to a second after that call, a DataNode reports a negative
+    transfer count (DataXceiverServer.closeAllPeers sets 0, and each exiting thread subtracts one). A heartbeat in that
+    second lowers the average load until the DataNode is back. With few DataNodes, the NameNode then considers the
+    others too busy (BlockPlacementPolicyDefault.excludeNodeByLoad), and writes fail.
     """
     until = time.monotonic() + timeout_s
     with nameservice(deployment, timeout_s=timeout_s) as client:
 
-        def heard_ms() -> int | None:
+        def heartbeat_ms() -> int | None:
             reports = client.on_active(lambda n: n.datanode_reports("live"))
             return next((r.last_contact_ms for r in reports if r.uuid == uuid), None)
 
-        last = heard_ms()
-        while last is not None and time.monotonic() < until and heard_ms() == last:
+        last = heartbeat_ms()
+        while last is not None and time.monotonic() < until and heartbeat_ms() == last:
             time.sleep(HEARTBEAT_POLL_S)
 
 
 def read_survey(deployment: Deployment, *, call_timeout_s: float, timeout_s: float) -> BlockSurvey:
-    """Walk through all files of the active NameNode, for so long at most. Raises what its calls raise."""
+    """Survey all files of the active NameNode within `timeout_s`."""
     until = time.monotonic() + timeout_s
     with nameservice(deployment, timeout_s=call_timeout_s) as client:
         return surveyed(client.namenodes[client.active()], deployment.settings, until)
 
 
 def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurvey:
-    """Walk through all files of a NameNode, those that only snapshots have included, until a moment of monotonic()."""
+    """Survey all files, including those that exist only in snapshots, until the monotonic time `until`."""
     scanned = Scanned(skip_healthy=True)
     return survey(
         all_blocks(namenode, "/", scanned, until),
@@ -93,9 +93,9 @@ def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurve
 
 
 def written_in(deployment: Deployment, *, timeout_s: float) -> list[BlockState] | None:
-    """The blocks that are being written now; None where an old NameNode has too many files to look at them all.
+    """Return the blocks that are being written, or None if an old NameNode has too many files to scan.
 
-    `timeout_s` is the deadline of each call. Raises what these raise.
+    `timeout_s` applies to each call.
     """
     until = time.monotonic() + deployment.settings.restart.survey_timeout_s
     with nameservice(deployment, timeout_s=timeout_s) as client:
@@ -107,9 +107,9 @@ def written_in(deployment: Deployment, *, timeout_s: float) -> list[BlockState] 
 
 @contextmanager
 def live_blocks(deployment: Deployment, path: str, *, timeout_s: float) -> Iterator[Iterator[BlockState]]:
-    """The blocks under a path, from the active NameNode; those that only snapshots have come last.
+    """Stream the blocks under a path from the active NameNode. Those that exist only in snapshots come last.
 
-    Raises ConfigError when there is no such path.
+    Raises ConfigError when the path does not exist.
     """
     with nameservice(deployment, timeout_s=timeout_s) as client:
         namenode = client.namenodes[client.active()]
@@ -141,13 +141,13 @@ def _is_plain(path: str) -> bool:
 
 def _require_path(namenode: NameNode, path: str, deployment: Deployment) -> None:
     if not namenode.exists(path):
-        raise ConfigError(f"there is no {path} in {deployment.name}", code="HDFS_NO_SUCH_PATH")
+        raise ConfigError(f"{path} does not exist in {deployment.name}", code="HDFS_NO_SUCH_PATH")
 
 
 def saved_blocks(state: HdfsState, path: str) -> Iterator[BlockState]:
-    """The blocks in trouble that a state holds, under a path. Raises StateUnknown when it holds none."""
+    """Return a saved state's degraded blocks under a path. Raises StateUnknown if they were not collected."""
     if state.degraded_blocks is None:
-        why = state.unread.get("degraded_blocks", "absent from the state")
-        raise StateUnknown(f"the blocks in trouble are not known: {why}")
+        why = state.unread.get("degraded_blocks", "not collected")
+        raise StateUnknown(f"the degraded blocks are unknown: {why}")
     prefix = path.rstrip("/") + "/"
     return (b for b in state.degraded_blocks.blocks if b.file == path or b.file.startswith(prefix))

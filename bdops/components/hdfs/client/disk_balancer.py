@@ -1,4 +1,4 @@
-"""The disk balancer inside a DataNode (HDFS-1312), by the calls that `hdfs diskbalancer` makes."""
+"""The client of a DataNode's disk balancer (HDFS-1312). It makes the same calls as `hdfs diskbalancer`."""
 
 from __future__ import annotations
 
@@ -18,15 +18,18 @@ from bdops.transport.hadoop.rpc import Connection, RemoteError
 
 CALL_S = 10.0
 CANCEL_S = 30.0
-"""A DataNode answers when the block in hand is copied, after 20 s at most."""
+"""A DataNode responds when the current block is copied, after at most 20 s."""
 UNDER_WAY = 1
-"""DiskBalancerWorkStatus.Result.PLAN_UNDER_PROGRESS."""
+"""This is DiskBalancerWorkStatus.Result.PLAN_UNDER_PROGRESS."""
 _STEP = "org.apache.hadoop.hdfs.server.diskbalancer.planner.MoveStep"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """The last plan that a DataNode was given since its start. `name`: what its sender called it; "": there is none."""
+    """The last plan that a DataNode received since its start.
+
+    `name` is chosen by the sender, and empty without a plan.
+    """
 
     id: str
     name: str
@@ -36,7 +39,7 @@ class Work:
 
 
 def plan_text(datanode_id: str, move: VolumeMove, bytes_per_s: int, now_s: float) -> str:
-    """A NodePlan of one move. Of a plan with several a DataNode cancels only the move in hand. Pure."""
+    """Return a NodePlan with one move, because a DataNode cancels only the current move of a longer plan."""
     step = {
         "@class": _STEP,
         "sourceVolume": {"uuid": move.source},
@@ -50,11 +53,11 @@ def plan_text(datanode_id: str, move: VolumeMove, bytes_per_s: int, now_s: float
 
 
 def why_none(error: RemoteError) -> str | None:
-    """That a DataNode has no disk balancer, or has it switched off, where this error says so."""
+    """Explain an error that means that the disk balancer is absent or disabled. Return None for other errors."""
     if error.is_unknown_method:
-        return "its Hadoop has no disk balancer: that needs Hadoop 3"
+        return "the disk balancer needs Hadoop 3"
     if "not enabled" in error.text:
-        return "its disk balancer is off: set dfs.disk.balancer.enabled to true, then `bdops hdfs restart` it"
+        return "its disk balancer is disabled. Set dfs.disk.balancer.enabled=true, then run `bdops hdfs restart`"
     return None
 
 
@@ -65,21 +68,23 @@ class Mover:
     connection: Connection
 
     def paths(self) -> dict[str, str]:
-        """The folders of its volumes, by their ids."""
+        """Return the directory of each volume by its ID."""
         request = pb.DiskBalancerSettingRequestProto(key="DiskBalancerVolumeName")
-        said = self.connection.call(
+        response = self.connection.call(
             CLIENT_DATANODE, "getDiskBalancerSetting", request, pb.DiskBalancerSettingResponseProto
         )
-        return {uuid: path.rstrip("/") for uuid, path in json.loads(said.value).items()}
+        return {uuid: path.rstrip("/") for uuid, path in json.loads(response.value).items()}
 
     def work(self) -> Work:
         request = pb.QueryPlanStatusRequestProto()
-        said = self.connection.call(CLIENT_DATANODE, "queryDiskBalancerPlan", request, pb.QueryPlanStatusResponseProto)
-        items = [entry["workItem"] for entry in json.loads(said.currentStatus or "[]")]
+        response = self.connection.call(
+            CLIENT_DATANODE, "queryDiskBalancerPlan", request, pb.QueryPlanStatusResponseProto
+        )
+        items = [entry["workItem"] for entry in json.loads(response.currentStatus or "[]")]
         return Work(
-            id=said.planID,
-            name=said.planFile,
-            running=said.result == UNDER_WAY,
+            id=response.planID,
+            name=response.planFile,
+            running=response.result == UNDER_WAY,
             copied_bytes=sum(item.get("bytesCopied", 0) for item in items),
             error=next((item["errMsg"] for item in items if item.get("errMsg")), None),
         )
@@ -104,6 +109,6 @@ class Mover:
 
 @contextmanager
 def mover(datanode: Instance) -> Iterator[Mover]:
-    """That of a DataNode."""
+
     with connections.rpc(datanode, datanode.settings.ipc_port, timeout_s=CALL_S) as connection:
         yield Mover(connection)

@@ -1,4 +1,4 @@
-"""The NameNode's /fsck, and what its lines say."""
+"""Run the NameNode's /fsck, and parse its output."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from bdops.transport.hadoop.http import HttpServer
 
 
 def fsck(namenode: HttpServer, path: str, *options: str) -> Iterator[str]:
-    """The lines of `hdfs fsck PATH -OPTION ...`. Raises OperationFailed when fsck refuses.
+    """Yield the lines of `hdfs fsck PATH -OPTION ...`.
 
-    A standby answers 200 and says in the text that it cannot: that is a failure too.
+    Raises OperationFailed if fsck fails, as it does on a standby.
     """
     flags = "".join(f"&{quote(option)}=1" for option in options)
     return _lines(namenode, path, flags)
 
 
 def _lines(namenode: HttpServer, path: str, query: str) -> Iterator[str]:
-    answer = namenode.ask(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{query}").expect()
-    for line in answer.body.decode(errors="replace").split("\n"):
+    response = namenode.ask(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{query}").expect()
+    for line in response.body.decode(errors="replace").split("\n"):
         if problem := fsck_problem(line):
             raise OperationFailed(
                 f"fsck of {path} failed: {problem}",
                 where=namenode.where,
-                hint="ask the active NameNode: `bdops hdfs status` says which one that is",
+                hint="Use the active NameNode, which `bdops hdfs status` shows.",
                 code="HDFS_FSCK_FAILED",
             )
         yield line
 
 
 def fsck_problem(line: str) -> str | None:
-    """What went wrong, where this line of fsck's output says so: its exit is 200 whatever happens."""
+    """Return the line if it reports a failure. The HTTP status of fsck is always 200."""
     if line.startswith("Operation category ") or "StandbyException" in line:
         return line.strip()
     if line.startswith("Path '") and line.rstrip().endswith("does not exist"):
@@ -51,14 +51,14 @@ _REPLICA = re.compile(r"DatanodeInfoWithStorage\[([^,\]]+),[^\]]*\]\(([A-Z_ ]+)\
 
 
 def corrupt_copies(lines: Iterable[str]) -> dict[str, tuple[str, ...]]:
-    """Where fsck (with -files -blocks -replicaDetails) says that copies are corrupt: host:port by block."""
-    found = {}
+    """Return the DataNodes (host:port) with corrupt replicas by block, from `-files -blocks -replicaDetails`."""
+    locations = {}
     for line in lines:
         if block := _BLOCK.match(line):
             where = tuple(address for address, status in _REPLICA.findall(line) if status == "CORRUPT")
             if where:
-                found[block[1]] = where
-    return found
+                locations[block[1]] = where
+    return locations
 
 
 class BlockOwner(NamedTuple):

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from typing import IO
 
 from bdops.components.hdfs.client.namenode import ActiveNameNode
-from bdops.components.hdfs.collect import parse as beans
+from bdops.components.hdfs.collect import parse as jmx
 from bdops.errors import BdopsError, StateUnknown
 
 PREFIX = "bdops-metasave-"
@@ -86,7 +86,7 @@ def fetch(active: ActiveNameNode, *, max_blocks: int, timeout_s: float) -> Metas
         raise StateUnknown("the inventory allows no SSH to the NameNode's host")
     if (listed := _listed_blocks(active)) > max_blocks:
         raise StateUnknown(f"metasave would list {listed} blocks and hold the NameNode's lock for too long")
-    runtime, _ = active.http.bean(beans.RUNTIME)
+    runtime, _ = active.http.bean(jmx.RUNTIME)
     with tempfile.TemporaryFile() as copy:
         _download(active, runtime, copy, timeout_s)
         copy.seek(0)
@@ -99,12 +99,12 @@ def _listed_blocks(active: ActiveNameNode) -> int:
     return sum(c.low_redundancy + c.missing + c.corrupt + c.pending_deletion // 10 for c in counts if c)
 
 
-def _download(active: ActiveNameNode, runtime: beans.Bean, copy: IO[bytes], timeout_s: float) -> None:
+def _download(active: ActiveNameNode, runtime: jmx.Bean, copy: IO[bytes], timeout_s: float) -> None:
     from bdops.transport.services.managers import with_sudo  # A healthy cluster needs no SSH.
     from bdops.transport.ssh.pool import SshPool
 
     server, name = active.instance, PREFIX + secrets.token_hex(8)
-    directory, pid = beans.log_directory(runtime), str(runtime.get("Name")).partition("@")[0]
+    directory, pid = jmx.log_directory(runtime), str(runtime.get("Name")).partition("@")[0]
     path = posixpath.join(directory, name)
 
     def keep(stream: str, data: bytes) -> None:

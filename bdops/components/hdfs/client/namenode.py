@@ -1,4 +1,4 @@
-"""The NameNode's calls: HAServiceProtocol and ClientProtocol, typed; and a client of whichever is active."""
+"""Typed calls of a NameNode's HAServiceProtocol and ClientProtocol, and a client that follows the active NameNode."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ ADMIN_STATES: tuple[AdminState, ...] = (
 )  # fmt: skip
 ReportType = Literal["all", "live", "dead", "decommissioning", "entering_maintenance", "in_maintenance"]
 NOT_A_DIRECTORY = "(is not a directory)"
-"""In the AccessControlException for a path below a file (FSDirectory.resolvePath)."""
+"""The AccessControlException for a path below a file contains this text (FSDirectory.resolvePath)."""
 ROOT_START = b""
-"""`startAfter` of the first page of a listing."""
+"""This is the `startAfter` of the first page of a listing."""
 BATCHED_PATHS = 100
 """The default of dfs.batched.ls.limit."""
 LARGEST_BLOCK_LIST_BYTES = 1 << 30
@@ -42,7 +42,7 @@ LARGEST_BLOCK_LIST_BYTES = 1 << 30
 
 @dataclass(frozen=True, slots=True)
 class ServiceStatus:
-    """Who the NameNode says it is, and why it could not become active, if so."""
+    """A NameNode's HA state, and the reason if it is not ready to become active."""
 
     state: HaState
     ready: bool
@@ -51,7 +51,10 @@ class ServiceStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockStats:
-    """Counts of blocks. `corrupt`: with a corrupt replica; `missing`: with no good one left; None: not told."""
+    """The NameNode's block counts.
+
+    `corrupt` blocks have a corrupt replica, `missing` ones no good one. None is not reported.
+    """
 
     low_redundancy: int
     corrupt: int
@@ -64,7 +67,7 @@ class BlockStats:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataNodeReport:
-    """What a NameNode says of one DataNode. Times are the NameNode's clock, in ms since 1970; 0 is never."""
+    """A NameNode's report of one DataNode. Times are epoch milliseconds by the NameNode's clock; 0 means never."""
 
     address: str
     hostname: str
@@ -87,7 +90,7 @@ class DataNodeReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolumeReport:
-    """One storage of a DataNode as the NameNode knows it."""
+    """A NameNode's report of one DataNode volume."""
 
     uuid: str
     failed: bool
@@ -122,16 +125,16 @@ class NameNode:
         self.connection.close()
 
     def service_status(self) -> ServiceStatus:
-        """Its state; a NameNode without a standby is always the active one, and says so by an error."""
+        """Return the HA state. A NameNode without HA returns an error instead, and is always active."""
         try:
-            answer = self.connection.call(
+            response = self.connection.call(
                 HA_SERVICE, "getServiceStatus", pb.GetServiceStatusRequestProto(), pb.GetServiceStatusResponseProto
             )
         except RemoteError as e:
             if e.exception.endswith(".ServiceFailedException") and "HA for namenode is not enabled" in e.text:
                 return ServiceStatus("active", ready=True)
             raise
-        return ServiceStatus(HA_STATES[answer.state], answer.readyToBecomeActive, answer.notReadyReason or None)
+        return ServiceStatus(HA_STATES[response.state], response.readyToBecomeActive, response.notReadyReason or None)
 
     def in_safe_mode(self) -> bool:
         return self._safe_mode(pb.SAFEMODE_GET)
@@ -147,7 +150,7 @@ class NameNode:
         return self.connection.call(CLIENT, "setSafeMode", request, pb.SetSafeModeResponseProto).result
 
     def replicated_blocks(self) -> BlockStats:
-        """The counts; those of Hadoop 2 by its one call for all of the file system."""
+        """Return the block counts. Hadoop 2 has them only in its file system statistics."""
         try:
             return _stats(
                 self.connection.call(
@@ -160,17 +163,17 @@ class NameNode:
         except RemoteError as e:
             if not e.is_unknown_method:
                 raise
-        a = self.connection.call(CLIENT, "getFsStats", pb.GetFsStatusRequestProto(), pb.GetFsStatsResponseProto)
+        stats = self.connection.call(CLIENT, "getFsStats", pb.GetFsStatusRequestProto(), pb.GetFsStatsResponseProto)
         return BlockStats(
-            low_redundancy=a.under_replicated,
-            corrupt=a.corrupt_blocks,
-            missing=a.missing_blocks,
-            missing_rf1=a.missing_repl_one_blocks,
-            pending_deletion=a.pending_deletion_blocks,
+            low_redundancy=stats.under_replicated,
+            corrupt=stats.corrupt_blocks,
+            missing=stats.missing_blocks,
+            missing_rf1=stats.missing_repl_one_blocks,
+            pending_deletion=stats.pending_deletion_blocks,
         )
 
     def ec_block_groups(self) -> BlockStats | None:
-        """The counts of groups; None when this Hadoop is one without erasure coding (2.x)."""
+        """Return the counts of erasure-coded groups, or None on Hadoop 2."""
         try:
             return _stats(
                 self.connection.call(
@@ -186,18 +189,15 @@ class NameNode:
             raise
 
     def datanode_reports(self, kind: ReportType = "all") -> tuple[DataNodeReport, ...]:
-        """The DataNodes of a kind, with their volumes."""
+
         request = pb.GetDatanodeStorageReportRequestProto(type=pb.DatanodeReportTypeProto.Value(kind.upper()))
-        answer = self.connection.call(
+        response = self.connection.call(
             CLIENT, "getDatanodeStorageReport", request, pb.GetDatanodeStorageReportResponseProto
         )
-        return tuple(_report(r) for r in answer.datanodeStorageReports)
+        return tuple(_report(r) for r in response.datanodeStorageReports)
 
     def corrupt_files(self, path: str = "/") -> Iterator[str]:
-        """Paths of the files with a block that has no good replica left, a page (100 by default) a call.
-
-        A file with several such blocks comes several times.
-        """
+        """Yield the file of each block that has no good replica, with one call per page (100 by default)."""
         cookie: str | None = None
         while True:
             request = pb.ListCorruptFileBlocksRequestProto(path=path, cookie=cookie)
@@ -218,20 +218,22 @@ class NameNode:
     def open_file_entries(self, path: str = "/") -> Iterator[pb.OpenFilesBatchResponseProto]:
         """Return the inode IDs and paths of the files under a path that are being written.
 
-        A page (`dfs.namenode.list.openfiles.num.responses`) a call: HDFS-10480. Needs superuser rights, as the counts
-        of DataNodes do.
+        This needs superuser privileges, and makes one call per `dfs.namenode.list.openfiles.num.responses` files.
         """
         previous = 0
         while True:
             request = pb.ListOpenFilesRequestProto(id=previous, types=[pb.ALL_OPEN_FILES], path=path)
-            answer = self.connection.call(CLIENT, "listOpenFiles", request, pb.ListOpenFilesResponseProto)
-            yield from answer.entries
-            if not answer.hasMore or not answer.entries:
+            response = self.connection.call(CLIENT, "listOpenFiles", request, pb.ListOpenFilesResponseProto)
+            yield from response.entries
+            if not response.hasMore or not response.entries:
                 return
-            previous = answer.entries[-1].id
+            previous = response.entries[-1].id
 
     def listing(self, path: str, *, with_blocks: bool = False) -> Iterator[FileEntry]:
-        """A directory's entries (or the file itself), a page (`dfs.ls.limit`, 1000) a call; none if it is not there."""
+        """Yield a directory's entries or the file itself, with one call per `dfs.ls.limit`.
+
+        A missing path yields nothing.
+        """
         start = ROOT_START
         while True:
             page = self.listing_page(path, start, with_blocks=with_blocks)
@@ -247,12 +249,12 @@ class NameNode:
         """Return the entries after a name. Return None if the path is gone, also if a file has replaced its parent."""
         request = pb.GetListingRequestProto(src=path, startAfter=after, needLocation=with_blocks)
         try:
-            answer = self.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
+            response = self.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
         except NotAuthorised as e:
             if NOT_A_DIRECTORY in e.message:
                 return None
             raise
-        return answer.dirList if answer.HasField("dirList") else None
+        return response.dirList if response.HasField("dirList") else None
 
     def located_files(self, paths: Iterable[str]) -> Iterator[tuple[str, FileEntry]]:
         """Return these files with their blocks, 100 per call. Paths that are not files are left out."""
@@ -260,7 +262,7 @@ class NameNode:
         while batch := list(islice(remaining, BATCHED_PATHS)):
             try:
                 entries = list(self._batched_listing(batch))
-            except RemoteError as e:  # Hadoop before 3.3, or a lower limit
+            except RemoteError as e:  # Hadoop is older than 3.3, or has a lower limit.
                 if e.is_standby:
                     raise
                 entries = [(p, first) for p in batch for first in islice(self.listing(p, with_blocks=True), 1)]
@@ -270,15 +272,15 @@ class NameNode:
         start = ROOT_START
         while True:
             request = pb.GetBatchedListingRequestProto(paths=paths, startAfter=start, needLocation=True)
-            answer = self.connection.call(CLIENT, "getBatchedListing", request, pb.GetBatchedListingResponseProto)
-            for listing in answer.listings:
+            response = self.connection.call(CLIENT, "getBatchedListing", request, pb.GetBatchedListingResponseProto)
+            for listing in response.listings:
                 error = listing.exception
                 if error.className and not error.className.endswith(".FileNotFoundException"):
                     raise RemoteError(error.className, error.message, where=self.connection.where)
                 yield from ((paths[listing.parentIdx], _entry(entry)) for entry in listing.partialListing[:1])
-            if not answer.hasMore:
+            if not response.hasMore:
                 return
-            start = answer.startAfter
+            start = response.startAfter
 
     def blocks_on(self, uuid: str, address: str, port: int) -> Sequence[pb.BlockWithLocationsProto]:
         """Return the complete blocks of a DataNode, of any size. `node_survey` describes what the NameNode omits."""
@@ -286,9 +288,9 @@ class NameNode:
             ipAddr=address, hostName=address, datanodeUuid=uuid, xferPort=port, infoPort=0, ipcPort=0
         )
         request = pb.GetBlocksRequestProto(datanode=datanode, size=2**63 - 1, minBlockSize=0)
-        answer = pb.GetBlocksResponseProto
+        response = pb.GetBlocksResponseProto
         return self.connection.call(
-            NAMENODE, "getBlocks", request, answer, max_bytes=LARGEST_BLOCK_LIST_BYTES
+            NAMENODE, "getBlocks", request, response, max_bytes=LARGEST_BLOCK_LIST_BYTES
         ).blocks.blocks
 
     def meta_save(self, name: str) -> None:
@@ -296,7 +298,7 @@ class NameNode:
         self.connection.call(CLIENT, "metaSave", pb.MetaSaveRequestProto(filename=name), pb.EmptyResponseProto)
 
     def quota_use(self, path: str) -> pb.QuotaUsageProto:
-        """What a directory has of its quotas. Of one without any the NameNode counts all that is below (HDFS-8898).
+        """Return a directory's quota usage. Without a quota, the NameNode counts the whole subtree (HDFS-8898).
 
         Raises StateUnknown before Hadoop 2.8, which would always count.
         """
@@ -307,29 +309,29 @@ class NameNode:
             if not e.is_unknown_method:
                 raise
         count = command("hdfs dfs -count -q -h", literal(path))
-        raise StateUnknown(f"this Hadoop tells quotas only by counting all files: `{count}`")
+        raise StateUnknown(f"this Hadoop version reports quotas only by counting all files: `{count}`")
 
     def block_bytes(self) -> int:
-        """What a whole block takes with all its copies, by the NameNode's defaults. A client may choose others."""
+        """Return the size of a full block with all replicas, by the NameNode's defaults."""
         request = pb.GetServerDefaultsRequestProto()
-        answer = self.connection.call(CLIENT, "getServerDefaults", request, pb.GetServerDefaultsResponseProto)
-        return answer.serverDefaults.blockSize * answer.serverDefaults.replication
+        response = self.connection.call(CLIENT, "getServerDefaults", request, pb.GetServerDefaultsResponseProto)
+        return response.serverDefaults.blockSize * response.serverDefaults.replication
 
     def exists(self, path: str) -> bool:
-        answer = self.connection.call(
+        response = self.connection.call(
             CLIENT, "getFileInfo", pb.GetFileInfoRequestProto(src=path), pb.GetFileInfoResponseProto
         )
-        return answer.HasField("fs")
+        return response.HasField("fs")
 
     def is_open(self, path: str) -> bool:
-        """Whether there is such a file, and its writer has not closed it."""
+        """Return whether the file exists and is open for writing."""
         return any(e.located is not None and e.located.underConstruction for e in self.listing(path, with_blocks=True))
 
     def block_locations(self, path: str) -> pb.LocatedBlocksProto | None:
-        """A file's blocks and where they are; None when there is no such file."""
+        """Return a file's blocks and their locations, or None if it does not exist."""
         request = pb.GetBlockLocationsRequestProto(src=path, offset=0, length=2**63 - 1)
-        answer = self.connection.call(CLIENT, "getBlockLocations", request, pb.GetBlockLocationsResponseProto)
-        return answer.locations if answer.HasField("locations") else None
+        response = self.connection.call(CLIENT, "getBlockLocations", request, pb.GetBlockLocationsResponseProto)
+        return response.locations if response.HasField("locations") else None
 
     def save_namespace(self, *, timeout_s: float) -> None:
         """Write a checkpoint; the NameNode must be in safe mode."""
@@ -338,24 +340,24 @@ class NameNode:
         )
 
     def roll_edits(self) -> int:
-        """Begin a new edit log segment, in which lagging JournalNodes take part again; its first transaction id."""
-        answer = self.connection.call(CLIENT, "rollEdits", pb.RollEditsRequestProto(), pb.RollEditsResponseProto)
-        return answer.newSegmentTxId
+        """Start a new edit log segment, which lagging JournalNodes rejoin. Return its first transaction ID."""
+        response = self.connection.call(CLIENT, "rollEdits", pb.RollEditsRequestProto(), pb.RollEditsResponseProto)
+        return response.newSegmentTxId
 
     def refresh_nodes(self) -> None:
         """Read the include and exclude files again."""
         self.connection.call(CLIENT, "refreshNodes", pb.RefreshNodesRequestProto(), pb.RefreshNodesResponseProto)
 
     def set_balancer_bandwidth(self, bytes_per_s: int) -> None:
-        """What each DataNode may use for balancing, until it starts again; it hears of it with its next heartbeat."""
+        """Set each DataNode's balancer bandwidth, from its next heartbeat until it restarts."""
         request = pb.SetBalancerBandwidthRequestProto(bandwidth=bytes_per_s)
         self.connection.call(CLIENT, "setBalancerBandwidth", request, pb.SetBalancerBandwidthResponseProto)
 
     def rolling_upgrade(self) -> pb.RollingUpgradeInfoProto | None:
-        """The rolling upgrade that is under way; None when there is none."""
+        """Return the rolling upgrade in progress, or None."""
         request = pb.RollingUpgradeRequestProto(action=pb.RollingUpgradeActionProto.QUERY)
-        answer = self.connection.call(CLIENT, "rollingUpgrade", request, pb.RollingUpgradeResponseProto)
-        return answer.rollingUpgradeInfo if answer.HasField("rollingUpgradeInfo") else None
+        response = self.connection.call(CLIENT, "rollingUpgrade", request, pb.RollingUpgradeResponseProto)
+        return response.rollingUpgradeInfo if response.HasField("rollingUpgradeInfo") else None
 
     def enable_ec_policy(self, name: str) -> None:
         request = pb.EnableErasureCodingPolicyRequestProto(ecPolicyName=name)
@@ -378,10 +380,7 @@ class ActiveNameNode:
 
 @dataclass
 class Nameservice:
-    """The NameNodes of one nameservice by id; `on_active` makes a call on whichever is active.
-
-    Which one that is is asked once and again when the server says that it is so no longer.
-    """
+    """The NameNodes of one nameservice by ID. The active one is looked up once, and again after a failover."""
 
     namenodes: Mapping[str, NameNode]
     failover: Failover = field(default_factory=Failover)
@@ -392,30 +391,30 @@ class Nameservice:
             server.close()
 
     def active(self) -> str:
-        """The id of the active NameNode.
+        """Return the ID of the active NameNode.
 
-        Raises StateUnknown when there is none, with what each one said; NotAuthorised when none of them lets us in.
+        Raises StateUnknown when there is none, and NotAuthorised when all reject the credentials.
         """
-        said: dict[str, str] = {}
+        states: dict[str, str] = {}
         refused: list[NotAuthorised] = []
         for name in self.failover.order(self.namenodes):
             try:
                 with self.failover.trying(name):
-                    said[name] = self.namenodes[name].service_status().state
+                    states[name] = self.namenodes[name].service_status().state
             except BdopsError as e:
-                said[name] = e.message
+                states[name] = e.message
                 refused += [e] if isinstance(e, NotAuthorised) else []
                 continue
-            if said[name] == "active":
+            if states[name] == "active":
                 self._active = name
                 return name
-        if refused and len(refused) == len(said):
+        if refused and len(refused) == len(states):
             raise refused[0]
-        words = "; ".join(f"{name}: {said[name]}" for name in self.namenodes)
-        raise StateUnknown(f"no NameNode is active ({words})", code="HDFS_NO_ACTIVE")
+        summary = "; ".join(f"{name}: {states[name]}" for name in self.namenodes)
+        raise StateUnknown(f"no NameNode is active ({summary})", code="HDFS_NO_ACTIVE")
 
     def on_active(self, call: Callable[[NameNode], T]) -> T:
-        """Make a call on the active NameNode; once more on the other one after a failover in between."""
+        """Make a call on the active NameNode, and retry it once after a failover."""
         name = self._active or self.active()
         try:
             with self.failover.trying(name):
@@ -428,18 +427,20 @@ class Nameservice:
         return call(self.namenodes[self.active()])
 
 
-def _stats(a: pb.GetFsReplicatedBlockStatsResponseProto | pb.GetFsECBlockGroupStatsResponseProto) -> BlockStats:
-    """The counts of one kind. What an older Hadoop leaves out is None, and not 0."""
-    badly = a.badly_distributed_blocks if a.HasField("badly_distributed_blocks") else None
-    highest = a.highest_prio_low_redundancy_blocks if a.HasField("highest_prio_low_redundancy_blocks") else None
+def _stats(stats: pb.GetFsReplicatedBlockStatsResponseProto | pb.GetFsECBlockGroupStatsResponseProto) -> BlockStats:
+    """Convert the counts. A count that an older Hadoop omits becomes None, not 0."""
+    misplaced = stats.badly_distributed_blocks if stats.HasField("badly_distributed_blocks") else None
+    highest = stats.highest_prio_low_redundancy_blocks if stats.HasField("highest_prio_low_redundancy_blocks") else None
     return BlockStats(
-        low_redundancy=a.low_redundancy,
-        corrupt=a.corrupt_blocks,
-        missing=a.missing_blocks,
-        missing_rf1=a.missing_repl_one_blocks if isinstance(a, pb.GetFsReplicatedBlockStatsResponseProto) else 0,
-        pending_deletion=a.pending_deletion_blocks,
+        low_redundancy=stats.low_redundancy,
+        corrupt=stats.corrupt_blocks,
+        missing=stats.missing_blocks,
+        missing_rf1=stats.missing_repl_one_blocks
+        if isinstance(stats, pb.GetFsReplicatedBlockStatsResponseProto)
+        else 0,
+        pending_deletion=stats.pending_deletion_blocks,
         highest_priority=highest,
-        badly_distributed=badly,
+        badly_distributed=misplaced,
     )
 
 
@@ -461,7 +462,7 @@ def _report(r: pb.DatanodeStorageReportProto) -> DataNodeReport:
         last_contact_ms=d.lastUpdate,
         last_block_report_ms=d.lastBlockReportTime,
         version=d.softwareVersion,
-        # Java's int, sent as one without a sign: see `source.await_heartbeat` for why it can be below zero.
+        # This Java int is sent unsigned. `connect.await_heartbeat` explains why it can be negative.
         transfers=c_int32(d.xceiverCount).value if d.HasField("xceiverCount") else None,
         volumes=tuple(
             VolumeReport(

@@ -1,4 +1,4 @@
-"""The calls of the other servers: failover controllers, DataNodes, JournalNodes; and those that reconfigure one."""
+"""The RPC calls of failover controllers, DataNodes and JournalNodes, and the reconfiguration protocol."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ QJOURNAL = Protocol("org.apache.hadoop.hdfs.qjournal.protocol.QJournalProtocol")
 
 @dataclass
 class FailoverController:
-    """A ZKFC. It offers no status: that it answers is asked by the versions of its protocol."""
+    """A ZKFC. It has no status call, so `versions` serves as the liveness probe."""
 
     connection: Connection
 
@@ -24,7 +24,7 @@ class FailoverController:
         return self.connection.versions(ZKFC)
 
     def graceful_failover(self, *, timeout_s: float) -> None:
-        """Make the NameNode of *this* controller the active one; returns when it is."""
+        """Make this controller's NameNode active, and return when it is."""
         self.connection.call(
             ZKFC,
             "gracefulFailover",
@@ -36,7 +36,7 @@ class FailoverController:
 
 @dataclass(frozen=True, slots=True)
 class DataNodeInfo:
-    """What a DataNode says of itself. `config_version` changes when its configuration is reloaded."""
+    """A DataNode's own report. `config_version` changes when its configuration is reloaded."""
 
     version: str
     config_version: str
@@ -50,38 +50,41 @@ class DataNodeServer:
     connection: Connection
 
     def info(self) -> DataNodeInfo:
-        answer = self.connection.call(
+        response = self.connection.call(
             CLIENT_DATANODE, "getDatanodeInfo", pb.GetDatanodeInfoRequestProto(), pb.GetDatanodeInfoResponseProto
         ).localInfo
-        return DataNodeInfo(answer.softwareVersion, answer.configVersion, answer.uptime)
+        return DataNodeInfo(response.softwareVersion, response.configVersion, response.uptime)
 
     def balancer_bandwidth(self) -> int:
-        """What it may use for balancing now, in bytes a second."""
+        """Return the current balancer bandwidth in bytes per second."""
         request = pb.GetBalancerBandwidthRequestProto()
         return self.connection.call(
             CLIENT_DATANODE, "getBalancerBandwidth", request, pb.GetBalancerBandwidthResponseProto
         ).bandwidth
 
     def volume_paths(self) -> tuple[str, ...]:
-        """The data folders that it uses now: none that has failed. From Hadoop 3 on."""
+        """Return the data directories in use, without failed ones. This needs Hadoop 3."""
         request = pb.GetVolumeReportRequestProto()
-        answer = self.connection.call(CLIENT_DATANODE, "getVolumeReport", request, pb.GetVolumeReportResponseProto)
-        return tuple(v.path.rstrip("/") for v in answer.volumeInfo)
+        response = self.connection.call(CLIENT_DATANODE, "getVolumeReport", request, pb.GetVolumeReportResponseProto)
+        return tuple(v.path.rstrip("/") for v in response.volumeInfo)
 
     def shutdown(self, *, for_upgrade: bool) -> None:
-        """Stop it. `for_upgrade` tells writers that it will be back soon, so that they wait for it."""
+        """Stop the DataNode. With `for_upgrade`, it asks its writers to wait for its restart."""
         request = pb.ShutdownDatanodeRequestProto(forUpgrade=for_upgrade)
         self.connection.call(CLIENT_DATANODE, "shutdownDatanode", request, pb.ShutdownDatanodeResponseProto)
 
     def trigger_block_report(self, *, incremental: bool = False) -> None:
-        """Report its blocks to the NameNodes now."""
+
         request = pb.TriggerBlockReportRequestProto(incremental=incremental)
         self.connection.call(CLIENT_DATANODE, "triggerBlockReport", request, pb.TriggerBlockReportResponseProto)
 
 
 @dataclass(frozen=True, slots=True)
 class Reconfigured:
-    """A server's last reading of its files, begun at `began_ms` by its clock (0: never). `errors` are by key."""
+    """The status of a server's last reconfiguration.
+
+    `began_ms` is by its clock, and 0 for never. `errors` are by key.
+    """
 
     began_ms: int
     ended: bool
@@ -90,25 +93,30 @@ class Reconfigured:
 
 @dataclass
 class Reconfiguration:
-    """`hdfs dfsadmin -reconfig`, of a NameNode or a DataNode."""
+    """The calls of `hdfs dfsadmin -reconfig` on a NameNode or DataNode."""
 
     connection: Connection
 
     def keys(self) -> frozenset[str]:
-        """What it can take anew while it runs."""
-        request, answer = pb.ListReconfigurablePropertiesRequestProto(), pb.ListReconfigurablePropertiesResponseProto
-        return frozenset(self.connection.call(RECONFIGURATION, "listReconfigurableProperties", request, answer).name)
+        """Return the keys that the server can change without a restart."""
+        request, response_type = (
+            pb.ListReconfigurablePropertiesRequestProto(),
+            pb.ListReconfigurablePropertiesResponseProto,
+        )
+        return frozenset(
+            self.connection.call(RECONFIGURATION, "listReconfigurableProperties", request, response_type).name
+        )
 
     def start(self) -> None:
-        """Have it read its files again, in the background."""
-        request, answer = pb.StartReconfigurationRequestProto(), pb.StartReconfigurationResponseProto
-        self.connection.call(RECONFIGURATION, "startReconfiguration", request, answer)
+        """Have the server reload its configuration in the background."""
+        request, response_type = pb.StartReconfigurationRequestProto(), pb.StartReconfigurationResponseProto
+        self.connection.call(RECONFIGURATION, "startReconfiguration", request, response_type)
 
     def last(self) -> Reconfigured:
-        request, answer = pb.GetReconfigurationStatusRequestProto(), pb.GetReconfigurationStatusResponseProto
-        said = self.connection.call(RECONFIGURATION, "getReconfigurationStatus", request, answer)
-        errors = {c.name: c.errorMessage.strip().splitlines()[0] for c in said.changes if c.errorMessage.strip()}
-        return Reconfigured(said.startTime, ended=not said.startTime or bool(said.endTime), errors=errors)
+        request, response_type = pb.GetReconfigurationStatusRequestProto(), pb.GetReconfigurationStatusResponseProto
+        status = self.connection.call(RECONFIGURATION, "getReconfigurationStatus", request, response_type)
+        errors = {c.name: c.errorMessage.strip().splitlines()[0] for c in status.changes if c.errorMessage.strip()}
+        return Reconfigured(status.startTime, ended=not status.startTime or bool(status.endTime), errors=errors)
 
 
 @dataclass
@@ -121,7 +129,7 @@ class JournalServer:
         return self.connection.versions(QJOURNAL)
 
     def promised_epoch(self, journal: str) -> int:
-        """The epoch of the writer that it promised to obey. Raises RemoteError when it does not have the journal."""
+        """Return the epoch of the writer that the JournalNode accepts. Raises RemoteError if it lacks the journal."""
         request = pb.GetJournalStateRequestProto(jid=pb.JournalIdProto(identifier=journal), nameServiceId=journal)
         return self.connection.call(
             QJOURNAL, "getJournalState", request, pb.GetJournalStateResponseProto

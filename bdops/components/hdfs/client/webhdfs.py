@@ -1,4 +1,4 @@
-"""Files in HDFS by WebHDFS: their checksums, and the contents of small ones. The NameNode sends us to a DataNode."""
+"""Read, write and checksum files through WebHDFS. The NameNode redirects each request to a DataNode."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from bdops.transport.http_errors import HttpFailed, body_excerpt
 
 TIMEOUT_S = 60.0
 LONGEST_ANSWER = 1 << 20
-"""Of those that are no file."""
+"""This limits responses other than file contents."""
 
 
 @dataclass(frozen=True, slots=True)
 class Checksum:
-    """A file's checksum. Two are to be compared only if the algorithm is the same: it names the sizes of blocks."""
+    """A file's checksum. Checksums are comparable only with the same algorithm, whose name includes the block size."""
 
     algorithm: str
     value: str
@@ -35,9 +35,9 @@ class Checksum:
 
 @dataclass(frozen=True, slots=True)
 class WebFiles:
-    """The NameNodes' web servers, each to be opened, and who asks.
+    """A WebHDFS client for a nameservice.
 
-    `addresses` are those of DataNodes by the names that NameNodes have for them, which this machine need not know.
+    `addresses` maps the NameNodes' names for DataNodes to addresses, because this machine may not resolve those names.
     """
 
     namenodes: tuple[Callable[[], HttpServer], ...]
@@ -53,38 +53,35 @@ class WebFiles:
         return cls(namenodes, deployment.settings.user, names)
 
     def versions(self) -> tuple[str, ...]:
-        """Which Hadoop the NameNodes are, as far as they answer."""
-        found = []
+        """Return the Hadoop versions of the NameNodes that respond."""
+        versions = []
         for opened in self.namenodes:
             with suppress(BdopsError), opened() as namenode:
                 info, _ = namenode.bean(parse.NAMENODE_INFO)
-                found.append(str(info.get("SoftwareVersion") or ""))
-        return tuple(found)
+                versions.append(str(info.get("SoftwareVersion") or ""))
+        return tuple(versions)
 
     def checksum(self, path: str) -> Checksum | None:
-        """Computed by a DataNode from the checksums of the blocks. None for a file that is open for writing.
-
-        Raises OperationFailed, Unreachable.
-        """
+        """Return a file's checksum, or None if it is open for writing. Raises OperationFailed or Unreachable."""
         try:
             namenode, location = self.on_active("GET", path, {"op": "GETFILECHECKSUM"}, expected=307)
             server, target = namenode.sent_to(location.headers["Location"], self.addresses)
             with server:
-                answer = server.ask(target)
-            if answer.status != 200:
-                raise _failure("GET", path, server.where, answer.status, answer.body)
-            found = json.loads(answer.body)["FileChecksum"]
+                response = server.ask(target)
+            if response.status != 200:
+                raise _failure("GET", path, server.where, response.status, response.body)
+            checksum = json.loads(response.body)["FileChecksum"]
         except OperationFailed as e:
             if "is under construction" in e.message:
                 return None
             raise
-        return Checksum(found["algorithm"], found["bytes"])
+        return Checksum(checksum["algorithm"], checksum["bytes"])
 
     def read(self, path: str) -> Iterator[bytes]:
-        """A file's content as it comes; the DataNode checks its checksums. Raises OperationFailed, Unreachable."""
-        with self._by_datanode("GET", path, {"op": "OPEN"}) as answer:
+        """Stream a file's content, which the DataNode verifies. Raises OperationFailed or Unreachable."""
+        with self._by_datanode("GET", path, {"op": "OPEN"}) as response:
             try:
-                yield from at_minimum_rate(answer.pieces(), grace_s=2 * request_timeout(TIMEOUT_S), where=path)
+                yield from at_minimum_rate(response.pieces(), grace_s=2 * request_timeout(TIMEOUT_S), where=path)
             except HttpFailed as e:
                 raise OperationFailed(f"{path} cannot be read: {e.message}", code="HDFS_READ_FAILED") from None
 
@@ -98,9 +95,9 @@ class WebFiles:
         replication: int,
         overwrite: bool = False,
     ) -> None:
-        """Create a file, in a directory that is there unless it may `overwrite`. Raises OperationFailed, Unreachable.
+        """Create a file. Its directory must exist, unless `overwrite` is set. Raises OperationFailed or Unreachable.
 
-        The DataNode may do it after this has failed: it tries for as long as it finds no NameNode.
+        The file may still appear after a failure, because the DataNode retries for as long as it finds no NameNode.
         """
         options: dict[str, Any] = {
             "op": "CREATE", "overwrite": str(overwrite).lower(), "createparent": str(overwrite).lower(),
@@ -109,8 +106,8 @@ class WebFiles:
         if block_bytes:
             options["blocksize"] = block_bytes
         headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size_bytes)}
-        with self._by_datanode("PUT", path, options, body=parts, headers=headers, expected=201) as answer:
-            answer.read(LONGEST_ANSWER)
+        with self._by_datanode("PUT", path, options, body=parts, headers=headers, expected=201) as response:
+            response.read(LONGEST_ANSWER)
 
     @contextmanager
     def _by_datanode(
@@ -123,39 +120,39 @@ class WebFiles:
         headers: Mapping[str, str] | None = None,
         expected: int = 200,
     ) -> Iterator[Response]:
-        """The answer of the DataNode that the active NameNode names."""
+        """Follow the active NameNode's redirect, and yield the DataNode's response."""
         namenode, location = self.on_active(method, path, options, expected=307)
         server, target = namenode.sent_to(location.headers["Location"], self.addresses)
-        with server, server.stream(target, method=method, body=body, headers=headers) as answer:
-            if answer.status != expected:
-                raise _failure(method, path, server.where, answer.status, answer.read(LONGEST_ANSWER))
-            yield answer
+        with server, server.stream(target, method=method, body=body, headers=headers) as response:
+            if response.status != expected:
+                raise _failure(method, path, server.where, response.status, response.read(LONGEST_ANSWER))
+            yield response
 
     def on_active(
         self, method: str, path: str, options: Mapping[str, Any], *, expected: int = 200
     ) -> tuple[Http, Response]:
-        """The active NameNode, and its answer. Raises OperationFailed, and StateUnknown when none is active."""
+        """Return the active NameNode and its response. Raises OperationFailed, or StateUnknown when none is active."""
         query = urlencode({**options, "user.name": self.user})
-        said: list[str] = []
+        failures: list[str] = []
         for opened in self._failover.order(self.namenodes):
             with opened() as namenode:
                 try:
                     with self._failover.trying(opened):
-                        answer = namenode.ask(f"/webhdfs/v1{quote(path)}?{query}", method=method)
+                        response = namenode.ask(f"/webhdfs/v1{quote(path)}?{query}", method=method)
                 except HttpFailed as e:
-                    said.append(f"{namenode.where}: {e.message}")
+                    failures.append(f"{namenode.where}: {e.message}")
                     continue
-            if answer.status == expected:
-                return namenode, answer
-            error = _failure(method, path, namenode.where, answer.status, answer.body)
+            if response.status == expected:
+                return namenode, response
+            error = _failure(method, path, namenode.where, response.status, response.body)
             if error.code != "HDFS_STANDBY":
                 raise error
-            said.append(f"{namenode.where}: standby")
-        raise StateUnknown(f"no NameNode is active ({'; '.join(said)})", code="HDFS_NO_ACTIVE")
+            failures.append(f"{namenode.where}: standby")
+        raise StateUnknown(f"no NameNode is active ({'; '.join(failures)})", code="HDFS_NO_ACTIVE")
 
 
 def _failure(method: str, path: str, where: str, status: int, body: bytes) -> OperationFailed:
-    """What the server says is wrong, by the exception in its answer."""
+    """Convert the exception in an error response."""
     try:
         remote = json.loads(body)["RemoteException"]
         why = f"{remote['exception']}: {str(remote['message']).splitlines()[0]}"
@@ -166,17 +163,14 @@ def _failure(method: str, path: str, where: str, status: int, body: bytes) -> Op
 
 
 def is_open(instance: Instance, *, timeout_s: float, until: float | None = None) -> bool | None:
-    """Whether a NameNode's WebHDFS lets in somebody without a ticket, who says that he is the superuser.
-
-    None when it does not answer.
-    """
+    """Return whether WebHDFS accepts the superuser's name without a Kerberos ticket, or None without a response."""
     s = instance.settings
     try:
-        with Http(instance.host.address, s.http_port, timeout_s=timeout_s, tls=s.web_tls, until=until) as anybody:
-            answer = anybody.ask(f"/webhdfs/v1/?op=GETFILESTATUS&user.name={quote(s.user)}")
+        with Http(instance.host.address, s.http_port, timeout_s=timeout_s, tls=s.web_tls, until=until) as anonymous:
+            response = anonymous.ask(f"/webhdfs/v1/?op=GETFILESTATUS&user.name={quote(s.user)}")
     except BdopsError:
         return None
-    # A standby, and one that starts, refuse the question, and not the caller: he is in.
-    if answer.status == 200 or any(word in answer.body for word in (b"StandbyException", b"RetriableException")):
+    # A standby or a starting NameNode rejects the operation only after it has accepted the caller.
+    if response.status == 200 or any(word in response.body for word in (b"StandbyException", b"RetriableException")):
         return True
-    return None if answer.status >= 500 else False
+    return None if response.status >= 500 else False

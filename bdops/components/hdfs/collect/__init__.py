@@ -1,0 +1,1 @@
+"""Collect the state of a nameservice from its servers."""

@@ -1,4 +1,4 @@
-"""What only the active NameNode knows, reading by reading."""
+"""Collect the state fields that only the active NameNode can provide."""
 
 from __future__ import annotations
 
@@ -39,19 +39,19 @@ from bdops.components.hdfs.state import (
 from bdops.errors import BdopsError, StateUnknown
 
 FSCKED_FILES = 20
-"""How many files in trouble fsck is asked about, to learn which of their copies are corrupt."""
+"""At most this many degraded files are passed to fsck to locate their corrupt replicas."""
 
 
 NO_QUOTA = 2**63 - 1
-"""From here on it is no quota: the largest one, which `/` has, and -1, which travels without its sign."""
+"""Values from here on mean no quota: the maximum, which `/` has, and -1, which is sent unsigned."""
 
 OPEN_FILES = 1000
-"""How many open files are looked at, a call for each, to learn whose copies may merely be stale."""
+"""At most this many open files are examined for stale replicas, with one call each."""
 
 
 @dataclass(frozen=True, slots=True)
 class ActiveSource:
-    """The active NameNode as a source of readings: a method for each, given the readings before it.
+    """Has one method per state field, which receives the fields that were collected before it.
 
     `base` is the state so far. `stopping` are the instances that a safety check is about; None stands for any.
     """
@@ -139,13 +139,13 @@ class ActiveSource:
         counts = self._known_counts(before)
         if counts and not any(c.corrupt for c in counts):
             return OpenBlocks(blocks=())
-        found: list[BlockState] = []
+        blocks: list[BlockState] = []
         for number, path in enumerate(self.namenode.open_files()):
             if number >= OPEN_FILES or time.monotonic() > self.scan_until:
-                return OpenBlocks(blocks=tuple(found), complete=False)
+                return OpenBlocks(blocks=tuple(blocks), complete=False)
             if block := block_being_written(self.namenode, path):
-                found.append(block)
-        return OpenBlocks(blocks=tuple(found))
+                blocks.append(block)
+        return OpenBlocks(blocks=tuple(blocks))
 
     def degraded_blocks(self, before: dict[str, Any]) -> DegradedBlocks:
         """Name the blocks behind the counts. Only a small namespace is listed for that."""
@@ -169,30 +169,30 @@ class ActiveSource:
 
     def _from_listing(self) -> DegradedBlocks:
         scanned = Scanned(skip_healthy=True)
-        found: list[BlockState] = []
+        blocks: list[BlockState] = []
         complete = False
         for block in all_blocks(self.namenode, "/", scanned, self.scan_until):
             if block.missing or block.under_replicated:
-                found.append(block)
-            full = len(found) >= self.settings.named_objects or scanned.files >= self.settings.scanned_files
+                blocks.append(block)
+            full = len(blocks) >= self.settings.named_objects or scanned.files >= self.settings.scanned_files
             if full or time.monotonic() > self.scan_until:
                 break
         else:
             complete = not scanned.unseen
-        return DegradedBlocks(blocks=tuple(found), scanned_files=scanned.files, complete=complete)
+        return DegradedBlocks(blocks=tuple(blocks), scanned_files=scanned.files, complete=complete)
 
     def _known_counts(self, readings: dict[str, Any]) -> list[BlockCounts]:
-        """The counts of blocks and of groups, where both are known: in safe mode they may be zero for no reason."""
+        """Return the counts of blocks and groups if both are known. In safe mode they are meaningless."""
         counts = [readings.get("replicated_blocks"), readings.get("ec_groups")]
         return [c for c in counts if c] if all(counts) and not self.safe_mode else []
 
     def _with_corrupt_copies(self, blocks: list[BlockState]) -> list[BlockState]:
-        """The blocks with where their corrupt copies are, which fsck alone tells: for the first few files."""
+        """Add the locations of corrupt replicas, which only fsck reports, for the first few files."""
         where: dict[str, tuple[str, ...]] = {}
         for file in islice(dict.fromkeys(b.file for b in blocks), FSCKED_FILES):
             if time.monotonic() > self.scan_until:
                 break
-            with suppress(BdopsError):  # the counts and names are known without
+            with suppress(BdopsError):  # The counts and names are useful without the locations.
                 where |= corrupt_copies(fsck(self.active.http, file, "files", "blocks", "replicadetails"))
         return [replace(b, corrupt_on=where[b.block]) if b.block in where else b for b in blocks]
 
@@ -200,7 +200,7 @@ class ActiveSource:
 def datanode_state(
     report: DataNodeReport, facts: parse.NodeFacts | None, now_ms: float, *, live: bool
 ) -> DataNodeState:
-    """A DataNode from the RPC report, and from JMX what that does not say. `now_ms` is the NameNode's clock."""
+    """Combine a DataNode's RPC report with its JMX facts. `now_ms` is the NameNode's clock."""
     failed = tuple(v for v in report.volumes if v.failed)
     age_s = max(0.0, (now_ms - report.last_contact_ms) / 1000) if report.last_contact_ms else None
     reported_ms = report.last_block_report_ms
@@ -239,13 +239,13 @@ def datanode_state(
 
 
 def read_quota(namenode: NameNode, path: str) -> QuotaUse:
-    """A directory's use of its quotas, and what a new block takes of them. Raises what the NameNode's calls do."""
+    """Return a directory's quota usage, and how much of it a new block takes."""
     use = quota_use(path, namenode.quota_use(path))
     return use if use.space_quota_bytes is None else replace(use, block_bytes=namenode.block_bytes())
 
 
 def quota_use(path: str, use: pb.QuotaUsageProto) -> QuotaUse:
-    """What the NameNode has said of a directory."""
+
     return QuotaUse(
         path=path,
         names=use.fileAndDirectoryCount,

@@ -1,4 +1,4 @@
-"""Reading a live nameservice into an HdfsState: all servers at once, one RPC and one HTTP connection each."""
+"""Collect the state of a live nameservice from all servers in parallel, with one RPC and one HTTP connection each."""
 
 from __future__ import annotations
 
@@ -10,20 +10,19 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
-from bdops.collect.parallel import addresses_of, describe_error, read_all
+from bdops.collect.parallel import Collected, addresses_of, describe_error, read_all
 from bdops.components.hdfs.client.namenode import ActiveNameNode, NameNode
 from bdops.components.hdfs.client.servers import DataNodeServer, FailoverController, JournalServer
 from bdops.components.hdfs.client.webhdfs import is_open
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.active_namenode import ActiveSource
 from bdops.components.hdfs.collect.node_survey import same_datanodes
-from bdops.components.hdfs.facts.status import DOUBTFUL_S, HdfsView
+from bdops.components.hdfs.facts.status import DOUBTFUL_S, STALE_S, HdfsView
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.operations.decommission.agreement import is_excluded
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots.health import image_snapshots, policy_of
 from bdops.components.hdfs.state import (
-    RUNS,
     BlockPool,
     DataNodeProbe,
     DataNodeState,
@@ -52,42 +51,40 @@ OF_ACTIVE = (
     "journal_streams", "datanodes", "replicated_blocks", "ec_groups", "pending", "corrupt_files", "degraded_blocks",
     "open_blocks", "rolling_upgrade", "survey", "backups", "slow_servers", "quotas",
 )  # fmt: skip
-"""Readings that only the active NameNode can give."""
+"""Only the active NameNode can provide these fields."""
 NAMES = frozenset({"corrupt_files", "degraded_blocks", "open_blocks"})
-STALE_S = 30
-"""Of dfs.namenode.stale.datanode.interval. A DataNode that ended counts as live for ten minutes more."""
 GATES_ONLY = frozenset({"datanode_probes", "open_blocks", "survey", "block_pools"})
-"""What only gates ask for in full: it costs a call to a server in doubt, or a walk through all files."""
+"""Only gates request these fields in full, because they cost a call per DataNode or a walk through all files."""
 BESIDE = "beside"
-"""What checks ask of a federation: the NameNodes of the other nameservices, and `block_pools` of some DataNodes."""
+"""Checks request this in a federation: the NameNodes of the other nameservices, and `block_pools` of some DataNodes."""
 ALL = frozenset({"namenodes", "zkfcs", "journalnodes", "images", "routers", "logs", *OF_ACTIVE}) - GATES_ONLY
 COUNTS_ONLY = "counts_only"
-"""Among the readings, this leaves out the names of the blocks and files behind the counts."""
+"""This marker leaves out the names of the blocks and files behind the counts."""
 LISTED = (ALL - NAMES) | {COUNTS_ONLY}
-"""The readings for lists of servers."""
+"""The server lists need these fields."""
 STOPPING = "stopping/"
-"""A reading with this prefix names an instance that the safety check is about."""
+"""A requested field with this prefix names an instance that the safety check is about."""
 DEFERRABLE = frozenset({"corrupt_files", "degraded_blocks", "backups", "quotas"})
-"""The readings that are skipped while the NameNode is overloaded. Each can take many calls."""
+"""These fields are skipped while the NameNode is overloaded, because each can take many calls."""
 OVERLOADED_MS = 1000
 """The average RPC queue time from which a NameNode counts as overloaded. HDFS_RPC_QUEUE warns from there too."""
 SURVEY_SHARE = 0.75
-"""The part of the time that the block lists of DataNodes may take."""
+"""The DataNodes' block lists may take this fraction of the timeout."""
 MARGIN = 0.9
-"""The part of the time that a server's calls may take: the rest is for putting together what there is."""
+"""A server's calls may take this fraction of the timeout. The rest is for assembling the results."""
 SCAN_SHARE = 0.5
-"""The part of the time that looking for the names of degraded blocks may take."""
+"""The search for degraded blocks may take this fraction of the timeout."""
 ASK_ALL = 40
-"""So few DataNodes are all asked with every reading: one that has just died, or hangs, is then known at once."""
+"""Up to this many DataNodes are all probed every time, so that one that has just died or hangs is noticed at once."""
 LEAST_S = 1.0
-"""With less time left no log is looked for: a connection to a host takes about that."""
+"""With less time left, nothing is read over SSH, because connecting takes about this long."""
 PROBE_S = 3.0
-"""How long a DataNode gets to say that it runs: it answers that without touching a disk."""
+"""A DataNode has this long to answer a probe, which needs no disk access."""
 
 
 @dataclass(frozen=True, slots=True)
 class Server:
-    """An instance to ask, and until when."""
+    """An instance to query, and the deadline."""
 
     instance: Instance
     role: RoleName
@@ -110,40 +107,43 @@ class Server:
 
 
 def candidate_readings(instances: Collection[str]) -> frozenset[str]:
-    """Return the readings that limit the survey of blocks to these instances."""
+    """Return the markers that limit the block survey to these instances."""
     return frozenset(STOPPING + name for name in instances)
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> HdfsState:
-    """Read what is asked (None: all, for checks, lists and gates). Never raises for a server that does not answer.
-
-    Back by `timeout_s`, whatever hangs.
-    """
-    wanted = ALL | GATES_ONLY if readings is None else readings & (ALL | GATES_ONLY)
+    """Collect the requested fields (default: all) within `timeout_s`. A server that does not respond raises nothing."""
+    wanted = ALL | GATES_ONLY if readings is None else _with_dependencies(readings)
     stopping = frozenset(r.removeprefix(STOPPING) for r in readings or () if r.startswith(STOPPING)) or None
-    if readings is not None and COUNTS_ONLY not in readings and wanted & {"replicated_blocks", "ec_groups"}:
-        # What names and explains the counts; asked for when they are not zero. A survey names the same blocks.
-        wanted |= {"datanodes", *NAMES} - ({"degraded_blocks"} if "survey" in wanted else set())
-    if readings is not None and BESIDE in readings and "survey" not in wanted:
-        wanted |= {BESIDE}
     if not deployment.beside or not wanted & {"survey", BESIDE}:
         return read_exactly(deployment, wanted, timeout_s=timeout_s, stopping=stopping)
-    of_gates = (wanted & (ALL | GATES_ONLY)) - {"backups", "images", "block_pools", "quotas", "routers", "logs"}
-    of_others = frozenset() if BESIDE in wanted else of_gates
+    for_gates = (wanted & (ALL | GATES_ONLY)) - {"backups", "images", "block_pools", "quotas", "routers", "logs"}
+    from_others = frozenset() if BESIDE in wanted else for_gates
     read = partial(read_exactly, timeout_s=timeout_s)
     tasks = {
-        d.name: partial(read, d, of_others, stopping=stopping and same_datanodes(deployment, stopping, d))
+        d.name: partial(read, d, from_others, stopping=stopping and same_datanodes(deployment, stopping, d))
         for d in deployment.beside
     }
     tasks[deployment.name] = partial(read, deployment, wanted, stopping=stopping)
-    found = read_all(tasks, timeout_s=timeout_s * 1.1)
-    beside = tuple(found.values.get(d.name) or unread_state(d, found.unread[d.name]) for d in deployment.beside)
-    own = found.values.get(deployment.name) or unread_state(deployment, found.unread[deployment.name])
-    return replace(own, beside=beside)
+    results = read_all(tasks, timeout_s=timeout_s * 1.1)
+    own, *beside = (
+        results.values.get(d.name) or unread_state(d, results.unread[d.name]) for d in (deployment, *deployment.beside)
+    )
+    return replace(own, beside=tuple(beside))
+
+
+def _with_dependencies(readings: frozenset[str]) -> frozenset[str]:
+    wanted = readings & (ALL | GATES_ONLY)
+    if COUNTS_ONLY not in readings and wanted & {"replicated_blocks", "ec_groups"}:
+        # These fields explain counts that are not zero. A survey already names the degraded blocks.
+        wanted |= {"datanodes", *NAMES} - ({"degraded_blocks"} if "survey" in wanted else set())
+    if BESIDE in readings and "survey" not in wanted:
+        wanted |= {BESIDE}
+    return wanted
 
 
 def unread_state(deployment: Deployment, why: str) -> HdfsState:
-    """Of a nameservice that told nothing in time."""
+    """Return the state of a nameservice that returned nothing in time."""
     return HdfsState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
@@ -161,92 +161,98 @@ def read_exactly(
     watched: frozenset[str] = frozenset(),
     stopping: frozenset[str] | None = None,
 ) -> HdfsState:
-    """Read these and the NameNodes, and nothing that would explain them. `watched` DataNodes are asked themselves.
+    """Collect only these fields and the NameNodes.
 
-    `stopping` limits the survey of blocks to these instances.
+    The `watched` DataNodes are always probed. `stopping` limits the block survey to these instances.
     """
     settings = deployment.settings
-    # Of no directory nothing is to be read, also while no NameNode is active.
+    # Without quota directories the field is known to be empty, even while no NameNode is active.
     wanted = (readings | {"namenodes"}) - (frozenset() if settings.quota_dirs else {"quotas"})
-    taken_at = datetime.now(UTC)
-    expected = expected_instances(deployment)
     base = HdfsState(
         cluster=deployment.cluster,
-        taken_at=taken_at,
+        taken_at=datetime.now(UTC),
         nameservice=settings.nameservice,
-        expected=expected,
+        expected=expected_instances(deployment),
         backup_policy=policy_of(settings),
         quotas=None if settings.quota_dirs else (),
         routers=None if settings.routers else (),
     )
-    started = time.monotonic()
-    until = started + timeout_s * MARGIN
-    servers = {
-        (role, i.name): Server(i, role, timeout_s * MARGIN, until)
-        for i in deployment.instances
-        for role in ROLES
-        if role in i.roles
-    }
-    request = Request(deployment, base, wanted, stopping, started, timeout_s)
+    request = Request(deployment, base, wanted, stopping, time.monotonic(), timeout_s)
+    results = read_all(_server_tasks(request) | _cluster_tasks(request), timeout_s=timeout_s)
+    state = _add_cluster_results(_assemble_servers(request, results), request, results)
+    if state.datanodes is not None:
+        names = watched | _to_ask(state) if "datanode_probes" in wanted else _unheard(state)
+        state = _with_probes(state, _probes(state, deployment, names, min(request.left_s, request_timeout(PROBE_S))))
+    if "logs" in wanted:
+        state = _with_hosts_files(state, deployment, request.left_s / 2)
+        state = replace(state, logs=_logs(state, deployment, request.left_s))
+    return replace(state, unread={**state.unread, **_server_errors(state)})
+
+
+def _server_tasks(request: Request) -> dict[str, Callable[[], Any]]:
+    """Return one task per NameNode, failover controller and JournalNode, keyed by `ROLE INSTANCE`."""
     tasks: dict[str, Callable[[], Any]] = {}
-    for (role, name), server in servers.items():
-        if role == "namenode":
-            tasks[f"{role} {name}"] = partial(read_namenode, server, request)
-        elif role == "zkfc" and "zkfcs" in wanted:
-            tasks[f"{role} {name}"] = partial(read_zkfc, server)
-        elif role == "journalnode" and "journalnodes" in wanted:
-            tasks[f"{role} {name}"] = partial(read_journalnode, server, journal_id(server.settings))
-            if not is_ip(server.instance.host.address):
-                tasks[f"address {name}"] = partial(addresses_of, server.instance.host.address)
-    if "images" in wanted:
-        tasks["images"] = partial(image_snapshots, deployment, timeout_s=timeout_s)
-    if "block_pools" in wanted:
-        datanodes = tuple(server for (role, _), server in servers.items() if role == "datanode")
-        pools_s = timeout_s * MARGIN
-        if BESIDE in wanted:
-            # One that hangs must leave the time to find that out.
+    for server in request.servers("namenode"):
+        tasks[f"namenode {server.instance.name}"] = partial(read_namenode, server, request)
+    for server in request.servers("zkfc") if "zkfcs" in request.wanted else ():
+        tasks[f"zkfc {server.instance.name}"] = partial(read_zkfc, server)
+    for server in request.servers("journalnode") if "journalnodes" in request.wanted else ():
+        name, address = server.instance.name, server.instance.host.address
+        tasks[f"journalnode {name}"] = partial(read_journalnode, server, journal_id(server.settings))
+        if not is_ip(address):  # The active NameNode names JournalNodes by IP address (IPCLoggerChannel.toString).
+            tasks[f"address {name}"] = partial(addresses_of, address)
+    return tasks
+
+
+def _cluster_tasks(request: Request) -> dict[str, Callable[[], Any]]:
+    """Return the tasks for images, block pools and routers."""
+    settings, timeout_s = request.deployment.settings, request.timeout_s
+    tasks: dict[str, Callable[[], Any]] = {}
+    if "images" in request.wanted:
+        tasks["images"] = partial(image_snapshots, request.deployment, timeout_s=timeout_s)
+    if "block_pools" in request.wanted:
+        datanodes, pools_s = request.servers("datanode"), timeout_s * MARGIN
+        if BESIDE in request.wanted:
+            # A hung DataNode must leave enough time for the probe that detects it.
             datanodes, pools_s = datanodes[:: len(datanodes) // ASK_ALL + 1], min(PROBE_S, timeout_s * SCAN_SHARE)
         tasks["block_pools"] = partial(read_block_pools, datanodes, timeout_s=pools_s)
-    if "routers" in wanted:
+    if "routers" in request.wanted:
         tasks |= {f"router {r}": partial(read_router, r, settings, timeout_s * MARGIN) for r in settings.routers}
-    found = read_all(tasks, timeout_s=timeout_s)
-    # The active NameNode names JournalNodes by their IP addresses (IPCLoggerChannel.toString).
-    ips = {name.removeprefix("address "): ips for name, ips in found.values.items() if name.startswith("address ")}
-    base = replace(base, expected=tuple(replace(e, ips=tuple(sorted(ips.get(e.name, ())))) for e in expected))
+    return tasks
 
-    def of(role: RoleName, late: Callable[..., Any]) -> list[Any]:
-        names = [name for kind, name in servers if kind == role]
+
+def _assemble_servers(request: Request, results: Collected) -> HdfsState:
+    def records(role: RoleName, timed_out: Callable[..., Any]) -> list[Any]:
+        keys = {e.name: f"{role} {e.name}" for e in request.base.expected_of(role)}
         return [
-            found.values[key] if key in found.values else late(instance=name, error=found.unread[key])
-            for name in names
-            if (key := f"{role} {name}") in tasks
+            results.values.get(key) or timed_out(instance=name, error=results.unread[key]) for name, key in keys.items()
         ]
 
-    answers = of("namenode", _late_namenode)
-    state = _with_active(replace(base, namenodes=tuple(a.state for a in answers)), answers, wanted)
-    if "zkfcs" in wanted:
-        state = replace(state, zkfcs=tuple(of("zkfc", partial(ZkfcState, error_kind="silent"))))
-    if "journalnodes" in wanted:
-        late = partial(JournalNodeState, error_kind="silent")
-        state = replace(state, journalnodes=tuple(of("journalnode", late)))
-    if "images" in wanted:
-        state = replace(state, images=found.values.get("images"))
-        state.unread.update({k: why for k, why in found.unread.items() if k == "images"})
-    if "block_pools" in wanted:
-        state = replace(state, block_pools=found.values.get("block_pools"))
-        state.unread.update({k: why for k, why in found.unread.items() if k == "block_pools"})
-    if "routers" in wanted:
-        told = [(r, f"router {r}") for r in settings.routers]
-        routers = (found.values.get(key) or RouterState(address=r, error=found.unread[key]) for r, key in told)
-        state = replace(state, routers=tuple(routers))
-    if state.datanodes is not None:
-        left_s = started + timeout_s - time.monotonic()
-        asked = watched | _to_ask(state) if "datanode_probes" in wanted else _unheard(state)
-        state = _with_probes(state, _probes(state, deployment, asked, min(left_s, request_timeout(PROBE_S))))
-    if "logs" in wanted:
-        state = _with_hosts_files(state, deployment, (started + timeout_s - time.monotonic()) / 2)
-        state = replace(state, logs=_logs(state, deployment, started + timeout_s - time.monotonic()))
-    return replace(state, unread={**state.unread, **_server_errors(state)})
+    expected = tuple(
+        replace(e, ips=tuple(sorted(results.values.get(f"address {e.name}", ())))) for e in request.base.expected or ()
+    )
+    answers = records("namenode", _late_namenode)
+    state = replace(request.base, expected=expected, namenodes=tuple(a.state for a in answers))
+    state = _with_active(state, answers, request.wanted)
+    if "zkfcs" in request.wanted:
+        state = replace(state, zkfcs=tuple(records("zkfc", partial(ZkfcState, error_kind="silent"))))
+    if "journalnodes" in request.wanted:
+        state = replace(
+            state, journalnodes=tuple(records("journalnode", partial(JournalNodeState, error_kind="silent")))
+        )
+    return state
+
+
+def _add_cluster_results(state: HdfsState, request: Request, results: Collected) -> HdfsState:
+    names = [name for name in ("images", "block_pools") if name in request.wanted]
+    fields: dict[str, Any] = {name: results.values.get(name) for name in names}
+    if "routers" in request.wanted:
+        fields["routers"] = tuple(
+            results.values.get(f"router {r}") or RouterState(address=r, error=results.unread[f"router {r}"])
+            for r in request.deployment.settings.routers
+        )
+    errors = {name: results.unread[name] for name in names if name in results.unread}
+    return replace(state, **fields, unread={**state.unread, **errors})
 
 
 def _late_namenode(instance: str, error: str) -> NameNodeAnswer:
@@ -254,10 +260,10 @@ def _late_namenode(instance: str, error: str) -> NameNodeAnswer:
 
 
 def error_kind(error: BdopsError) -> ErrorKind:
-    """What an error of a call tells of the server: that it does not run, that it answers, or nothing at all."""
+    """Classify what an error shows about the server: not running, responding, rejecting the login, or silent."""
     if isinstance(error, NotListening):
         return "not_running"
-    # Errors of the login itself have codes of their own. Kerberos may have refused us before the server was asked.
+    # Login errors have their own codes. Kerberos may have failed before the server was contacted.
     if isinstance(error, ConfigError) or error.code.startswith(("KERBEROS_", "HADOOP_KERBEROS", NO_NAME)):
         return "refused"
     return "answered" if isinstance(error, (RemoteError, NotAuthorised)) else "silent"
@@ -268,7 +274,7 @@ def journal_id(settings: Settings) -> str:
 
 
 def expected_instances(deployment: Deployment) -> tuple[ExpectedInstance, ...]:
-    """The inventory's instances as plain data."""
+
     return tuple(
         ExpectedInstance(
             name=i.name,
@@ -287,7 +293,7 @@ def expected_instances(deployment: Deployment) -> tuple[ExpectedInstance, ...]:
 
 @dataclass(frozen=True, slots=True)
 class NameNodeAnswer:
-    """A NameNode's own state, and the readings that it gave, by name, with why others failed."""
+    """A NameNode's own state, the fields that it provided, and the errors of the others."""
 
     state: NameNodeState
     readings: dict[str, Any] = field(default_factory=dict)
@@ -296,7 +302,7 @@ class NameNodeAnswer:
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """The readings that are wanted from the NameNodes, within `timeout_s` of `started` (of time.monotonic())."""
+    """The fields to collect within `timeout_s` of the monotonic time `started`."""
 
     deployment: Deployment
     base: HdfsState
@@ -305,9 +311,19 @@ class Request:
     started: float
     timeout_s: float
 
+    @property
+    def left_s(self) -> float:
+        return self.started + self.timeout_s - time.monotonic()
+
+    def servers(self, role: RoleName) -> tuple[Server, ...]:
+        limit_s = self.timeout_s * MARGIN
+        return tuple(
+            Server(i, role, limit_s, self.started + limit_s) for i in self.deployment.instances if role in i.roles
+        )
+
 
 def deferred_readings(namenode: NameNodeState, wanted: Collection[str]) -> dict[str, str]:
-    """Return the readings to skip because the NameNode is overloaded, each with the reason."""
+    """Return the fields to skip because the NameNode is overloaded, each with the reason."""
     if (namenode.rpc_wait_ms or 0) < OVERLOADED_MS:
         return {}
     why = f"skipped, because calls wait {format_duration((namenode.rpc_wait_ms or 0) / 1000)} in the NameNode's queue"
@@ -315,37 +331,22 @@ def deferred_readings(namenode: NameNodeState, wanted: Collection[str]) -> dict[
 
 
 def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
-    """Ask one NameNode who it is, and the active one all that only it knows."""
+    """Collect a NameNode's own state and, from the active one, the fields of the whole nameservice."""
     with server.rpc() as connection, server.http() as http:
         namenode = NameNode(connection)
         state = NameNodeState(instance=server.instance.name)
-        pages: dict[str, parse.Bean] = {}
-        clock: datetime | None = None
         try:
             status = namenode.service_status()
-            state = replace(
-                state,
-                state=status.state,
-                ready=status.ready,
-                not_ready_reason=status.not_ready_reason,
-                safe_mode=namenode.in_safe_mode(),
-            )
+            safe_mode = namenode.in_safe_mode()
         except BdopsError as e:
-            # It tells its state to superusers alone.
+            # Only superusers may query the HA state.
             kind = "refused" if isinstance(e, NotAuthorised) else error_kind(e)
             starting = starting_state(state, http) if kind == "not_running" else None
             return NameNodeAnswer(starting or replace(state, error=describe_error(e), error_kind=kind))
-        try:
-            for bean in (parse.NAMENODE_INFO, parse.NAMESYSTEM_STATE, parse.NAMESYSTEM, parse.MEMORY):
-                pages[bean], clock = http.bean(bean)
-            for bean in (parse.EC_GROUPS, parse.NAMENODE_STATUS, parse.JVM):
-                with suppress(StateUnknown):  # Hadoop 2 has no groups
-                    pages[bean], clock = http.bean(bean)
-            state = _with_beans(state, pages)
-            wait_ms, waiting = parse.rpc_queue(http.beans(parse.RPC_ACTIVITY)[0])
-            state = replace(state, rpc_wait_ms=wait_ms, rpc_waiting=waiting)
-        except (BdopsError, ValueError, KeyError, TypeError) as e:
-            state = replace(state, http_error=describe_error(e))
+        state = replace(
+            state, state=status.state, ready=status.ready, not_ready_reason=status.not_ready_reason, safe_mode=safe_mode
+        )
+        state, pages, clock = _read_jmx(state, http)
         if server.settings.security == "kerberos":
             state = replace(state, open_web=is_open(server.instance, timeout_s=server.timeout_s, until=server.until))
         source = ActiveSource(
@@ -359,42 +360,64 @@ def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
             stopping=request.stopping,
             safe_mode=bool(state.safe_mode),
         )
-        readings: dict[str, Any] = {}
-        unread = deferred_readings(state, request.wanted)
-        # A standby hears from all DataNodes too; who is there is known even when nobody is active.
-        for name in OF_ACTIVE if state.state == "active" else ("datanodes",):
-            if name not in request.wanted or name in unread:
-                continue
-            try:
-                readings[name] = getattr(source, name)(readings)
-            except (BdopsError, ValueError, KeyError, TypeError) as e:
-                unread[name] = describe_error(e)
-        if (datanodes := readings.get("datanodes")) is not None:
-            live = [d for d in datanodes if d.live]
-            reported = sum(1 for d in live if d.block_report_age_s is not None)
-            out = tuple(f"{d.address}:{d.port}" for d in datanodes if d.admin_state != "normal")
-            state = replace(state, live_datanodes=len(live), reported_datanodes=reported, out_of_service=out)
-        return NameNodeAnswer(state, readings, unread)
+        return _read_fields(state, source, request.wanted)
+
+
+def _read_jmx(state: NameNodeState, http: HttpServer) -> tuple[NameNodeState, dict[str, parse.Bean], datetime | None]:
+    """Return the state with its JMX fields, the beans that could be read, and the NameNode's clock."""
+    pages: dict[str, parse.Bean] = {}
+    clock: datetime | None = None
+    try:
+        for bean in (parse.NAMENODE_INFO, parse.NAMESYSTEM_STATE, parse.NAMESYSTEM, parse.MEMORY):
+            pages[bean], clock = http.bean(bean)
+        for bean in (parse.EC_GROUPS, parse.NAMENODE_STATUS, parse.JVM):
+            with suppress(StateUnknown):  # Hadoop 2 has no erasure coding.
+                pages[bean], clock = http.bean(bean)
+        state = _with_beans(state, pages)
+        wait_ms, waiting = parse.rpc_queue(http.beans(parse.RPC_ACTIVITY)[0])
+        state = replace(state, rpc_wait_ms=wait_ms, rpc_waiting=waiting)
+    except (BdopsError, ValueError, KeyError, TypeError) as e:
+        state = replace(state, http_error=describe_error(e))
+    return state, pages, clock
+
+
+def _read_fields(state: NameNodeState, source: ActiveSource, wanted: frozenset[str]) -> NameNodeAnswer:
+    readings: dict[str, Any] = {}
+    unread = deferred_readings(state, wanted)
+    # A standby also receives all heartbeats, so the DataNodes are known even when no NameNode is active.
+    for name in OF_ACTIVE if state.state == "active" else ("datanodes",):
+        if name not in wanted or name in unread:
+            continue
+        try:
+            readings[name] = getattr(source, name)(readings)
+        except (BdopsError, ValueError, KeyError, TypeError) as e:
+            unread[name] = describe_error(e)
+    if (datanodes := readings.get("datanodes")) is not None:
+        live = [d for d in datanodes if d.live]
+        reported = sum(1 for d in live if d.block_report_age_s is not None)
+        out = tuple(f"{d.address}:{d.port}" for d in datanodes if d.admin_state != "normal")
+        state = replace(state, live_datanodes=len(live), reported_datanodes=reported, out_of_service=out)
+    return NameNodeAnswer(state, readings, unread)
 
 
 def starting_state(state: NameNodeState, http: HttpServer) -> NameNodeState | None:
-    """A NameNode at whose RPC port nothing listens, as its web server tells; None when it does not run.
+    """Query the web server of a NameNode whose RPC port is closed. Return None if the NameNode is not running.
 
-    It starts. Or it has started, and the inventory may have another port: such a one is not down.
+    It is either still starting, or the inventory has the wrong RPC port. In both cases it is not down.
     """
     try:
-        doing = parse.starting(http.bean(parse.STARTUP)[0])
+        phase = parse.starting(http.bean(parse.STARTUP)[0])
         used, largest = parse.heap(http.bean(parse.MEMORY)[0])
     except (BdopsError, ValueError, TypeError):
         return None
-    if doing is None:
-        why = "its web server answers, and nothing listens on its RPC port: is `rpc_port` right in the inventory?"
+    if phase is None:
+        why = "its web server responds, but nothing listens on its RPC port. Check `rpc_port` in the inventory"
         return replace(state, error=why, error_kind="silent")
     return replace(
         state,
         state="initializing",
         ready=False,
-        not_ready_reason=doing,
+        not_ready_reason=phase,
         heap_used_bytes=used,
         heap_max_bytes=largest,
     )
@@ -426,27 +449,27 @@ def _with_beans(state: NameNodeState, pages: dict[str, parse.Bean]) -> NameNodeS
 
 
 def read_block_pools(datanodes: tuple[Server, ...], *, timeout_s: float) -> tuple[BlockPool, ...]:
-    """The block pools of all DataNodes that answer. Raises StateUnknown when there are some and none does."""
+    """Return the block pools of all DataNodes that respond. Raises StateUnknown if none does."""
 
-    def ask(server: Server) -> dict[str, set[str]]:
+    def query(server: Server) -> dict[str, set[str]]:
         with server.http() as http:
             return parse.block_pools(http.bean(parse.DATANODE_INFO)[0])
 
-    found = read_all({s.instance.name: partial(ask, s) for s in datanodes}, timeout_s=timeout_s)
-    if datanodes and not found.values:
-        raise StateUnknown(f"no DataNode tells its block pools: {next(iter(found.unread.values()))}")
+    results = read_all({s.instance.name: partial(query, s) for s in datanodes}, timeout_s=timeout_s)
+    if datanodes and not results.values:
+        raise StateUnknown(f"no DataNode reports its block pools: {next(iter(results.unread.values()))}")
     pools: dict[str, set[str]] = {}
-    for told in found.values.values():
-        for pool, hosts in told.items():
+    for node_pools in results.values.values():
+        for pool, hosts in node_pools.items():
             pools.setdefault(pool, set()).update(hosts)
     return tuple(BlockPool(id=pool, namenodes=tuple(sorted(hosts))) for pool, hosts in sorted(pools.items()))
 
 
 def read_router(address: str, settings: Settings, timeout_s: float) -> RouterState:
-    """Ask a router of a federation, at `host:port` of its web server. Raises BdopsError."""
+    """Query a federation router at the `host:port` of its web server. Raises BdopsError."""
     host, _, port = address.rpartition(":")
     if not host or not port.isdigit():
-        raise StateUnknown(f"{address} is no host:port: see `routers` in the inventory")
+        raise StateUnknown(f"{address} is not host:port; see `routers` in the inventory")
     login = connections.negotiation(settings, lambda: host, timeout_s=timeout_s)
     tls = settings.web_tls
     with HttpServer(host, int(port), user=settings.user, timeout_s=timeout_s, tls=tls, negotiate=login) as http:
@@ -457,7 +480,7 @@ def read_router(address: str, settings: Settings, timeout_s: float) -> RouterSta
 def read_zkfc(server: Server) -> ZkfcState:
     state = ZkfcState(instance=server.instance.name)
     try:
-        # A server that throws answers, and that is all that is asked.
+        # Any response, even an exception, shows that the controller runs.
         with server.rpc() as connection, suppress(RemoteError):
             FailoverController(connection).versions()
     except BdopsError as e:
@@ -471,8 +494,7 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
         try:
             state = replace(state, promised_epoch=JournalServer(connection).promised_epoch(journal))
         except BdopsError as e:
-            # With Kerberos it obeys NameNodes alone: it answers, and its web server tells the same. One that takes no
-            # login (those errors have codes of their own) takes none of theirs.
+            # With Kerberos it accepts calls only from NameNodes, but its web server has the same data.
             if e.code != NotAuthorised.default_code:
                 return replace(state, error=describe_error(e), error_kind=error_kind(e))
         try:
@@ -488,7 +510,7 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
 
 
 def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterable[str]) -> HdfsState:
-    """The active NameNode's readings; of two that both say they are active, those of the one that wrote last."""
+    """Add the active NameNode's fields. If two are active, use the one with the newer transaction."""
     active = [a for a in answers if a.state.state == "active"]
     if active:
         best = max(active, key=lambda a: a.state.last_txid or 0)
@@ -498,21 +520,27 @@ def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterab
         return state
     readings: dict[str, Any] = next((a.readings for a in answers if a.readings), {})
     missing = [name for name in OF_ACTIVE if name in wanted and name not in readings]
-    told = any(a.state.state for a in answers)
-    why = state.NO_LEADER if told else "no NameNode answers" if answers else "the inventory has no NameNode"
+    any_responded = any(a.state.state for a in answers)
+    why = (
+        "no NameNode is active"
+        if any_responded
+        else "no NameNode responds"
+        if answers
+        else "the inventory has no NameNode"
+    )
     return replace(state, **readings, unread={**state.unread, **dict.fromkeys(missing, why)})
 
 
 def _unheard(state: HdfsState) -> frozenset[str]:
-    """The inventory's DataNodes that the NameNode does not hear from, does not know, or has decommissioned."""
+    """Return the inventory's DataNodes that are stale, dead, unregistered or decommissioned."""
     serving = (d for d in state.datanodes or () if d.live and d.admin_state != "decommissioned")
-    heard = (d for d in serving if (d.contact_age_s or 0) < STALE_S)
-    names = {e.name for d in heard if (e := instance_of(state, d))}
+    fresh = (d for d in serving if (d.contact_age_s or 0) < STALE_S)
+    names = {e.name for d in fresh if (e := instance_of(state, d))}
     return frozenset(e.name for e in state.expected_of("datanode")) - names
 
 
 def _to_ask(state: HdfsState) -> frozenset[str]:
-    """The inventory's DataNodes that are late, dead or unknown to the NameNode; all of them where they are few."""
+    """Return the DataNodes to probe: all in a small cluster, and otherwise those without a fresh heartbeat."""
     names = frozenset(e.name for e in state.expected_of("datanode"))
     if len(names) <= ASK_ALL:
         return names
@@ -531,7 +559,7 @@ def _to_ask(state: HdfsState) -> frozenset[str]:
 def _probes(
     state: HdfsState, deployment: Deployment, names: frozenset[str], left_s: float
 ) -> tuple[DataNodeProbe, ...]:
-    """Ask DataNodes themselves, by the names of their instances."""
+    """Query these DataNodes directly."""
     by_name = {i.name: i for i in deployment.instances if i.name in names}
     limit_s = max(0.05, left_s * MARGIN)
     until = time.monotonic() + limit_s
@@ -543,22 +571,22 @@ def _probes(
         except BdopsError as e:
             return DataNodeProbe(instance=name, error=describe_error(e), error_kind=error_kind(e))
 
-    found = read_all({name: partial(probe, name) for name in sorted(by_name)}, timeout_s=max(0.1, left_s))
-    late = {n: DataNodeProbe(instance=n, error=why, error_kind="silent") for n, why in found.unread.items()}
-    return tuple(found.values.get(name) or late[name] for name in sorted(by_name))
+    results = read_all({name: partial(probe, name) for name in sorted(by_name)}, timeout_s=max(0.1, left_s))
+    late = {n: DataNodeProbe(instance=n, error=why, error_kind="silent") for n, why in results.unread.items()}
+    return tuple(results.values.get(name) or late[name] for name in sorted(by_name))
 
 
 def _logs(state: HdfsState, deployment: Deployment, left_s: float) -> tuple[ServerLog, ...] | None:
-    """Of the servers that do not serve. None where there is no time for it: other readings come first."""
+    """Read the logs of the servers that are down. Return None if too little time is left."""
     removed = {e.name for e in state.expected_of("datanode") if is_excluded(state, f"{e.address}:{e.port}")}
-    missed = HdfsView(state).missed - removed
-    if not missed:
+    down = HdfsView(state).missed - removed
+    if not down:
         return ()
     if left_s < LEAST_S:
         return None
     from bdops.collect.server_logs import read_logs  # A healthy cluster needs no SSH.
 
-    return read_logs(deployment, missed, LOG_RULES, timeout_s=left_s * MARGIN)
+    return read_logs(deployment, down, LOG_RULES, timeout_s=left_s * MARGIN)
 
 
 def _with_hosts_files(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:
@@ -572,18 +600,18 @@ def _with_hosts_files(state: HdfsState, deployment: Deployment, left_s: float) -
 
 
 def _with_probes(state: HdfsState, probes: tuple[DataNodeProbe, ...]) -> HdfsState:
-    """The state with the probes, and with what they said in the records of the DataNodes that are not live."""
+    """Add the probes to the state, and their results to the records of dead DataNodes."""
     by_name = {p.instance: p for p in probes}
 
-    def said(datanode: DataNodeState) -> DataNodeState:
+    def with_result(datanode: DataNodeState) -> DataNodeState:
         expected = None if datanode.live else instance_of(state, datanode)
         probe = by_name.get(expected.name) if expected else None
         if probe is None:
             return datanode
-        runs = f"{RUNS} (up for {probe.uptime_s} s), but the NameNode does not hear from it"
+        runs = f"it runs (up for {probe.uptime_s} s), but its heartbeats do not reach the NameNode"
         return replace(datanode, probe=probe.error or runs)
 
-    return replace(state, datanodes=tuple(said(d) for d in state.datanodes or ()), datanode_probes=probes)
+    return replace(state, datanodes=tuple(with_result(d) for d in state.datanodes or ()), datanode_probes=probes)
 
 
 def _server_errors(state: HdfsState) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""An HDFS nameservice as one of its NameNodes tells of it."""
+"""Discover a nameservice from one of its NameNodes."""
 
 from __future__ import annotations
 
@@ -14,30 +14,30 @@ from bdops.transport.hadoop import connections
 from bdops.transport.http_errors import BadStatus, LoginRefused
 
 EVERY = "0.0.0.0"
-WEB_PAGES = "Name the one of the web pages: 9870, or 50070 in Hadoop 2"
 NO_NAMENODE = (
-    "is it a NameNode's port? HttpFS (14000), Knox and DataNodes do not tell of the cluster. A NameNode's web pages "
-    "are at 9870, or 50070 in Hadoop 2"
+    "Use a NameNode's web port, which is 9870 (50070 in Hadoop 2). HttpFS, Knox and DataNodes do not describe "
+    "the cluster."
 )
+RPC_PORT = "That is the RPC port of fs.defaultFS. Use the web port, which is 9870 (50070 in Hadoop 2)."
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """By the NameNode's configuration and the DataNodes that it hears from. Raises what its web server does."""
+    """Read the servers from the NameNode's configuration and its live DataNodes."""
     try:
         with connections.web(instance, timeout_s=timeout_s) as web:
             conf = web.configuration()
             nodes, _ = web.bean(parse.NAMENODE_INFO)
     except BadStatus as e:
-        e.hint = f"that is the port of fs.defaultFS. {WEB_PAGES}" if "Hadoop IPC port" in e.message else NO_NAMENODE
+        e.hint = RPC_PORT if "Hadoop IPC port" in e.message else NO_NAMENODE
         raise
     except StateUnknown as e:
         e.hint = NO_NAMENODE
         raise
     except LoginRefused as e:
-        e.hint = e.hint or "run `kinit`, and add `--setting hdfs.security=kerberos`"
+        e.hint = e.hint or "Run `kinit`, and add `--setting hdfs.security=kerberos`."
         raise
     service = conf.get("dfs.nameservice.id") or conf.get("dfs.nameservices", "").split(",")[0].strip()
-    # A federation has journals for each nameservice; a NameNode has its own under the plain key.
+    # A federation has one key per nameservice. A NameNode has its own journal under the plain key.
     edits = conf.get("dfs.namenode.shared.edits.dir") or conf.get(f"dfs.namenode.shared.edits.dir.{service}", "")
     journal = edits.partition("qjournal://")[2]
     scheme = "https" if instance.settings.web_tls else "http"
@@ -53,7 +53,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     if (name := journal.rpartition("/")[2]) and name != service:
         settings["journal_id"] = name
     notes = (
-        ("HDFS names more nameservices: each is a cluster of its own",)
+        ("HDFS has more nameservices. Add each as a separate cluster",)
         if "," in conf.get("dfs.nameservices", "")
         else ()
     )
@@ -61,9 +61,9 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
 
 
 def _place(text: str, instance: Instance, usual: int = 8020) -> tuple[str, int]:
-    """Host and port of an address in the configuration.
+    """Return the host and port of a configured address.
 
-    A NameNode leaves its port out of fs.defaultFS where it is the `usual` one (DFSUtilClient.getNNUri).
+    A NameNode omits the `usual` port from fs.defaultFS (DFSUtilClient.getNNUri).
     """
     host, colon, port = text.strip().rpartition(":")
     if not colon or port.endswith("]"):

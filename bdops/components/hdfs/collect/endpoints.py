@@ -1,4 +1,4 @@
-"""The ports of HDFS' servers through which bdops goes in."""
+"""The endpoints of HDFS servers that `bdops doctor connect` probes."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ from bdops.transport.hadoop.rpc import Connection, RemoteError
 from bdops.transport.kerberos.login import kdc_endpoint
 
 SERVICES = {"namenode": "NameNode", "datanode": "DataNode", "journalnode": "JournalNode"}
-"""Roles with a web server, as their beans name them."""
+"""These roles have a web server. The values are their JMX service names."""
 SIGNS = (connections.RPC_SIGN, *map(connections.web_sign, SERVICES.values()))
 
 
 def ports(instance: Instance) -> Sequence[Endpoint]:
-    """The RPC port of its role, the web server, and the KDC."""
+    """Return the instance's RPC port, its web server, and the KDC."""
     s: Settings = instance.settings
     (role,) = instance.roles
-    found = [_rpc(instance, role)]
+    endpoints = [_rpc(instance, role)]
     if role in SERVICES:
-        found.append(_web(instance, role))
-    return [*found, kdc_endpoint(s.kerberos)] if s.security == "kerberos" else found
+        endpoints.append(_web(instance, role))
+    return [*endpoints, kdc_endpoint(s.kerberos)] if s.security == "kerberos" else endpoints
 
 
 def _status(connection: Connection) -> str:
@@ -44,18 +44,18 @@ def _answers(server: Callable[[Connection], FailoverController | JournalServer],
         if not server(connection).versions():
             raise _another_server(connection)
     except NotAuthorised as e:
-        # With Kerberos some obey servers alone. Errors of the login itself have codes of their own.
+        # With Kerberos, some servers accept calls only from other servers. Login errors have their own codes.
         if e.code != NotAuthorised.default_code:
             raise
-        return "answers, and takes orders of other servers alone"
-    return "answers"
+        return "responds, but accepts calls only from other servers"
+    return "responds"
 
 
 def _another_server(connection: Connection) -> Unreachable:
     return Unreachable(
-        "this is the RPC port of another of Hadoop's servers",
+        "this is the RPC port of another Hadoop server",
         where=connection.where,
-        hint="a NameNode's is 8020, that of a ZKFC 8019, of a DataNode 9867, of a JournalNode 8485",
+        hint="The default ports are 8020 (NameNode), 8019 (ZKFC), 9867 (DataNode) and 8485 (JournalNode).",
     )
 
 
@@ -73,18 +73,18 @@ def _rpc(instance: Instance, role: str) -> Endpoint:
     port: int = getattr(s, key)
     usual = {"datanode": (9867, 50020)}.get(role) or (_default(role, key),)
 
-    def enter(timeout_s: float) -> str:
+    def probe(timeout_s: float) -> str:
         with connections.rpc(instance, port, timeout_s=timeout_s) as connection:
             try:
                 return ASK[role](connection)
             except RemoteError as e:
                 if "nknown protocol" in e.text:
                     raise _another_server(connection) from None
-                return f"answers: {e.message}"  # one that throws has let us in
+                return f"responds: {e.message}"  # An exception shows that the login succeeded.
 
     return Endpoint(
         name="RPC",
-        probe=enter,
+        probe=probe,
         address=instance.host.address,
         port=port,
         port_key=key,
@@ -103,16 +103,16 @@ def _web(instance: Instance, role: str) -> Endpoint:
     s: Settings = instance.settings
     usual = _default(role, "http_port")
 
-    def enter(timeout_s: float) -> str:
+    def probe(timeout_s: float) -> str:
         with connections.web(instance, timeout_s=timeout_s) as web:
             name = "JvmMetrics" if role == "journalnode" else f"{SERVICES[role]}Info"
             bean, _ = web.bean(f"Hadoop:service={SERVICES[role]},name={name}")
             version = bean.get("SoftwareVersion") or bean.get("Version")
-            return f"Hadoop {str(version).partition(',')[0]}" if version else "answers"
+            return f"Hadoop {str(version).partition(',')[0]}" if version else "responds"
 
     return Endpoint(
         name="HTTP",
-        probe=enter,
+        probe=probe,
         address=instance.host.address,
         port=s.http_port,
         port_key="http_port",

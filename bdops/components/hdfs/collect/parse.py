@@ -1,4 +1,4 @@
-"""What the JMX beans of Hadoop's servers mean: pure functions from their attributes."""
+"""Parse the JMX beans of Hadoop servers."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from bdops.errors import StateUnknown
 
 Bean = Mapping[str, Any]
 
-# FSNamesystem is a metrics source, and metrics are seen through a cache of one period (ten seconds by default);
-# FSNamesystemState and NameNodeInfo are not. Only what changes slowly is taken from FSNamesystem.
+# FSNamesystem is a metrics source, whose values are cached for ten seconds by default. FSNamesystemState and
+# NameNodeInfo are not cached, so only slowly changing values are taken from FSNamesystem.
 NAMENODE_INFO = "Hadoop:service=NameNode,name=NameNodeInfo"
 DATANODE_INFO = "Hadoop:service=DataNode,name=DataNodeInfo"
 NAMESYSTEM_STATE = "Hadoop:service=NameNode,name=FSNamesystemState"
@@ -29,7 +29,7 @@ EC_GROUPS = "Hadoop:service=NameNode,name=ECBlockGroupsState"
 ROUTER = "Hadoop:service=Router,name=FederationState"
 STARTUP = "Hadoop:service=NameNode,name=StartupProgress"
 RPC_ACTIVITY = "Hadoop:service=NameNode,name=RpcActivityForPort*"
-"""One for each RPC port: that of clients, and that of DataNodes and failover controllers where these have their own."""
+"""There is one such bean for the client RPC port, and one for the service RPC port if that is configured."""
 
 
 def journal_bean(journal: str) -> str:
@@ -38,7 +38,7 @@ def journal_bean(journal: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class NodeFacts:
-    """What NameNodeInfo's LiveNodes says of a DataNode that the RPC report does not."""
+    """The data about a DataNode that is in NameNodeInfo's LiveNodes, but not in the RPC report."""
 
     contact_age_s: float | None
     failed_volumes: tuple[str, ...]
@@ -47,7 +47,7 @@ class NodeFacts:
 
 
 def live_nodes(info: Bean) -> dict[str, NodeFacts]:
-    """By address and data port, which every Hadoop tells (the uuid since 3.5 only). Ages are by the server's clock."""
+    """Return the facts by address and data port, because only Hadoop 3.5 reports the UUID."""
     leaving = {
         str(node.get("xferaddr")): _leaving(node)
         for key in ("DecomNodes", "EnteringMaintenanceNodes")
@@ -67,7 +67,7 @@ def live_nodes(info: Bean) -> dict[str, NodeFacts]:
 
 
 def _leaving(node: Bean) -> Leaving:
-    """How far a DataNode is with leaving; the time it takes is told since Hadoop 3.5."""
+    """Return a DataNode's decommission progress. The duration is reported since Hadoop 3.5."""
     only = node.get("decommissionOnlyReplicas", node.get("maintenanceOnlyReplicas"))
     for_ms = node.get("decommissionDuration")
     return Leaving(
@@ -82,41 +82,41 @@ _STARTS_WITH = (("LoadingFsImage", "its image"), ("LoadingEdits", "its edits"), 
 
 
 def starting(progress: Bean) -> str | None:
-    """What a NameNode that starts is at; None when it has loaded all.
+    """Describe a NameNode's startup phase, or return None when it has loaded everything.
 
-    Its web server answers from the first second on; its RPC port is opened when image and edits are loaded, which may
-    take hours (NameNode.initialize, StartupProgressMetrics).
+    Its web server responds at once, but its RPC port opens only after the image and edits are loaded, which can take
+    hours (NameNode.initialize, StartupProgressMetrics).
     """
     for phase, what in _STARTS_WITH:
         share = progress.get(f"{phase}PercentComplete")
         if share is not None and float(share) < 1:
-            verb = "writes" if phase == "SavingCheckpoint" else "loads"
-            return f"it {verb} {what} ({int(100 * float(share))}% done)"
+            verb = "writing" if phase == "SavingCheckpoint" else "loading"
+            return f"{verb} {what} ({int(100 * float(share))}% done)"
     return None
 
 
 def rpc_queue(ports: Iterable[Bean]) -> tuple[float | None, int | None]:
-    """Of the RPC port with the longest wait: how long calls waited on average of late (ms), and how many wait now."""
-    told = [
+    """Return the average queue time in ms and the queue length of the RPC port with the longest wait."""
+    queues = [
         (float(p["RpcQueueTimeAvgTime"]), _int(p.get("CallQueueLength"))) for p in ports if "RpcQueueTimeAvgTime" in p
     ]
-    return max(told, key=lambda t: t[0], default=(None, None))
+    return max(queues, key=lambda t: t[0], default=(None, None))
 
 
 def txids(info: Bean) -> tuple[int | None, int | None]:
-    """The last transaction written or applied, and that of the newest checkpoint."""
+    """Return the last transaction that was written or applied, and that of the newest checkpoint."""
     inner = _inner(info, "JournalTransactionInfo", {})
     return _int(inner.get("LastAppliedOrWrittenTxId")), _int(inner.get("MostRecentCheckpointTxId"))
 
 
 def failed_name_dirs(info: Bean) -> tuple[str, ...] | None:
-    """None where the NameNode does not tell how its directories are."""
+    """Return the failed name directories, or None if the NameNode does not report them."""
     status = _inner(info, "NameDirStatuses", None)
     return None if status is None else tuple(sorted(status.get("failed", {})))
 
 
 def rolling_upgrade(info: Bean) -> RollingUpgrade:
-    """`RollingUpgradeStatus` is null while none is under way."""
+    """Parse `RollingUpgradeStatus`, which is null while no upgrade is in progress."""
     status = info.get("RollingUpgradeStatus")
     if not status:
         return RollingUpgrade(under_way=False)
@@ -129,32 +129,34 @@ def rolling_upgrade(info: Bean) -> RollingUpgrade:
 
 
 def block_pools(datanode: Bean) -> dict[str, set[str]]:
-    """The NameNodes' hosts by block pool, from a DataNode's DataNodeInfo (DataNode.getNamenodeAddresses)."""
-    found: dict[str, set[str]] = {}
+    """Return the NameNode hosts by block pool, from DataNodeInfo (DataNode.getNamenodeAddresses)."""
+    pools: dict[str, set[str]] = {}
     for host, pool in _inner(datanode, "NamenodeAddresses", {}).items():
-        if pool:  # none before the first handshake with that NameNode
-            found.setdefault(str(pool), set()).add(str(host))
-    return found
+        if pool:  # There is none before the first handshake with that NameNode.
+            pools.setdefault(str(pool), set()).add(str(host))
+    return pools
 
 
 def checkpoint_at(namesystem: Bean) -> datetime | None:
-    """When the newest checkpoint was made; None when the NameNode knows of none."""
+    """Return the time of the newest checkpoint, or None if there is none."""
     milliseconds = _int(namesystem.get("LastCheckpointTime"))
     return from_ms(milliseconds) if milliseconds else None
 
 
 def edits_age_s(namesystem: Bean) -> float | None:
-    """Since when a standby has read no edits; 0 on an active one. It reads some every two minutes, also when nobody
-    writes, for the rolling of the edit log is one (EditLogTailer)."""
+    """Return the seconds since a standby last read edits; 0 on an active NameNode.
+
+    Even an idle cluster has edits every two minutes, because rolling the log is one (EditLogTailer).
+    """
     milliseconds = _int(namesystem.get("MillisSinceLastLoadedEdits"))
     return None if milliseconds is None else milliseconds / 1000
 
 
 def pending(state: Bean) -> Pending:
-    """Work before the NameNode, from FSNamesystemState. Hadoop 2 names the copies that are being made otherwise."""
+    """Return the pending work from FSNamesystemState. Hadoop 2 uses another attribute name."""
     copies = state.get("PendingReconstructionBlocks", state.get("PendingReplicationBlocks"))
     if copies is None:
-        raise StateUnknown("FSNamesystemState does not say how many copies are being made")
+        raise StateUnknown("FSNamesystemState does not report the blocks pending replication")
     return Pending(
         reconstruction=int(copies),
         deletion=int(state["PendingDeletionBlocks"]),
@@ -178,45 +180,45 @@ def log_directory(runtime: Bean) -> str:
 
 
 def state_since(status: Bean) -> datetime | None:
-    """When a NameNode became active or standby; None where it was always so, or does not tell (before Hadoop 2.7)."""
+    """Return the time of the last HA transition, or None if there was none or Hadoop is older than 2.7."""
     milliseconds = _int(status.get("LastHATransitionTime"))
     return from_ms(milliseconds) if milliseconds else None
 
 
 def slow_servers(status: Bean) -> tuple[SlowServer, ...] | None:
-    """The DataNodes and disks that are slow; None where nobody measures it.
+    """Return the slow DataNodes and disks, or None if they are not measured.
 
-    Since Hadoop 2.9 DataNodes measure each other with dfs.datanode.peer.stats.enabled, and their disks with
-    dfs.datanode.fileio.profiling.sampling.percentage. Before 3.4 peers tell no times (HDFS-16582).
+    Since Hadoop 2.9, DataNodes measure their peers (dfs.datanode.peer.stats.enabled) and disks
+    (dfs.datanode.fileio.profiling.sampling.percentage). Peer latencies are reported since 3.4 (HDFS-16582).
     """
     peers, disks = _inner(status, "SlowPeersReport", None), _inner(status, "SlowDisksReport", None)
     if peers is None and disks is None:
         return None
-    found = []
+    servers = []
     for peer in peers or ():
         reports = peer.get("SlowPeerLatencyWithReportingNodes", peer.get("ReportingNodes", ()))
         times = [float(r["ReportedLatency"]) for r in reports if isinstance(r, Mapping) and r.get("ReportedLatency")]
         host = str(peer["SlowNode"]).rpartition(":")[0]
-        found.append(SlowServer(address=host, said_by=len(reports), latency_ms=max(times, default=None)))
+        servers.append(SlowServer(address=host, said_by=len(reports), latency_ms=max(times, default=None)))
     for disk in disks or ():
         host, _, path = str(disk["SlowDiskID"]).partition(":")
         times = [float(t) for t in (disk.get("Latencies") or {}).values() if t is not None]
-        path = path.partition(":")[2] or path  # after the port
-        found.append(SlowServer(address=host, disk=path, latency_ms=max(times, default=None)))
-    return tuple(found)
+        path = path.partition(":")[2] or path  # Drop the port.
+        servers.append(SlowServer(address=host, disk=path, latency_ms=max(times, default=None)))
+    return tuple(servers)
 
 
 def without_active(federation: Bean) -> tuple[str, ...]:
-    """The nameservices of which a router knows no active NameNode (RBFMetrics.getNamenodes)."""
+    """Return the nameservices for which a router knows no active NameNode (RBFMetrics.getNamenodes)."""
     active: dict[str, bool] = {}
     for node in _inner(federation, "Namenodes", {}).values():
         name = str(node.get("nameserviceId"))
         active[name] = active.get(name, False) or node.get("state") == "ACTIVE"
-    return tuple(sorted(name for name, there in active.items() if not there))
+    return tuple(sorted(name for name, has_active in active.items() if not has_active))
 
 
 def heap(memory: Bean) -> tuple[int | None, int | None]:
-    """Used and largest possible heap in bytes."""
+    """Return the used and the maximum heap in bytes."""
     usage = memory.get("HeapMemoryUsage") or {}
     return _int(usage.get("used")), _int(usage.get("max"))
 
@@ -230,17 +232,17 @@ _STREAM = re.compile(
 
 
 def journal_streams(info: Bean) -> tuple[JournalStream, ...]:
-    """How far the writing to each JournalNode has got; empty on a standby, which writes nothing."""
+    """Return the progress of the writes to each JournalNode. A standby has no streams."""
     streams = []
     for manager in _inner(info, "NameJournalStatus", []):
-        for found in _STREAM.finditer(str(manager.get("stream", ""))):
+        for match in _STREAM.finditer(str(manager.get("stream", ""))):
             streams.append(
                 JournalStream(
-                    address=found["address"].rpartition("/")[2],  # `host/1.2.3.4:8485` where names resolve
-                    written_txid=int(found["txid"]),
-                    behind_txns=int(found["txns"] or 0),
-                    behind_s=int(found["ms"] or 0) / 1000,
-                    out_of_sync=bool(found["resync"] or found["never"]),
+                    address=match["address"].rpartition("/")[2],  # It may be `host/1.2.3.4:8485`.
+                    written_txid=int(match["txid"]),
+                    behind_txns=int(match["txns"] or 0),
+                    behind_s=int(match["ms"] or 0) / 1000,
+                    out_of_sync=bool(match["resync"] or match["never"]),
                 )
             )
     return tuple(streams)
@@ -251,7 +253,7 @@ def from_ms(milliseconds: int) -> datetime:
 
 
 def _inner(bean: Bean, name: str, default: Any) -> Any:
-    """An attribute that is JSON in a string. Hadoop writes one so wherever JMX has no type for it."""
+    """Decode an attribute that holds JSON in a string."""
     text = bean.get(name)
     return json.loads(text) if text else default
 
@@ -261,5 +263,5 @@ def _int(value: Any) -> int | None:
 
 
 def _path(location: str) -> str:
-    """`/data1` of `[DISK]file:/data1` or `file:///data1`."""
+    """Return the directory of a location such as `[DISK]file:/data1` or `file:///data1`."""
     return re.sub(r"^(?:\[[A-Z_]+\])?(?:file:)?/+", "/", location)

@@ -1,4 +1,4 @@
-"""`bdops hdfs disks`: the volumes of DataNodes, evened out, added and removed."""
+"""The command `bdops hdfs disks`, which balances, adds and removes DataNode volumes."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from bdops.cli.help import Task
 from bdops.cli.options import StateOption
 from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, plan_and_run, window_seconds
 from bdops.cli.session import get_session
@@ -27,34 +28,43 @@ def _folders(texts: list[str] | None) -> list[str] | None:
 
     for text in texts or ():
         if "," in text or not folder_of(text).startswith("/"):
-            raise typer.BadParameter(f"{text!r} is not one whole path, such as /data/4/hdfs or [SSD]/data/4/hdfs")
+            raise typer.BadParameter(
+                f"{text!r} is not a single absolute path, such as /data/4/hdfs or [SSD]/data/4/hdfs"
+            )
     return texts
 
 
 def register(app: App) -> None:
-    """Give `bdops hdfs` the command for the volumes of its DataNodes."""
 
-    @app.command()
+    @app.command(task=Task.MOVE)
     def disks(
         ctx: typer.Context,
         datanode: Annotated[
-            list[str] | None, typer.Argument(metavar="[DATANODE]...", help="Which DataNodes (default: all).")
+            list[str] | None, typer.Argument(metavar="[DATANODE]...", help="DataNodes (default: all).")
         ] = None,
         threshold: Threshold = 10,
         bandwidth: Annotated[
             int | None,
             typer.Option(
-                "--bandwidth", metavar="RATE", parser=parse_bandwidth, help="What a DataNode copies (default: 10MiB/s)."
+                "--bandwidth", metavar="RATE", parser=parse_bandwidth, help="Copy rate per DataNode (default: 10MiB/s)."
             ),
         ] = None,
         add: Annotated[
             list[str] | None,
-            typer.Option("--add", metavar="PATH", callback=_folders, help="Add this volume instead. May be repeated."),
+            typer.Option(
+                "--add",
+                metavar="PATH",
+                callback=_folders,
+                help="Add this volume instead of balancing. May be repeated.",
+            ),
         ] = None,
         remove: Annotated[
             list[str] | None,
             typer.Option(
-                "--remove", metavar="PATH", callback=_folders, help="Remove this one instead. May be repeated."
+                "--remove",
+                metavar="PATH",
+                callback=_folders,
+                help="Remove this volume instead of balancing. May be repeated.",
             ),
         ] = None,
         within: Within = None,
@@ -62,7 +72,9 @@ def register(app: App) -> None:
         state: StateOption = None,
         accept_risk: AcceptRisk = None,
     ) -> None:
-        """List the volumes of DataNodes and even them out, by HDFS's own disk balancer; or add or remove one.
+        """Balance, add or remove the disks of DataNodes.
+
+        The command lists the volumes, and balances them with the HDFS disk balancer.
 
         Example: bdops hdfs disks node3 --threshold 5% --dry-run
         """
@@ -93,14 +105,14 @@ def register(app: App) -> None:
 def _evening(
     session: Session, driver: HdfsActor, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
 ) -> tuple[Target, ...]:
-    """The targets that even out these DataNodes. Their volumes are shown before the plan."""
+    """Show the volumes of these DataNodes, and return the targets that balance them."""
     from bdops.components.hdfs.operations.disks import balance
     from bdops.components.hdfs.operations.disks.moves import serving, volumes_report
 
-    found = balance.targets(now, chosen, threshold, rate)
+    targets = balance.targets(now, chosen, threshold, rate)
     live = serving(now, chosen)
     session.show_first(volumes_report(live, driver.evener().paths(live), threshold, rate))
-    return found
+    return targets
 
 
 def _require_fitting(paths: list[str], datanode: list[str] | None, bandwidth: int | None, state: Path | None) -> None:
@@ -110,25 +122,25 @@ def _require_fitting(paths: list[str], datanode: list[str] | None, bandwidth: in
     if not datanode:
         raise UsageError("--add and --remove need a DataNode", hint="bdops hdfs disks node3 --add /data/4/hdfs")
     if bandwidth:
-        raise UsageError("--add and --remove move nothing, and take no --bandwidth", hint="leave it out")
+        raise UsageError("--add and --remove move nothing, and take no --bandwidth", hint="Omit --bandwidth.")
     if len({folder_of(path) for path in paths}) < len(paths):
-        raise UsageError("a volume is named twice", hint="to change a disk: --remove it, change it, then --add it")
+        raise UsageError("a volume is named twice", hint="To replace a disk, use --remove, replace it, then use --add.")
     if state:
-        hint = "leave --state out: with --dry-run nothing is changed"
-        raise UsageError("--add and --remove ask the DataNode for its folders: no saved state has them", hint=hint)
+        hint = "Use --dry-run instead of --state."
+        raise UsageError("--add and --remove need the DataNode's directories, which a saved state lacks", hint=hint)
 
 
 def _show(
-    session: Session, file: Path, words: list[str] | None, threshold: float, rate: int, accepted: tuple[str, ...]
+    session: Session, file: Path, selectors: list[str] | None, threshold: float, rate: int, accepted: tuple[str, ...]
 ) -> None:
-    """The volumes and the plan of a saved state."""
+    """Show the volumes and the plan for a saved state."""
     from bdops.cli.saved_plan import show_plan
     from bdops.components.hdfs.operations.disks import balance, rules
     from bdops.components.hdfs.operations.disks.moves import planned, serving, volumes_report
     from bdops.components.hdfs.state import name_of
 
     state = session.state("hdfs", None, file)
-    chosen = in_saved_state(state, words) or [name_of(state, d) for d in state.datanodes or ()]
+    chosen = in_saved_state(state, selectors) or [name_of(state, d) for d in state.datanodes or ()]
     live = serving(state, chosen)
     busy = {name: live[name] for name in planned(live, threshold)}
     reasons = (*rules.kept_for_rollback(state), *rules.without_disk_balancer(busy)) if busy else ()
@@ -138,5 +150,5 @@ def _show(
         reasons,
         accepted,
         volumes_report(live, {}, threshold, rate),
-        unseen="whether the disk balancers are on, and idle" if busy else None,
+        unseen="whether the disk balancers are enabled and idle" if busy else None,
     )

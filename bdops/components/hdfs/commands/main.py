@@ -1,9 +1,9 @@
-"""bdops hdfs: what there is to see of a nameservice."""
+"""The `bdops hdfs` command group, with its status, list and failover commands."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, cast
 
 import typer
 
@@ -12,15 +12,18 @@ from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
 
+if TYPE_CHECKING:
+    pass
+
 app = component_app("hdfs")
 
 OPERATIONS = dict.fromkeys(("failover", "decommission", "maintenance", "recommission", "rebalance", "disks"), "changes")
-"""What playbooks may call, besides the verbs of all components, and whether it changes something."""
+"""Playbooks may call these commands besides the standard ones. The value says whether one changes the cluster."""
 
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """The NameNodes with their states and transactions, the journal, and the counts of blocks in trouble.
+    """Show NameNodes, JournalNodes and block counts.
 
     Example: bdops hdfs status prod/hdfs
     """
@@ -38,7 +41,7 @@ def datanodes(
     state: StateOption = None,
     problems: Annotated[bool, typer.Option("--problems", help="Only DataNodes with a problem.")] = False,
 ) -> None:
-    """The DataNodes as the active NameNode knows them: state, room, blocks, volumes.
+    """List DataNodes with their state and free space.
 
     Example: bdops hdfs datanodes prod/hdfs --problems
     """
@@ -56,17 +59,18 @@ def blocks(
     state: StateOption = None,
     path: Annotated[str, typer.Option("--path", metavar="PATH", help="Only files under this path.")] = "/",
     under_replicated: Annotated[
-        bool, typer.Option("--under-replicated", help="Blocks with fewer good copies than wanted.")
+        bool, typer.Option("--under-replicated", help="Only blocks with fewer replicas than their replication factor.")
     ] = False,
-    missing: Annotated[bool, typer.Option("--missing", help="Blocks with no good copy.")] = False,
-    corrupt: Annotated[bool, typer.Option("--corrupt", help="Blocks whose every copy is corrupt.")] = False,
+    missing: Annotated[bool, typer.Option("--missing", help="Only blocks with no good replica.")] = False,
+    corrupt: Annotated[bool, typer.Option("--corrupt", help="Only blocks whose replicas are all corrupt.")] = False,
 ) -> None:
-    """The blocks of all files, where their copies are, streamed: any number in little memory.
+    """List under-replicated, missing or corrupt blocks.
 
-    With --under-replicated, --missing or --corrupt, bdops fetches the NameNode's own list over SSH instead of
-    listing all files. From a saved state only the blocks in trouble are known.
+    Without a filter, the command streams all blocks and their locations. With --under-replicated, --missing or
+    --corrupt, it fetches the NameNode's own list over SSH instead of listing a large namespace. A saved state has only
+    the degraded blocks.
 
-    Example: bdops hdfs blocks prod/hdfs --path /data --under-replicated
+    Example: bdops hdfs blocks --under-replicated
     """
     from bdops.components.hdfs.client.connect import live_blocks, live_degraded_blocks, saved_blocks
     from bdops.components.hdfs.views import lists
@@ -77,8 +81,8 @@ def blocks(
         session.show(lists.blocks(saved_blocks(session.state("hdfs", selector, state), path), only))
         return
     source = live_blocks if only == lists.BlockFilter() else partial(live_degraded_blocks, say=session.say)
-    with source(session.deployment("hdfs", selector), path, timeout_s=session.timeout_s) as found:
-        session.show(lists.blocks(found, only))
+    with source(session.deployment("hdfs", selector), path, timeout_s=session.timeout_s) as stream:
+        session.show(lists.blocks(stream, only))
 
 
 @app.command()
@@ -86,10 +90,12 @@ def failover(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     to: Annotated[
-        str | None, typer.Option("--to", metavar="HOST", help="The NameNode that shall be active: its host or id.")
+        str | None, typer.Option("--to", metavar="HOST", help="The host or ID of the NameNode to make active.")
     ] = None,
 ) -> None:
-    """Make a standby NameNode the active one, by its failover controller; refused while none could take over at once.
+    """Make a standby NameNode active.
+
+    The failover goes through the failover controllers. It is refused while no standby could take over at once.
 
     Example: bdops hdfs failover prod/hdfs --to node2 --reason "new memory in node1"
     """
@@ -100,7 +106,7 @@ def failover(
         get_session(ctx),
         "hdfs",
         selector,
-        lambda driver, state, names: failover_targets(driver.view(state), to),  # type: ignore[attr-defined]
+        lambda driver, state, names: failover_targets(cast("HdfsActor", driver).view(state), to),
         command="hdfs failover",
     )
 

@@ -1,4 +1,4 @@
-"""`bdops hdfs rebalance`: HDFS's own balancer, run well."""
+"""The command `bdops hdfs rebalance`, which runs the HDFS balancer."""
 
 from __future__ import annotations
 
@@ -26,22 +26,22 @@ if TYPE_CHECKING:
 
 
 def parse_bandwidth(text: str | int) -> int:
-    """Bytes a second of an option's value."""
+    """Parse a rate to bytes per second."""
     try:
         rate = text if isinstance(text, int) else parse_rate(text)
     except ValueError as e:
         raise typer.BadParameter(str(e)) from None
     if rate <= 0:
-        raise typer.BadParameter("nothing would be moved: give a rate such as 50MB/s")
+        raise typer.BadParameter("the rate must be positive, such as 50MB/s")
     return rate
 
 
 def parse_threshold(text: str | float) -> float:
-    """Percent of an option's value: `5`, or `5%`."""
+    """Parse a percentage such as `5` or `5%`."""
     with suppress(ValueError):
         if 1 <= (percent := float(str(text).removesuffix("%"))) <= 100:
             return percent
-    raise typer.BadParameter(f"{text!r} is no percentage from 1 to 100, such as 5%")
+    raise typer.BadParameter(f"{text!r} is not a percentage from 1 to 100, such as 5%")
 
 
 def _bandwidth(text: str | None) -> str | None:
@@ -52,12 +52,13 @@ def _bandwidth(text: str | None) -> str | None:
 
 Threshold = Annotated[
     float,
-    typer.Option("--threshold", metavar="PERCENT", parser=parse_threshold, help="How far from the average one may be."),
+    typer.Option(
+        "--threshold", metavar="PERCENT", parser=parse_threshold, help="Allowed deviation from the average usage."
+    ),
 ]
 
 
 def register(app: App) -> None:
-    """Give `bdops hdfs` the command that evens out its DataNodes."""
 
     @app.command()
     def rebalance(
@@ -70,23 +71,27 @@ def register(app: App) -> None:
                 "--bandwidth",
                 metavar="RATE",
                 callback=_bandwidth,
-                help="What each DataNode may use for it: 50MB/s, or auto (default: what they have now).",
+                help="Bandwidth per DataNode, such as 50MB/s, or auto (default: unchanged).",
             ),
         ] = None,
         source: Annotated[
             list[str] | None,
-            typer.Option("--source", metavar="DATANODE", help="Take blocks off these only. May be repeated."),
+            typer.Option(
+                "--source", metavar="DATANODE", help="Move blocks only from these DataNodes. May be repeated."
+            ),
         ] = None,
         target: Annotated[
             list[str] | None,
-            typer.Option("--target", metavar="DATANODE", help="Put blocks on these only. May be repeated."),
+            typer.Option("--target", metavar="DATANODE", help="Move blocks only to these DataNodes. May be repeated."),
         ] = None,
         within: Within = None,
         between: Between = None,
         accept_risk: AcceptRisk = None,
         state: StateOption = None,
     ) -> None:
-        """Even out how full the DataNodes are, by HDFS's own balancer; says why where that moves nothing.
+        """Balance disk usage across DataNodes.
+
+        The command runs the HDFS balancer on a cluster host, and explains why if it cannot move anything.
 
         Example: bdops hdfs rebalance --threshold 5% --bandwidth auto --between 22:00-06:00
         """
@@ -114,7 +119,7 @@ def register(app: App) -> None:
 def _balancing(
     session: Session, selector: str | None, aim: Aim, wanted: Wanted, *, brief: bool
 ) -> Callable[[Any, Any, Collection[str]], tuple[Target, ...]]:
-    """What makes the balancer's targets of a live state, and shows its report before the plan."""
+    """Return a function that plans the balancer's targets for a live state, and shows the report first."""
     from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth
     from bdops.components.hdfs.operations.rebalance.report import plan_report
     from bdops.core.review import Review
@@ -122,37 +127,39 @@ def _balancing(
 
     rate = wanted if isinstance(wanted, int) else None
     if rate is None:
-        with suppress(StateUnknown):  # the plan says that the time is not known
+        with suppress(StateUnknown):  # The plan then says that the duration is unknown.
             rate, _ = Bandwidth(session.deployment("hdfs", selector)).now()
 
     def targets(driver: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
-        found: tuple[Target, ...] = driver.balancer().targets(now, aim, wanted, rate)
-        slower = "files are read and written while their blocks move: the copying may slow that down"
+        planned: tuple[Target, ...] = driver.balancer().targets(now, aim, wanted, rate)
+        slower = "files stay available while their blocks move, but reads and writes may be slower"
         session.review = Review(figures=save_report(plan_report(now, aim, rate, brief=False)), consequences=(slower,))
         session.show_first(plan_report(now, aim, rate, brief=brief))
-        return found
+        return planned
 
     return targets
 
 
-def datanodes_named(session: Session, words: Sequence[str] | None) -> tuple[str, ...]:
-    """The DataNodes that these selectors name. Raises UsageError when there is none."""
-    if not words:
+def datanodes_named(session: Session, selectors: Sequence[str] | None) -> tuple[str, ...]:
+    """Return the DataNodes that these selectors name. Raises UsageError if there is none."""
+    if not selectors:
         return ()
-    selection = session.selection("hdfs", ",".join(words))
+    selection = session.selection("hdfs", ",".join(selectors))
     named = frozenset(selection.names)
-    found = tuple(i.name for i in selection.deployment.instances if i.name in named and "datanode" in i.roles)
-    if not found:
-        raise UsageError(f"no DataNode is among {', '.join(words)}", hint="bdops hdfs datanodes")
-    return found
+    datanodes = tuple(i.name for i in selection.deployment.instances if i.name in named and "datanode" in i.roles)
+    if not datanodes:
+        raise UsageError(f"no DataNode matches {', '.join(selectors)}", hint="bdops hdfs datanodes")
+    return datanodes
 
 
-def in_saved_state(state: HdfsState, words: Sequence[str] | None) -> tuple[str, ...]:
-    """The DataNodes of a saved state with such a host or name: there is no inventory to ask. Raises UsageError."""
-    there, found = state.expected_of("datanode"), []
-    for word in (word for each in words or () for word in each.split(",")):
-        spelled = ((e.name, (e.host, e.name, e.address, f"{e.host}/datanode")) for e in there)
-        if not (named := [name for name, its in spelled if any(fnmatchcase(one, word) for one in its)]):
-            raise UsageError(f"the state has no DataNode {word}", hint=f"it has {format_list(e.host for e in there)}")
-        found += named
-    return tuple(dict.fromkeys(found))
+def in_saved_state(state: HdfsState, patterns: Sequence[str] | None) -> tuple[str, ...]:
+    """Return the DataNodes of a saved state that match by host, name or address. Raises UsageError."""
+    datanodes, selected = state.expected_of("datanode"), []
+    aliases = {e.name: (e.host, e.name, e.address, f"{e.host}/datanode") for e in datanodes}
+    for pattern in (pattern for argument in patterns or () for pattern in argument.split(",")):
+        if not (matches := [name for name in aliases if any(fnmatchcase(alias, pattern) for alias in aliases[name])]):
+            raise UsageError(
+                f"the state has no DataNode {pattern}", hint=f"It has {format_list(e.host for e in datanodes)}."
+            )
+        selected += matches
+    return tuple(dict.fromkeys(selected))

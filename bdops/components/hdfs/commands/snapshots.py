@@ -1,4 +1,4 @@
-"""`bdops hdfs snapshot`: snapshots of directories, and images of the NameNode, made, compared and proved."""
+"""The `bdops hdfs snapshot` commands, for directory snapshots and NameNode images."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ DirectoryArgument = Annotated[str, typer.Argument(metavar="DIR", help="A directo
 
 
 def register(app: App) -> None:
-    """Give `bdops hdfs` its snapshots."""
     verbs = snapshots_app(app, "hdfs", "HDFS")
 
     @verbs.command()
@@ -28,7 +27,7 @@ def register(app: App) -> None:
         name: Name = None,
         destination: Destination = None,
     ) -> None:
-        """Make a snapshot of a directory: whole at once, and without copying anything.
+        """Create a snapshot of a directory.
 
         Example: bdops hdfs snapshot create --destination /data --reason 'before the migration'
         """
@@ -36,13 +35,13 @@ def register(app: App) -> None:
         from bdops.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        asked = snapshots.occasion()
-        id = checked_name(name or asked.dated(snapshots.deployment.cluster))
-        snapshots.change("create", lambda vault: planning.create(of_directory(vault), id, asked, "of"))
+        occasion = snapshots.occasion()
+        id = checked_name(name or occasion.dated(snapshots.deployment.cluster))
+        snapshots.change("create", lambda repository: planning.create(of_directory(repository), id, occasion, "of"))
 
     @verbs.command(reads=True)
     def dirs(ctx: typer.Context, selector: SelectorArgument = None) -> None:
-        """Every directory of which snapshots may be made, how many there are, and how many there may be.
+        """List snapshottable directories and their limits.
 
         Example: bdops hdfs snapshot dirs prod/hdfs
         """
@@ -56,25 +55,29 @@ def register(app: App) -> None:
 
     @verbs.command()
     def allow(ctx: typer.Context, directory: DirectoryArgument, selector: SelectorArgument = None) -> None:
-        """Let snapshots be made of a directory. None may be within it, or above it, of which they are made already.
+        """Make a directory snapshottable.
+
+        No directory above or below it may be snapshottable already.
 
         Example: bdops hdfs snapshot allow /data
         """
         from bdops.components.hdfs.snapshots.planning import ALLOW, change_directory, checked_directory
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
-        snapshots.change("allow", lambda vault: change_directory(vault, ALLOW))
+        snapshots.change("allow", lambda repository: change_directory(repository, ALLOW))
 
     @verbs.command()
     def disallow(ctx: typer.Context, directory: DirectoryArgument, selector: SelectorArgument = None) -> None:
-        """Let no snapshots be made of a directory any more; refused while it has any.
+        """Make a directory no longer snapshottable.
+
+        The command is refused while the directory has a snapshot.
 
         Example: bdops hdfs snapshot disallow /data
         """
         from bdops.components.hdfs.snapshots.planning import DISALLOW, change_directory, checked_directory
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
-        snapshots.change("disallow", lambda vault: change_directory(vault, DISALLOW))
+        snapshots.change("disallow", lambda repository: change_directory(repository, DISALLOW))
 
     @verbs.command()
     def rename(
@@ -84,14 +87,14 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Rename a snapshot; that it is held, needed or proved stays noted.
+        """Rename a snapshot, keeping its holds and test results.
 
         Example: bdops hdfs snapshot rename prod-20261126-0400 before-migration
         """
         from bdops.components.hdfs.snapshots.planning import renaming
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        snapshots.change("rename", lambda vault: renaming(vault, snapshot, to))
+        snapshots.change("rename", lambda repository: renaming(repository, snapshot, to))
 
     @verbs.command(reads=True)
     def diff(
@@ -99,13 +102,13 @@ def register(app: App) -> None:
         snapshot: SnapshotArgument,
         selector: SelectorArgument = None,
         to: Annotated[
-            str | None, typer.Option("--to", metavar="SNAPSHOT", help="A later one (default: what is there now).")
+            str | None, typer.Option("--to", metavar="SNAPSHOT", help="A later snapshot (default: the live directory).")
         ] = None,
         no_sizes: Annotated[bool, typer.Option("--no-sizes", help="Do not look up sizes.")] = False,
         totals: Annotated[bool, typer.Option("--totals", help="Only count the changes of each kind.")] = False,
         destination: Destination = None,
     ) -> None:
-        """What was added, removed, renamed and modified since a snapshot, with sizes, streamed.
+        """List the changes since a snapshot, with sizes.
 
         Example: bdops hdfs snapshot diff nightly-1 --to nightly-2 --destination /data
         """
@@ -113,7 +116,9 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.planning import changes_since
 
         Snapshots(get_session(ctx), "hdfs", selector, destination).show(
-            lambda vault: difference(changes_since(vault, snapshot, to, sized=not no_sizes), listed=not totals)
+            lambda repository: difference(
+                changes_since(repository, snapshot, to, sized=not no_sizes), listed=not totals
+            )
         )
 
     @verbs.command()
@@ -123,10 +128,12 @@ def register(app: App) -> None:
         name: Name = None,
         folder: Annotated[
             str | None,
-            typer.Option("--to", metavar="FOLDER", help="A folder on this machine (default: the inventory's)."),
+            typer.Option("--to", metavar="DIR", help="A directory on this machine (default: image_dir)."),
         ] = None,
     ) -> None:
-        """Fetch the NameNode's newest image into a file, with its MD5 checked. `--destination image` lists these.
+        """Download the newest NameNode image.
+
+        Its MD5 is verified. `bdops hdfs snapshot list --destination image` lists the downloaded images.
 
         Example: bdops hdfs snapshot image --to /mnt/backups/hdfs
         """
@@ -135,28 +142,26 @@ def register(app: App) -> None:
 
         where = f"file:{Path(folder).expanduser().absolute()}" if folder else "image"
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, where)
-        asked = snapshots.occasion()
-        id = validate_name(name or asked.dated(f"{snapshots.deployment.cluster}-image"))
-        snapshots.change("image", lambda vault: planning.create(vault, id, asked, "the newest image, to"))
+        occasion = snapshots.occasion()
+        id = validate_name(name or occasion.dated(f"{snapshots.deployment.cluster}-image"))
+        snapshots.change("image", lambda repository: planning.create(repository, id, occasion, "the newest image, to"))
 
     @verbs.command()
     def drill(
         ctx: typer.Context,
         snapshot: NewestByDefault = None,
         selector: SelectorArgument = None,
-        files: Annotated[int, typer.Option("--files", min=1, max=1000, help="How many files the drill restores.")] = 20,
+        files: Annotated[int, typer.Option("--files", min=1, max=1000, help="How many files to restore.")] = 20,
         size: Annotated[
             str,
-            typer.Option(
-                "--size", metavar="SIZE", help="How much the drill restores, at most. It goes through this machine."
-            ),
+            typer.Option("--size", metavar="SIZE", help="The most data to restore. It passes through this machine."),
         ] = "256MB",
         destination: Destination = None,
     ) -> None:
-        """Prove a snapshot: restore some files beside the data, compare, note the proof, clean up.
+        """Test a snapshot by restoring sample files.
 
-        Every file is looked at for lost blocks; a sample, chosen by chance, is copied, read back and compared. Of an
-        image (`--destination image`) a throw-away NameNode on this machine loads all.
+        Every file is checked for missing blocks. A random sample is copied to a temporary directory, read back,
+        compared and deleted. With `--destination image`, a temporary NameNode on this machine loads the image.
 
         Example: bdops hdfs snapshot drill --destination /data --files 50
         """
@@ -170,7 +175,9 @@ def register(app: App) -> None:
         now = datetime.now(UTC)
         snapshots.change(
             "drill",
-            lambda vault: planning.drill(vault, snapshot, now, files=files, size_bytes=size_bytes, server=server),
+            lambda repository: planning.drill(
+                repository, snapshot, now, files=files, size_bytes=size_bytes, server=server
+            ),
         )
 
     @verbs.command(reads=True)
@@ -180,15 +187,17 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Look at the blocks of every file of a snapshot, or read an image (`--destination image`) to its end.
+        """Check a snapshot's blocks or an image's checksum.
 
-        Exits 1 when a file is lost or damaged, and when a snapshot that was noted is gone.
+        Exits 1 when a file is missing or damaged, and when a recorded snapshot is gone.
 
         Example: bdops hdfs snapshot verify nightly-2 --destination /data
         """
         from bdops.components.hdfs.snapshots.planning import verified
 
-        Snapshots(get_session(ctx), "hdfs", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "hdfs", selector, destination).show(
+            lambda repository: verified(repository, snapshot)
+        )
 
     @verbs.command()
     def restore(
@@ -202,9 +211,7 @@ def register(app: App) -> None:
         ] = None,
         in_place: Annotated[
             bool,
-            typer.Option(
-                "--in-place", help="Put back what is missing. Files that differ are named, and stay as they are."
-            ),
+            typer.Option("--in-place", help="Restore missing files in place. Files that differ are listed and kept."),
         ] = False,
         overwrite: Annotated[
             list[str] | None,
@@ -214,16 +221,14 @@ def register(app: App) -> None:
                 help="With --in-place: replace this file, after a held snapshot has saved it. May be repeated.",
             ),
         ] = None,
-        compare: Annotated[
-            bool, typer.Option("--compare", help="Restore nothing, only compare what is there with the snapshot.")
-        ] = False,
+        compare: Annotated[bool, typer.Option("--compare", help="Only compare the target with the snapshot.")] = False,
         files: Annotated[
             int | None,
             typer.Option("--files", min=0, help="Compare the checksums of this number of files (default: all)."),
         ] = None,
         destination: Destination = None,
     ) -> None:
-        """Restore a path of a snapshot: to a new place, or with --in-place what of it is missing.
+        """Restore files from a snapshot.
 
         The `hadoop` program copies the files on a host of the cluster. Content, owner, mode, ACL and extended
         attributes are restored and compared with the snapshot. If no host has the program, bdops prints the commands
@@ -234,18 +239,18 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots import lists, planning
 
         session = get_session(ctx)
-        wish = planning.Wish(inside=path.strip("/"), to=to, in_place=in_place, overwrite=overwrite or ())
+        request = planning.Wish(inside=path.strip("/"), to=to, in_place=in_place, overwrite=overwrite or ())
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.site() as site:
-            actor: Any = site.drivers["hdfs"]
-            vault = planning.of_directory(snapshots.open_repository(actor))
-            record = wish.find(vault, snapshot)
+            driver: Any = site.drivers["hdfs"]
+            repository = planning.of_directory(snapshots.open_repository(driver))
+            record = request.find(repository, snapshot)
             if compare:
-                session.show(planning.compared(vault, record, wish.inside, wish.target(record), files))
+                session.show(planning.compared(repository, record, request.inside, request.target(record), files))
                 return
-            plan = actor.restore_plan(record, wish, snapshots.occasion(), checksums=files)
+            plan = driver.restore_plan(record, request, snapshots.occasion(), checksums=files)
             if plan.targets:
-                snapshots.carry_out("restore", lambda driver, state: plan.proposal, site=site)
+                snapshots.carry_out("restore", lambda *_: plan.proposal, site=site)
                 return
             for note in plan.notes:
                 session.say(f"note: {note}")
@@ -258,25 +263,27 @@ def register(app: App) -> None:
         ctx: typer.Context,
         snapshot: SnapshotArgument,
         selector: SelectorArgument = None,
-        by: Annotated[str | None, typer.Option("--by", metavar="TEXT", help="Who needs the snapshot.")] = None,
-        none: Annotated[bool, typer.Option("--none", help="Nobody needs it any more.")] = False,
+        by: Annotated[str | None, typer.Option("--by", metavar="TEXT", help="What needs the snapshot.")] = None,
+        none: Annotated[bool, typer.Option("--none", help="Remove the mark.")] = False,
         destination: Destination = None,
     ) -> None:
-        """Note that something needs a snapshot (the next incremental copy): it is not pruned until nothing does.
+        """Mark a snapshot as needed, so that it is not pruned.
+
+        For example, the next incremental copy needs the snapshot that both clusters have.
 
         Example: bdops hdfs snapshot need nightly-2 --by 'the next copy to hdfs://dr/data'
         """
         if bool(by) == none:
-            raise UsageError("either --by TEXT or --none")
+            raise UsageError("give either --by TEXT or --none")
         from bdops.components.hdfs.snapshots.planning import needing
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        snapshots.change("need", lambda vault: needing(vault, snapshot, by))
+        snapshots.change("need", lambda repository: needing(repository, snapshot, by))
 
     @verbs.command(reads=True)
     def distcp(
         ctx: typer.Context,
-        target: Annotated[str, typer.Argument(metavar="URI", help="The copy: hdfs://NAMESERVICE/DIR.")],
+        target: Annotated[str, typer.Argument(metavar="URI", help="The target, as hdfs://NAMESERVICE/DIR.")],
         selector: SelectorArgument = None,
         older: Annotated[
             str | None,
@@ -287,13 +294,13 @@ def register(app: App) -> None:
         newer: Annotated[
             str | None, typer.Option("--to", metavar="SNAPSHOT", help="The snapshot to copy (default: the newest).")
         ] = None,
-        options: Annotated[str, typer.Option("--options", metavar="TEXT", help="More options of distcp.")] = "",
+        options: Annotated[str, typer.Option("--options", metavar="TEXT", help="Additional distcp options.")] = "",
         destination: Destination = None,
     ) -> None:
-        """The exact command that copies what changed to another cluster, with what it needs looked at first.
+        """Print the distcp command for an incremental copy.
 
-        Nothing is run: the copy is a job of the cluster's own YARN. Exits 5 when something is missing, 3 when that is
-        not known because no cluster of the inventory has the target's nameservice.
+        The preconditions are checked first. Nothing is run, because the copy is a job on the cluster's YARN. Exits 5
+        when a precondition fails, and 3 when the target's nameservice is not in the inventory.
 
         Example: bdops hdfs snapshot distcp hdfs://dr/data --destination /data --options '-m 20 -bandwidth 50'
         """
@@ -304,12 +311,14 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.planning import of_directory
 
         session = get_session(ctx)
-        other, there = deployment_of(session.inventory().clusters, target), None
+        other, remote = deployment_of(session.inventory().clusters, target), None
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.opened() as opened:
-            vault = of_directory(opened)
-            here = side(vault.service, f"hdfs://{snapshots.deployment.settings.nameservice}{vault.destination}")
+            repository = of_directory(opened)
+            local = side(
+                repository.service, f"hdfs://{snapshots.deployment.settings.nameservice}{repository.destination}"
+            )
         if other is not None:
             with nameservice(other, timeout_s=session.timeout_s) as service:
-                there = side(service, target, looked_at=LOOKED_AT)
-        session.show(report(plan(here, there, target, older=older, newer=newer, options=shlex.split(options))))
+                remote = side(service, target, looked_at=LOOKED_AT)
+        session.show(report(plan(local, remote, target, older=older, newer=newer, options=shlex.split(options))))

@@ -1,4 +1,4 @@
-"""`bdops hdfs quotas`, `small-files` and `trash`: what takes the names and the room."""
+"""The commands `bdops hdfs quotas`, `small-files` and `trash`."""
 
 from __future__ import annotations
 
@@ -29,21 +29,22 @@ TELL_EVERY_S = 10.0
 For = Annotated[
     float,
     typer.Option(
-        "--for", metavar="TIME", parser=parse_time, help="Stop counting after this time, and show what is known."
+        "--for", metavar="TIME", parser=parse_time, help="Stop counting after this time, and show the partial result."
     ),
 ]
-Users = Annotated[list[str] | None, typer.Argument(metavar="[USER]...", help="Whose trash (default: everybody's).")]
+Users = Annotated[
+    list[str] | None, typer.Argument(metavar="[USER]...", help="The owners of the trash (default: all users).")
+]
 Zones = Annotated[
     list[str] | None,
-    typer.Option("--zone", metavar="PATH", help="Also the trash of this encryption zone. May be repeated."),
+    typer.Option("--zone", metavar="PATH", help="Include the trash of this encryption zone. May be repeated."),
 ]
 
 
 def register(app: App) -> None:
-    """Give `bdops hdfs` these commands."""
     app.command(reads=True)(quotas)
     app.command("small-files", reads=True)(small_files)
-    trash = App(help="The trash: whose it is and how large; empty it by age.")
+    trash = App(help="List or empty the trash.")
     app.add_typer(trash, name="trash")
     trash.command("list", reads=True)(list_trash)
     trash.command("empty")(empty_trash)
@@ -56,11 +57,13 @@ def quotas(
         typer.Argument(metavar="[PATH]...", help="Directories, or patterns such as '/user/*' (default: quota_dirs)."),
     ] = None,
     over: Annotated[
-        float, typer.Option("--over", metavar="PERCENT", min=0, help="Only those that have used this much: 80.")
+        float, typer.Option("--over", metavar="PERCENT", min=0, help="Only directories with at least this usage.")
     ] = 0,
     for_s: For = FOR_S,
 ) -> None:
-    """How much directories have used of their quotas, the fullest first. One without a quota has to be counted.
+    """List the quota usage of directories.
+
+    The fullest come first. For a directory without a quota, the NameNode must count all files.
 
     Example: bdops hdfs quotas '/user/*' '/data/*' --over 80
     """
@@ -70,48 +73,52 @@ def quotas(
     watched = session.deployment("hdfs", None).settings.quota_dirs
     if not paths and not watched:
         raise UsageError(
-            "which directories? HDFS has no list of those with a quota",
-            hint="bdops hdfs quotas '/user/*', or `quota_dirs` of hdfs in the inventory",
+            "no directories given, and HDFS has no list of those with a quota",
+            hint="Set quota_dirs of hdfs in the inventory, or name them: `bdops hdfs quotas '/user/*'`.",
         )
     counted: dict[str, QuotaUse | str] = {}
     with _gently(session, for_s) as gentle:
         for pattern in paths or watched:
-            found = {p: use for p in gentle.directories(_absolute(pattern)) if (use := gentle.count(p)) is not None}
-            counted |= found or {pattern: "there is no such directory"}
+            matches = {p: use for p in gentle.directories(_absolute(pattern)) if (use := gentle.count(p)) is not None}
+            counted |= matches or {pattern: "no such directory"}
     session.show(quota_list(counted, {path.rstrip("/") or "/" for path in watched}, over_percent=over))
 
 
 def small_files(
     ctx: typer.Context,
     path: Annotated[str, typer.Argument(metavar="[PATH]", help="Below this directory.")] = "/",
-    smaller_than: Annotated[str, typer.Option("--smaller-than", metavar="SIZE", help="What is small.")] = "1MiB",
-    depth: Annotated[int, typer.Option("--depth", min=0, help="Add up by the folders this many levels below.")] = 2,
-    top: Annotated[int, typer.Option("--top", min=1, help="How many folders to show.")] = 20,
+    smaller_than: Annotated[
+        str, typer.Option("--smaller-than", metavar="SIZE", help="The size below which a file is small.")
+    ] = "1MiB",
+    depth: Annotated[int, typer.Option("--depth", min=0, help="Group by the directories this many levels below.")] = 2,
+    top: Annotated[int, typer.Option("--top", min=1, help="How many directories to show.")] = 20,
     for_s: For = FOR_S,
 ) -> None:
-    """The folders with the most small files. Lists a page at a time, with rests, so that clients do not notice.
+    """Find the directories with the most small files.
+
+    The scan pauses between calls, so that clients do not notice it.
 
     Example: bdops hdfs small-files /warehouse --depth 2
     """
     from bdops.components.hdfs.operations.usage import small_files as counting
 
     session, small_bytes = get_session(ctx), parse_option("--smaller-than", smaller_than, parse_size)
-    told_at = time.monotonic()
+    reported_at = time.monotonic()
 
-    def tell(seen: int) -> None:
-        nonlocal told_at
-        if time.monotonic() - told_at > TELL_EVERY_S:
-            told_at = time.monotonic()
+    def report_progress(seen: int) -> None:
+        nonlocal reported_at
+        if time.monotonic() - reported_at > TELL_EVERY_S:
+            reported_at = time.monotonic()
             session.say(f"{seen:,} files so far")
 
     with _gently(session, for_s) as gentle:
         top_folder = _directory(gentle, path)
-        folders = counting.count_files(gentle, top_folder, depth=depth, small_bytes=small_bytes, tell=tell)
+        folders = counting.count_files(gentle, top_folder, depth=depth, small_bytes=small_bytes, tell=report_progress)
     session.show(counting.small_files(folders, small_bytes=small_bytes, top=top))
 
 
 def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for_s: For = FOR_S) -> None:
-    """Whose trash takes how much room, how old it is, and whether the NameNode empties it.
+    """List the size and age of each user's trash.
 
     Example: bdops hdfs trash list
     """
@@ -120,15 +127,15 @@ def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for
     session = get_session(ctx)
     settings = trash.read_settings(session.deployment("hdfs", None), timeout_s=session.timeout_s)
     with _gently(session, for_s) as gentle:
-        found = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
-        found = [trash.counted(gentle, one) for one in found]
-    session.show(trash.trash_list(found, settings, datetime.now(UTC)))
+        trashes = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
+        trashes = [trash.counted(gentle, entry) for entry in trashes]
+    session.show(trash.trash_list(trashes, settings, datetime.now(UTC)))
 
 
 def empty_trash(
     ctx: typer.Context,
     older_than: Annotated[
-        str, typer.Option("--older-than", metavar="TIME", help="Delete the checkpoints older than this: 7d.")
+        str, typer.Option("--older-than", metavar="TIME", help="Delete checkpoints older than this, such as 7d.")
     ],
     users: Users = None,
     zones: Zones = None,
@@ -136,13 +143,15 @@ def empty_trash(
         bool, typer.Option("--checkpoint", help="Also make a checkpoint of Current, so that a later run knows its age.")
     ] = False,
     current: Annotated[
-        bool, typer.Option("--current", help="Also delete Current, with what was deleted a moment ago.")
+        bool, typer.Option("--current", help="Also delete Current, including files that were just deleted.")
     ] = False,
     for_s: For = FOR_S,
     detailed_exitcode: DetailedExitcode = False,
     accept_risk: AcceptRisk = None,
 ) -> None:
-    """Delete old checkpoints of the trash for good, large ones piece by piece.
+    """Delete old trash checkpoints permanently.
+
+    Large checkpoints are deleted in batches.
 
     Example: bdops hdfs trash empty --older-than 7d --dry-run
     """
@@ -152,16 +161,16 @@ def empty_trash(
 
     session, older_than_s = get_session(ctx), parse_option("--older-than", older_than, parse_age)
     if checkpoint and current:
-        raise UsageError("--checkpoint keeps Current, and --current deletes it", hint="give one of them")
+        raise UsageError("--checkpoint keeps Current, and --current deletes it", hint="Use only one of them.")
     deployment, now = session.deployment("hdfs", None), datetime.now(UTC)
     settings = trash.read_settings(deployment, timeout_s=session.timeout_s)
     with _gently(session, for_s) as gentle:
-        found = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
+        trashes = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
         earliest = min(trash.clock_readings(gentle))
-        due = (empty_trash.due(t, earliest, older_than_s=older_than_s, current=current) for t in found)
-        going = [trash.counted(gentle, t) for t in due]
-    targets = empty_trash.targets(found, going, now, checkpoint=checkpoint)
-    for line in empty_trash.notes(found, going, settings, leaves_current=not checkpoint and not current):
+        due = (empty_trash.due(t, earliest, older_than_s=older_than_s, current=current) for t in trashes)
+        expiring = [trash.counted(gentle, t) for t in due]
+    targets = empty_trash.targets(trashes, expiring, now, checkpoint=checkpoint)
+    for line in empty_trash.notes(trashes, expiring, settings, leaves_current=not checkpoint and not current):
         session.say(line)
     with open_site(session, deployment.cluster, ["hdfs"]) as site:
         site.drivers["hdfs"].limit_reads({act for target in targets for act in target.acts})
@@ -174,10 +183,10 @@ def empty_trash(
             options={"mode": "serial", "accepted": accepted_risks(["hdfs"], accept_risk)},
             site=site,
             detailed_exitcode=detailed_exitcode,
-            ask=partial(confirm, session, "This cannot be undone. Carry it out?"),
+            ask=partial(confirm, session, "This cannot be undone. Continue?"),
         )
-    if any(t.unknown and not t.heaps for t in found):
-        session.exit_code = ExitCode.CONFIG  # cron is to hear of trash that was not looked at
+    if any(t.unknown and not t.heaps for t in trashes):
+        session.exit_code = ExitCode.CONFIG  # Let cron report trash that could not be read.
 
 
 @contextmanager
@@ -186,7 +195,7 @@ def _gently(session: Session, for_s: float) -> Iterator[Gentle]:
     from bdops.components.hdfs.operations.usage.throttle import CALL_S, Gentle
 
     deployment = session.deployment("hdfs", None)
-    # A NameNode that hangs is not waited for as long as a count is.
+    # Find the active NameNode with the short timeout, so that a hung one does not cost the long one.
     with nameservice(deployment, timeout_s=session.timeout_s) as client:
         active = client.active()
     with nameservice(deployment, timeout_s=max(CALL_S, session.timeout_s)) as client:
@@ -195,7 +204,7 @@ def _gently(session: Session, for_s: float) -> Iterator[Gentle]:
 
 def _absolute(path: str) -> str:
     if not path.startswith("/"):
-        raise UsageError(f"{path}: a path has to begin with /")
+        raise UsageError(f"{path}: a path must begin with /")
     return "/" + path.strip("/")
 
 
@@ -208,5 +217,5 @@ def _directory(gentle: Gentle, path: str) -> str:
 
 def _users(users: list[str] | None) -> list[str]:
     if wrong := [user for user in users or () if "/" in user or user in ("", ".", "..")]:
-        raise UsageError(f"{wrong[0]!r} is no name of a user", hint="`bdops hdfs trash list` shows them")
+        raise UsageError(f"{wrong[0]!r} is not a user name", hint="bdops hdfs trash list")
     return users or []

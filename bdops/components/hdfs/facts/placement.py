@@ -1,4 +1,4 @@
-"""Where copies are and could be: on how many DataNodes, and who has told of too few of its own. Pure."""
+"""Facts about where replicas are and could be, and about DataNodes that may have lost or not reported some."""
 
 from __future__ import annotations
 
@@ -16,27 +16,27 @@ from bdops.components.hdfs.state import (
 )
 
 COPIES = 3
-"""What files ask for unless they are told otherwise (dfs.replication)."""
+"""This is the default of dfs.replication."""
 FEWER = 4
-"""So many times fewer blocks for the same bytes than usual are taken for a report of a part of the volumes."""
+"""A DataNode with this many times fewer blocks per byte than usual may have reported only some volumes."""
 NEXT_TO_NOTHING = 1 << 30
-"""Bytes. A DataNode without any block uses some too: one that is new, or whose disk is not mounted."""
+"""A DataNode without any block, because it is new or unmounted, may still use this many bytes."""
 EMPTIED = 0.1
-"""With so small a part of the usual data a DataNode is new, or has lost its disks."""
+"""A DataNode with less than this fraction of the usual usage is new, or has lost its disks."""
 SMALL = 4
-"""So many times smaller than is usual a volume may be the system's disk, where another one is not mounted."""
+"""A volume that is this many times smaller than usual may be the system disk below an unmounted data disk."""
 SMALLEST_SYSTEM_DISK = 1 << 30
-"""Bytes. What is smaller is meant to be so."""
+"""A volume with fewer bytes is small on purpose."""
 
 
 def at_other_ports(state: HdfsState) -> dict[str, DataNodeState]:
-    """The NameNode's records of DataNodes that are live at another port than the inventory says, by instance.
+    """Return the records of DataNodes that are live on another port than in the inventory, by instance.
 
-    Hadoop 2, CDH 5 and HDP have 50010, secured ones 1004.
+    Hadoop 2, CDH 5 and HDP use 50010, and secured DataNodes 1004.
     """
-    strange = [d for d in state.datanodes or () if d.live and not instance_of(state, d)]
-    by_host = {host.lower(): d for d in strange for host in (d.address, d.hostname, d.hostname.partition(".")[0])}
-    seen = {e.name for d in state.datanodes or () if (e := instance_of(state, d))} if strange else set()
+    unknown = [d for d in state.datanodes or () if d.live and not instance_of(state, d)]
+    by_host = {host.lower(): d for d in unknown for host in (d.address, d.hostname, d.hostname.partition(".")[0])}
+    seen = {e.name for d in state.datanodes or () if (e := instance_of(state, d))} if unknown else set()
     return {
         e.name: d
         for e in state.expected_of("datanode")
@@ -45,10 +45,10 @@ def at_other_ports(state: HdfsState) -> dict[str, DataNodeState]:
 
 
 def not_mounted(state: HdfsState) -> list[tuple[DataNodeState, VolumeState]]:
-    """Volumes that are far smaller than is usual, on few DataNodes: their disk may not be mounted.
+    """Return the volumes that may be unmounted, because they are far smaller than usual and on few DataNodes.
 
-    The DataNode then writes to the disk below its folder, which is the system's. An older host has smaller disks, all
-    of them: a volume counts that is small beside others of its DataNode, or is known to be on the system's disk.
+    The DataNode then writes to the system disk. On an older host all disks are smaller, so a volume counts only if it
+    is small beside others of its DataNode, or is known to be on `/`.
     """
     live = [d for d in state.datanodes or () if d.live]
     disks = [(d, v) for d in live for v in by_kind(d).get("DISK", ())]
@@ -65,33 +65,34 @@ def not_mounted(state: HdfsState) -> list[tuple[DataNodeState, VolumeState]]:
 
 
 def places(state: HdfsState) -> int:
-    """How many DataNodes could have a copy of a block: without those that leave for good, with those that are away."""
-    elsewhere = at_other_ports(state)  # these count by the NameNode's records
+    """Count the DataNodes that could hold a replica, including absent ones but not decommissioned ones."""
+    elsewhere = at_other_ports(state)  # These are counted from the NameNode's records.
     stays = {e.name: True for e in state.expected_of("datanode") if e.name not in elsewhere}
-    for d in sorted(state.datanodes or (), key=lambda d: d.live):  # of two identities of one, the live one counts
+    for d in sorted(state.datanodes or (), key=lambda d: d.live):  # The live identity wins.
         name = name_of(state, d)
         stays[name] = d.admin_state not in ("decommissioning", "decommissioned")
     return sum(stays.values())
 
 
-def no_other_place(block: BlockState, there: int) -> bool:
-    """Whether each of so many `places` has a copy of the block if one has a corrupt one: that one is not replaced.
+def no_other_place(block: BlockState, datanode_count: int) -> bool:
+    """Return whether a corrupt replica could not be replaced, because every DataNode already has a replica.
 
-    No DataNode gets a second copy, and the corrupt one is deleted once there are enough good ones (HDFS-17798).
+    No DataNode receives a second replica, and the corrupt one is deleted only when there are enough good ones
+    (HDFS-17798).
     """
-    return not block.missing and block.under_replicated and block.live + block.leaving + 1 >= there
+    return not block.missing and block.under_replicated and block.live + block.leaving + 1 >= datanode_count
 
 
 def kept_corrupt(state: HdfsState) -> list[str]:
-    """The files with a corrupt copy that is never replaced, as a good one has no place."""
-    named, there = state.degraded_blocks.blocks if state.degraded_blocks else (), places(state)
-    return [b.file for b in named if not b.striped and b.corrupt_on and no_other_place(b, there)]
+    """Return the files with a corrupt replica that can never be replaced."""
+    blocks, datanode_count = state.degraded_blocks.blocks if state.degraded_blocks else (), places(state)
+    return [b.file for b in blocks if not b.striped and b.corrupt_on and no_other_place(b, datanode_count)]
 
 
 def half_reported(state: HdfsState) -> tuple[str, ...]:
-    """Live DataNodes that have told of few blocks for what is on their disks: some volumes may not be reported.
+    """Return the live DataNodes with few reported blocks for their disk usage, which suggests unreported volumes.
 
-    A NameNode that starts ignores the second report of a DataNode whose first one broke off (HDFS-17093).
+    A starting NameNode ignores the second report of a DataNode whose first one was interrupted (HDFS-17093).
     """
     live = [
         d
@@ -106,7 +107,7 @@ def half_reported(state: HdfsState) -> tuple[str, ...]:
 
 
 def emptied(state: HdfsState) -> tuple[str, ...]:
-    """Live DataNodes with next to no data beside full ones: they are new, or their disks were wiped or not mounted."""
+    """Return the live DataNodes with almost no data among full ones. They are new, wiped or unmounted."""
     live = [d for d in state.datanodes or () if d.live and d.admin_state == "normal" and d.capacity_bytes]
     usual = median(d.used_bytes / d.capacity_bytes for d in live) if len(live) > 2 else 0.0
     if usual < EMPTIED:
@@ -115,16 +116,16 @@ def emptied(state: HdfsState) -> tuple[str, ...]:
 
 
 def finds_no_place(state: HdfsState, datanode: DataNodeState) -> bool:
-    """Whether blocks are left to copy off a DataNode that leaves, and none is being copied."""
+    """Return whether a leaving DataNode has blocks left while no replication is in progress."""
     left = datanode.leaving
     return bool(left and left.low_redundancy and state.pending and not state.pending.reconstruction)
 
 
 def late_reports(state: HdfsState) -> tuple[str, ...]:
-    """The DataNodes that have not reported all their blocks since the last failover.
+    """Return the DataNodes that have sent no full block report since the last failover.
 
-    HDFS keeps surplus copies on them till then, up to six hours (dfs.blockreport.intervalMsec). Those of erasure-coded
-    groups may leave no DataNode for the unit that is to be copied.
+    Until then, for up to six hours, HDFS keeps excess replicas on them. Excess erasure-coded units may leave no target
+    for a unit that must be copied.
     """
     since = next((n.state_since for n in state.namenodes or () if n.state == "active"), None)
     if since is None:

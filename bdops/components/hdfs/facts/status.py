@@ -1,6 +1,6 @@
-"""How each instance stands in a state: up, down, silent; who could take over, who writes edits. Pure.
+"""The status of each instance: whether it is up, could take over, or receives edits.
 
-What gates, order and verification have in common: they cannot disagree about who is up.
+Gates, restart order and verification share this view, so they cannot disagree about which servers are up.
 """
 
 from __future__ import annotations
@@ -15,7 +15,6 @@ from bdops.checks.model import Severity
 from bdops.components.hdfs.facts.placement import at_other_ports
 from bdops.components.hdfs.settings import HdfsRules
 from bdops.components.hdfs.state import (
-    RUNS,
     DataNodeProbe,
     DataNodeState,
     ExpectedInstance,
@@ -32,21 +31,24 @@ from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, plural
 
 Standing = Literal["up", "down", "silent", "unheard"]
-"""`down`: it is known not to run. `silent`: it says nothing, which may mean anything. `unheard`: a DataNode that
-runs, and that the NameNode does not hear from."""
+"""`down` is known not to run.
+
+`silent` does not respond, which may mean anything. `unheard` is a running DataNode whose heartbeats do not reach the
+NameNode.
+"""
 STALE_S = 30
 """The default of dfs.namenode.stale.datanode.interval."""
 DOUBTFUL_S = 4.0
-"""A DataNode may be down when its last heartbeat is older: one comes every 3 s (dfs.heartbeat.interval)."""
+"""A DataNode may be down if its last heartbeat is older. One is due every 3 s (dfs.heartbeat.interval)."""
 NEXT_EDITS = timedelta(minutes=5)
-"""So soon a standby has read edits of a NameNode that has become active (dfs.ha.log-roll.period is two minutes)."""
+"""A standby has read edits of a newly active NameNode within this time (dfs.ha.log-roll.period is two minutes)."""
 FAILOVER = timedelta(minutes=1)
-"""For so long after a NameNode has become a standby another one may be about to become active."""
+"""Another NameNode may be about to become active for this long after one became a standby."""
 
 
 @dataclass(frozen=True, slots=True)
 class Stands:
-    """How an instance stands, and why, where that is not `up`. `passing`: in some seconds more may be known."""
+    """An instance's status, and the reason unless it is up. `passing` means that more may be known in a few seconds."""
 
     how: Standing
     why: str = ""
@@ -57,9 +59,10 @@ UP = Stands("up")
 
 
 class HdfsView:
-    """A state with what is asked of it again and again, worked out once.
+    """A state with cached derived facts.
 
-    `answered`: DataNodes that have answered at their own RPC port before. One of these that refuses has ended.
+    `answered` are the DataNodes that have responded on their RPC port before. If one of these refuses connections, it
+    has exited.
     """
 
     def __init__(self, state: HdfsState, rules: HdfsRules | None = None, answered: Collection[str] = ()) -> None:
@@ -96,47 +99,47 @@ class HdfsView:
 
     @cached_property
     def datanodes(self) -> Mapping[str, DataNodeState]:
-        """The NameNode's records by the names of the inventory's instances. Of two, the live one."""
-        found: dict[str, DataNodeState] = {}
+        """Return the NameNode's records by instance name. Of two records for one instance, the live one wins."""
+        by_instance: dict[str, DataNodeState] = {}
         for d in self.state.datanodes or ():
             expected = instance_of(self.state, d)
-            if expected and not (expected.name in found and found[expected.name].live):
-                found[expected.name] = d
-        return found
+            if expected and not (expected.name in by_instance and by_instance[expected.name].live):
+                by_instance[expected.name] = d
+        return by_instance
 
     @cached_property
     def strange_datanodes(self) -> tuple[str, ...]:
-        """Live DataNodes that the inventory does not know."""
+        """Return the live DataNodes that are not in the inventory."""
         return tuple(d.name for d in self.state.datanodes or () if d.live and not instance_of(self.state, d))
 
     @cached_property
     def strangers(self) -> tuple[str, ...]:
-        """Servers that HDFS uses and the inventory does not know: live DataNodes, and JournalNodes that get edits."""
+        """Return the live DataNodes and the JournalNodes in use that are not in the inventory."""
         return (*self.strange_datanodes, *(s.address for s in self.unknown_streams))
 
     @cached_property
     def streams(self) -> Mapping[str, JournalStream]:
-        """What the active NameNode writes to each JournalNode of the inventory, by instance."""
-        found = {}
+        """Return the active NameNode's stream to each JournalNode of the inventory."""
+        by_instance = {}
         for stream in self.state.journal_streams or ():
             host, _, port = stream.address.rpartition(":")
             if expected := instance_at(self.state, host, port, "journalnode"):
-                found[expected.name] = stream
-        return found
+                by_instance[expected.name] = stream
+        return by_instance
 
     @cached_property
     def stands(self) -> Mapping[str, Stands]:
-        """How every instance of the inventory stands. Those of a reading that failed as a whole are not there."""
+        """Return the status of every instance, except for roles that could not be collected at all."""
         return dict(self._stands())
 
     def _stands(self) -> Iterator[tuple[str, Stands]]:
-        asked: tuple[tuple[RoleName, object, Mapping[str, NameNodeState | ZkfcState | JournalNodeState]], ...] = (
+        roles: tuple[tuple[RoleName, object, Mapping[str, NameNodeState | ZkfcState | JournalNodeState]], ...] = (
             ("namenode", self.state.namenodes, self.namenodes),
             ("zkfc", self.state.zkfcs, self.zkfcs),
             ("journalnode", self.state.journalnodes, self.journalnodes),
         )
-        for role, reading, records in asked:
-            if reading is not None:
+        for role, collected, records in roles:
+            if collected is not None:
                 for name in self.of_role(role):
                     yield name, self._at_wrong_port(name) or _server_stands(records.get(name))
         if self.state.datanodes is not None:
@@ -144,7 +147,7 @@ class HdfsView:
                 yield name, self._datanode_stands(name)
 
     def _at_wrong_port(self, name: str) -> Stands | None:
-        """A JournalNode that refuses, while the active NameNode writes to another port of its host: it may run."""
+        """Recognize a JournalNode that refuses connections while edits go to another port of its host."""
         node, expected = self.journalnodes.get(name), self.by_name[name]
         if node is None or node.error_kind != "not_running":
             return None
@@ -152,7 +155,9 @@ class HdfsView:
         for stream in self.state.journal_streams or ():
             host = stream.address.rpartition(":")[0].lower()
             if stream not in known and own & {host, host.partition(".")[0]}:
-                return Stands("silent", f"{node.error}, and edits go to {stream.address}: is `rpc_port` right?")
+                return Stands(
+                    "silent", f"{node.error}, but edits go to {stream.address}. Check `rpc_port` in the inventory"
+                )
         return None
 
     @cached_property
@@ -160,12 +165,12 @@ class HdfsView:
         return at_other_ports(self.state)
 
     def _refused(self, name: str, error: str) -> Stands:
-        """A DataNode at whose own RPC port nothing listens. Where the NameNode hears from it that port may be wrong."""
+        """Classify a DataNode whose RPC port is closed. If its heartbeats still arrive, the port may be wrong."""
         seen = None if name in self.answered else self.datanodes.get(name) or self.elsewhere.get(name)
         if seen is None or not seen.live or (seen.contact_age_s is not None and seen.contact_age_s > DOUBTFUL_S):
             return Stands("down", error)
-        why = "the NameNode still hears from it: it has just ended, or `ipc_port` is wrong in the inventory"
-        return Stands("silent", f"{error}, and {why}", passing=True)
+        why = "its heartbeat is recent, so it has just exited or `ipc_port` is wrong in the inventory"
+        return Stands("silent", f"{error}, but {why}", passing=True)
 
     def _datanode_stands(self, name: str) -> Stands:
         record, probe = self.datanodes.get(name), self.probes.get(name)
@@ -177,32 +182,29 @@ class HdfsView:
         runs = probe is not None
         if record is None:
             unknown = "the NameNode does not know it"
-            return Stands("unheard", f"it runs, and {unknown}") if runs else Stands("silent", unknown)
+            return Stands("unheard", f"it runs, but {unknown}") if runs else Stands("silent", unknown)
         if not record.live:
-            return Stands("unheard", "it runs, and is dead to the NameNode") if runs else Stands("down", "dead")
+            return Stands("unheard", "it runs, but the NameNode lists it as dead") if runs else Stands("down", "dead")
         if record.contact_age_s is None:
-            return Stands("silent", "when it was last heard of is not known")
+            return Stands("silent", "the time of its last heartbeat is unknown")
         if record.contact_age_s > self.rules.contact_age_s:
-            return Stands("unheard", f"last heard of {format_duration(record.contact_age_s)} ago")
+            return Stands("unheard", f"last heartbeat {format_duration(record.contact_age_s)} ago")
         return UP
 
     def why_unknown(self, datanode: str) -> str:
-        """That the NameNode does not know a DataNode of the inventory, with what this one said when it was asked.
-
-        Or that it knows it by another port.
-        """
+        """Describe a DataNode that the NameNode does not know, or knows on another port."""
         if record := self.elsewhere.get(datanode):
-            return f"serves at port {record.port}, and the inventory says {self.by_name[datanode].port}"
+            return f"registered on port {record.port}, but the inventory has {self.by_name[datanode].port}"
         unknown, probe = "the NameNode does not know it", self.probes.get(datanode)
         if probe is None or probe.error:
-            return f"in the inventory, and {unknown}" + (f"; {probe.error}" if probe else "")
+            return f"in the inventory, but {unknown}" + (f"; {probe.error}" if probe else "")
         since = f" (up for {format_duration(probe.uptime_s)})" if probe.uptime_s is not None else ""
-        return f"{RUNS}{since}, and {unknown}"
+        return f"it runs{since}, but {unknown}"
 
     def how(self, name: str) -> Standing | None:
-        """None where it is not known, because the reading failed."""
-        found = self.stands.get(name)
-        return found.how if found else None
+        """Return an instance's status, or None if its role could not be collected."""
+        status = self.stands.get(name)
+        return status.how if status else None
 
     @cached_property
     def down(self) -> frozenset[str]:
@@ -210,10 +212,10 @@ class HdfsView:
 
     @cached_property
     def missed(self) -> frozenset[str]:
-        """Whose own log may tell why they do not serve: those that ended, and DataNodes that never registered.
+        """Return the servers whose logs may show why they are down: those that exited, and unregistered DataNodes.
 
-        DataNodes that were taken out of service are meant to be down. Of one that says nothing the host may be off:
-        to wait for it would make each check late.
+        DataNodes that are out of service are meant to be down. The host of a silent server may be off, and waiting for
+        SSH would delay every check.
         """
         left = {n for n, d in self.datanodes.items() if d.admin_state not in ("normal", "decommissioning")}
         unknown = set() if self.state.datanodes is None else set(self.of_role("datanode")) - self.datanodes.keys()
@@ -226,48 +228,51 @@ class HdfsView:
 
     @cached_property
     def nobody_leads(self) -> bool:
-        """Whether it is known that no NameNode is active, and that none is about to be after a failover."""
+        """Return whether it is certain that no NameNode is active, and that no failover is in progress."""
         nodes = [self.namenodes.get(name) for name in self.of_role("namenode")]
         return bool(nodes) and all(n is not None and self._is_idle(n) for n in nodes)
 
     def _is_idle(self, node: NameNodeState) -> bool:
         if node.error or node.state not in ("standby", "observer"):
             return node.error_kind == "not_running"
-        if node.http_error:  # since when it is a standby is not known then
+        if node.http_error:  # The time of its last transition is unknown.
             return False
         return node.state_since is None or abs(self.state.taken_at - node.state_since) > FAILOVER
 
     @cached_property
     def last_txid(self) -> int | None:
-        """The last transaction that an active NameNode wrote."""
+        """Return the last transaction that an active NameNode wrote."""
         return max((t for a in self.active if (t := self.namenodes[a].last_txid) is not None), default=None)
 
     def lag_txns(self, namenode: str) -> int | None:
-        """How many transactions a standby has left to apply; None when that is not known."""
-        mine = self.namenodes[namenode].last_txid
-        return None if mine is None or self.last_txid is None else max(0, self.last_txid - mine)
+        """Return how many transactions a standby has left to apply, or None if that is unknown."""
+        own = self.namenodes[namenode].last_txid
+        return None if own is None or self.last_txid is None else max(0, self.last_txid - own)
 
     def why_not_ready(self, namenode: str) -> str | None:
-        """Why a NameNode could not serve, or take over, at once; None when it could. Unknown is a reason too."""
+        """Explain why a NameNode could not serve or take over at once, or return None if it could.
+
+        Unknown is a reason too.
+        """
         node = self.namenodes.get(namenode)
         if node is None or node.error:
-            return node.error if node else "nothing is known of it"
+            return node.error if node else "its status is unknown"
         if node.state == "observer":
             return "an observer does not take over"
         if node.state not in ("active", "standby"):
             doing = f": {node.not_ready_reason}" if node.state == "initializing" and node.not_ready_reason else ""
             return f"it is {node.state or 'in no known state'}{doing}"
         if node.safe_mode is not False:
-            return "it is in safe mode" if node.safe_mode else "whether it is in safe mode is not known"
+            return "it is in safe mode" if node.safe_mode else "its safe mode status is unknown"
         if node.state == "active":
             return None
         if foreign := self.why_foreign(namenode):
             return foreign
         if node.ready is False:
-            return f"it could not become active: {node.not_ready_reason or 'it does not say why'}"
+            return f"it could not become active: {node.not_ready_reason or 'no reason reported'}"
         lag = self.lag_txns(namenode)
         if lag is None:
-            return "how far it lags behind is not known"
+            return "its lag is unknown"
         if lag > self.rules.standby_lag_txns:
             return f"{plural(lag, 'transaction')} behind, of {self.rules.standby_lag_txns} allowed"
         if stuck := self.why_reads_nothing(namenode):
@@ -275,15 +280,15 @@ class HdfsView:
         return self.why_not_reported(namenode)
 
     def why_foreign(self, namenode: str) -> str | None:
-        """That a NameNode has another namespace than the active one: it was formatted, and not made its standby."""
-        mine = self.namenodes[namenode].block_pool
-        theirs = {self.namenodes[a].block_pool for a in self.active} - {None}
-        if mine is None or not theirs or mine in theirs:
+        """Recognize a NameNode that was formatted instead of bootstrapped, and so has another namespace."""
+        own = self.namenodes[namenode].block_pool
+        active_pools = {self.namenodes[a].block_pool for a in self.active} - {None}
+        if own is None or not active_pools or own in active_pools:
             return None
-        return f"it has a namespace of its own ({mine}), and not that of the active NameNode: no file would be there"
+        return f"it has another namespace ({own}) than the active NameNode, so all files would be gone after a failover"
 
     def why_reads_nothing(self, namenode: str) -> str | None:
-        """That a standby lacks edits and has read none for long: it would need them to become active."""
+        """Recognize a standby that is behind and has read no edits for a long time."""
         age_s = self.namenodes[namenode].edits_age_s
         if not age_s or age_s <= self.rules.standby_edits_age_s or not self.lag_txns(namenode):
             return None
@@ -291,16 +296,16 @@ class HdfsView:
 
     @cached_property
     def leads_since_just_now(self) -> bool:
-        """Whether a NameNode has become active so late that standbys may not have had edits of it to read."""
+        """Return whether the last failover is so recent that standbys may have had no edits to read yet."""
         since = [self.namenodes[a].state_since for a in self.active]
         return any(s is not None and self.state.taken_at - s < NEXT_EDITS for s in since)
 
     def why_not_reported(self, namenode: str) -> str | None:
-        """Which part of the DataNodes has not told a NameNode of all their blocks."""
+        """Describe how many DataNodes have not sent their block reports to a NameNode, if any."""
         reported = self.namenodes[namenode].reported_datanodes
         live = max((n.live_datanodes or 0 for n in self.namenodes.values()), default=0)
         if reported is None:
-            return "whether the DataNodes have reported their blocks to it is not known"
+            return "it is unknown whether the DataNodes have reported their blocks to it"
         if reported < live:
             return f"{reported} of {plural(live, 'live DataNode')} have reported their blocks to it"
         return None
@@ -310,32 +315,31 @@ class HdfsView:
         return tuple(n for n in self.namenodes if n not in self.active and self.why_not_ready(n) is None)
 
     def partner(self, name: str, role: RoleName) -> str | None:
-        """The NameNode of a failover controller, or the other way round: the one on the same host."""
+        """Return the instance with this role on the same host, such as a NameNode's failover controller."""
         host = self.by_name[name].host if name in self.by_name else None
         return next((e.name for e in self.state.expected_of(role) if e.host == host), None)
 
     def why_not_in_sync(self, journalnode: str) -> str | None:
-        """Why a JournalNode does not count as one that takes every edit; None when it does."""
+        """Explain why a JournalNode does not receive every edit, or return None if it does."""
         node, stream = self.journalnodes.get(journalnode), self.streams.get(journalnode)
         if node is None or node.error:
-            return node.error if node else "nothing is known of it"
+            return node.error if node else "its status is unknown"
         if stream is None:
             return "the active NameNode does not write to it"
         if stream.out_of_sync:
-            return f"left behind at transaction {stream.written_txid} until the edit log is rolled"
+            return f"out of sync since transaction {stream.written_txid} until the edit log is rolled"
         if stream.behind_txns > self.rules.journal_lag_txns:
             return f"{plural(stream.behind_txns, 'transaction')} behind, of {self.rules.journal_lag_txns} allowed"
-        # The active NameNode notices only with its next edit that one was restarted in the middle of a segment.
+        # The active NameNode notices a restart in the middle of a segment only with its next edit.
         if node.txns_written == 0:
-            return "it was started after the edit log segment in hand, and takes part when that is rolled"
+            return "it started during the current edit log segment, and rejoins when the log is rolled"
         return None
 
     @cached_property
     def unwritten(self) -> frozenset[str]:
-        """JournalNodes of the inventory that the active NameNode has not in its settings (shared.edits.dir).
+        """Return the inventory's JournalNodes that are missing from the active NameNode's shared.edits.dir.
 
-        Where it writes to an address that the inventory does not know, that may be one of them: then only those count
-        that have not what was written there.
+        An unknown address that receives edits may be one of them. Then only those count that lack these edits.
         """
         if not self.state.journal_streams:
             return frozenset()
@@ -355,7 +359,7 @@ class HdfsView:
 
     @cached_property
     def unknown_streams(self) -> tuple[JournalStream, ...]:
-        """Where the active NameNode writes edits to, and the inventory has no JournalNode."""
+        """Return the active NameNode's streams to JournalNodes that are not in the inventory."""
         known = {s.address for s in self.streams.values()}
         return tuple(s for s in self.state.journal_streams or () if s.address not in known)
 
@@ -370,23 +374,23 @@ class HdfsView:
 
     @cached_property
     def decommissioned(self) -> frozenset[str]:
-        """DataNodes whose copies the NameNode counts no more, and that get no new ones."""
+        """Return the DataNodes whose replicas no longer count, and which receive no new ones."""
         return frozenset(n for n, d in self.datanodes.items() if d.admin_state == "decommissioned")
 
     @cached_property
     def counted_datanodes(self) -> frozenset[str]:
-        """Those that are up, and whose copies count."""
+        """Return the DataNodes that are up and whose replicas count."""
         return self.up_datanodes - self.decommissioned
 
     @cached_property
     def no_datanode_to_spare(self) -> bool:
-        """Whether a writer of three copies finds no other DataNode when one of its own goes."""
+        """Return whether a pipeline of three replicas would find no replacement for a stopped DataNode."""
         copies = self.state.survey.lowest_copies if self.state.survey else None
         return len(self.counted_datanodes) == 3 and (copies is None or copies > 2)
 
     @cached_property
     def gone_with_copies(self) -> frozenset[str]:
-        """DataNodes that do not serve while the NameNode counts their copies as good ones."""
+        """Return the DataNodes that are not up, although the NameNode still counts their replicas."""
         return frozenset(
             name
             for name in self.of_role("datanode")
@@ -395,13 +399,13 @@ class HdfsView:
 
 
 def severity_of(server: NameNodeState | ZkfcState | JournalNodeState, when_down: Severity) -> Severity:
-    """How bad the error of a server is: who was not let in does not know whether it is down."""
+    """Return the severity of a server's error. A rejected login does not show whether the server is down."""
     return Severity.UNKNOWN if server.error_kind == "refused" else when_down
 
 
 def _server_stands(server: NameNodeState | ZkfcState | JournalNodeState | None) -> Stands:
     if server is None:
-        return Stands("silent", "nothing is known of it")
+        return Stands("silent", "its status is unknown")
     if server.error is None or server.error_kind == "answered":
         return UP
     return Stands("down" if server.error_kind == "not_running" else "silent", server.error)

@@ -1,37 +1,37 @@
-"""What follows from the versions of Hadoop's servers: which get slower the longer they run, which is newer. Pure."""
+"""Compare Hadoop versions, and recognize those that slow down with uptime."""
 
 from __future__ import annotations
 
 import re
 
 FIXED = ((3, 2, 3), (3, 3, 2))
-"""The first releases of their branches that keep blocks otherwise; 3.4 does too."""
+"""These are the first releases of their branches without that bug. Hadoop 3.4 does not have it either."""
 
 
 def newer(version: str, other: str) -> bool:
-    """Whether a version is newer, builds of one vendor included: `3.0.0-cdh6.3.2`, `2.7.3.2.6.5.0-292`."""
+    """Return whether a version is newer. This also orders one vendor's builds, such as `3.0.0-cdh6.3.2`."""
     ours, theirs = (tuple(map(int, re.findall(r"\d+", v))) for v in (version, other))
     return ours > theirs
 
 
 def at_least(version: str | None, wanted: str) -> bool:
-    """Whether a version is known, and this one or newer."""
+    """Return whether a version is known, and is this one or newer."""
     return version is not None and not newer(wanted, version)
 
 
 def line_of(version: str) -> str:
-    """The line of releases that a version belongs to: 3.3 of 3.3.6."""
+    """Return the release line, such as 3.3 for 3.3.6."""
     return ".".join(version.split(".")[:2])
 
 
 def slows_with_age(version: str | None) -> bool:
-    """Whether lists of blocks get slower with every delete there, in NameNodes and DataNodes (HDFS-13671, HDFS-15131).
+    """Return whether block lists in NameNodes and DataNodes get slower with every deletion (HDFS-13671, HDFS-15131).
 
-    Hadoop 2 keeps them otherwise. Builds of vendors begin with Hadoop's version, and may have it mended.
+    Hadoop 2 is not affected. A vendor build may have the fix despite its version.
     """
-    found = re.match(r"(\d+)\.(\d+)\.(\d+)", version or "")
-    if not found:
+    match = re.match(r"(\d+)\.(\d+)\.(\d+)", version or "")
+    if not match:
         return False
-    told = tuple(map(int, found.groups()))
+    numbers = tuple(map(int, match.groups()))
     branch_3_2, branch_3_3 = FIXED
-    return (3, 0, 0) <= told < branch_3_2 or (3, 3, 0) <= told < branch_3_3
+    return (3, 0, 0) <= numbers < branch_3_2 or (3, 3, 0) <= numbers < branch_3_3

@@ -1,4 +1,4 @@
-"""The disks of DataNodes by storage type: how full they are. Pure."""
+"""The usage of DataNode volumes by storage type."""
 
 from __future__ import annotations
 
@@ -7,38 +7,38 @@ from dataclasses import replace
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 
 KINDS = {"DISK": False, "ARCHIVE": False, "SSD": True, "NVDIMM": True}
-"""The storage types that files are kept on, and whether new files go elsewhere when one is full."""
+"""This maps each storage type that holds files to whether new files fall back to another type when it is full."""
 
 
 def used_share(capacity_bytes: int, remaining_bytes: int) -> float:
-    """Percent of what HDFS may not use any more: its own data and others'."""
+    """Return the percentage of the capacity that is used by HDFS or by other programs."""
     return 100 * (1 - remaining_bytes / capacity_bytes) if capacity_bytes else 0.0
 
 
 def by_kind(datanode: DataNodeState) -> dict[str, list[VolumeState]]:
-    """Its volumes that hold files, by storage type. Those of old versions do not tell theirs, and are DISK."""
-    found: dict[str, list[VolumeState]] = {}
+    """Return the working volumes by storage type. Old versions report no type, which means DISK."""
+    by_type: dict[str, list[VolumeState]] = {}
     for v in datanode.volumes:
         if (kind := v.kind or "DISK") in KINDS and not v.failed and v.capacity_bytes:
-            found.setdefault(kind, []).append(v)
-    return found
+            by_type.setdefault(kind, []).append(v)
+    return by_type
 
 
 def with_volume(datanode: DataNodeState) -> DataNodeState:
-    """A DataNode of which only the sums are told, as if it had one volume."""
+    """Give a DataNode that reports only totals a single volume with those totals."""
     if datanode.volumes or not datanode.capacity_bytes:
         return datanode
-    one = VolumeState(
+    volume = VolumeState(
         uuid=datanode.name,
         capacity_bytes=datanode.capacity_bytes,
         used_bytes=datanode.used_bytes,
         remaining_bytes=datanode.remaining_bytes,
     )
-    return replace(datanode, volumes=(one,))
+    return replace(datanode, volumes=(volume,))
 
 
 def spread(datanode: DataNodeState) -> str | None:
-    """How full its emptiest and its fullest volume are, such as `2-78%`, for each storage type that it has."""
+    """Describe the range of volume usage for each storage type, such as `2-78%`."""
     kinds = {}
     for kind, volumes in sorted(by_kind(datanode).items()):
         shares = [round(used_share(v.capacity_bytes, v.remaining_bytes)) for v in volumes]
@@ -50,14 +50,14 @@ def spread(datanode: DataNodeState) -> str | None:
 
 
 def on_one_disk(datanode: DataNodeState) -> list[list[VolumeState]]:
-    """Its volumes that are folders of one disk: HDFS counts the whole disk for each of them.
+    """Return the groups of volumes that share a disk, whose capacity HDFS counts once for each.
 
-    They have the same size and the same room, and what is missing of it is in the others. Two disks of one make may
-    have the same room too: then each has all that is missing itself.
+    They have the same capacity and free space, and each one's non-DFS use is the others' data. Two identical disks may
+    also have the same free space, but then each one's used space is its own.
     """
     groups: list[list[VolumeState]] = []
-    told = (v for v in datanode.volumes if not v.failed and v.capacity_bytes)
-    for volume in sorted(told, key=lambda v: (v.capacity_bytes, v.remaining_bytes)):
+    working = (v for v in datanode.volumes if not v.failed and v.capacity_bytes)
+    for volume in sorted(working, key=lambda v: (v.capacity_bytes, v.remaining_bytes)):
         if groups and _alike(groups[-1][-1], volume):
             groups[-1].append(volume)
         else:
@@ -65,22 +65,22 @@ def on_one_disk(datanode: DataNodeState) -> list[list[VolumeState]]:
     return [g for g in groups if len(g) > 1 and all(_holds_others(v, sum(o.used_bytes for o in g)) for v in g)]
 
 
-def _alike(one: VolumeState, other: VolumeState) -> bool:
-    """Folders are not looked at in the same moment: the room may differ a little."""
-    apart = other.remaining_bytes - one.remaining_bytes
-    return one.capacity_bytes == other.capacity_bytes and 1000 * apart <= one.capacity_bytes
+def _alike(volume: VolumeState, other: VolumeState) -> bool:
+    """Compare capacity and free space, with a tolerance because volumes are not sampled at the same moment."""
+    difference = other.remaining_bytes - volume.remaining_bytes
+    return volume.capacity_bytes == other.capacity_bytes and 1000 * difference <= volume.capacity_bytes
 
 
 def _holds_others(volume: VolumeState, used_by_all: int) -> bool:
-    theirs = used_by_all - volume.used_bytes
+    siblings_used = used_by_all - volume.used_bytes
     foreign = volume.capacity_bytes - volume.remaining_bytes - volume.used_bytes
-    # What is reserved for other programs is told neither as used nor as room, and they may have some. Of each ext4 disk
-    # 5% are kept for root: new ones, all alike, must not be taken for one.
-    return theirs > volume.capacity_bytes / 8 and theirs / 2 <= foreign <= theirs * 2
+    # Reserved space is reported as neither used nor free, and other programs may use some. ext4 keeps 5% for root, so
+    # identical new disks must not be mistaken for one.
+    return siblings_used > volume.capacity_bytes / 8 and siblings_used / 2 <= foreign <= siblings_used * 2
 
 
 def counted_once(datanode: DataNodeState) -> DataNodeState:
-    """A DataNode with its true size and room, where folders of it share a disk."""
+    """Return the DataNode with its true capacity and free space, if some of its volumes share a disk."""
     shared = on_one_disk(datanode)
     if not shared:
         return datanode
@@ -92,5 +92,5 @@ def counted_once(datanode: DataNodeState) -> DataNodeState:
 
 
 def miscounted(state: HdfsState) -> list[str]:
-    """The live DataNodes that have several data folders on one disk."""
+    """Return the live DataNodes that have several data directories on one disk."""
     return [name_of(state, d) for d in state.datanodes or () if d.live and on_one_disk(d)]

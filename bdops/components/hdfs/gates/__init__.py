@@ -1,0 +1,1 @@
+"""The safety checks that decide whether HDFS servers may stop now."""

@@ -1,4 +1,4 @@
-"""Evaluate the blocks that `getBlocks` returns for DataNodes. Pure.
+"""Evaluate the blocks that `getBlocks` returns for DataNodes.
 
 The response has neither file names nor replication factors, so blocks are grouped by the DataNodes that hold them.
 Most groups only contribute their number of replicas. Those that the placement rules do not protect are kept.

@@ -1,10 +1,9 @@
-"""What may be stopped in a nameservice now. Pure: a state in, facts for `core.gate.judge` out.
+"""The safety checks that decide which HDFS servers may stop now. They turn a state into facts for the gate engine.
 
-Three things make a stop of DataNodes safe: the NameNode's own counts (nothing missing, nothing new
-under-replicated), block placement (a whole block of two copies or more is on two racks:
-BlockPlacementPolicyDefault, and the NameNode counts those that are not), and the names of the blocks with fewer
-copies than they want. What the inventory has and is known to be down costs nothing when it is stopped: every
-rule is about those that are up.
+Three things make it safe to stop DataNodes: the NameNode's counts (nothing missing, nothing newly under-replicated),
+the placement policy (a fully replicated block spans two racks, and the NameNode counts exceptions), and the locations
+of the under-replicated blocks. Stopping a server that is known to be down costs nothing, so every rule concerns servers
+that are up.
 """
 
 from __future__ import annotations
@@ -18,39 +17,37 @@ from bdops.components.hdfs.facts.safe_mode import safe_mode_of
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates import federation
 from bdops.components.hdfs.settings import HdfsRules
-from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at
+from bdops.components.hdfs.state import BlockState, BlockSurvey, DataNodeState, HdfsState, datanode_at
 from bdops.core.gate import BROKEN_CONFIG_RULE, Budget, GateFacts, Obstacle, OneDomain, Permission
 from bdops.core.units import plural
 
 RULES: Mapping[str, str] = {
     **BROKEN_CONFIG_RULE,
-    "HDFS_UNREAD": "a reading that the gate needs is missing",
-    "HDFS_SILENT": "an instance says nothing: whether it runs, and what would be lost with the next one, is unknown",
-    "HDFS_STRANGER": "HDFS uses a server that the inventory does not know",
+    "HDFS_UNREAD": "data that the safety check needs could not be read",
+    "HDFS_SILENT": "an instance is not responding, so the effect of stopping another one is unknown",
+    "HDFS_STRANGER": "HDFS uses a server that is not in the inventory",
     "HDFS_ACTIVE": "not exactly one NameNode is active",
-    "HDFS_SAFE_MODE": "a NameNode is in safe mode: it starts, or somebody put it there",
-    "HDFS_STANDBY": "no NameNode would be left that serves or could take over at once",
-    "HDFS_FAILOVER_PAIR": "only the NameNode and the failover controller of one host at a time",
-    "HDFS_JOURNAL_QUORUM": "too few JournalNodes would take edits; they go one by one in any case",
-    "HDFS_ROLLING_UPGRADE": "a rolling upgrade is under way, or being prepared",
-    "HDFS_MISSING": "blocks have no good copy",
-    "HDFS_CORRUPT": "blocks have a corrupt copy, and not all of these are stale copies of files being written",
-    "HDFS_UNDER_REPLICATED": "more blocks than before have fewer copies than they want",
-    "HDFS_PENDING": "more copies than before are on the way",
-    "HDFS_DATANODE_UNHEARD": "a DataNode runs and the NameNode does not hear from it",
-    "HDFS_DRAIN": "a DataNode is being decommissioned, or is in maintenance: its blocks may have few copies elsewhere. "
-    "It may stop itself once that is done",
-    "HDFS_BLOCK": "a block that is under-replicated, or being written, would lose the last copy, or unit, it needs",
-    "HDFS_BLOCKS_UNNAMED": "blocks are under-replicated, and which and where they are is not known",
-    "HDFS_SINGLE_COPY": "files that want one copy alone, on that DataNode",
+    "HDFS_SAFE_MODE": "a NameNode is in safe mode",
+    "HDFS_STANDBY": "no NameNode would be left that is active or could take over at once",
+    "HDFS_FAILOVER_PAIR": "the NameNode and failover controller of only one host may stop at a time",
+    "HDFS_JOURNAL_QUORUM": "too few JournalNodes would accept edits; they always stop one at a time",
+    "HDFS_ROLLING_UPGRADE": "a rolling upgrade is in progress or being prepared",
+    "HDFS_MISSING": "blocks have no good replica",
+    "HDFS_CORRUPT": "blocks have a corrupt replica that is not just a stale replica of an open file",
+    "HDFS_UNDER_REPLICATED": "more blocks are under-replicated than at the start",
+    "HDFS_PENDING": "more blocks are pending replication than at the start",
+    "HDFS_DATANODE_UNHEARD": "a DataNode runs, but its heartbeats do not reach the NameNode",
+    "HDFS_DRAIN": "a DataNode is decommissioning or in maintenance, so its blocks may have few other replicas",
+    "HDFS_BLOCK": "an under-replicated or open block would lose the last replica or unit that it needs",
+    "HDFS_BLOCKS_UNNAMED": "blocks are under-replicated, and their locations are unknown",
+    "HDFS_SINGLE_COPY": "the DataNode holds files with a replication factor of 1",
     "HDFS_SURVEY": "not all blocks on the DataNode were examined, so some may have no other replica",
-    federation.RULE: "another nameservice has blocks on the same DataNodes, and was not asked",
-    "HDFS_RACKS": "DataNodes of one rack at a time: the other copies of their blocks are on another rack",
-    "HDFS_COPIES": "without two racks: fewer DataNodes at once than a block has copies",
-    "HDFS_WRITERS": "two DataNodes stay up: a writer of three copies that is left with one fails",
-    "HDFS_EC_PARITY": "no more DataNodes at once than an erasure-coded group has parity units",
+    federation.RULE: "another nameservice has blocks on the same DataNodes, and was not checked",
+    "HDFS_RACKS": "DataNodes of only one rack may stop at a time, because the other replicas are on another rack",
+    "HDFS_COPIES": "without two racks, fewer DataNodes may stop at a time than a block has replicas",
+    "HDFS_WRITERS": "two DataNodes must stay up, because a write pipeline of three replicas fails with one",
+    "HDFS_EC_PARITY": "no more DataNodes may stop at a time than an erasure-coded group has parity units",
 }
-"""Every rule that a gate of HDFS can name, with its meaning."""
 
 NEEDED = ("namenodes", "zkfcs", "journalnodes")
 NEEDED_OF_ACTIVE = (
@@ -58,19 +55,19 @@ NEEDED_OF_ACTIVE = (
     "rolling_upgrade", "survey",
 )  # fmt: skip
 READINGS = frozenset({*NEEDED, *NEEDED_OF_ACTIVE, "corrupt_files", "open_blocks", "block_pools"})
-"""What `can-stop` reads."""
+"""`can-stop` collects these state fields."""
 MANY_SILENT = 50
 GONE = "(down) "
-"""Before the name of an instance that is down already, where facts count it and a candidate must not be it."""
+"""This prefix marks an instance that is already down, so that it occupies a domain but matches no candidate."""
 
 
 def gate_facts(
     state: HdfsState, baseline: Mapping[str, Any] | None = None, rules: HdfsRules | None = None
 ) -> GateFacts:
-    """What forbids stopping whom.
+    """Return the facts that restrict stops.
 
-    `baseline` (of `actor.baseline`) tells old wounds from new ones; without one all that is under-replicated now is
-    an old wound, which only its own blocks' rules speak of.
+    `baseline` separates existing problems from new ones. Without it, all current under-replication counts as existing,
+    and only the rules for individual blocks apply to it.
     """
     # A job examines the blocks of a DataNode when its turn comes.
     unexamined = Permission.UNKNOWN if baseline is None else Permission.WAIT
@@ -116,24 +113,22 @@ def _own_facts(
 def _unread(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     state = view.state
     missing = [name for name in ("expected", *NEEDED) if getattr(state, name) is None]
-    if len(view.active) == 1:  # without an active NameNode it is that which is wrong
+    if len(view.active) == 1:  # Otherwise HDFS_ACTIVE reports the real problem.
         missing += [name for name in NEEDED_OF_ACTIVE if getattr(state, name) is None]
     for name in missing:
-        why = state.unread.get(name, "absent from the state")
-        # A walk through the files is about blocks, and not about who is active or takes edits.
-        mine = up & frozenset(view.of_role("datanode")) if name == "survey" else up
+        why = state.unread.get(name, "not collected")
+        # The survey concerns only blocks, and so only DataNodes.
+        affected = up & frozenset(view.of_role("datanode")) if name == "survey" else up
         yield Obstacle(
-            "HDFS_UNREAD", name, f"not known: {why}", Permission.UNKNOWN, None if name == "expected" else mine
+            "HDFS_UNREAD", name, f"unknown: {why}", Permission.UNKNOWN, None if name == "expected" else affected
         )
     if len(view.active) != 1:
         return
     concerned = frozenset(n for n in (view.active[0], view.partner(view.active[0], "zkfc")) if n)
     for name, node in view.namenodes.items():
         if not node.error and node.state == "standby" and view.lag_txns(name) is None:
-            why = node.http_error or view.namenodes[view.active[0]].http_error or "absent from the state"
-            yield Obstacle(
-                "HDFS_UNREAD", name, f"how far it lags behind is not known: {why}", Permission.UNKNOWN, concerned
-            )
+            why = node.http_error or view.namenodes[view.active[0]].http_error or "not collected"
+            yield Obstacle("HDFS_UNREAD", name, f"its lag is unknown: {why}", Permission.UNKNOWN, concerned)
 
 
 def _silent(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
@@ -144,85 +139,87 @@ def _silent(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> It
     def others(name: str) -> frozenset[str]:
         return up if many else up - {name}
 
-    for name, stands in view.stands.items():
-        if stands.how == "silent":
-            verdict = Permission.WAIT if stands.passing else Permission.UNKNOWN
-            yield Obstacle("HDFS_SILENT", name, stands.why, verdict, others(name), acceptable=True, about=name)
-        elif stands.how == "unheard" and name not in old:
-            but = others(name)
-            yield Obstacle("HDFS_DATANODE_UNHEARD", name, stands.why, Permission.WAIT, but, acceptable=True, about=name)
+    for name, status in view.stands.items():
+        if status.how == "silent":
+            verdict = Permission.WAIT if status.passing else Permission.UNKNOWN
+            yield Obstacle("HDFS_SILENT", name, status.why, verdict, others(name), acceptable=True, about=name)
+        elif status.how == "unheard" and name not in old:
+            affected = others(name)
+            yield Obstacle(
+                "HDFS_DATANODE_UNHEARD", name, status.why, Permission.WAIT, affected, acceptable=True, about=name
+            )
 
 
 def _strangers(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     for address in view.strangers:
-        harm = "HDFS uses it, and the inventory does not know it"
+        harm = "HDFS uses it, but it is not in the inventory"
         yield Obstacle("HDFS_STRANGER", address, harm, Permission.REFUSE, up, acceptable=True)
 
 
 def _active(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     if view.state.namenodes is None or len(view.active) == 1:
         return
-    said = ", ".join(f"{n.instance} is {n.state or 'not to be reached'}" for n in view.state.namenodes) or "none known"
+    roles = ", ".join(f"{n.instance} is {n.state or 'unreachable'}" for n in view.state.namenodes) or "none known"
     verdict = Permission.REFUSE if view.active else Permission.WAIT
-    yield Obstacle("HDFS_ACTIVE", view.state.nameservice, f"{len(view.active)} active: {said}", verdict, up)
+    yield Obstacle("HDFS_ACTIVE", view.state.nameservice, f"{len(view.active)} active: {roles}", verdict, up)
 
 
 def _but_idle_controllers(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> frozenset[str]:
-    """Without the failover controllers where surely no NameNode is active: a restart of one may make one so.
+    """Exempt the failover controllers if no NameNode is active, because restarting one may trigger an election.
 
-    But where one was active when the job began, a failover is under way, and needs them.
+    If a NameNode was active when the job began, a failover is in progress and needs the controllers.
     """
     return up - frozenset(view.of_role("zkfc")) if view.nobody_leads and "last_txid" not in before else up
 
 
 def in_safe_mode(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
-    """The NameNodes that change nothing now, and copy no block."""
+    """Yield an obstacle for each NameNode in safe mode, in which it replicates no blocks."""
     for name, node in view.namenodes.items():
         if node.error or (node.state == "initializing" and node.safe_mode is None):
             continue
         if node.safe_mode is None:
-            harm = "whether it is in safe mode is not known"
+            harm = "its safe mode status is unknown"
             yield Obstacle("HDFS_SAFE_MODE", name, harm, Permission.UNKNOWN, up)
-        elif held := safe_mode_of(view, node):
-            harm = f"{node.state}, in safe mode: {held.detail}; {held.advice.render()}"
-            passes = held.may_end_automatically
-            verdict = Permission.WAIT if passes else Permission.REFUSE
-            yield Obstacle("HDFS_SAFE_MODE", name, harm, verdict, up, acceptable=not passes)
+        elif safe_mode := safe_mode_of(view, node):
+            harm = f"{node.state}, in safe mode: {safe_mode.detail.rstrip('.')}. {safe_mode.advice.render()}"
+            transient = safe_mode.may_end_automatically
+            verdict = Permission.WAIT if transient else Permission.REFUSE
+            yield Obstacle("HDFS_SAFE_MODE", name, harm, verdict, up, acceptable=not transient)
 
 
 def _standby(view: HdfsView) -> Iterator[Budget]:
-    """The NameNode service must outlive the stop: of those that could serve at once, one stays."""
+    """Keep one NameNode that is active or could take over at once."""
     if len(view.active) != 1:
         return
     configured = view.of_role("namenode")
-    able = frozenset((*view.active, *view.ready_standbys))
-    unable = {n: why for n in configured if n not in able and (why := view.why_not_ready(n))}
-    reasons = "; ".join(f"{n}: {why}" for n, why in unable.items())
-    harm = f"{len(able)} of {plural(len(configured), 'NameNode')} could serve" + (f" ({reasons})" if reasons else "")
-    verdict = Permission.WAIT if any(_may_get_ready(view, n) for n in unable) else Permission.REFUSE
+    ready = frozenset((*view.active, *view.ready_standbys))
+    not_ready = {n: why for n in configured if n not in ready and (why := view.why_not_ready(n))}
+    reasons = "; ".join(f"{n}: {why}" for n, why in not_ready.items())
+    harm = f"{len(ready)} of {plural(len(configured), 'NameNode')} could serve" + (f" ({reasons})" if reasons else "")
+    verdict = Permission.WAIT if any(_may_get_ready(view, n) for n in not_ready) else Permission.REFUSE
     alone = len(configured) == 1
-    yield Budget("HDFS_STANDBY", able, len(able) - 1, harm, (view.state.nameservice,), verdict, acceptable=alone)
+    yield Budget("HDFS_STANDBY", ready, len(ready) - 1, harm, (view.state.nameservice,), verdict, acceptable=alone)
     zkfc = view.partner(view.active[0], "zkfc")
-    if len(able) == 1 and zkfc and view.how(zkfc) == "up":
-        harm = f"the active NameNode gives up with its failover controller, and {reasons or 'there is no standby'}"
+    if len(ready) == 1 and zkfc and view.how(zkfc) == "up":
+        harm = f"stopping its failover controller demotes the active NameNode, and {reasons or 'there is no standby'}"
         yield Budget("HDFS_STANDBY", frozenset({zkfc}), 0, harm, (view.state.nameservice,), verdict, acceptable=alone)
 
 
 def _may_get_ready(view: HdfsView, namenode: str) -> bool:
-    """Whether a NameNode that could not take over now may be able to soon, if one waits."""
+    """Return whether waiting may make a NameNode ready to take over."""
     node = view.namenodes.get(namenode)
     if node is None or view.how(namenode) != "up" or node.state == "observer":
         return False
     if view.why_foreign(namenode) or (view.why_reads_nothing(namenode) and not view.leads_since_just_now):
         return False
-    held = safe_mode_of(view, node)
-    return held is None or held.may_end_automatically
+    safe_mode = safe_mode_of(view, node)
+    return safe_mode is None or safe_mode.may_end_automatically
 
 
 def _failover_pairs(view: HdfsView) -> Iterator[OneDomain]:
-    """A failover needs the NameNode and the controller of another host, both: one host's at a time.
+    """Stop one host at a time, because a failover needs both the NameNode and the controller of another host.
 
-    Observers never take over, and are no part of it.
+    Observers never take over, so they are exempt.
     """
     others = {view.by_name[n].host for n in view.namenodes if n in view.by_name}
     others -= {view.by_name[n.instance].host for n in failover_candidates(view.state) if n.instance in view.by_name}
@@ -236,30 +233,30 @@ def _failover_pairs(view: HdfsView) -> Iterator[OneDomain]:
         rule="HDFS_FAILOVER_PAIR",
         domain_of=domain_of,
         down=frozenset(gone),
-        harm="a failover takes the NameNode and the failover controller of another host, both up"
+        harm="a failover needs both the NameNode and the failover controller of another host"
         + (f"; not up: {', '.join(n.removeprefix(GONE) for n in sorted(gone))}" if gone else ""),
     )
 
 
 def _journal(view: HdfsView) -> Iterator[Budget]:
-    """Every edit must reach a majority of the configured JournalNodes, or the active NameNode stops itself."""
+    """Keep a majority of the configured JournalNodes, without which the active NameNode exits."""
     if not view.of_role("journalnode") or view.state.journal_streams is None:
         return
     quorum = view.journal_quorum
     behind = {j: why for j in sorted(quorum.configured - quorum.caught_up) if (why := view.why_not_in_sync(j))}
     harm = (
-        f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'JournalNode')} take edits, "
-        f"{quorum.needed} must be left; one goes at a time"
+        f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'JournalNode')} accept edits, "
+        f"{quorum.needed} must stay, and only one stops at a time"
     ) + "".join(f"; {j}: {why}" for j, why in behind.items())
-    # One that answers with an error needs somebody: its directory is empty, or its disk is broken.
-    coming = any(view.how(j) == "up" and not view.journalnodes[j].error for j in behind.keys() - view.unwritten)
+    # Waiting does not help a JournalNode that returns an error: its directory is empty, or its disk is broken.
+    recovering = any(view.how(j) == "up" and not view.journalnodes[j].error for j in behind.keys() - view.unwritten)
     yield Budget(
         "HDFS_JOURNAL_QUORUM",
         quorum.caught_up,
         min(1, quorum.spare),
         harm,
         ("the edit log",),
-        Permission.WAIT if coming else Permission.REFUSE,
+        Permission.WAIT if recovering else Permission.REFUSE,
     )
 
 
@@ -268,50 +265,55 @@ def _upgrade(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     if upgrade is None or not upgrade.under_way:
         return
     if not upgrade.rollback_image:
-        harm = "its image to roll back to is being made"
+        harm = "its rollback image is being created"
         yield Obstacle("HDFS_ROLLING_UPGRADE", "rolling upgrade", harm, Permission.WAIT, up, acceptable=True)
     else:
-        harm = "under way: a restart is one of its steps, and brings the version that is installed"
+        harm = "in progress, so a restart would activate the installed version"
         yield Obstacle("HDFS_ROLLING_UPGRADE", "rolling upgrade", harm, Permission.REFUSE, up, acceptable=True)
 
 
 def _lost_blocks(view: HdfsView, up: frozenset[str]) -> Iterator[Budget]:
-    """Missing and corrupt blocks forbid all stops: what is still there may be all that is left.
+    """Forbid all stops while blocks are missing or corrupt, because the remaining replicas may be the last.
 
-    But not stale copies: what was appended while a DataNode was down makes its copy one of a former generation
-    stamp, which counts as corrupt until the file is closed (BlockManager.checkReplicaCorrupt).
-    `_degraded` looks after these.
+    Stale replicas are exempt. An append while a DataNode is down leaves it a replica with an old generation stamp,
+    which counts as corrupt until the file is closed (BlockManager.checkReplicaCorrupt). `_degraded` covers those.
     """
     replicated, groups = view.state.replicated_blocks, view.state.ec_groups
     if replicated is None or groups is None:
         return
     blocks = view.state.survey.degraded if view.state.survey else ()
-    files = dict.fromkeys(b.file for b in blocks if b.missing)
-    if view.state.corrupt_files:
-        files |= dict.fromkeys(view.state.corrupt_files.paths)
+    unreadable = {b.block: b.file for b in blocks if b.missing}
+    listed = view.state.corrupt_files.paths if view.state.corrupt_files else ()
+    files = tuple(dict.fromkeys((*(b.file for b in blocks if b.missing), *listed))) or ("/",)
     if missing := replicated.missing + groups.missing:
-        harm = f"{plural(missing, 'block')} without a good copy"
-        yield Budget("HDFS_MISSING", up, 0, harm, tuple(files) or ("/",), acceptable=True)
+        yield Budget(
+            "HDFS_MISSING", up, 0, f"{plural(missing, 'block')} without a good replica", files, acceptable=True
+        )
     if (corrupt := replicated.corrupt + groups.corrupt) > _stale_at_most(view):
-        harm = f"{plural(corrupt, 'block')} with a corrupt copy, to be replaced by the NameNode"
-        there = places(view.state)
-        if any(no_other_place(b, there) for b in blocks):
-            harm += "; not where every DataNode has a copy already: then add one, or write the file anew"
-        yield Budget("HDFS_CORRUPT", up, 0, harm, tuple(files) or ("/",), Permission.WAIT, acceptable=True)
-    resting = frozenset(n for n in view.up_datanodes if view.datanodes[n].admin_state == "in_maintenance")
-    # The NameNode names no place of a copy on such a DataNode, and does not call its block missing.
-    unread = {b.block: b.file for b in blocks if b.missing}
-    if resting and len(unread) > missing:
+        harm = f"{plural(corrupt, 'block')} with a corrupt replica that the NameNode has yet to replace"
+        datanodes = places(view.state)
+        if any(no_other_place(b, datanodes) for b in blocks):
+            harm += ". If every DataNode already has a replica, add a DataNode or rewrite the file"
+        yield Budget("HDFS_CORRUPT", up, 0, harm, files, Permission.WAIT, acceptable=True)
+    yield from _only_in_maintenance(view, unreadable, missing)
+
+
+def _only_in_maintenance(view: HdfsView, unreadable: Mapping[str, str], missing: int) -> Iterator[Budget]:
+    """Protect blocks that exist only on DataNodes in maintenance, which the NameNode does not count as missing."""
+    nodes = frozenset(n for n in view.up_datanodes if view.datanodes[n].admin_state == "in_maintenance")
+    if nodes and len(unreadable) > missing:
         harm = (
-            f"{plural(len(unread) - missing, 'block')} with copies on DataNodes in maintenance alone: no file with one "
-            "can be read before they are taken out of it"
+            f"{plural(len(unreadable) - missing, 'block')} only on DataNodes in maintenance, and unreadable "
+            f"until that ends"
         )
         verdict = Permission.WAIT if view.state.survey and view.state.survey.outdated else Permission.REFUSE
-        yield Budget("HDFS_MISSING", resting, 0, harm, tuple(dict.fromkeys(unread.values())), verdict, acceptable=True)
+        yield Budget(
+            "HDFS_MISSING", nodes, 0, harm, tuple(dict.fromkeys(unreadable.values())), verdict, acceptable=True
+        )
 
 
 def _more_than_before(view: HdfsView, before: Mapping[str, Any]) -> Iterator[tuple[str, int, int]]:
-    """Of blocks and of groups, if more of them than before have fewer copies than they want: so many now, and then."""
+    """Yield the kind, current count and baseline count of blocks or groups whose under-replication has grown."""
     for what, now, key in (
         ("blocks", view.state.replicated_blocks, "low_redundancy"),
         ("erasure-coded groups", view.state.ec_groups, "ec_low_redundancy"),
@@ -322,25 +324,31 @@ def _more_than_before(view: HdfsView, before: Mapping[str, Any]) -> Iterator[tup
 
 def _counts(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
     for what, now, then in _more_than_before(view, before):
-        harm = f"{now} have fewer copies than they want, {then} before"
+        harm = f"{now} are under-replicated, {then} at the start"
         yield Obstacle("HDFS_UNDER_REPLICATED", what, harm, Permission.WAIT, up, acceptable=True)
     pending = view.state.pending
     if pending is not None and "pending" in before:
         allowed = before["pending"] + view.rules.pending_slack
         if pending.reconstruction > allowed:
-            harm = f"{pending.reconstruction} copies on the way, {allowed} allowed ({before['pending']} before)"
+            harm = (
+                f"{pending.reconstruction} blocks pending replication, {allowed} allowed ({before['pending']} "
+                f"at the start)"
+            )
             yield Obstacle("HDFS_PENDING", "copies", harm, Permission.WAIT, up, acceptable=True)
 
 
 def _drains(view: HdfsView) -> Iterator[Obstacle]:
-    """DataNodes that leave, and the others beside them. Those that are in maintenance may go together: each of their
-    blocks has a copy on a DataNode that stays (dfs.namenode.maintenance.replication.min). `_lost_blocks` looks after
-    those that have none: that may be 0, and the DataNode that stayed may have died since."""
+    """Restrict stops while DataNodes are decommissioning or in maintenance.
+
+    DataNodes in maintenance may stop together, because each of their blocks has a replica in service
+    (dfs.namenode.maintenance.replication.min). That minimum may be 0, or the other DataNode may have died since;
+    `_only_in_maintenance` covers those cases.
+    """
     together = frozenset(n for n, d in view.datanodes.items() if d.admin_state == "in_maintenance")
     serving = view.counted_datanodes - together
     for name, d in view.datanodes.items():
         if d.admin_state == "decommissioning" and not d.live:
-            continue  # its copies count no more: what lacks some is under-replicated, and has rules of its own
+            continue  # Its replicas no longer count, so the rules for under-replicated blocks apply.
         if d.admin_state in ("decommissioning", "entering_maintenance", "in_maintenance"):
             harm = f"{d.admin_state.replace('_', ' ')}, with {plural(d.blocks, 'block')}"
             others = serving if name in together else view.counted_datanodes - {name}
@@ -350,19 +358,19 @@ def _drains(view: HdfsView) -> Iterator[Obstacle]:
 
 
 def _not_done(view: HdfsView, name: str, datanode: DataNodeState) -> Obstacle:
-    """Of the one that leaves: who asks whether it may stop wants to know whether it is empty."""
+    """Return the obstacle for a leaving DataNode that still has blocks to replicate."""
     left = datanode.leaving.low_redundancy if datanode.leaving else None
-    harm = f"{datanode.admin_state.replace('_', ' ')}, and not done"
-    harm += f": {plural(left, 'block')} still to be copied" if left else ""
+    harm = f"{datanode.admin_state.replace('_', ' ')}, not finished"
+    harm += f": {plural(left, 'block')} left to replicate" if left else ""
     stuck = finds_no_place(view.state, datanode)
     if stuck:
-        harm += ", and none is being copied: `bdops hdfs check` says what is missing"
+        harm += ", and no replication is in progress. See `bdops hdfs check`"
     verdict = Permission.REFUSE if stuck else Permission.WAIT
     return Obstacle("HDFS_DRAIN", name, harm, verdict, frozenset({name}), acceptable=True)
 
 
 def _blocks_in_trouble(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
-    """The blocks with fewer copies than they want, and whether these are all that the NameNode counts."""
+    """Return the known under-replicated blocks, and whether they are all that the NameNode counts."""
     state = view.state
     replicated, groups = state.replicated_blocks, state.ec_groups
     if replicated is None or groups is None:
@@ -377,66 +385,68 @@ def _blocks_in_trouble(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
     counted = replicated.low_redundancy + groups.low_redundancy
     if state.survey is not None and state.survey.datanodes is not None:
         return blocks, counted == 0 or complete  # The other blocks are not on the surveyed DataNodes.
-    # A badly distributed block is counted as one of low redundancy, and has all its copies.
-    badly = (_badly(view) or 0) + (groups.badly_distributed or 0)
-    return blocks, counted == 0 or (complete and len(blocks) + badly >= counted)
+    # A misplaced block counts as under-replicated although it has all its replicas.
+    misplaced = (_badly(view) or 0) + (groups.badly_distributed or 0)
+    return blocks, counted == 0 or (complete and len(blocks) + misplaced >= counted)
 
 
 def _stale_at_most(view: HdfsView) -> int:
-    """How many blocks with a corrupt copy may be open ones; none when it is not known which those are."""
-    found = view.state.open_blocks
-    return sum(1 for b in found.blocks if not b.missing) if found and found.complete else 0
+    """Return how many corrupt replicas may be stale replicas of open files; 0 if the open files are unknown."""
+    open_blocks = view.state.open_blocks
+    return sum(1 for b in open_blocks.blocks if not b.missing) if open_blocks and open_blocks.complete else 0
 
 
 def _degraded(view: HdfsView, before: Mapping[str, Any]) -> Iterator[Budget]:
-    """Blocks with fewer copies than they want, and those that may have a stale one: so many must stay as each needs.
-
-    Like ones share a budget. While copies are on the way, that is waited for, also where they lacked before: a block
-    for which one is on the way is not counted among those that lack one (BlockManager.pendingReconstruction). So is
-    the next walk through all files, where the last one names blocks that may have their copies again.
-    """
-    copying = view.state.pending is not None and view.state.pending.reconstruction > 0
-    outdated = view.state.survey is not None and view.state.survey.outdated
-    passing = copying or outdated or any(True for _ in _more_than_before(view, before))
-    verdict = Permission.WAIT if passing else Permission.REFUSE
-    blocks, _ = _blocks_in_trouble(view)
-    if view.state.open_blocks:
-        blocks += view.state.open_blocks.blocks
-    if view.state.survey:
-        blocks += view.state.survey.being_written
-    alike: dict[tuple[frozenset[str], int], list[str]] = {}
-    for block in blocks:
+    """Keep enough replicas of each under-replicated or open block. Blocks on the same DataNodes share a budget."""
+    state = view.state
+    open_blocks = state.open_blocks.blocks if state.open_blocks else ()
+    being_written = state.survey.being_written if state.survey else ()
+    groups: dict[tuple[frozenset[str], int], list[str]] = {}
+    for block in (*_blocks_in_trouble(view)[0], *open_blocks, *being_written):
         if block.missing:
             continue
-        where = [address for address in block.locations if address not in block.corrupt_on]
-        if where:
-            holders = {address: datanode_at(view.state, address) for address in where}
-            members = frozenset(h for h in holders.values() if h in view.up_datanodes)
-            foreign = sum(1 for h in holders.values() if h is None)
-            spare = len(members) + foreign - block.needed
-        else:
-            members = view.up_datanodes
-            spare = block.live + block.leaving - block.needed - len(view.gone_with_copies)
+        members, spare = _holders_and_spare(view, block)
         if members and len(members) > spare:
             writing = " (being written)" if block.being_written else ""
-            alike.setdefault((members, spare), []).append(f"{block.file} {block.block}{writing}")
-    for (members, spare), named in alike.items():
-        harm = f"of the copies that serve, {max(0, spare)} may go before it cannot be read"
-        yield Budget("HDFS_BLOCK", members, max(0, spare), harm, tuple(named), verdict)
+            groups.setdefault((members, spare), []).append(f"{block.file} {block.block}{writing}")
+    verdict = Permission.WAIT if _may_recover(view, before) else Permission.REFUSE
+    for (members, spare), blocks in groups.items():
+        harm = f"it becomes unreadable if more than {max(0, spare)} of its live replicas stop"
+        yield Budget("HDFS_BLOCK", members, max(0, spare), harm, tuple(blocks), verdict)
+
+
+def _holders_and_spare(view: HdfsView, block: BlockState) -> tuple[frozenset[str], int]:
+    """Return the running DataNodes that may hold a good replica, and how many of them may stop."""
+    addresses = {address for address in block.locations if address not in block.corrupt_on}
+    if not addresses:
+        return view.up_datanodes, block.live + block.leaving - block.needed - len(view.gone_with_copies)
+    holders = [datanode_at(view.state, address) for address in addresses]
+    members = frozenset(name for name in holders if name and name in view.up_datanodes)
+    return members, len(members) + holders.count(None) - block.needed
+
+
+def _may_recover(view: HdfsView, before: Mapping[str, Any]) -> bool:
+    """Return whether waiting may help: replication is in progress, the survey is outdated, or the damage is new.
+
+    A block that is being replicated no longer counts as under-replicated (BlockManager.pendingReconstruction).
+    """
+    replicating = view.state.pending is not None and view.state.pending.reconstruction > 0
+    outdated = view.state.survey is not None and view.state.survey.outdated
+    return replicating or outdated or any(True for _ in _more_than_before(view, before))
 
 
 def _unnamed(view: HdfsView) -> Iterator[Obstacle]:
-    """What is under-replicated and not named may be anywhere."""
+    """Treat under-replicated blocks with unknown locations as if they could be on any DataNode."""
     _, known = _blocks_in_trouble(view)
     replicated, groups = view.state.replicated_blocks, view.state.ec_groups
     if known or replicated is None or groups is None:
         return
-    told = (replicated.highest_priority, groups.highest_priority if groups.low_redundancy else 0)
-    last = None if None in told else sum(t or 0 for t in told)
+    reported = (replicated.highest_priority, groups.highest_priority if groups.low_redundancy else 0)
+    last = None if None in reported else sum(t or 0 for t in reported)
     low = replicated.low_redundancy + groups.low_redundancy
     if last != 0 or view.gone_with_copies:
         many = "an unknown number" if last is None else last
-        harm = f"{low} are under-replicated, {many} of them with no copy to spare, and they are not all named"
+        harm = f"{low} blocks are under-replicated, {many} of them with no replica to spare, and not all are located"
         yield Obstacle("HDFS_BLOCKS_UNNAMED", "/", harm, Permission.UNKNOWN, view.up_datanodes, acceptable=True)
 
 
@@ -446,11 +456,13 @@ def _single_copies(view: HdfsView) -> Iterator[Budget]:
         return
     for single in survey.single:
         name = datanode_at(view.state, single.address)
-        # Of a decommissioned one they were copied. Any that was not is under-replicated, and has a rule of its own.
+        # The blocks of a decommissioned DataNode were copied. Any exception is under-replicated and has its own rule.
         if name in (view.up_datanodes if single.being_written else view.counted_datanodes):
-            harm = f"{plural(single.blocks, 'block')} of files that want one copy alone cannot be read while it is down"
+            harm = f"{plural(single.blocks, 'block')} with replication factor 1 cannot be read while it is down"
             if single.being_written:
-                harm += f"; {single.being_written} of them being written: the writers fail, and lose what they wrote"
+                harm += (
+                    f"; {single.being_written} of them are being written, and their writers would fail and lose data"
+                )
             objects = single.files or (f"{single.blocks} blocks",)
             yield Budget("HDFS_SINGLE_COPY", frozenset({name}), 0, harm, objects, acceptable=True)
     if not survey.complete:
@@ -473,44 +485,62 @@ def _unexamined(view: HdfsView, verdict: Permission) -> Iterator[Budget]:
 
 
 def _whole_blocks(view: HdfsView) -> Iterator[Budget]:
-    """Blocks that have all their copies: how many DataNodes may go, wherever the copies are."""
+    """Limit concurrent stops so that fully replicated blocks stay readable, wherever their replicas are."""
     state = view.state
     if state.datanodes is None:
         return
-    gone = len(view.gone_with_copies)
-    seen = state.survey if state.survey and state.survey.complete else None
-    already = f", {gone} not serving already" if gone else ""
-    if not _proved_racks(view) and not (seen and seen.lowest_copies is None):
-        copies = seen.lowest_copies if seen and seen.lowest_copies else 2
-        badly = _badly(view)
-        many = "perhaps some" if badly is None else badly
-        why = f"{many} blocks are badly distributed" if many else "there are no two racks"
-        harm = (
-            f"any {copies} DataNodes may have all {copies} copies of a block, as {why}: {copies - 1} at once{already}"
-        )
-        yield Budget("HDFS_COPIES", view.counted_datanodes, max(0, copies - 1 - gone), harm, ("blocks",))
-    _, named = _blocks_in_trouble(view)
+    survey = state.survey if state.survey and state.survey.complete else None
+    yield from _replica_budget(view, survey)
     replicated, groups = state.replicated_blocks, state.ec_groups
-    if not named and replicated and groups:
+    if not _blocks_in_trouble(view)[1] and replicated and groups:
         low = replicated.low_redundancy + groups.low_redundancy
-        harm = f"{low} under-replicated blocks are not all named: one DataNode at a time"
+        harm = f"not all of {low} under-replicated blocks are located, so only one DataNode stops at a time"
         yield Budget("HDFS_BLOCKS_UNNAMED", view.up_datanodes, 1, harm, ("/",))
-    # The placement of groups needs more racks than most clusters have: parity alone is sure.
-    if groups is None or groups.total == 0 or (groups.total is None and seen and seen.lowest_parity is None):
+    yield from _parity_budget(view, survey)
+
+
+def _replica_budget(view: HdfsView, survey: BlockSurvey | None) -> Iterator[Budget]:
+    if _proved_racks(view) or (survey and survey.lowest_copies is None):
         return
-    parity = seen.lowest_parity if seen and seen.lowest_parity is not None else 1
-    harm = f"an erasure-coded group has {plural(parity, 'parity unit')} and may be on any DataNodes{already}"
-    yield Budget("HDFS_EC_PARITY", view.counted_datanodes, max(0, parity - gone), harm, ("erasure-coded groups",))
+    replicas = survey.lowest_copies if survey and survey.lowest_copies else 2
+    misplaced, down = _badly(view), len(view.gone_with_copies)
+    why = (
+        "there is only one rack"
+        if misplaced == 0
+        else f"{misplaced or 'an unknown number of'} blocks are on too few racks"
+    )
+    harm = (
+        f"any {replicas} DataNodes may hold all replicas of a block, because {why}; {replicas - 1} may stop at "
+        f"a time{_already_down(down)}"
+    )
+    yield Budget("HDFS_COPIES", view.counted_datanodes, max(0, replicas - 1 - down), harm, ("blocks",))
+
+
+def _parity_budget(view: HdfsView, survey: BlockSurvey | None) -> Iterator[Budget]:
+    """Rely only on parity, because rack-safe placement of groups needs more racks than most clusters have."""
+    groups = view.state.ec_groups
+    if groups is None or groups.total == 0 or (groups.total is None and survey and survey.lowest_parity is None):
+        return
+    parity = survey.lowest_parity if survey and survey.lowest_parity is not None else 1
+    down = len(view.gone_with_copies)
+    harm = (
+        f"an erasure-coded group has {plural(parity, 'parity unit')} and may be on any DataNodes{_already_down(down)}"
+    )
+    yield Budget("HDFS_EC_PARITY", view.counted_datanodes, max(0, parity - down), harm, ("erasure-coded groups",))
+
+
+def _already_down(count: int) -> str:
+    return f", {count} already down" if count else ""
 
 
 def _writers(view: HdfsView) -> Iterator[Budget]:
-    """A client that writes three copies goes on with two DataNodes, and wants another when one alone is left.
+    """Keep two of exactly three DataNodes.
 
-    With more than three DataNodes there is another.
-    hdfs-default.xml, dfs.client.block.write.replace-datanode-on-failure.policy: DEFAULT.
+    A pipeline of three replicas continues with two DataNodes, but needs a replacement when only one is left
+    (dfs.client.block.write.replace-datanode-on-failure.policy).
     """
     if view.no_datanode_to_spare:
-        harm = "of three DataNodes two must stay: writers of three copies fail with one"
+        harm = "two of three DataNodes must stay, because a write pipeline of three replicas fails with one"
         yield Budget("HDFS_WRITERS", view.counted_datanodes, 1, harm, ("open files",))
 
 
@@ -523,16 +553,13 @@ def _racks(view: HdfsView) -> Iterator[OneDomain]:
         rule="HDFS_RACKS",
         domain_of={**rack_of, **gone},
         down=frozenset(gone),
-        harm="all copies of a block may be on these racks together"
-        + (f"; not serving already: {', '.join(sorted(view.gone_with_copies))}" if gone else ""),
+        harm="these racks together may hold all replicas of a block"
+        + (f"; already down: {', '.join(sorted(view.gone_with_copies))}" if gone else ""),
     )
 
 
 def _proved_racks(view: HdfsView) -> bool:
-    """Whether every whole block of two copies or more is on two racks: there are two, and none is counted that is not.
-
-    Of a DataNode without a rack that cannot be said.
-    """
+    """Return whether every fully replicated block is known to span two racks."""
     if _badly(view) != 0:
         return False
     racks = {d.rack for d in view.datanodes.values() if d.live}
@@ -540,10 +567,9 @@ def _proved_racks(view: HdfsView) -> bool:
 
 
 def _badly(view: HdfsView) -> int | None:
-    """How many whole blocks are on too few racks; None when that is not known.
+    """Return how many fully replicated blocks are on too few racks, or None if that is unknown.
 
-    Where the NameNode does not count them apart (before Hadoop 3.4) they are among those of low redundancy, and the
-    walk through the files has counted them.
+    Before Hadoop 3.4 the NameNode counts them only as under-replicated, so the number comes from the survey.
     """
     counts, survey = view.state.replicated_blocks, view.state.survey
     if counts is None or counts.badly_distributed is not None or not counts.low_redundancy:

@@ -1,0 +1,1 @@
+"""The lab's HDFS cluster: its servers, data and faults."""

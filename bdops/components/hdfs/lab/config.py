@@ -1,4 +1,4 @@
-"""The configuration files of the lab's Hadoop: pure functions from addresses and folders to texts."""
+"""Generate the configuration files of the lab's Hadoop servers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from bdops.transport.hadoop.server_files import log4j, xml
 
 NAMESERVICE = "lab"
 USER = "hdfs"
-"""The user that the servers run as in HDFS's eyes (HADOOP_USER_NAME), hence the superuser."""
+"""The servers run as this HDFS user (HADOOP_USER_NAME), which makes it the superuser."""
 
 SOCKET_FACTORY = "BoundSocketFactory"
 SOCKET_FACTORY_SOURCE = f"""\
@@ -34,7 +34,7 @@ QUIET_LOGGERS = ("BlockStateChange", "org.apache.hadoop.hdfs.StateChange")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node:
-    """A host of the lab as Hadoop sees it. `folder` is its own: configuration, names, journals."""
+    """A lab host. `folder` holds its configuration, name directory and journal."""
 
     name: str
     address: str
@@ -53,9 +53,9 @@ class Node:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Login:
-    """What a host's servers prove themselves by: the keys of `hdfs/NAME@REALM` and `HTTP/NAME@REALM`.
+    """The Kerberos settings of a host's servers, with the keys of `hdfs/NAME@REALM` and `HTTP/NAME@REALM`.
 
-    `secret` signs the web servers' cookies; `admins` are users who may do everything.
+    `secret` signs the web servers' cookies, and `admins` are superusers.
     """
 
     name: str
@@ -82,12 +82,12 @@ class Login:
         site = {
             "dfs.block.access.token.enable": "true",
             "dfs.data.transfer.protection": "authentication",
-            # Privileged ports, or HTTPS, are what it would want otherwise.
+            # Without this, a secure DataNode requires privileged ports or HTTPS.
             "ignore.secure.ports.for.testing": "true",
             "dfs.cluster.administrators": f"{','.join(self.admins)} supergroup",
             "dfs.web.authentication.kerberos.principal": f"HTTP/_HOST@{self.realm}",
             "dfs.web.authentication.kerberos.keytab": self.keytab,
-            # Its principals are by this name; that of its web server by the one that it listens on.
+            # Its principals use this name, and that of its web server uses the listen address.
             "dfs.datanode.hostname": self.name,
             "dfs.datanode.http.address": f"{self.name}:9864",
         }
@@ -110,9 +110,9 @@ def files(
     units: bool = True,
     login: Login | None = None,
 ) -> dict[str, str]:
-    """The files of one host's configuration folder, by name.
+    """Return the files of one host's configuration directory by name.
 
-    `namenodes` maps nn ids to their hosts; `units`: whether times may have one, as from Hadoop 3 on; `login`: with
+    `namenodes` maps NameNode IDs to hosts. `units` means that times may have a unit, as in Hadoop 3. `login` enables
     Kerberos.
     """
     site = _hdfs_site(node, namenodes, journals) | (login.hdfs_site() if login else {})
@@ -165,11 +165,11 @@ def _hdfs_site(node: Node, namenodes: Mapping[str, Node], journals: Sequence[Nod
         "dfs.datanode.address": f"{address}:9866",
         "dfs.datanode.ipc.address": f"{address}:9867",
         "dfs.datanode.http.address": f"{address}:9864",
-        # Not a name: WebHDFS redirects to it, and names of lab hosts do not resolve.
+        # WebHDFS redirects to this, and the names of lab hosts do not resolve.
         "dfs.datanode.hostname": address,
         "dfs.namenode.datanode.registration.ip-hostname-check": "false",
         "dfs.hosts.exclude": str(node.conf_dir / "exclude"),
-        # Small and quick: a dead DataNode is known after 12 s, a removed block file after 5 s.
+        # Small blocks and short intervals: a dead DataNode is noticed after 12 s, a removed block file after 5 s.
         "dfs.replication": "3",
         "dfs.blocksize": str(1 << 20),
         "dfs.namenode.fs-limits.min-block-size": "4096",

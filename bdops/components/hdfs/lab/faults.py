@@ -1,4 +1,4 @@
-"""What can be broken in the lab's HDFS, and healed again."""
+"""The faults that can be injected into the lab's HDFS, and their repairs."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ FAULTS = Faults()
 T = TypeVar("T")
 
 FOLDER = "/lab-faults"
-"""Files that a fault needs; its healing removes them."""
+"""Faults create their files here, and their repairs remove them."""
 EVERYWHERE = f"{FOLDER}/everywhere"
 ONLY_COPY = f"{FOLDER}/only-copy"
 BLOCK = b"0123456789abcdef" * 16384
@@ -30,7 +30,7 @@ HEALED_S = 60
 
 
 def active(lab: Lab, call: Callable[[NameNode], T]) -> T:
-    """A call on the active NameNode."""
+    """Make a call on the active NameNode."""
     service = hdfs.nameservice(lab)
     try:
         return service.on_active(call)
@@ -39,12 +39,12 @@ def active(lab: Lab, call: Callable[[NameNode], T]) -> T:
 
 
 def host_of(lab: Lab, target: str | None, role: str, default: str) -> str:
-    """The host of a target such as `hdfs/node3/datanode`. Raises UsageError when it has no such server."""
+    """Return the host of a target such as `hdfs/node3/datanode`. Raises UsageError if it has no such server."""
     if not target:
         return default
     hosts = [program.host for program in lab.named(target) if program.name == role]
     if not hosts:
-        raise UsageError(f"{target} is no {role}", hint=f"for example hdfs/{default}/{role}")
+        raise UsageError(f"{target} is not a {role}", hint=f"Use a target such as hdfs/{default}/{role}.")
     return hosts[0]
 
 
@@ -61,12 +61,12 @@ def standby_host(lab: Lab) -> str:
 
 
 def await_whole(lab: Lab) -> None:
-    """Wait until HDFS serves with all its servers and all copies are there."""
-    lab.wait("HDFS to be whole", lambda: hdfs.unhealthy(lab) is None, HEALED_S)
+    """Wait until all servers are up and no block is degraded."""
+    lab.wait("HDFS to be healthy", lambda: hdfs.unhealthy(lab) is None, HEALED_S)
 
 
 def start_all(lab: Lab, target: str | None) -> None:
-    """Start whatever does not run, let JournalNodes take part again, and wait until all is whole."""
+    """Start all stopped servers, let the JournalNodes rejoin, and wait until HDFS is healthy."""
     for program in hdfs.programs(lab):
         if lab.pid(program.name, program.host) is None:
             lab.start(program.name, program.host)
@@ -78,13 +78,13 @@ def start_all(lab: Lab, target: str | None) -> None:
 
 
 def write_everywhere(lab: Lab) -> None:
-    """A file with a copy on each DataNode: it stays under-replicated as long as one of them is gone."""
+    """Write a file with a replica on each DataNode, which stays under-replicated while any of them is down."""
     hdfs_web.write(lab, EVERYWHERE, BLOCK, replication=4)
-    lab.wait("a copy on every DataNode", lambda: len(holders(lab, EVERYWHERE)) == 4, SHOWN_S)
+    lab.wait("a replica on every DataNode", lambda: len(holders(lab, EVERYWHERE)) == 4, SHOWN_S)
 
 
 def holders(lab: Lab, path: str) -> dict[str, str]:
-    """The hosts that hold a file's first block, each with the block's name."""
+    """Return the block name on each host that holds a file's first block."""
     located = active(lab, lambda n: n.block_locations(path))
     names = {host.address: host.name for host in lab.hosts}
     if located is None or not located.blocks:
@@ -94,11 +94,11 @@ def holders(lab: Lab, path: str) -> dict[str, str]:
 
 
 def block_file(lab: Lab, host: str, block: str) -> Path:
-    """The file of a finished block in a DataNode's data directories."""
+    """Return the file of a finalized block in a DataNode's data directories."""
     for folder in hdfs.node(lab, host).data_dirs:
-        for found in folder.rglob(block):
-            if "finalized" in found.parts:
-                return found
+        for candidate in folder.rglob(block):
+            if "finalized" in candidate.parts:
+                return candidate
     raise OperationFailed(f"{block} is not in the data directories of {host}")
 
 
@@ -110,14 +110,14 @@ def heal_safe_mode(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-safe-mode", shows=("HDFS_SAFE_MODE",), heal=heal_safe_mode)
 def break_safe_mode(lab: Lab, target: str | None) -> None:
-    """The active NameNode in safe mode: nothing can be written."""
+    """Put the active NameNode into safe mode."""
     active(lab, lambda n: n.enter_safe_mode())
     lab.wait("safe mode", lambda: active(lab, lambda n: n.in_safe_mode()), SHOWN_S)
 
 
 @FAULTS.add("hdfs-datanode-killed", shows=("HDFS_DATANODE_DEAD", "HDFS_UNDER_REPLICATED"), heal=start_all)
 def break_datanode(lab: Lab, target: str | None) -> None:
-    """A DataNode killed: dead after 12 s, its copies missing."""
+    """Kill a DataNode, which is dead after 12 s."""
     host = host_of(lab, target, "datanode", "node4")
     write_everywhere(lab)
     lab.kill("datanode", host)
@@ -139,24 +139,24 @@ def heal_files(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-missing-block", shows=("HDFS_MISSING_BLOCKS",), heal=heal_files)
 def break_only_copy(lab: Lab, target: str | None) -> None:
-    """The only copy of a file's block removed.
+    """Delete the only replica of a block.
 
-    The DataNode's directory scan finds out and tells the NameNode.
+    The DataNode's directory scanner notices it and reports it to the NameNode.
     """
     hdfs_web.write(lab, ONLY_COPY, BLOCK, replication=1)
     lab.wait("the block to be reported", lambda: bool(holders(lab, ONLY_COPY)), SHOWN_S)
     ((host, block),) = holders(lab, ONLY_COPY).items()
     file = block_file(lab, host, block)
-    for one in (file, *file.parent.glob(f"{block}_*.meta")):
-        one.unlink()
+    for path in (file, *file.parent.glob(f"{block}_*.meta")):
+        path.unlink()
     lab.wait("the block to be missing", lambda: active(lab, lambda n: n.replicated_blocks()).missing > 0, SHOWN_S)
 
 
 @FAULTS.add("hdfs-replica-corrupted", shows=("HDFS_CORRUPT_REPLICAS", "HDFS_UNDER_REPLICATED"), heal=heal_files)
 def break_replica(lab: Lab, target: str | None) -> None:
-    """Bytes flipped in one of four copies of a block.
+    """Corrupt one of the four replicas of a block.
 
-    With nowhere to put a fifth, it stays as it is when it is read.
+    No DataNode can take a fifth replica, so the corrupt one stays.
     """
     host = host_of(lab, target, "datanode", "node3")
     write_everywhere(lab)
@@ -165,11 +165,11 @@ def break_replica(lab: Lab, target: str | None) -> None:
         handle.seek(1000)
         handle.write(b"\xff" * 512)
 
-    def found() -> bool:
+    def is_detected() -> bool:
         hdfs_web.read_at(lab, host, EVERYWHERE)
         return active(lab, lambda n: n.replicated_blocks()).corrupt > 0
 
-    lab.wait("the corrupt copy to be found", found, SHOWN_S)
+    lab.wait("the corrupt replica to be detected", is_detected, SHOWN_S)
 
 
 def heal_volume(lab: Lab, target: str | None) -> None:
@@ -185,7 +185,7 @@ def heal_volume(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-volume-failed", shows=("HDFS_VOLUME_FAILED",), heal=heal_volume)
 def break_volume(lab: Lab, target: str | None) -> None:
-    """A data directory of a DataNode broken."""
+    """Break a data directory of a DataNode."""
     host = host_of(lab, target, "datanode", "node2")
     current = hdfs.node(lab, host).data_dirs[1] / "current"
     if current.is_dir():
@@ -197,7 +197,7 @@ def break_volume(lab: Lab, target: str | None) -> None:
     def failed() -> bool:
         nonlocal tries
         tries += 1
-        with suppress(BdopsError):  # a write may fail on the broken volume
+        with suppress(BdopsError):  # A write may fail on the broken volume.
             hdfs_web.write(lab, f"{FOLDER}/probe-{tries}", BLOCK, replication=4)
         return hdfs.failed_volumes(lab).get(address, 0) > 0
 
@@ -219,7 +219,7 @@ def heal_exclude(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-exclude-left", shows=("HDFS_DATANODE_LEAVING",), heal=heal_exclude)
 def break_exclude(lab: Lab, target: str | None) -> None:
-    """A DataNode left in dfs.hosts.exclude."""
+    """Leave a DataNode in dfs.hosts.exclude."""
     address = lab.host(host_of(lab, target, "datanode", "node4")).address
     set_excluded(lab, [address])
     lab.wait(
@@ -233,17 +233,14 @@ def break_exclude(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-namenode-killed", shows=("HDFS_NAMENODE_DOWN",), heal=start_all)
 def break_namenode(lab: Lab, target: str | None) -> None:
-    """The standby NameNode killed."""
+    """Kill the standby NameNode."""
     host = host_of(lab, target, "namenode", standby_host(lab))
     lab.kill("namenode", host)
 
 
 @FAULTS.add("hdfs-no-active", shows=("HDFS_ACTIVE_NAMENODE", "HDFS_NAMENODE_DOWN", "HDFS_ZKFC_DOWN"), heal=start_all)
 def break_no_active(lab: Lab, target: str | None) -> None:
-    """Both failover controllers and the active NameNode killed.
-
-    Nobody makes the other one active.
-    """
+    """Kill both failover controllers and the active NameNode."""
     first = active_host(lab)
     for host in hdfs.NAMENODES.values():
         lab.kill("zkfc", host)
@@ -252,15 +249,15 @@ def break_no_active(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-zkfc-killed", shows=("HDFS_ZKFC_DOWN",), heal=start_all)
 def break_zkfc(lab: Lab, target: str | None) -> None:
-    """The standby's failover controller killed."""
+    """Kill the standby's failover controller."""
     lab.kill("zkfc", host_of(lab, target, "zkfc", standby_host(lab)))
 
 
 @FAULTS.add("hdfs-journalnode-killed", shows=("HDFS_JOURNAL_QUORUM",), heal=start_all)
 def break_journalnode(lab: Lab, target: str | None) -> None:
-    """A JournalNode killed.
+    """Kill a JournalNode.
 
-    The active NameNode knows that it is gone when it writes.
+    The active NameNode notices it with its next edit.
     """
     lab.kill("journalnode", host_of(lab, target, "journalnode", "node3"))
     hdfs_web.make_directory(lab, f"{FOLDER}/edit")
@@ -273,10 +270,10 @@ def heal_full(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("hdfs-volume-full", shows=("HDFS_DATANODE_FULL",), heal=heal_full)
 def break_full(lab: Lab, target: str | None) -> None:
-    """The small volume of a DataNode filled up."""
+    """Fill up the small volume of a DataNode."""
     host = hdfs.SMALL_VOLUME_HOST
     if not lab.has_small_volume("hdfs", host):
-        raise UsageError("this lab has no small volume: mounting one takes root")
+        raise UsageError("this lab has no small volume: mounting one needs root")
     filler = filler_file(lab)
     import shutil
 

@@ -1,4 +1,4 @@
-"""Data for the lab's HDFS: files of several sizes and replication factors, and an erasure-coded folder."""
+"""Sample data for the lab's HDFS: files of several sizes and replication factors, and an erasure-coded directory."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ if TYPE_CHECKING:
     from bdops.lab.recipe import ProgressCallback
 
 EC_POLICY = "XOR-2-1-1024k"
-"""The one built-in policy that four DataNodes on two racks suffice for."""
+"""This is the only built-in policy for which four DataNodes on two racks are enough."""
 EC_FOLDER = "/data/archive"
 WRITERS = 4
 
 
 def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
-    """About a hundred files, 75 MB before copies, for a factor of 1."""
+    """Write about a hundred files with 75 MB before replication, times `factor`."""
     coded = release_of(lab).erasure_coding
     if coded:
         _make_ec_folder(lab)
-    # A name, a size, a replication factor; what everybody reads (a join's small side) has a copy everywhere.
+    # Each file has a path, a size and a replication factor.
     files = [
         *((f"/data/orders/part-{n:05}", 3_300_000, 3) for n in range(max(1, int(12 * factor)))),
         *((f"/data/clicks/2026-11-{n % 28 + 1:02}/{n:05}.json", 20_000, 2) for n in range(max(1, int(60 * factor)))),
@@ -42,7 +42,7 @@ def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
 
     with ThreadPoolExecutor(WRITERS) as pool:
         written = sum(pool.map(put, files))
-    say(f"HDFS: {plural(len(files), 'file')} written, {format_size(written)} before copies")
+    say(f"HDFS: {plural(len(files), 'file')} written, {format_size(written)} before replication")
 
 
 def _make_ec_folder(lab: Lab) -> None:

@@ -1,4 +1,4 @@
-"""What the lab is told about HDFS."""
+"""The recipe through which the lab runs HDFS."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The versions of Hadoop that a lab runs, and in what they differ."""
+"""The Hadoop versions that the lab can run, and their differences."""
 
 from __future__ import annotations
 
@@ -15,12 +15,9 @@ _OPENED = ("lang", "lang.reflect", "util", "io", "nio", "net")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HdfsRelease(Release):
-    """version: the whole one.
+    """A Hadoop release with its full `version`, and the JVM `options` that it needs on a newer Java.
 
-    options: what its JVMs need on a Java that is newer than itself.
-
-    units: its configuration takes times with a unit, such as `1s`.
-    erasure_coding: it can store files so.
+    `units` means that its configuration accepts times such as `1s`.
     """
 
     version: str

@@ -1,4 +1,6 @@
-"""The lab's HDFS: JournalNodes on node1-3, NameNodes with failover controllers on node1 and node2, DataNodes on all."""
+"""Configure, start and probe the lab's HDFS: three JournalNodes, two NameNodes with failover controllers, four
+DataNodes.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +34,7 @@ DATANODES = ("node1", "node2", "node3", "node4")
 SMALL_VOLUME_HOST = "node3"
 SMALL_VOLUME_MB = 128
 START_S = 600
-"""For a busy machine: a quiet one needs 25 s."""
+"""This allows for a busy machine. An idle one needs 25 s."""
 CALL_TIMEOUT_S = 3.0
 HEAPS_MB = {"namenode": 128, "zkfc": 48, "journalnode": 64, "datanode": 80}
 MAINS = {
@@ -46,72 +48,72 @@ ENV = {"HADOOP_USER_NAME": config.USER}
 
 
 def node(lab: Lab, host: str) -> config.Node:
-    """A host of the lab as Hadoop sees it."""
-    found = lab.host(host)
+
+    lab_host = lab.host(host)
     return config.Node(
-        name=found.name,
-        address=found.address,
-        rack=found.rack,
+        name=lab_host.name,
+        address=lab_host.address,
+        rack=lab_host.rack,
         folder=lab.folder_of("hdfs", host),
         data_dirs=data_dirs(lab, host),
     )
 
 
 def data_dirs(lab: Lab, host: str) -> tuple[Path, Path]:
-    """The two data directories of a host's DataNode; one of them all is on a small volume of its own."""
+    """Return the two data directories of a host's DataNode. One directory in the lab is on a small volume."""
     folder = lab.folder_of("hdfs", host)
     second = lab.host(host).folder / "hdfs-volume" / "data" if host == SMALL_VOLUME_HOST else folder / "data2"
     return folder / "data1", second
 
 
 def connection(lab: Lab, host: str, port: int, timeout_s: float = CALL_TIMEOUT_S) -> Connection:
-    """A client of one of a host's RPC ports, as the lab's inventory has it."""
+    """Return a connection to one of a host's RPC ports."""
     instance = next(i for i in lab.deployment("hdfs").instances if i.host.name == host)
     return connections.rpc(instance, port, timeout_s=timeout_s)
 
 
 def namenode(lab: Lab, nn: str) -> NameNode:
-    """A client of one NameNode, by its id."""
+    """Return a client of the NameNode with this ID."""
     return NameNode(connection(lab, NAMENODES[nn], 8020))
 
 
 def nameservice(lab: Lab) -> Nameservice:
-    """A client of whichever NameNode is active."""
+    """Return a client that follows the active NameNode."""
     return Nameservice({nn: namenode(lab, nn) for nn in NAMENODES})
 
 
 def roles_of(host: str) -> list[str]:
-    """The programs of a host, in the order in which they start."""
+    """Return the roles of a host in their start order."""
     parts = {"journalnode": JOURNALS, "namenode": NAMENODES.values(), "zkfc": NAMENODES.values(), "datanode": DATANODES}
     return [role for role, hosts in parts.items() if host in hosts]
 
 
 def prepare(lab: Lab, say: ProgressCallback) -> None:
-    """Write the configuration of every host and compile the socket factory; what is formatted stays."""
+    """Write every host's configuration, and compile the socket factory. A formatted namespace is kept."""
     lab.small_volume("hdfs", SMALL_VOLUME_HOST, SMALL_VOLUME_MB)
     if lab.kerberos:
         security.write_secret(kdc.folder(lab) / "cookies", secrets.token_urlsafe(18))
     nodes = [node(lab, host.name) for host in lab.hosts]
     by_name = {n.name: n for n in nodes}
-    for one in nodes:
-        for folder in (one.conf_dir, one.folder / "tmp", *one.data_dirs):
+    for hadoop_node in nodes:
+        for folder in (hadoop_node.conf_dir, hadoop_node.folder / "tmp", *hadoop_node.data_dirs):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         texts = config.files(
-            one,
+            hadoop_node,
             namenodes={nn: by_name[host] for nn, host in NAMENODES.items()},
             journals=[by_name[host] for host in JOURNALS],
             nodes=nodes,
             zk=",".join(f"{by_name[host].address}:2181" for host in JOURNALS),
             units=release_of(lab).units,
-            login=_login(lab, one.name) if lab.kerberos else None,
+            login=_login(lab, hadoop_node.name) if lab.kerberos else None,
         )
         for name, text in texts.items():
-            file = one.conf_dir / name
-            # A file that is written anew makes the servers that run stale.
+            file = hadoop_node.conf_dir / name
+            # Rewriting an unchanged file would mark the running servers as stale.
             if not file.exists() or file.read_text() != text:
                 file.write_text(text)
-        exclude_file(lab, one.name).touch()
-        _write_program(lab, one.name)
+        exclude_file(lab, hadoop_node.name).touch()
+        _write_program(lab, hadoop_node.name)
     _classes(lab, say)
 
 
@@ -126,7 +128,7 @@ def _login(lab: Lab, host: str) -> config.Login:
 
 
 def program_file(lab: Lab, host: str) -> Path:
-    """A host's `hadoop`, as Hadoop's own bin/ has one."""
+    """Return the path of a host's `hadoop` script."""
     return node(lab, host).folder / "hadoop"
 
 
@@ -141,7 +143,7 @@ def _write_program(lab: Lab, host: str) -> None:
 {login}case $1 in
   fs) main=org.apache.hadoop.fs.FsShell ;;
   org.*) main=$1 ;;
-  *) echo "the lab has fs and classes alone, and no $1" >&2; exit 2 ;;
+  *) echo "the lab supports only fs and class names, not $1" >&2; exit 2 ;;
 esac
 shift
 exec {java} "$@"
@@ -150,12 +152,12 @@ exec {java} "$@"
 
 
 def exclude_file(lab: Lab, host: str) -> Path:
-    """`dfs.hosts.exclude` of a host's NameNode."""
+    """Return the `dfs.hosts.exclude` file of a host's NameNode."""
     return node(lab, host).conf_dir / "exclude"
 
 
 def _classes(lab: Lab, say: ProgressCallback) -> Path:
-    """The folder with what the class path needs beside the jars; made once per lab."""
+    """Build the class path directory that complements the jars, once per lab."""
     folder = lab.folder / "hdfs-classes"
     if not (folder / f"{config.SOCKET_FACTORY}.class").exists():
         from bdops.lab import java
@@ -171,16 +173,16 @@ def _classes(lab: Lab, say: ProgressCallback) -> Path:
 
 
 def argv(lab: Lab, host: str, *, heap_mb: int, main: str, args: Sequence[str] = ()) -> list[str]:
-    """A Java program of Hadoop with the configuration and the address of a host."""
-    one = node(lab, host)
+    """Return the command of a Hadoop Java program with a host's configuration and address."""
+    hadoop_node = node(lab, host)
     return lab.java(
         heap_mb=heap_mb,
-        class_path=f"{one.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
+        class_path=f"{hadoop_node.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
         main=main,
         args=args,
         options=[
-            f"-Dbdops.address={one.address}",
-            f"-Dhadoop.log.dir={one.folder / 'tmp'}",
+            f"-Dbdops.address={hadoop_node.address}",
+            f"-Dhadoop.log.dir={hadoop_node.folder / 'tmp'}",
             *release_of(lab).options,
             *(kdc.java_options(lab, host) if lab.kerberos else ()),
         ],
@@ -188,7 +190,7 @@ def argv(lab: Lab, host: str, *, heap_mb: int, main: str, args: Sequence[str] = 
 
 
 def programs(lab: Lab) -> list[Program]:
-    """All server processes, each host's in the order in which they start."""
+    """Return all server processes, each host's in their start order."""
     return [
         Program(
             name=role,
@@ -204,7 +206,7 @@ def programs(lab: Lab) -> list[Program]:
 
 
 def start(lab: Lab, say: ProgressCallback) -> None:
-    """Start everything, formatting a new namespace first; returns when a NameNode is active with all DataNodes."""
+    """Start all servers, formatting a new namespace if needed. Return when a NameNode is active with all DataNodes."""
     journals = [("journalnode", host) for host in JOURNALS]
     _start(lab, journals)
     lab.wait(
@@ -227,8 +229,8 @@ def start(lab: Lab, say: ProgressCallback) -> None:
     lab.wait("HDFS to serve", lambda: serves(lab), START_S, of=rest, second_start=True)
 
 
-def _start(lab: Lab, those: Sequence[tuple[str, str]]) -> None:
-    for name, host in those:
+def _start(lab: Lab, servers: Sequence[tuple[str, str]]) -> None:
+    for name, host in servers:
         lab.start(name, host)
 
 
@@ -237,21 +239,21 @@ def _is_formatted(lab: Lab) -> bool:
 
 
 def _journal_answers(lab: Lab, host: str) -> bool:
-    with connection(lab, host, 8485) as journal, suppress(NotAuthorised):  # with Kerberos it obeys NameNodes alone
+    with connection(lab, host, 8485) as journal, suppress(NotAuthorised):  # With Kerberos it accepts only NameNodes.
         JournalServer(journal).versions()
     return True
 
 
 def _format(lab: Lab) -> None:
-    """Format the first NameNode (and with it the journal) and the failover znode; the standby gets a copy.
+    """Format the first NameNode, the journal and the failover znode, and copy the name directory to the standby.
 
-    A copy of a formatted name directory is what `-bootstrapStandby` would fetch, without another JVM.
+    The copy is what `-bootstrapStandby` would fetch, without another JVM.
     """
     import shutil
 
     first, second = (node(lab, host) for host in NAMENODES.values())
-    for one in (first, second):
-        shutil.rmtree(one.name_dir, ignore_errors=True)
+    for hadoop_node in (first, second):
+        shutil.rmtree(hadoop_node.name_dir, ignore_errors=True)
 
     def tool(main: str, *args: str) -> None:
         lab.run_java(argv(lab, first.name, heap_mb=128, main=main, args=args), timeout_s=90, env=ENV)
@@ -263,7 +265,7 @@ def _format(lab: Lab) -> None:
         ]
         for done in [pool.submit(task) for task in tasks]:
             done.result()
-    # Under another name first: a copy that was cut short must not pass for a formatted directory.
+    # Copy under another name, so that an interrupted copy does not pass for a formatted directory.
     partial = second.folder / "name.partial"
     shutil.rmtree(partial, ignore_errors=True)
     shutil.copytree(first.name_dir, partial)
@@ -271,7 +273,7 @@ def _format(lab: Lab) -> None:
 
 
 def serves(lab: Lab) -> bool:
-    """Whether one NameNode is active, the other standby, both out of safe mode, and every DataNode is known."""
+    """Return whether one NameNode is active and one standby, and both are out of safe mode and know every DataNode."""
     states = []
     for nn in NAMENODES:
         server = namenode(lab, nn)
@@ -289,7 +291,9 @@ def serves(lab: Lab) -> bool:
 
 
 def unhealthy(lab: Lab) -> str | None:
-    """What is wrong with the lab's HDFS; None when all servers serve and no block lacks a copy."""
+    """Describe what is wrong with the lab's HDFS, or return None if all servers are in service and no block is
+    degraded.
+    """
     for program in programs(lab):
         if lab.pid(program.name, program.host) is None:
             return f"{program.instance} does not run"
@@ -324,7 +328,7 @@ def unhealthy(lab: Lab) -> str | None:
 
 
 def failed_volumes(lab: Lab) -> dict[str, int]:
-    """How many volumes each DataNode has lost, by address, as the active NameNode knows it."""
+    """Return the number of failed volumes by DataNode address, as the active NameNode reports it."""
     service = nameservice(lab)
     try:
         host = NAMENODES[service.active()]
@@ -338,7 +342,7 @@ def failed_volumes(lab: Lab) -> dict[str, int]:
 
 
 def inventory(lab: Lab) -> Mapping[str, Any]:
-    """The lab's inventory of HDFS."""
+
     return {
         "restart": {"interval_s": 0.4},
         "nameservice": config.NAMESERVICE,
@@ -364,7 +368,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
 
 
 def _settings(lab: Lab, host: str, role: str) -> dict[str, Any]:
-    """What the inventory says of one server beside its host."""
+    """Return the instance settings of one server."""
     if role == "namenode":
         return {"nn_id": next(nn for nn, one in NAMENODES.items() if one == host)}
     if role == "datanode":
@@ -376,5 +380,5 @@ def _settings(lab: Lab, host: str, role: str) -> dict[str, Any]:
 
 
 def _files(lab: Lab, host: str) -> list[Path]:
-    """A change of these makes the host's servers stale."""
+    """Return the files whose change makes a host's servers stale."""
     return [node(lab, host).conf_dir / name for name in ("core-site.xml", "hdfs-site.xml")]

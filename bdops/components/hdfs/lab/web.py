@@ -1,4 +1,4 @@
-"""Files in the lab's HDFS by WebHDFS: what writes the lab's data and its faults."""
+"""WebHDFS helpers that write the lab's sample data and faults."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ def make_directory(lab: Lab, path: str) -> None:
 
 
 def delete(lab: Lab, path: str) -> None:
-    """Delete a file or folder with all in it; nothing happens when it is not there."""
+    """Delete a path recursively, if it exists."""
     _files(lab).on_active("DELETE", path, {"op": "DELETE", "recursive": "true"})
 
 
 def read_at(lab: Lab, host: str, path: str) -> bytes:
-    """Read a file through one DataNode, which reads its own copy first and reports it when it is corrupt."""
+    """Read a file through one DataNode, which prefers its own replica and reports it if it is corrupt."""
     query = urlencode({"op": "OPEN", "user.name": config.USER, "namenoderpcaddress": config.NAMESERVICE, "offset": 0})
     with Http(lab.host(host).address, 9864, timeout_s=TIMEOUT_S) as datanode:
         return datanode.ask(f"/webhdfs/v1{quote(path)}?{query}").expect().body

@@ -1,4 +1,6 @@
-"""HDFS's side of a job: reads, and its own acts by Hadoop RPC. What it decides is in gates, order and progress."""
+"""The job driver for HDFS. It collects state and performs actions; `gates`, `restart` and `progress` make the
+decisions.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +22,9 @@ from bdops.components.hdfs.collect.collector import read_exactly, unread_state
 from bdops.components.hdfs.collect.node_survey import NOTHING_SURVEYED, is_small, same_datanodes, survey_datanodes
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import READINGS, gate_facts
-from bdops.components.hdfs.operations import losses, restart
-from bdops.components.hdfs.operations import progress as verify
+from bdops.components.hdfs.operations import losses, progress, restart
 from bdops.components.hdfs.operations.decommission import replication, stop, streams
-from bdops.components.hdfs.operations.decommission import steps as leaving
+from bdops.components.hdfs.operations.decommission import steps as decommission_steps
 from bdops.components.hdfs.operations.decommission.agreement import restart_warnings
 from bdops.components.hdfs.operations.decommission.feasibility import staying
 from bdops.components.hdfs.operations.decommission.maintenance import with_hosts_files
@@ -87,29 +88,29 @@ from bdops.transport.services.actions import why_not_readable
 from bdops.transport.ssh.pool import SshPool
 
 READ_LIMIT_S = 6.0
-"""How long a poll waits for a server that hangs, unless `--timeout` is larger. A job polls once a second."""
+"""A poll waits this long for a hung server, unless `--timeout` is larger."""
 CALL_TIMEOUT_S = 5.0
 FAILOVER_TIMEOUT_S = 60.0
-"""A failover controller bounds the parts of a failover itself (ha.failover-controller.*); this bounds the whole."""
+"""This limits a whole failover. The controller limits its parts (ha.failover-controller.*)."""
 SURVEY_PAUSE = 10
 """A survey is repeated after this many times its duration, so it takes at most a tenth of the time."""
 SURVEY_PAUSE_CHANGED = 1
-"""When the counts of blocks in trouble have changed: their names are what the gate needs."""
+"""The pause is shorter when the counts of degraded blocks have changed, because the gate needs their locations."""
 WATCH_S = 10.0
-"""For so long after it was last asked about a DataNode is asked with each reading since when it runs."""
+"""Every poll queries a DataNode's uptime for this long after a step last concerned it."""
 HEARTBEAT_WAIT_S = 7.0
-"""Two heartbeats of a DataNode by default (dfs.heartbeat.interval)."""
+"""This covers two heartbeats at the default dfs.heartbeat.interval."""
 FAILOVER_READINGS = frozenset({"namenodes", "zkfcs", "datanodes"})
 HOSTS_FILES_S = 20.0
 SNAPSHOT_CALL_S = 20.0
 UNHEALTHY = "is not currently healthy"
-"""A controller that has just started says so of its NameNode (ZKFailoverController.checkEligibleForFailover)."""
+"""A controller that has just started returns this error (ZKFailoverController.checkEligibleForFailover)."""
 
 
 WAY_BACK: Mapping[str, str] = {
     balancer.BALANCE: "Blocks that the balancer has moved stay where they are.",
     balance.EVEN: "Blocks that were moved between disks stay where they are.",
-    **dict.fromkeys(leaving.TAKEN_OUT, "The DataNodes are put back into service."),
+    **dict.fromkeys(decommission_steps.TAKEN_OUT, "The DataNodes are put back into service."),
     **dict.fromkeys(reconfigure.ACTS, "A volume that was added is removed, and one that was removed is added."),
 }
 
@@ -143,7 +144,7 @@ def _degraded_counts(state: HdfsState) -> tuple[int, ...]:
 
 
 class HdfsActor(BaseDriver):
-    """One nameservice in a job: core.actor.Actor. It borrows what a decommission or the balancer needs."""
+    """The driver of one nameservice in a job."""
 
     component = "hdfs"
     way_back = WAY_BACK
@@ -157,7 +158,7 @@ class HdfsActor(BaseDriver):
         self._deployment = deployment
         self._pool = pool
         self._instances = {i.name: i for i in deployment.instances}
-        # All DataNodes are asked for their start at first, then those that a step is about.
+        # The first polls query the uptime of all DataNodes; later ones only those that a step concerns.
         first = time.monotonic() + WATCH_S
         self._watched_until = {i.name: first for i in deployment.instances if "datanode" in i.roles}
         self._not_obeyed: set[str] = set()
@@ -171,10 +172,8 @@ class HdfsActor(BaseDriver):
         self._service: Nameservice | None = None
         self._namenodes_alone = False
 
-    # -- reading -------------------------------------------------------------------------------------------
-
     def read(self, *, timeout_s: float) -> HdfsState:
-        """All that gates and verifications look at, of each nameservice that has the same DataNodes too."""
+        """Collect what gates and verifications need, including other nameservices on the same DataNodes."""
         if self._namenodes_alone:
             return read_exactly(
                 self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S))
@@ -184,15 +183,17 @@ class HdfsActor(BaseDriver):
     def _read_all(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
         if not self._beside:
             return self._read(timeout_s, survey)
-        actors = {a._deployment.name: a for a in (self, *self._beside)}
-        # Each may walk through all of its files besides.
+        drivers = {a._deployment.name: a for a in (self, *self._beside)}
+        # Each nameservice may also need a survey.
         limit_s = timeout_s + request_timeout(self._numbers.survey_timeout_s)
-        found = read_all({n: partial(a._read, timeout_s, survey) for n, a in actors.items()}, timeout_s=limit_s)
-        own, *beside = (found.values.get(n) or unread_state(a._deployment, found.unread[n]) for n, a in actors.items())
+        results = read_all({n: partial(a._read, timeout_s, survey) for n, a in drivers.items()}, timeout_s=limit_s)
+        own, *beside = (
+            results.values.get(n) or unread_state(a._deployment, results.unread[n]) for n, a in drivers.items()
+        )
         return replace(own, beside=tuple(beside))
 
     def limit_reads(self, acts: Collection[str]) -> None:
-        """Emptying the trash needs no DataNodes, and no walk through all files."""
+        """Collect only the NameNodes for a job that just empties the trash."""
         self._namenodes_alone = set(acts) - {GATE} == {empty_trash.EMPTY_TRASH}
 
     def focus(self, instances: Collection[str]) -> None:
@@ -202,7 +203,7 @@ class HdfsActor(BaseDriver):
             other.focus(same_datanodes(self._deployment, instances, other._deployment))
 
     def _read(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
-        """One nameservice; the walk through all files, and the question for others, now and then."""
+        """Collect one nameservice. The survey and the block pools are cached."""
         now = time.monotonic()
         with self._lock:
             watched = frozenset(name for name, until in self._watched_until.items() if until > now)
@@ -230,7 +231,7 @@ class HdfsActor(BaseDriver):
         return self._walk.survey
 
     def _focused_survey(self, state: HdfsState) -> BlockSurvey:
-        """Survey the running DataNodes that gates have asked about since the last reading."""
+        """Survey the running DataNodes that gates have asked about since the last poll."""
         with self._lock:
             focus, self._focus = self._focus, set()
         if is_small(state, self._deployment):
@@ -249,15 +250,13 @@ class HdfsActor(BaseDriver):
     def view(self, state: HdfsState) -> HdfsView:
         return HdfsView(state, self._numbers)
 
-    # -- pure ----------------------------------------------------------------------------------------------
-
     def identity(self, state: HdfsState) -> str | None:
-        """The nameservice's name and the ids that its NameNodes say (one, when all is well)."""
+        """Return the nameservice's name and the cluster IDs that its NameNodes report, normally one."""
         ids = sorted({n.cluster_id for n in state.namenodes or () if n.cluster_id})
         return f"{state.nameservice} {' '.join(ids)}" if ids else None
 
     def baseline(self, state: HdfsState) -> Mapping[str, Any]:
-        return verify.baseline(self.view(state))
+        return progress.baseline(self.view(state))
 
     def gate(self, state: HdfsState, baseline: Mapping[str, Any]) -> GateFacts:
         return gate_facts(state, baseline, self._numbers)
@@ -283,21 +282,19 @@ class HdfsActor(BaseDriver):
         return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
 
     def verify_started(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
-        """From the state alone. A DataNode in question is asked itself with the next reading."""
+        """Evaluate the state. For a DataNode, also have the next poll query it directly."""
         assert step.instance is not None
         if step.role == "datanode":
             self._watch(step.instance)
-        return verify.verify_started(self.view(state), step.instance, baseline)
+        return progress.verify_started(self.view(state), step.instance, baseline)
 
     def _watch(self, datanode: str) -> None:
         with self._lock:
             self._watched_until[datanode] = time.monotonic() + WATCH_S
 
-    # -- acting --------------------------------------------------------------------------------------------
-
     def actions(self, step: Step) -> ActionTable:
         return {
-            "failover": lambda: Action(self._fail_over, lambda state, s, _: verify.failed_over(self.view(state), s)),
+            "failover": lambda: Action(self._fail_over, lambda state, s, _: progress.failed_over(self.view(state), s)),
             "shutdown-upgrade": lambda: Action(self._shut_down, self._is_shut_down),
             "roll-edits": lambda: Action(self._roll_edits, self._takes_edits),
             ALLOW: lambda: _of_directory(self._allow),
@@ -307,7 +304,7 @@ class HdfsActor(BaseDriver):
             balancer.BALANCE: lambda: self.balancer().act(),
             balance.EVEN: lambda: self.evener().act(),
             **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().act()),
-            **{name: partial(self._leaving_action, name) for name in leaving.ACTS},
+            **{name: partial(self._leaving_action, name) for name in decommission_steps.ACTS},
             **{name: partial(self._restore_action, step, name) for name in copying.ACTS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
         }
@@ -329,17 +326,17 @@ class HdfsActor(BaseDriver):
         self._watch(step.instance)
         if step.instance in self._not_obeyed:
             return DONE
-        return verify.shut_down(self.view(state), step.instance, baseline)
+        return progress.shut_down(self.view(state), step.instance, baseline)
 
     def _roll_edits(self, step: Step, context: ActionContext) -> None:
         with nameservice(self._deployment, timeout_s=min(context.timeout_s, 30.0)) as client:
             client.on_active(lambda n: n.roll_edits())
 
     def _takes_edits(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-        return verify.takes_edits(self.view(state), step.instance or "", baseline)
+        return progress.takes_edits(self.view(state), step.instance or "", baseline)
 
     def job_marker(self) -> JobMarker | None:
-        """Only where no host can keep the lease."""
+        """Return a marker in HDFS if no host can hold the lease."""
         if any(not i.host.ssh.none for i in self._deployment.instances):
             return None
         return NoteJobMarker(lambda: directories(self._deployment))
@@ -350,15 +347,16 @@ class HdfsActor(BaseDriver):
     def close(self) -> None:
         self._opened.close()
 
-    # -- DataNodes that leave, and even ones ---------------------------------------------------------------
-
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
             balancer.BALANCE: lambda: self.balancer().obstacles(step),
             balance.EVEN: lambda: self.evener().obstacles(step),
             **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().obstacles(step)),
             empty_trash.EMPTY_TRASH: lambda: self._against_emptying(step),
-            **dict.fromkeys(leaving.TAKEN_OUT, lambda: self._leaver().obstacles(step_arguments(step, leaving.Leaving))),
+            **dict.fromkeys(
+                decommission_steps.TAKEN_OUT,
+                lambda: self._leaver().obstacles(step_arguments(step, decommission_steps.Leaving)),
+            ),
         }
         gate = find_gate(step, gates)
         return gate() if gate else ()
@@ -371,7 +369,7 @@ class HdfsActor(BaseDriver):
         return empty_trash.changes(self._deployment, [s for s in steps if empty_trash.EMPTY_TRASH in s.acts])
 
     def reversal(self, state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
-        return (*leaving.way_back(state, steps), *reconfigure.way_back(steps))
+        return (*decommission_steps.way_back(state, steps), *reconfigure.way_back(steps))
 
     def restore(self, override: Override) -> str | None:
         if override.key == streams.KEY:
@@ -388,41 +386,39 @@ class HdfsActor(BaseDriver):
         return self._leaver().files.restore(override)
 
     def why_no_service(self, instance: str) -> str | None:
-        """Why the service of an instance cannot be asked about; None when it can."""
+        """Explain why the service status of an instance cannot be read, or return None if it can."""
         return why_not_readable(self._pool, self._instances[instance])
 
     def fewer(self, state: HdfsState, instances: Collection[str], copies: int) -> replication.Fewer | None:
-        """The files that must get so many `copies` for these DataNodes to leave. Raises as `read_fewer`."""
+        """Return the files whose replication factor must be lowered to `copies` for these DataNodes to leave."""
         stay = [d for d in staying(state, ()) if name_of(state, d) not in instances]
         return None if state.datanodes is None else replication.read_fewer(self._deployment, len(stay), copies)
 
     def balancer(self) -> balancer.Balancer:
-        """HDFS's balancer for this nameservice."""
+
         return balancer.Balancer(self._pool, self._deployment, self._datanodes)
 
     def evener(self) -> balance.Evener:
-        """What evens out the volumes of DataNodes."""
+
         return balance.Evener(self._instances, self._datanodes)
 
     def changer(self) -> reconfigure.Changer:
-        """What adds volumes to DataNodes, and removes them."""
-        whole = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
-        return reconfigure.Changer(self._pool, self._deployment, self._datanodes, whole)
+
+        read_full = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
+        return reconfigure.Changer(self._pool, self._deployment, self._datanodes, read_full)
 
     def _datanodes(self) -> HdfsState:
         return read_exactly(self._deployment, balancer.READINGS, timeout_s=request_timeout(READ_LIMIT_S))
 
-    def _leaver(self) -> leaving.Leaver:
+    def _leaver(self) -> decommission_steps.Leaver:
         # Only a walk shows the replication factors of all files.
-        whole = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsActor._surveyed)
-        return leaving.Leaver.of(self._deployment, self._pool, whole)
-
-    # -- snapshots -------------------------------------------------------------------------------------------
+        read_full = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsActor._surveyed)
+        return decommission_steps.Leaver.of(self._deployment, self._pool, read_full)
 
     def vault(self, destination: str | None) -> Repository:
-        """The snapshots of a directory: the one that is named, else the inventory's first, else the only one.
+        """Return the snapshots of the given directory, the inventory's first one, or the only snapshottable one.
 
-        Of `image` or `file:FOLDER` the images of the NameNode in a folder of this machine.
+        The destinations `image` and `file:DIRECTORY` select NameNode images on this machine.
         """
         if destination == "image":
             return ImageVault.of(self._settings.image_dir, self._deployment)
@@ -435,7 +431,7 @@ class HdfsActor(BaseDriver):
         return HdfsVault(directory, self.service(), web, self._settings.snapshot_catalogue)
 
     def service(self) -> Nameservice:
-        """A client of the active NameNode, kept open."""
+        """Return a client of the active NameNode, which stays open."""
         with self._lock:
             if self._service is None:
                 client = nameservice(self._deployment, timeout_s=SNAPSHOT_CALL_S)
@@ -443,10 +439,10 @@ class HdfsActor(BaseDriver):
             return self._service
 
     def restore_plan(
-        self, record: SnapshotRecord, wish: Wish, asked: RequestInfo, *, checksums: int | None
+        self, record: SnapshotRecord, request: Wish, asked: RequestInfo, *, checksums: int | None
     ) -> RestorePlan:
-        """How a path of a snapshot is restored. Raises what `snapshots.planning.plan_restore` does."""
-        return plan_restore(self.service(), self._deployment, self._pool, record, wish, asked, checksums=checksums)
+
+        return plan_restore(self.service(), self._deployment, self._pool, record, request, asked, checksums=checksums)
 
     def _default_directory(self) -> str:
         if self._settings.snapshot_dirs:
@@ -455,9 +451,10 @@ class HdfsActor(BaseDriver):
         if len(roots) == 1:
             return roots[0]
         raise ConfigError(
-            f"which directory? {', '.join(roots) or 'snapshots may be made of none'}",
+            f"no snapshot directory selected; snapshottable directories: {', '.join(roots) or 'none'}",
             where=self._deployment.name,
-            hint="--destination DIR, or snapshot_dirs of hdfs in the inventory; bdops hdfs snapshot allow DIR",
+            hint="Use --destination DIR, or set snapshot_dirs. `bdops hdfs snapshot allow DIR` makes a "
+            "directory snapshottable.",
         )
 
     def _copying(self, args: copying.Copy) -> copying.Copying:
@@ -479,13 +476,13 @@ class HdfsActor(BaseDriver):
         self._snapshots(directory).renamed(snapshot.id, snapshot.to)
 
     def _fail_over(self, step: Step, context: ActionContext) -> None:
-        """Have the failover controller of a standby make it the active one. Waits for one that is ready."""
+        """Wait for a standby that is ready, then have its failover controller make it active."""
         while True:
             state = read_exactly(self._deployment, FAILOVER_READINGS, timeout_s=request_timeout(READ_LIMIT_S))
             view = self.view(state)
-            if verify.failed_over(view, step).done:
+            if progress.failed_over(view, step).done:
                 return
-            target, why = restart.heir(view, step_arguments(step, verify.Failover).to)
+            target, why = restart.heir(view, step_arguments(step, progress.Failover).to)
             if target is not None:
                 try:
                     self._ask_controller(target, context)
@@ -493,12 +490,12 @@ class HdfsActor(BaseDriver):
                 except RemoteError as e:
                     if UNHEALTHY not in e.text:
                         raise OperationFailed(
-                            f"the failover controller of {target} refuses: {e.message}",
+                            f"the failover controller of {target} rejected the failover: {e.message}",
                             where=e.where,
                             hint="bdops hdfs status",
                             code="HDFS_FAILOVER_FAILED",
                         ) from None
-                    why = f"{target}'s failover controller has not seen it healthy yet"
+                    why = f"{target}'s failover controller does not consider it healthy yet"
             if context.timeout_s <= self.rules.interval_s:
                 raise OperationFailed(
                     f"no NameNode can take over: {why}", hint="bdops hdfs status", code="HDFS_NO_STANDBY"
@@ -506,15 +503,18 @@ class HdfsActor(BaseDriver):
             time.sleep(self.rules.interval_s)
 
     def _ask_controller(self, namenode: str, context: ActionContext) -> None:
-        view_of = {(i.host.name, r): i for i in self._deployment.instances for r in i.roles}
-        zkfc = view_of[self._instances[namenode].host.name, "zkfc"]
+        instances = {(i.host.name, r): i for i in self._deployment.instances for r in i.roles}
+        zkfc = instances[self._instances[namenode].host.name, "zkfc"]
         timeout_s = max(1.0, min(context.timeout_s, FAILOVER_TIMEOUT_S))
         context.say(f"failover to {namenode}")
         with connections.rpc(zkfc, zkfc.settings.rpc_port, timeout_s=timeout_s) as connection:
             FailoverController(connection).graceful_failover(timeout_s=timeout_s)
 
     def _shut_down(self, step: Step, context: ActionContext) -> None:
-        """Tell a DataNode to end, and its writers that it comes back. One that will not is left to its manager."""
+        """Have a DataNode announce its restart to writers and exit.
+
+        If it rejects that, its service manager stops it.
+        """
         assert step.instance is not None
         instance = self._instances[step.instance]
         self._await_heartbeat(step.instance)
@@ -526,11 +526,14 @@ class HdfsActor(BaseDriver):
         except (RemoteError, NotAuthorised, Unreachable) as e:
             if isinstance(e, RemoteError) and "already in progress" in e.text:
                 return
-            context.say(f"{step.instance} is not told to end, its service manager does that alone: {e.message}")
+            context.say(f"{step.instance} rejected the shutdown request, so its service manager stops it: {e.message}")
             self._not_obeyed.add(step.instance)
 
     def _await_heartbeat(self, datanode: str) -> None:
-        """Where DataNodes are few; among many, one wrong load hardly moves the average. The act goes on without it."""
+        """Wait for a heartbeat in a small cluster, where one wrong load value skews the average.
+
+        Failures are ignored.
+        """
         if sum("datanode" in i.roles for i in self._deployment.instances) > restart.FEW_DATANODES:
             return
         with suppress(BdopsError):
@@ -543,10 +546,9 @@ _Surveyor = Callable[[HdfsActor, HdfsState], BlockSurvey]
 
 
 def _of_directory(change: Callable[[str, Step], None]) -> Action:
-    """An act that changes the snapshots of its step's directory."""
+    """Return an action that applies an idempotent change to the step's snapshot directory."""
 
     def perform(step: Step, context: ActionContext) -> None:
-        """Allow snapshots of a directory, or no more, or rename one. To ask for what is so already has no effect."""
         directory = step_arguments(step, OfDirectory).destination
         try:
             change(directory, step)

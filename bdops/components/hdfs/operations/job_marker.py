@@ -1,4 +1,4 @@
-"""The board of a nameservice whose hosts take no logins: a directory among the notes of bdops says who is at work."""
+"""The job marker of a nameservice without SSH access: a directory in HDFS records which job is running."""
 
 from __future__ import annotations
 
@@ -20,25 +20,25 @@ CALL_S = 8.0
 
 @dataclass(frozen=True, slots=True)
 class Directories:
-    """net.notices.Notices: `FOLDER/N`, each with an attribute, which only one can create."""
+    """A note store in HDFS. Each note is an extended attribute of `FOLDER/N`, which only one client can create."""
 
     namenode: NameNode
     folder: str
 
     def now_ms(self) -> int:
-        """When the NameNode has last changed the folder, which it does now."""
+        """Return the NameNode's clock, by changing the directory and reading its modification time."""
         calls.make_directory(self.namenode, f"{self.folder}/clock", mode=PRIVATE)
         calls.delete_path(self.namenode, f"{self.folder}/clock")
         parent, _, name = self.folder.rpartition("/")
         return next(e.modified_ms for n, e in calls.entries_of(self.namenode, parent) if n.decode() == name)
 
     def read(self) -> dict[int, str]:
-        found = {}
+        notes = {}
         for entry in self.namenode.listing(self.folder):
-            noted = calls.attributes_of(self.namenode, f"{self.folder}/{entry.name}").get(ATTRIBUTE)
-            if noted and entry.name.isdecimal():
-                found[int(entry.name)] = noted.decode(errors="replace")
-        return found
+            note = calls.attributes_of(self.namenode, f"{self.folder}/{entry.name}").get(ATTRIBUTE)
+            if note and entry.name.isdecimal():
+                notes[int(entry.name)] = note.decode(errors="replace")
+        return notes
 
     def write(self, number: int, note: str, *, new: bool) -> None:
         path = f"{self.folder}/{number}"
@@ -54,6 +54,6 @@ class Directories:
 
 @contextmanager
 def directories(deployment: Deployment) -> Iterator[Directories]:
-    """On the NameNode that is active now. Raises StateUnknown when none is."""
+    """Open the note store on the active NameNode. Raises StateUnknown when none is active."""
     with nameservice(deployment, timeout_s=CALL_S) as service:
         yield Directories(service.namenodes[service.active()], f"{deployment.settings.snapshot_catalogue}/lease")

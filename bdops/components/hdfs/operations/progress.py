@@ -1,4 +1,4 @@
-"""Whether an act has had its effect: from a state alone, and from what was measured before. Pure."""
+"""Decide from a state and the job's baseline whether an action has taken effect."""
 
 from __future__ import annotations
 
@@ -17,20 +17,22 @@ from bdops.plugin.driver import DONE, Progress, pending
 CLOCK_SLACK_S = 1.5
 """Uptimes are whole seconds, and the NameNode's clock is read to the second."""
 RESTART_SLACK_S = 5.0
-"""A DataNode was restarted when its start lies later than what was measured before by more than this."""
+"""A DataNode has restarted if its start time is later than the baseline's by more than this."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failover:
-    """The NameNode that a step is to make the active one. None in a restart: any standby that is ready."""
+    """The step argument that names the NameNode to activate. None means any standby that is ready."""
 
     to: str | None = None
 
 
 def baseline(view: HdfsView) -> dict[str, Any]:
-    """What is compared with afterwards: the NameNode's counts; each DataNode's blocks, failed volumes and start."""
+    """Return the values to compare with later: the NameNode's counts, and each DataNode's blocks, failed volumes and
+    start.
+    """
     state = view.state
-    found: dict[str, Any] = {
+    values: dict[str, Any] = {
         "unheard": sorted(n for n, s in view.stands.items() if s.how == "unheard"),
         "blocks": {n: d.blocks for n, d in view.datanodes.items() if d.live},
         "failed_volumes": {n: d.failed_volume_count for n, d in view.datanodes.items() if d.live},
@@ -41,52 +43,52 @@ def baseline(view: HdfsView) -> dict[str, Any]:
         },
     }
     if state.replicated_blocks is not None:
-        found["low_redundancy"] = state.replicated_blocks.low_redundancy
-        found["missing"] = state.replicated_blocks.missing
+        values["low_redundancy"] = state.replicated_blocks.low_redundancy
+        values["missing"] = state.replicated_blocks.missing
     if state.ec_groups is not None:
-        found["ec_low_redundancy"] = state.ec_groups.low_redundancy
-        found["ec_missing"] = state.ec_groups.missing
+        values["ec_low_redundancy"] = state.ec_groups.low_redundancy
+        values["ec_missing"] = state.ec_groups.missing
     if state.pending is not None:
-        found["pending"] = state.pending.reconstruction
-        found["total_blocks"] = state.pending.total_blocks
+        values["pending"] = state.pending.reconstruction
+        values["total_blocks"] = state.pending.total_blocks
     if view.last_txid is not None:
-        found["last_txid"] = view.last_txid
-    return found
+        values["last_txid"] = view.last_txid
+    return values
 
 
 def verify_started(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
-    """Whether an instance is whole again after its restart or start."""
+    """Return whether an instance has fully recovered from a restart or start."""
     expected = view.by_name.get(name)
     if expected is None:
-        return pending(f"{name} is not in the inventory")
+        return pending(f"{name}, which is not in the inventory")
     if expected.role == "datanode":
         return datanode_is_whole(view, name, before)
-    why = {
+    verifiers = {
         "journalnode": _journalnode,
         "zkfc": _zkfc,
         "namenode": _namenode,
     }
-    missing = why[expected.role](view, name)
-    return pending(missing) if missing else DONE
+    awaited = verifiers[expected.role](view, name)
+    return pending(awaited) if awaited else DONE
 
 
 def failed_over(view: HdfsView, step: Step) -> Progress:
-    """Exactly one NameNode is active, and it is the one that was asked for, or not that of this step."""
+    """Return done when exactly one NameNode is active: the requested one, or else any but the step's own."""
     if len(view.active) != 1:
         return pending(f"one active NameNode ({len(view.active)} are)")
     active = view.active[0]
     wanted = step_arguments(step, Failover).to
     if wanted:
-        return DONE if active == wanted else pending(f"{wanted} becomes active")
+        return DONE if active == wanted else pending(f"{wanted} to become active")
     name = step.instance or ""
-    mine = view.partner(name, "namenode") if name in view.by_name and view.by_name[name].role == "zkfc" else name
-    return pending(f"another NameNode than {mine} becomes active") if active == mine else DONE
+    own = view.partner(name, "namenode") if name in view.by_name and view.by_name[name].role == "zkfc" else name
+    return pending(f"a NameNode other than {own} to become active") if active == own else DONE
 
 
 def shut_down(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
-    """It does not run. Where its service manager starts it again by itself: it is a new one, and whole."""
+    """Return done when the DataNode has exited, or has been restarted by its service manager and has recovered."""
     probe = view.probes.get(name)
-    # It was told to end: that its port refuses is enough, though the NameNode has heard from it just before.
+    # After a shutdown request, a refused connection is enough, even if the last heartbeat is recent.
     if view.how(name) == "down" or (probe is not None and probe.error_kind == "not_running"):
         return DONE
     started_before = before.get("started_at", {}).get(name)
@@ -94,76 +96,79 @@ def shut_down(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
         started = view.state.taken_at.timestamp() - probe.uptime_s
         if started > started_before + RESTART_SLACK_S:
             return datanode_is_whole(view, name, before)
-    return pending("it tells its writers and ends")
+    return pending("the DataNode to notify its writers and exit")
 
 
 def takes_edits(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
-    """The JournalNode writes a segment again that began after its start, and has what the active NameNode wrote."""
+    """Return done when the JournalNode writes a new segment and has caught up with the baseline."""
     why = view.why_not_in_sync(name)
     if why:
-        return pending(why)
+        return pending(f"the JournalNode to be in sync: {why}")
     node = view.journalnodes[name]
     if node.txns_written is None or node.last_txid is None:
-        return pending(f"what it has written is not known: {node.http_error or 'it does not say'}")
+        return pending(f"the JournalNode to report its last transaction: {node.http_error or 'not reported'}")
     wanted = before.get("last_txid", 0)
     if node.last_txid < wanted:
-        return pending(f"it has transaction {node.last_txid}, and {wanted} was written before")
+        return pending(f"the JournalNode to reach transaction {wanted}; it has {node.last_txid}")
     return DONE
 
 
 def _journalnode(view: HdfsView, name: str) -> str | None:
     node = view.journalnodes.get(name)
-    return "it answers" if node is None or node.error or node.promised_epoch is None else None
+    return "the JournalNode to respond" if node is None or node.error or node.promised_epoch is None else None
 
 
 def _zkfc(view: HdfsView, name: str) -> str | None:
     node = view.zkfcs.get(name)
     if node is None or node.error:
-        return "it answers"
+        return "the failover controller to respond"
     return None if len(view.active) == 1 else f"one active NameNode ({len(view.active)} are)"
 
 
 def _namenode(view: HdfsView, name: str) -> str | None:
     node = view.namenodes.get(name)
     if node is None or node.error or node.state in (None, "initializing"):
-        return "it answers and knows its role"
-    if node.state == "observer":  # back, and never to take over
-        return "it leaves safe mode" if node.safe_mode is not False else view.why_not_reported(name)
-    return view.why_not_ready(name) or view.why_not_reported(name)
+        return "the NameNode to respond and report its HA state"
+    if node.state != "observer":
+        why = view.why_not_ready(name) or view.why_not_reported(name)
+    elif node.safe_mode is not False:
+        return "the observer to leave safe mode"
+    else:
+        why = view.why_not_reported(name)
+    return f"the NameNode to be ready: {why}" if why else None
 
 
 def datanode_is_whole(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
-    """Live, heard of, with its blocks and volumes, reported since its start; and nothing new is lacking copies."""
+    """Return done when the DataNode is live, has reported its blocks and volumes, and no new block is degraded."""
     why = _datanode(view, name, before) or _lacking(view, before)
     return pending(why) if why else DONE
 
 
 def _datanode(view: HdfsView, name: str, before: Mapping[str, Any]) -> str | None:
     record, probe = view.datanodes.get(name), view.probes.get(name)
-    stands = view.stands.get(name)
-    if record is None or stands is None or not record.live:
-        return "the NameNode hears from it"
-    if stands.how != "up":
-        return f"it serves: {stands.why}"
+    status = view.stands.get(name)
+    if record is None or status is None or not record.live:
+        return "the DataNode to register with the NameNode"
+    if status.how != "up":
+        return f"the DataNode to serve: {status.why}"
     if probe is None or probe.uptime_s is None:
-        return "it says since when it runs"
+        return "the DataNode to report its uptime"
     age_s = record.block_report_age_s
     if age_s is None or age_s > probe.uptime_s + CLOCK_SLACK_S:
         last = "none yet" if age_s is None else f"the last one is {format_duration(age_s)} old"
-        return f"its report of all blocks since its start {format_duration(probe.uptime_s)} ago ({last})"
+        return f"a full block report since its start {format_duration(probe.uptime_s)} ago ({last})"
     wanted = _blocks_wanted(view, name, before)
     if record.blocks < wanted and (_copying(view, before) or _lacking(view, before)):
-        return f"{record.blocks} of {wanted} blocks are reported"
+        return f"{wanted} blocks to be reported; {record.blocks} are"
     failed = record.failed_volume_count - before.get("failed_volumes", {}).get(name, 0)
-    return f"{plural(failed, 'volume')} that failed with its start to be repaired" if failed > 0 else None
+    return f"{plural(failed, 'volume')} that failed at startup to be repaired" if failed > 0 else None
 
 
 def _copying(view: HdfsView, before: Mapping[str, Any]) -> bool:
-    """Whether more copies are on the way than before, or that is not known.
+    """Return whether more blocks are pending replication than in the baseline, or whether that is unknown.
 
-    Where none are, and no block lacks one, what a DataNode had more of before were surplus copies: those go with its
-    report. Where blocks lacked copies before, none may be on the way at all: while old gaps are filled, the counts fall
-    and hide new ones.
+    If none is pending or under-replicated, the blocks that a DataNode no longer reports were excess replicas. While
+    older under-replication is being repaired, the falling counts can hide new damage, so nothing may be pending at all.
     """
     state = view.state
     if state.pending is None or uncounted(state):
@@ -173,7 +178,7 @@ def _copying(view: HdfsView, before: Mapping[str, Any]) -> bool:
 
 
 def _blocks_wanted(view: HdfsView, name: str, before: Mapping[str, Any]) -> int:
-    """Of its blocks before; fewer where files have been deleted meanwhile."""
+    """Return how many blocks the DataNode must report, allowing for files that were deleted since the baseline."""
     had = int(before.get("blocks", {}).get(name, 0))
     then, pending_now = before.get("total_blocks"), view.state.pending
     now = pending_now.total_blocks if pending_now else None
@@ -187,9 +192,12 @@ def _lacking(view: HdfsView, before: Mapping[str, Any]) -> str | None:
         ("erasure-coded groups", view.state.ec_groups, "ec_"),
     ):
         if now is None:
-            return f"the counts of {kind} are not known"
+            return f"the counts of {kind}, which are unknown"
         for what, value in (("missing", now.missing), ("low_redundancy", now.low_redundancy)):
             was = before.get(f"{prefix}{what}", 0)
             if value > was:
-                return f"{value} {kind} are {'missing' if what == 'missing' else 'under-replicated'}, {was} before"
+                return (
+                    f"{value} {'missing' if what == 'missing' else 'under-replicated'} {kind} to recover "
+                    f"({was} at the start)"
+                )
     return None

@@ -1,8 +1,8 @@
-"""What is done to which instance, and in which order. Pure.
+"""The order and the actions of a rolling restart, stop or start.
 
-JournalNodes; the failover controller of the standby; the standby; the failover, and the former active one; its
-controller; DataNodes, rack by rack. A controller gives up its lock in ZooKeeper when it ends, and with it the
-active NameNode: each is restarted while its NameNode is a standby, so that there is one failover, the wanted one.
+The order is: JournalNodes, the standby's failover controller, the standby, a failover, the former active NameNode, its
+controller, and the DataNodes rack by rack. A controller that exits releases its ZooKeeper lock, which demotes an active
+NameNode. So each controller restarts while its NameNode is a standby, and there is exactly one failover.
 """
 
 from __future__ import annotations
@@ -30,43 +30,46 @@ ACTS: Mapping[tuple[RoleName, str], tuple[str, ...]] = {
     ("datanode", "stop"): ("stop",),
     ("datanode", "start"): ("start",),
 }
-"""A JournalNode that was away takes edits again with the next segment of the edit log only, hence `roll-edits`."""
+"""A restarted JournalNode rejoins only with the next edit log segment, hence `roll-edits`."""
 SYNCED = (
-    "three DataNodes serve, and none can take the place of one that goes: writers that have synced (HBase's logs) "
-    "fail, unless dfs.client.block.write.replace-datanode-on-failure.best-effort is true for them"
+    "there are three DataNodes and no replacement, so writers that have synced (HBase WALs) fail, unless they "
+    "set dfs.client.block.write.replace-datanode-on-failure.best-effort=true"
 )
-"""A client of three copies that has synced or appended wants a third DataNode again (its `policy` DEFAULT, in
-hdfs-default.xml). It waits for one that restarts on its own host alone (DataStreamer.shouldWaitForRestart)."""
+"""After a sync or append, a client with three replicas needs a third DataNode again.
+
+It waits for a restarting DataNode only on its own host (DataStreamer.shouldWaitForRestart).
+"""
 SHUNNED = (
-    "a writer shuns each DataNode that was away when it began a block. With so few DataNodes, a file that stays open "
-    "(HBase's logs, Flume) may run out of them and fail. Pause such writers. With five DataNodes or more, you can "
-    "instead restart each by its own command, and let the writers open new files in between"
+    "a writer excludes each DataNode that was down when it began a block. With so few DataNodes, a file that "
+    "stays open (HBase WALs, Flume) may run out of them and fail. Pause such writers. With five or more "
+    "DataNodes, you can instead restart them one command at a time, and let the writers open new files "
+    "in between"
 )
-"""Seen with Hadoop 3.5's client on four DataNodes. See `failed` and `excludedNodes` in its DataStreamer."""
+"""See `failed` and `excludedNodes` in the client's DataStreamer."""
 ONE_SPARE = (
-    "of four DataNodes, only one can take the place of the one that goes. If the NameNode finds it too busy, a writer "
-    "that has synced (HBase's logs, Flume) can fail. Pause such writers if they cannot open a new file"
+    "with four DataNodes, there is only one replacement. If the NameNode considers it too busy, a writer that "
+    "has synced (HBase WALs, Flume) can fail. Pause such writers if they cannot open a new file"
 )
-"""Seen in the lab. Too busy is over twice the average (`dfs.namenode.redundancy.considerLoad.factor`)."""
+"""Too busy means more than twice the average load (dfs.namenode.redundancy.considerLoad.factor)."""
 FEW_DATANODES = 10
-"""A guess: with more, a writer is unlikely to meet nearly all of them while they are away."""
+"""This is an estimate. With more DataNodes, a writer is unlikely to exclude nearly all of them."""
 DOWN_RANKS: Mapping[RoleName, int] = {"journalnode": 0, "namenode": 1, "zkfc": 2, "datanode": 3}
-"""What is down is started before anything that is up is touched; what others need first."""
+"""Servers that are down start before any running one is touched, dependencies first."""
 
 
 def down(view: HdfsView) -> dict[str, str]:
-    """Who does not serve, or of whom that is not known, and why."""
-    found = {name: s.why for name, s in view.stands.items() if s.how != "up"}
+    """Return the reason for each instance that does not serve, or whose status is unknown."""
+    reasons = {name: s.why for name, s in view.stands.items() if s.how != "up"}
     for name, node in view.namenodes.items():
-        if name not in found and node.state == "initializing":
-            found[name] = "it is starting"
+        if name not in reasons and node.state == "initializing":
+            reasons[name] = "it is starting"
     for name in view.names - view.stands.keys():
-        found[name] = "nothing is known of it: " + view.state.unread.get("datanodes", "it was not read")
-    return found
+        reasons[name] = "status unknown: " + view.state.unread.get("datanodes", "not collected")
+    return reasons
 
 
 def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-    """The targets of `restart`, `stop` or `start`; `instances` that the inventory does not have are left out."""
+    """Return the ordered targets of `restart`, `stop` or `start`. Instances outside the inventory are ignored."""
     known = [view.by_name[name] for name in instances if name in view.by_name]
     can_fail_over = len(view.of_role("namenode")) > 1
 
@@ -84,15 +87,15 @@ def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Targ
             note="active now" if leads and role == "namenode" else "",
         )
 
-    found = [target(e.name, e.role) for e in known]
-    ordered = tuple(sorted(found, key=lambda t: (t.rank, t.rack or "", t.name)))
+    unordered = [target(e.name, e.role) for e in known]
+    ordered = tuple(sorted(unordered, key=lambda t: (t.rank, t.rack or "", t.name)))
     return ordered if view.active else _without_active(view, ordered)
 
 
 def _without_active(view: HdfsView, ordered: tuple[Target, ...]) -> tuple[Target, ...]:
-    """Without an active NameNode a failover fails: none for those that are down, nor for the first controller.
+    """Drop the failover for servers that are down and for the first controller, because no NameNode is active.
 
-    The restart of that one is to make a NameNode active. What comes after it may need a failover again.
+    Restarting that controller should elect a NameNode, so later targets may need a failover again.
     """
     first = next((t.name for t in ordered if t.role == "zkfc" and view.nobody_leads), None)
     return tuple(
@@ -116,13 +119,13 @@ def _rank(view: HdfsView, name: str, role: RoleName, verb: str) -> int:
 
 
 def rack_of(view: HdfsView, name: str) -> str | None:
-    """The rack by which blocks are placed: the NameNode's, and the inventory's for what it does not know."""
+    """Return the rack that the NameNode uses for placement, or else the inventory's."""
     record = view.datanodes.get(name)
     return record.rack if record and record.rack else view.by_name[name].rack
 
 
 def leads_now(view: HdfsView, name: str) -> bool | None:
-    """Whether it is the active NameNode, or the controller of that; None when the NameNode does not say."""
+    """Return whether the instance is the active NameNode or its controller, or None if that is unknown."""
     expected = view.by_name.get(name)
     if expected is None:
         return None
@@ -134,63 +137,63 @@ def leads_now(view: HdfsView, name: str) -> bool | None:
 
 
 def consequences(view: HdfsView, instances: Collection[str], verb: str) -> tuple[str, ...]:
-    """What clients will notice of it."""
-    by_role: dict[RoleName, list[str]] = {}
-    for name in instances:
-        if name in view.by_name:
-            by_role.setdefault(view.by_name[name].role, []).append(name)
+    """Describe what clients will notice."""
+    if verb == "start":
+        return ()
+    roles = {name: view.by_name[name].role for name in instances if name in view.by_name}
     lines = []
-    if verb != "start":
-        if journals := by_role.get("journalnode"):
-            lines.append(f"{plural(len(journals), 'JournalNode')}, one at a time: {_journal_words(view)}")
-        moved = [n for role in ("namenode", "zkfc") for n in by_role.get(role, ()) if leads_now(view, n)]
-        if moved:
-            lines.append(
-                f"one failover, away from {view.active[0]}: clients try again for some seconds, and wait meanwhile"
-            )
-        if datanodes := [n for n in by_role.get("datanode", ()) if n not in view.decommissioned]:
-            lines.append(_datanode_words(view, datanodes, verb))
-            if view.no_datanode_to_spare:
-                lines.append(SYNCED)
-            elif len(datanodes) > 1 and len(view.counted_datanodes) <= min(FEW_DATANODES, len(datanodes) + 2):
-                lines.append(SHUNNED)
-            elif len(view.counted_datanodes) == 4:
-                lines.append(ONE_SPARE)
-            lines += _single_words(view, datanodes)
+    if journals := [name for name, role in roles.items() if role == "journalnode"]:
+        quorum = view.journal_quorum
+        status = f"{len(quorum.caught_up)} of {len(quorum.configured)} accept edits now, and {quorum.needed} must"
+        lines.append(f"{plural(len(journals), 'JournalNode')}, one at a time: {status}")
+    if any(leads_now(view, name) for name in roles):
+        lines.append(f"one failover, away from {view.active[0]}: clients wait and retry for a few seconds")
+    if datanodes := [name for name, role in roles.items() if role == "datanode" and name not in view.decommissioned]:
+        lines += [
+            _datanode_words(view, datanodes, verb),
+            *_writer_warnings(view, datanodes),
+            *_single_words(view, datanodes),
+        ]
     return tuple(lines)
 
 
-def _journal_words(view: HdfsView) -> str:
-    quorum = view.journal_quorum
-    return f"{len(quorum.caught_up)} of {len(quorum.configured)} take edits now, {quorum.needed} must"
+def _writer_warnings(view: HdfsView, datanodes: Collection[str]) -> list[str]:
+    if view.no_datanode_to_spare:
+        return [SYNCED]
+    if len(datanodes) > 1 and len(view.counted_datanodes) <= min(FEW_DATANODES, len(datanodes) + 2):
+        return [SHUNNED]
+    return [ONE_SPARE] if len(view.counted_datanodes) == 4 else []
 
 
 def _datanode_words(view: HdfsView, datanodes: Collection[str], verb: str) -> str:
     racks = {rack_of(view, n) for n in datanodes}
     blocks = sum(view.datanodes[n].blocks for n in datanodes if n in view.datanodes)
-    away = (
-        "writers on its host wait for it to come back (it announces its restart), others go on without it, "
-        "readers read other copies"
+    effect = (
+        "local writers wait for the restart, other writers continue without the DataNode, and readers use "
+        "other replicas"
     )
     if verb == "stop":
-        away = "writers go on without it, readers read other copies; the NameNode makes new ones when it counts as dead"
-    return (
-        f"{plural(len(datanodes), 'DataNode')} on {plural(len(racks), 'rack')} with {blocks} copies of blocks: {away}"
-    )
+        effect = (
+            "writers continue without the DataNode, readers use other replicas, and HDFS re-replicates once it is dead"
+        )
+    return f"{plural(len(datanodes), 'DataNode')} on {plural(len(racks), 'rack')} with {blocks} replicas: {effect}"
 
 
 def _single_words(view: HdfsView, datanodes: Collection[str]) -> list[str]:
     survey = view.state.survey
-    mine = [s for s in (survey.single if survey else ()) if datanode_at(view.state, s.address) in datanodes]
-    if not mine:
+    singles = [s for s in (survey.single if survey else ()) if datanode_at(view.state, s.address) in datanodes]
+    if not singles:
         return []
-    files = [f for s in mine for f in s.files]
+    files = [f for s in singles for f in s.files]
     shown = format_list(files, 5)
-    return [f"{plural(sum(s.blocks for s in mine), 'block')} of one copy cannot be read meanwhile: {shown}"]
+    return [f"{plural(sum(s.blocks for s in singles), 'block')} with one replica cannot be read meanwhile: {shown}"]
 
 
 def heir(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
-    """The standby that can take over now, the wanted one if one is; or None, and why."""
+    """Return a standby that can take over now, which must be `wanted` if given.
+
+    Otherwise return None and the reason.
+    """
     if len(view.active) != 1:
         return None, f"{len(view.active)} NameNodes are active"
     reasons = []
@@ -200,7 +203,7 @@ def heir(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
         if why is None and zkfc is None:
             why = "the inventory has no failover controller on its host"
         if why is None and zkfc is not None and view.how(zkfc) != "up":
-            why = f"its failover controller does not answer: {view.stands[zkfc].why}"
+            why = f"its failover controller does not respond: {view.stands[zkfc].why}"
         if why is None:
             return name, ""
         reasons.append(f"{name}: {why}")
@@ -208,9 +211,9 @@ def heir(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
 
 
 def failover_targets(view: HdfsView, to: str | None) -> tuple[Target, ...]:
-    """The target of `bdops hdfs failover`; none when `to` (a host, a NameNode's id or an instance) is active already.
+    """Return the target of `bdops hdfs failover`, or none if `to` (a host, NameNode ID or instance) is already active.
 
-    Raises UsageError when there is no such NameNode, Refused when it cannot take over now.
+    Raises UsageError when there is no such NameNode, and Refused when it cannot take over now.
     """
     wanted = None
     if to is not None:
@@ -218,10 +221,10 @@ def failover_targets(view: HdfsView, to: str | None) -> tuple[Target, ...]:
         wanted = next((e.name for e in namenodes if to in (e.host, e.nn_id, e.name, e.address)), None)
         if wanted is None:
             known = ", ".join(e.host for e in namenodes)
-            raise UsageError(f"--to {to}: no NameNode is there", hint=f"the NameNodes are on {known}")
+            raise UsageError(f"--to {to}: no such NameNode", hint=f"The NameNodes are on {known}.")
     if len(view.active) != 1:
-        said = ", ".join(f"{n.instance} is {n.state or n.error}" for n in view.namenodes.values())
-        raise Refused(f"{len(view.active)} NameNodes are active: {said}", hint="bdops hdfs status", code="HDFS_ACTIVE")
+        roles = ", ".join(f"{n.instance} is {n.state or n.error}" for n in view.namenodes.values())
+        raise Refused(f"{len(view.active)} NameNodes are active: {roles}", hint="bdops hdfs status", code="HDFS_ACTIVE")
     if wanted == view.active[0]:
         return ()
     name, why = heir(view, wanted)

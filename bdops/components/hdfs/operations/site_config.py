@@ -1,4 +1,4 @@
-"""A server's hdfs-site.xml: changed over SSH, and taken by the server while it runs (`hdfs dfsadmin -reconfig`)."""
+"""Edit a server's hdfs-site.xml over SSH, and apply it without a restart (`hdfs dfsadmin -reconfig`)."""
 
 from __future__ import annotations
 
@@ -24,43 +24,44 @@ from bdops.transport.ssh.pool import SshPool
 
 CALL_S = 20.0
 TAKE_S = 600.0
-"""A DataNode reads all blocks of a volume that is added, and waits for the readers of one that is removed."""
+"""A reconfiguration may take this long.
+
+A DataNode scans an added volume, and waits for the readers of a removed one.
+"""
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
 _PROPERTY = re.compile(r"[ \t]*<property\b.*?</property>[ \t]*\n?", re.DOTALL)
 _VALUE = re.compile(r"<value\s*/>|<value\b[^>]*>.*?</value>", re.DOTALL)
 
 
 def with_values(text: str, values: Mapping[str, str | None]) -> str:
-    """The file with these values; None takes a key out. Comments and all else stay as they are. Pure.
+    """Return the XML text with these values set; None removes a key. Comments and other content are preserved.
 
-    Raises ValueError where the result would not say just that.
+    Raises ValueError if the result would not have exactly these values.
     """
     wanted = {key: value for key, value in {**parse_site_xml(text), **values}.items() if value is not None}
     for key, value in values.items():
         if parse_site_xml(text).get(key) != value:
             text = _with_value(text, key, value)
     if parse_site_xml(text) != wanted:
-        raise ValueError(
-            f"{format_list(values)} cannot be changed there by a program: is one of them in the file twice?"
-        )
+        raise ValueError(f"{format_list(values)} cannot be changed automatically; a key may be in the file twice")
     return text
 
 
 def _with_value(text: str, key: str, value: str | None) -> str:
-    bare = _COMMENT.sub(lambda comment: "#" * len(comment[0]), text)
-    found = [p for p in _PROPERTY.finditer(bare) if re.search(rf"<name>\s*{re.escape(key)}\s*</name>", p[0])]
+    uncommented = _COMMENT.sub(lambda comment: "#" * len(comment[0]), text)
+    matches = [p for p in _PROPERTY.finditer(uncommented) if re.search(rf"<name>\s*{re.escape(key)}\s*</name>", p[0])]
     if value is None:
-        return text[: found[-1].start()] + text[found[-1].end() :] if found else text
+        return text[: matches[-1].start()] + text[matches[-1].end() :] if matches else text
     new = f"<value>{escape(value)}</value>"
-    if found and (old := _VALUE.search(bare, found[-1].start(), found[-1].end())):
+    if matches and (old := _VALUE.search(uncommented, matches[-1].start(), matches[-1].end())):
         return text[: old.start()] + new + text[old.end() :]
-    end = max(0, bare.rfind("</configuration>"))
+    end = max(0, uncommented.rfind("</configuration>"))
     return f"{text[:end]}  <property><name>{key}</name>{new}</property>\n{text[end:]}"
 
 
 @dataclass(frozen=True, slots=True)
 class SiteFile:
-    """That of one NameNode or DataNode. The methods raise what its host and its ports raise."""
+    """The hdfs-site.xml of one NameNode or DataNode."""
 
     pool: SshPool
     server: Instance
@@ -74,14 +75,17 @@ class SiteFile:
             return parse_site_xml(read_text(self.pool, self.server, self.path, timeout_s=CALL_S))
 
     def change(self, change: Callable[[Mapping[str, str]], Mapping[str, str | None]]) -> None:
-        """Write what `change` makes of the file's values. The server does not take it yet."""
+        """Write the values that `change` derives from the current ones. The server does not apply them yet."""
         with self._told():
             change_text(
                 self.pool, self.server, self.path, lambda t: with_values(t, change(parse_site_xml(t))), timeout_s=CALL_S
             )
 
     def obstacles(self, keys: Collection[str]) -> Iterator[Reason]:
-        """What else the server would take with these keys. Raises Refused when it cannot take them while it runs."""
+        """Report other pending changes that the server would apply too.
+
+        Raises Refused if a key is not reconfigurable.
+        """
         try:
             with self._client() as client:
                 live = client.keys()
@@ -91,9 +95,9 @@ class SiteFile:
             live = frozenset()
         if fixed := sorted(set(keys) - live):
             raise Refused(
-                f"this Hadoop cannot change {format_list(fixed)} while it runs",
+                f"this Hadoop version cannot change {format_list(fixed)} without a restart",
                 where=self.server.name,
-                hint=f"change it in {self.path}, then `{command('bdops hdfs restart', self.server.name)}`",
+                hint=f"Change it in {self.path}, then run `{command('bdops hdfs restart', self.server.name)}`.",
                 code="HDFS_TOO_OLD",
             )
         running = self.running()
@@ -103,27 +107,30 @@ class SiteFile:
             if key in live and key not in keys and "${" not in value and running.get(key, "").strip() != value
         ]
         if pending:
-            harm = f"{self.path} of {self.server.name} has other values than the server runs with: it would take them"
+            harm = (
+                f"{self.path} of {self.server.name} differs from the running configuration, and the server "
+                f"would apply these values too"
+            )
             yield Reason(
                 rule=PENDING_RULE, verdict=Permission.REFUSE, objects=tuple(pending), harm=harm, acceptable=True
             )
 
     def running(self) -> Mapping[str, str]:
-        """What the server runs with."""
+        """Return the server's running configuration."""
         with connections.web(self.server, timeout_s=CALL_S) as web:
             return web.configuration()
 
     def reconfigure(self, keys: Collection[str]) -> None:
-        """Have the server read the file, and wait for that. Raises OperationFailed when it refuses one of the keys."""
+        """Have the server apply the file, and wait. Raises OperationFailed when it rejects one of the keys."""
         with self._client() as client:
             before = self._ended(client)
             client.start()
             errors = self._ended(client, after_ms=before.began_ms).errors
         if refused := [f"{key}: {why}" for key, why in errors.items() if key in keys]:
             raise OperationFailed(
-                f"the server refuses {'; '.join(refused)}",
+                f"the server rejected {'; '.join(refused)}",
                 where=self.server.name,
-                hint="its log says more",
+                hint="Read the server's log.",
                 code="HDFS_RECONFIG_FAILED",
             )
 
@@ -131,8 +138,10 @@ class SiteFile:
         until = time.monotonic() + TAKE_S
         while not ((last := client.last()).ended and last.began_ms != after_ms):
             if time.monotonic() > until:
-                why = f"it has not taken its new configuration after {format_duration(TAKE_S)}"
-                raise OperationFailed(why, where=self.server.name, hint="see its log", code="HDFS_RECONFIG_FAILED")
+                why = f"the reconfiguration has not finished after {format_duration(TAKE_S)}"
+                raise OperationFailed(
+                    why, where=self.server.name, hint="Read the server's log.", code="HDFS_RECONFIG_FAILED"
+                )
             time.sleep(0.2)
         return last
 
@@ -143,12 +152,12 @@ class SiteFile:
         with connections.rpc(self.server, port, timeout_s=CALL_S) as connection:
             yield Reconfiguration(connection)
 
-    def not_its_file(self, sign: str) -> Refused:
-        """The error where a `sign` shows that the server reads another file."""
+    def not_its_file(self, evidence: str) -> Refused:
+        """Return the error for a server that evidently reads another file."""
         return Refused(
-            f"{self.path} is not the file that the server reads: {sign}",
+            f"{self.path} is not the file that the server reads: {evidence}",
             where=self.server.name,
-            hint="set site_file of hdfs in the inventory. With Cloudera Manager or Ambari, make the change there",
+            hint="Set site_file of hdfs in the inventory. With Cloudera Manager or Ambari, make the change there.",
             code="HDFS_SITE_FILE",
         )
 
@@ -160,5 +169,5 @@ class SiteFile:
             raise OperationFailed(f"{self.path}: {e}", where=self.server.host.name, code="HDFS_SITE_FILE") from None
         except OperationFailed as e:
             if "No such file" in e.message:
-                raise self.not_its_file("it is not there") from None
+                raise self.not_its_file("it does not exist") from None
             raise

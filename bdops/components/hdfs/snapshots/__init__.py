@@ -1,1 +1,1 @@
-"""Snapshots of HDFS directories and images of the NameNode: made, listed, compared, held, pruned, proved."""
+"""Create, compare, restore and test directory snapshots and NameNode images."""

@@ -1,4 +1,4 @@
-"""The NameNode's calls about snapshots, and the few about directories and their attributes that the catalogue needs."""
+"""The NameNode calls for snapshots, and for the directories and extended attributes that the catalogue uses."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.transport.hadoop.rpc import RemoteError
 
 CREATE, CREATE_OR_REPLACE = 1, 3
-"""XAttrSetFlagProto: XATTR_CREATE, and together with XATTR_REPLACE."""
+"""These XAttrSetFlagProto values are XATTR_CREATE, and XATTR_CREATE together with XATTR_REPLACE."""
 NO_SUCH_FILE = ".FileNotFoundException"
 SUMMARY_TIMEOUT_S = 60.0
-"""A summary of a directory of millions of files takes its time; the NameNode lets others in between."""
+"""A content summary of millions of files is slow, because the NameNode yields its lock meanwhile."""
 SLOW_S = 120.0
-"""The deletion of a snapshot with much in it takes longer than other calls."""
+"""Deleting a large snapshot takes longer than other calls."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotRoot:
-    """A directory of which snapshots may be made. `limit`: how many there may be, `inode` its id in the namespace."""
+    """A snapshottable directory, with its number of `snapshots` and their `limit`."""
 
     path: str
     inode: int
@@ -44,7 +44,7 @@ class Snapshot:
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """What is under a path."""
+    """The content summary of a path."""
 
     size_bytes: int
     files: int
@@ -64,18 +64,18 @@ class Entry:
 
     @property
     def signature(self) -> str:
-        """Changes when a file is replaced, cut, or appended to and closed."""
+        """Return a value that changes when the file is replaced, truncated, or appended to and closed."""
         return f"{self.inode}/{self.size_bytes}/{self.modified_ms}"
 
 
 def snapshot_path(root: str, name: str) -> str:
-    """Where the snapshot of a directory is; `root` may be / and may be a URI."""
+    """Return the path of a directory's snapshot. `root` may be `/` or a URI."""
     return f"{root.rstrip('/')}/.snapshot/{name}"
 
 
 def snapshot_roots(namenode: NameNode) -> tuple[SnapshotRoot, ...]:
-    """Every directory of which snapshots may be made (that this user may see), by path."""
-    answer = namenode.connection.call(
+    """Return the snapshottable directories that this user may see, sorted by path."""
+    response = namenode.connection.call(
         CLIENT,
         "getSnapshottableDirListing",
         pb.GetSnapshottableDirListingRequestProto(),
@@ -90,7 +90,7 @@ def snapshot_roots(namenode: NameNode) -> tuple[SnapshotRoot, ...]:
                     snapshots=d.snapshot_number,
                     limit=d.snapshot_quota,
                 )
-                for d in answer.snapshottableDirList.snapshottableDirListing
+                for d in response.snapshottableDirList.snapshottableDirListing
             ),
             key=lambda r: r.path,
         )
@@ -98,25 +98,24 @@ def snapshot_roots(namenode: NameNode) -> tuple[SnapshotRoot, ...]:
 
 
 def snapshots_of(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
-    """The snapshots of a directory, those that are marked as deleted left out.
+    """Return a directory's snapshots, without those that are marked as deleted.
 
-    Before Hadoop 3.4 there is no call for it: they are listed as directories, and their ids are the
-    moments when they were made.
+    Before Hadoop 3.4 they are listed as directories, and their creation times serve as IDs.
     """
     request = pb.GetSnapshotListingRequestProto(snapshotRoot=root)
     try:
-        answer = namenode.connection.call(CLIENT, "getSnapshotListing", request, pb.GetSnapshotListingResponseProto)
+        response = namenode.connection.call(CLIENT, "getSnapshotListing", request, pb.GetSnapshotListingResponseProto)
     except RemoteError as e:
         if not e.is_unknown_method:
             raise
         return tuple(
             Snapshot(
                 name=name.decode("utf-8", errors="replace"),
-                id=found.modified_ms,
-                taken_at=datetime.fromtimestamp(found.modified_ms / 1000, UTC),
+                id=directory.modified_ms,
+                taken_at=datetime.fromtimestamp(directory.modified_ms / 1000, UTC),
                 numbered=False,
             )
-            for name, found in entries_of(namenode, f"{root.rstrip('/')}/.snapshot")
+            for name, directory in entries_of(namenode, f"{root.rstrip('/')}/.snapshot")
         )
     return tuple(
         Snapshot(
@@ -124,7 +123,7 @@ def snapshots_of(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
             id=s.snapshotID,
             taken_at=datetime.fromtimestamp(s.dirStatus.modification_time / 1000, UTC),
         )
-        for s in answer.snapshotList.snapshotListing
+        for s in response.snapshotList.snapshotListing
         if not s.isDeleted
     )
 
@@ -158,9 +157,9 @@ def rename_snapshot(namenode: NameNode, root: str, old: str, new: str) -> None:
 
 
 def diff_pages(namenode: NameNode, root: str, older: str, newer: str) -> Iterator[pb.SnapshotDiffReportListingProto]:
-    """What changed from one snapshot to a later one ("": to what is there now), a page (1000 by default) a call.
+    """Yield the changes between two snapshots, with one call per page. An empty `newer` means the live directory.
 
-    HDFS-12594. The cursor of the last page has no path and the index -1.
+    The cursor of the last page has no path and the index -1 (HDFS-12594).
     """
     cursor = pb.SnapshotDiffReportCursorProto(startPath=b"", index=-1)
     while True:
@@ -181,23 +180,23 @@ def diff_pages(namenode: NameNode, root: str, older: str, newer: str) -> Iterato
 
 
 def summary_of(namenode: NameNode, path: str) -> Summary:
-    """How much is under a path. Raises RemoteError when it is not there."""
-    answer = namenode.connection.call(
+    """Return the content summary of a path. Raises RemoteError if it does not exist."""
+    response = namenode.connection.call(
         CLIENT,
         "getContentSummary",
         pb.GetContentSummaryRequestProto(path=path),
         pb.GetContentSummaryResponseProto,
         timeout_s=SUMMARY_TIMEOUT_S,
     ).summary
-    return Summary(answer.length, answer.fileCount, answer.directoryCount)
+    return Summary(response.length, response.fileCount, response.directoryCount)
 
 
 def entry_of(namenode: NameNode, path: str) -> Entry | None:
-    """The file or directory at a path; None when there is none."""
-    answer = namenode.connection.call(
+    """Return the file or directory at a path, or None."""
+    response = namenode.connection.call(
         CLIENT, "getFileInfo", pb.GetFileInfoRequestProto(src=path), pb.GetFileInfoResponseProto
     )
-    return entry(answer.fs) if answer.HasField("fs") else None
+    return entry(response.fs) if response.HasField("fs") else None
 
 
 def entry(status: pb.HdfsFileStatusProto) -> Entry:
@@ -212,38 +211,37 @@ def entry(status: pb.HdfsFileStatusProto) -> Entry:
 
 
 def page_after(namenode: NameNode, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
-    """A page of a directory's entries by name, those behind `after` in byte order, and whether there are more."""
+    """Return the page of a directory's entries that follow `after` in byte order, and whether there are more."""
     page = namenode.listing_page(folder, after)
     if page is None:
         return {}, False
-    found = {e.path: entry(e) for e in page.partialListing}
-    return found, bool(page.remainingEntries and found)
+    entries = {e.path: entry(e) for e in page.partialListing}
+    return entries, bool(page.remainingEntries and entries)
 
 
 def make_directory(namenode: NameNode, path: str, *, mode: int) -> None:
-    """Make a directory and those above it; one that is there is left as it is."""
+    """Create a directory and its parents, unless it exists."""
     request = pb.MkdirsRequestProto(src=path, masked=pb.FsPermissionProto(perm=mode), createParent=True)
     namenode.connection.call(CLIENT, "mkdirs", request, pb.MkdirsResponseProto)
 
 
 def delete_path(namenode: NameNode, path: str, *, recursive: bool = True) -> bool:
-    """Delete a file or directory with all in it, past the trash; False when it was not there.
+    """Delete a path, bypassing the trash. Return False if it did not exist.
 
-    Raises RemoteError for a directory with something in it that is not to be deleted with it.
+    Without `recursive`, a directory that is not empty raises RemoteError.
     """
     request = pb.DeleteRequestProto(src=path, recursive=recursive)
     return namenode.connection.call(CLIENT, "delete", request, pb.DeleteResponseProto, timeout_s=SLOW_S).result
 
 
 def rename_path(namenode: NameNode, source: str, target: str, *, overwrite: bool = False) -> None:
-    """Rename a file or directory, in one step. Raises RemoteError when the target is there, unless a file is to be
-    overwritten."""
+    """Rename a path atomically. Raises RemoteError if the target exists, unless a file is overwritten."""
     request = pb.Rename2RequestProto(src=source, dst=target, overwriteDest=overwrite)
     namenode.connection.call(CLIENT, "rename2", request, pb.Rename2ResponseProto)
 
 
 def entries_of(namenode: NameNode, folder: str) -> Iterator[tuple[bytes, Entry]]:
-    """A directory's entries in the byte order of their names, page by page; none when it is not there."""
+    """Yield a directory's entries in the byte order of their names, or nothing if it does not exist."""
     after, more = b"", True
     while more:
         page, more = page_after(namenode, folder, after)
@@ -252,23 +250,23 @@ def entries_of(namenode: NameNode, folder: str) -> Iterator[tuple[bytes, Entry]]
 
 
 def set_attribute(namenode: NameNode, path: str, name: str, value: bytes, *, new: bool = False) -> None:
-    """Set an extended attribute of the namespace `user`. Raises RemoteError for a `new` one that is there already."""
+    """Set an extended attribute in the `user` namespace. With `new`, an existing one raises RemoteError."""
     attribute = pb.XAttrProto(namespace=pb.XAttrProto.USER, name=name, value=value)
     request = pb.SetXAttrRequestProto(src=path, xAttr=attribute, flag=CREATE if new else CREATE_OR_REPLACE)
     namenode.connection.call(CLIENT, "setXAttr", request, pb.SetXAttrResponseProto)
 
 
 def attributes_of(namenode: NameNode, path: str) -> Mapping[str, bytes]:
-    """The extended attributes of the namespace `user` by name; none when the path is not there."""
+    """Return the extended attributes of the `user` namespace, or none if the path does not exist."""
     try:
-        answer = namenode.connection.call(
+        response = namenode.connection.call(
             CLIENT, "getXAttrs", pb.GetXAttrsRequestProto(src=path), pb.GetXAttrsResponseProto
         )
     except RemoteError as e:
         if e.exception.endswith(NO_SUCH_FILE):
             return {}
         raise
-    return {x.name: x.value for x in answer.xAttrs if x.namespace == pb.XAttrProto.USER}
+    return {x.name: x.value for x in response.xAttrs if x.namespace == pb.XAttrProto.USER}
 
 
 def _joined(parent: bytes, name: bytes) -> str:

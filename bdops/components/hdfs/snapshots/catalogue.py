@@ -1,9 +1,9 @@
-"""What bdops remembers of snapshots, in HDFS itself: attributes of an empty directory for each snapshot.
+"""The records of snapshots, stored in HDFS as extended attributes of one empty directory per snapshot.
 
-A snapshot cannot carry notes, and notes on the directory that it is of would not do: an inode has 32 extended
-attributes at the most (dfs.namenode.fs-limits.max-xattrs-per-inode), each change of one is a change of the directory
-in every diff, and `distcp -diff` refuses a target that has changed. So the notes are on `CATALOGUE/INODE/ID`, with the
-ids of the directory and of the snapshot, both of which stay when something is renamed; for the superuser alone.
+A snapshot cannot carry attributes, and the snapshotted directory is unsuitable: an inode has at most 32
+(dfs.namenode.fs-limits.max-xattrs-per-inode), every change would appear in diffs, and `distcp -diff` rejects a changed
+target. So the notes are on `CATALOGUE/snapshots/INODE/ID`. Both IDs survive renames. Only the superuser can read the
+notes.
 """
 
 from __future__ import annotations
@@ -23,20 +23,20 @@ OF, MADE, HOLD, PROVED, NEEDED = "bdops.of", "bdops.made", "bdops.hold", "bdops.
 FAILED, RELEASED, CONTENTS = "bdops.failed", "bdops.released", "bdops.contents"
 REFILLED = "bdops.refilled"
 KINDS: Mapping[str, str] = {"hold": HOLD, "proved": PROVED, "needed": NEEDED, "failed": FAILED, "released": RELEASED}
-"""The attribute of each kind of mark."""
+"""This maps each kind of mark to its attribute."""
 UNREADABLE = "unreadable"
-"""Among decoded notes: the names of those that are damaged, or of a later format."""
+"""This key in decoded notes lists those that are damaged, or have a later format."""
 VERSION = 1
-"""The format of the notes. Those without a `version` have format 1."""
+"""This is the format of the notes. A note without a `version` has format 1."""
 PRIVATE = 0o700
 
 Notes = Mapping[str, Mapping[str, Any]]
-"""By attribute."""
+"""Notes are keyed by attribute name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Catalogue:
-    """The notes on snapshots of one directory. `path` is the directory in HDFS with all notes of bdops."""
+    """The notes on the snapshots of one directory. `path` is the HDFS directory that holds all notes."""
 
     path: str
     root: SnapshotRoot
@@ -46,21 +46,21 @@ class Catalogue:
         return f"{self.path}/snapshots/{self.root.inode}"
 
     def read(self, namenode: NameNode) -> dict[int, Notes]:
-        """All notes, by the snapshot's id: two small calls, and one for each snapshot that has any."""
-        found = {}
-        for one in namenode.listing(self.folder):
-            if one.name.isdigit():
-                found[int(one.name)] = decoded(calls.attributes_of(namenode, f"{self.folder}/{one.name}"))
-        return found
+        """Return all notes by snapshot ID, with one call per snapshot that has any."""
+        ids = [entry.name for entry in namenode.listing(self.folder) if entry.name.isdigit()]
+        return {int(id): decoded(calls.attributes_of(namenode, f"{self.folder}/{id}")) for id in ids}
 
     def name(self, namenode: NameNode, snapshot: Snapshot) -> str:
-        """Note a snapshot's present name, and return the directory with its notes. Its first noted time stays."""
+        """Record a snapshot's current name, and return the directory with its notes.
+
+        Its first recorded time is kept.
+        """
         path = f"{self.folder}/{snapshot.id}"
         calls.make_directory(namenode, path, mode=PRIVATE)
         noted = decoded(calls.attributes_of(namenode, path)).get(OF, {})
         first = {"version": VERSION, "taken_at": snapshot.taken_at.isoformat()}
-        of = {**first, **noted, "dir": self.root.path, "name": snapshot.name}
-        calls.set_attribute(namenode, path, OF, json.dumps(of).encode())
+        identity = {**first, **noted, "dir": self.root.path, "name": snapshot.name}
+        calls.set_attribute(namenode, path, OF, json.dumps(identity).encode())
         return path
 
     def follow_rename(self, namenode: NameNode, old: str, snapshot: Snapshot) -> None:
@@ -85,7 +85,7 @@ class Catalogue:
         self.write(namenode, snapshot, kind, note)
 
     def write(self, namenode: NameNode, snapshot: Snapshot, kind: str, note: Mapping[str, Any]) -> None:
-        """Set one note; an empty one takes it back."""
+        """Set one note. An empty note clears it."""
         calls.set_attribute(namenode, self.name(namenode, snapshot), kind, json.dumps(note).encode())
 
     def forget(self, namenode: NameNode, id: int) -> None:
@@ -93,8 +93,8 @@ class Catalogue:
 
 
 def decoded(attributes: Mapping[str, bytes]) -> Notes:
-    """The notes among attributes. Those that cannot be understood are named under UNREADABLE."""
-    found: dict[str, Mapping[str, Any]] = {}
+    """Decode the attributes that are notes. Those that cannot be decoded are listed under UNREADABLE."""
+    notes: dict[str, Mapping[str, Any]] = {}
     for name, value in attributes.items():
         if not name.startswith("bdops."):
             continue
@@ -103,34 +103,34 @@ def decoded(attributes: Mapping[str, bytes]) -> Notes:
         except ValueError:
             content = None
         if isinstance(content, dict):
-            found[name] = content
+            notes[name] = content
         if not isinstance(content, dict) or content.get("version", VERSION) != VERSION:
-            found[UNREADABLE] = {**found.get(UNREADABLE, {}), name: True}
-    return found
+            notes[UNREADABLE] = {**notes.get(UNREADABLE, {}), name: True}
+    return notes
 
 
 def records(
     root: SnapshotRoot, snapshots: Iterable[Snapshot], notes: Mapping[int, Notes]
 ) -> tuple[SnapshotRecord, ...]:
-    """Every snapshot with what is noted of it; and those that are noted, and gone. Pure."""
-    there = {s.id: s for s in snapshots}
-    names = {s.name for s in there.values()}
-    found = [_record(root, s, notes.get(s.id, {})) for s in there.values()]
-    for id, of_one in notes.items():
-        of = of_one.get(OF, {})
-        if id in there or "name" not in of:
+    """Return a record for every snapshot, and for every recorded snapshot that no longer exists."""
+    existing = {s.id: s for s in snapshots}
+    names = {s.name for s in existing.values()}
+    result = [_record(root, s, notes.get(s.id, {})) for s in existing.values()]
+    for id, snapshot_notes in notes.items():
+        identity = snapshot_notes.get(OF, {})
+        if id in existing or "name" not in identity:
             continue
-        gone = Snapshot(name=of["name"], id=id, taken_at=datetime.fromtimestamp(0, UTC), numbered=False)
+        gone = Snapshot(name=identity["name"], id=id, taken_at=datetime.fromtimestamp(0, UTC), numbered=False)
         unique = gone.name if gone.name not in names else f"{gone.name}#{id}"
-        found.append(_record(root, gone, of_one, gone_as=unique))
+        result.append(_record(root, gone, snapshot_notes, gone_as=unique))
         names.add(unique)
-    return tuple(found)
+    return tuple(result)
 
 
 def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: str | None = None) -> SnapshotRecord:
     made, proved = notes.get(MADE, {}), notes.get(PROVED, {})
     failed = {} if gone_as else notes.get(FAILED, {})
-    unreadable = f"its note {min(notes[UNREADABLE])} is damaged, or of a newer bdops" if UNREADABLE in notes else None
+    unreadable = f"its note {min(notes[UNREADABLE])} is damaged, or from a newer bdops" if UNREADABLE in notes else None
     counted = {k: made[k] for k in ("files", "open_files") if made.get(k) is not None}
     return SnapshotRecord(
         id=gone_as or snapshot.name,
@@ -144,8 +144,8 @@ def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: st
         state={"snapshot_id": snapshot.id, **counted},
         by=made.get("by") or ("bdops" if gone_as else None),
         reason=made.get("reason"),
-        error="it is gone: somebody else has deleted it" if gone_as else unreadable,
-        # What is gone cannot be kept.
+        error="it was deleted outside bdops" if gone_as else unreadable,
+        # A deleted snapshot cannot be held.
         hold=None if gone_as else notes.get(HOLD, {}).get("reason"),
         needed=None if gone_as else notes.get(NEEDED, {}).get("why"),
         proved_at=_moment(proved.get("at")),

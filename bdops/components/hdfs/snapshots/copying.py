@@ -1,8 +1,8 @@
-"""Restores that run on the cluster: a program of Hadoop's on one of its hosts copies, bdops starts it and looks.
+"""Run a restore on the cluster: the `hadoop` program copies on one of its hosts, and bdops follows and verifies it.
 
-What is copied goes into a folder `bdops-restoring-STAMP` beside where it belongs, is held against the snapshot there,
-and gets its name by a rename, which HDFS does whole or not at all. The program is a detached act on its host: it goes
-on when bdops is killed, and a resume adopts it.
+The files are copied to a staging directory `bdops-restoring-STAMP` beside their target, compared with the snapshot, and
+published by an atomic rename. The program runs detached, so it survives if bdops is killed, and a resumed job adopts
+it.
 """
 
 from __future__ import annotations
@@ -56,18 +56,18 @@ ACTS = (COPY, COMPARE, PUBLISH)
 CANCEL_S = 20.0
 LOOK_EVERY_S = 2.0
 SILENCE_S = 120.0
-"""A host that does not answer for so long pauses the job; its copy goes on."""
+"""If the host does not respond for this long, the job pauses. The copy continues."""
 BATCH_ITEMS = 200
 BATCH_BYTES = 48 << 10
-"""Of one command line: a host takes more, a shell's single word much more."""
+"""This limits one command line, with a wide margin to the operating system's limit."""
 NAMED = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Item:
-    """One file or directory: from where (a full path), and which name it gets. `overwrite`: it replaces a file.
+    """One file or directory to restore, from the full path `source` to `name`.
 
-    `replaces` is the `signature` that the plan found of that file.
+    With `overwrite` it replaces a file, whose `signature` at planning time is in `replaces`.
     """
 
     source: str
@@ -78,10 +78,11 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Copy(DatedArgs):
-    """What a step is told: the `program` on `host` that copies `items` to `stage`, which then go to `folder`.
+    """The stored arguments of a step: `program` on `host` copies `items` to `stage`, from where they move to `folder`.
 
-    `checksums` of so many files are compared, None: of all. `made` is the topmost directory that has to be made, `act`
-    the name of the program's run on its host. `saved_in` is the held snapshot that saves the files to be replaced.
+    `checksums` is the number of files whose checksums are compared, or None for all. `made` is the topmost directory
+    that must be created, and `act` names the program's run on its host. `saved_in` is the held snapshot that saves the
+    files to be replaced.
     """
 
     stamp: str
@@ -109,14 +110,14 @@ class Copy(DatedArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batch:
-    """What one command copies: all of it into one folder."""
+    """The items that one command copies into one directory."""
 
     folder: str
     items: tuple[Item, ...]
 
 
 def batches(items: Iterable[tuple[str, Item]]) -> list[Batch]:
-    """Items with their folders, as few commands as their lines' length lets. Two of one name are not in one. Pure."""
+    """Group items by directory into as few commands as the length limits allow."""
     grouped: dict[str, list[list[Item]]] = {}
     for folder, item in items:
         groups = grouped.setdefault(folder, [[]])
@@ -128,13 +129,13 @@ def batches(items: Iterable[tuple[str, Item]]) -> list[Batch]:
 
 
 def stage_of(folder: str, stamp: str, number: int) -> str:
-    """Where a batch is copied to first."""
+    """Return the staging directory of a batch."""
     return f"{folder.rstrip('/')}/bdops-restoring-{stamp}-{number}"
 
 
 def copy_targets(
     record: SnapshotRecord,
-    found: Sequence[Batch],
+    planned: Sequence[Batch],
     sizes: Sequence[int],
     made: Sequence[str | None],
     *,
@@ -144,11 +145,11 @@ def copy_targets(
     checksums: int | None,
     saved_in: str | None = None,
 ) -> tuple[Target, ...]:
-    """One step a batch, with its size in bytes and what has to be `made` for it: see Copy. Pure."""
+    """Return one step per batch. `sizes` and `made` have one entry per batch; see Copy."""
     targets = []
-    for number, (batch, size, top) in enumerate(zip(found, sizes, made, strict=True), 1):
-        one = batch.items[0]
-        what = f"{one.source} -> {batch.folder.rstrip('/')}/{one.name}"
+    for number, (batch, size, top) in enumerate(zip(planned, sizes, made, strict=True), 1):
+        first = batch.items[0]
+        what = f"{first.source} -> {batch.folder.rstrip('/')}/{first.name}"
         more = f" and {len(batch.items) - 1} more" if len(batch.items) > 1 else ""
         args = Copy(
             id=record.id,
@@ -168,11 +169,11 @@ def copy_targets(
         )
         targets.append(
             Target(
-                name=f"{record.id} {number}" if len(found) > 1 else record.id,
+                name=f"{record.id} {number}" if len(planned) > 1 else record.id,
                 acts=ACTS,
                 rank=number,
                 role="backup",
-                note=f"{what}{more}, {format_size(size)}, by {program} on {host}",
+                note=f"{what}{more}, {format_size(size)}, with {program} on {host}",
                 args=as_json(args),
             )
         )
@@ -181,7 +182,7 @@ def copy_targets(
 
 @dataclass(frozen=True, slots=True)
 class Copying:
-    """One step of a restore."""
+    """The actions of one restore step."""
 
     service: Nameservice
     web: WebFiles
@@ -192,66 +193,66 @@ class Copying:
 
     @property
     def host(self) -> Host:
-        """Raises OperationFailed when the inventory has it no more."""
+        """Return the host that copies. Raises OperationFailed if it is no longer in the inventory."""
         for instance in self.deployment.instances:
             if instance.host.name == self.args.host:
                 return instance.host
-        raise OperationFailed(f"the inventory has no host {self.args.host} any more", code="RESTORE_COPY_FAILED")
+        raise OperationFailed(f"{self.args.host} is no longer in the inventory", code="RESTORE_COPY_FAILED")
 
     def _published(self) -> Progress:
-        """Whether everything has its name, and the folder of the copies is gone."""
+        """Return done when every item is in place and the staging directory is gone."""
 
         def done(namenode: NameNode) -> bool:
             published = (self._is_published(namenode, item) for item in self.args.items)
             return not namenode.exists(self.args.stage) and all(published)
 
-        return DONE if self.service.on_active(done) else pending("the copies to get their names")
+        return DONE if self.service.on_active(done) else pending("the restored files to be moved into place")
 
     def act(self, name: str) -> Action:
-        """One of ACTS. A copy and a comparison leave no trace that says so."""
-        acts = {
+        """Return the named action. Only publishing can be verified from the cluster's state."""
+        actions = {
             COPY: Action(lambda _, context: self._copy(context), abandon=lambda _: self._abandon()),
             COMPARE: Action(lambda _, context: self._compare(context)),
             PUBLISH: Action(lambda _, context: self._publish(context), lambda *_: self._published(), once_per_run=True),
         }
-        return acts[name]
+        return actions[name]
 
     def _copy(self, context: ActionContext) -> None:
-        """Start the program, or adopt the one that was started, and wait for its end. Raises OperationFailed."""
-        host, act = self.host, self.args.act
-        state = read_detached(self.pool, host, act, timeout_s=CALL_S)
+        """Start or adopt the program, and wait for it to exit. Raises OperationFailed."""
+        host, run_name = self.host, self.args.act
+        state = read_detached(self.pool, host, run_name, timeout_s=CALL_S)
         if not state.started and state.state != "running":
             self.require_planned(self.args)
-            forget_detached(self.pool, host, act, timeout_s=CALL_S)
+            forget_detached(self.pool, host, run_name, timeout_s=CALL_S)
             self.service.on_active(lambda n: self._make_stage(n, context))
-            start_detached(self.pool, host, act, self._argv(), timeout_s=CALL_S)
-        while (state := self._followed(host, act, context)).state == "running":
+            start_detached(self.pool, host, run_name, self._argv(), timeout_s=CALL_S)
+        while (state := self._followed(host, run_name, context)).state == "running":
             context.waiting(f"the copy on {host.name}: {self._how_far()}")
             context.wait(0)
         if state.state == "ended" and state.exit_status == 0:
             return
-        forget_detached(self.pool, host, act, timeout_s=CALL_S)
+        forget_detached(self.pool, host, run_name, timeout_s=CALL_S)
         lines = [line for line in state.output.splitlines() if line.strip()]
-        ended = f"exits {state.exit_status}" if state.state == "ended" else "was lost with its host"
+        ended = f"exited with status {state.exit_status}" if state.state == "ended" else "was lost with its host"
         raise OperationFailed(
-            f"{self.args.program} {ended}: {' | '.join(lines[-3:]) or 'no words'}",
+            f"{self.args.program} {ended}: {' | '.join(lines[-3:]) or 'no output'}",
             where=host.name,
             hint=for_quota(lines, self.args.folder)
             or for_ticket(lines, host.name, self.args.program)
-            or "bdops jobs resume copies anew; bdops jobs abort removes what was copied",
+            or "Copy again with `bdops jobs resume`. `bdops jobs abort` removes the partial copy.",
             code="RESTORE_COPY_FAILED",
         )
 
-    def _followed(self, host: Host, act: str, context: ActionContext) -> DetachedState:
-        """The act's state a moment later, or when it has ended. A host that is silent for a while is waited for."""
+    def _followed(self, host: Host, run_name: str, context: ActionContext) -> DetachedState:
+        """Poll the program's state, tolerating a host that is briefly unreachable."""
         deadline = time.monotonic() + SILENCE_S
         while True:
             try:
-                return wait_detached(self.pool, host, act, timeout_s=LOOK_EVERY_S)
+                return wait_detached(self.pool, host, run_name, timeout_s=LOOK_EVERY_S)
             except (Unreachable, CommandTimeout) as e:
                 if time.monotonic() > deadline:
                     raise
-                context.waiting(f"{host.name}: {e.message}")
+                context.waiting(f"{host.name} to respond: {e.message}")
                 context.wait(LOOK_EVERY_S)
 
     def _make_stage(self, namenode: NameNode, context: ActionContext) -> None:
@@ -278,10 +279,10 @@ class Copying:
 
     def _how_far(self) -> str:
         try:
-            there = self.service.on_active(lambda n: calls.summary_of(n, self.args.stage))
+            staged = self.service.on_active(lambda n: calls.summary_of(n, self.args.stage))
         except BdopsError as e:
             return f"{e.message}: {e.hint}" if e.hint else e.message
-        return f"{format_size(there.size_bytes)} of {format_size(self.args.size_bytes)}"
+        return f"{format_size(staged.size_bytes)} of {format_size(self.args.size_bytes)}"
 
     def _compare(self, context: ActionContext) -> None:
         """Complete the metadata of the copies, and compare them with the snapshot. Raises OperationFailed."""
@@ -291,18 +292,22 @@ class Copying:
             context.wait(0)
             copied = self.args.staged(item)
             restore_metadata(self.service, item.source, copied, context)
-            found = compare_paths(
+            comparison = compare_paths(
                 self.service, self.web, item.source, copied, files=self.args.checksums, patience=context
             )
-            if found.different or not self._is_staged(item):
+            if comparison.different or not self._is_staged(item):
                 raise OperationFailed(
-                    f"what was copied of {item.source} is not what is in the snapshot: "
-                    f"{'; '.join(found.named) or 'nothing is there'}",
+                    f"the copy of {item.source} differs from the snapshot: "
+                    f"{'; '.join(comparison.named) or 'it does not exist'}",
                     where=copied,
-                    hint="bdops jobs abort removes it; then restore anew",
+                    hint="Remove the copy with `bdops jobs abort`, then restore again.",
                     code="RESTORE_DIFFERS",
                 )
-            files, size, checksums = files + found.files, size + found.size_bytes, checksums + found.checksums
+            files, size, checksums = (
+                files + comparison.files,
+                size + comparison.size_bytes,
+                checksums + comparison.checksums,
+            )
         context.say(
             f"{plural(files, 'file')}, {format_size(size)}: {COMPARED} match the snapshot, "
             f"and so do {plural(checksums, 'checksum')}"
@@ -323,7 +328,7 @@ class Copying:
         return live is not None and live.signature != item.replaces and not namenode.exists(self.args.staged(item))
 
     def _publish(self, context: ActionContext) -> None:
-        """Give everything its name. Raises OperationFailed (HDFS_PATH_EXISTS) for a name that is taken by now."""
+        """Move every item into place. Raises OperationFailed (HDFS_PATH_EXISTS) if a target was created meanwhile."""
         items = self.args.items
         if context.attempt > 1:
             items = tuple(i for i in items if not self.service.on_active(partial(self._is_published, item=i)))
@@ -339,9 +344,9 @@ class Copying:
                 )
             except RemoteError as e:
                 raise OperationFailed(
-                    f"{target} cannot take its place: {e.message}",
+                    f"{target} cannot be moved into place: {e.message}",
                     where=self.args.stage,
-                    hint="it was made meanwhile: bdops jobs abort, then restore what is still missing",
+                    hint="The path was created meanwhile. Run `bdops jobs abort`, then restore what is still missing.",
                     code="HDFS_PATH_EXISTS",
                 ) from None
         self.service.on_active(self._finish)
@@ -350,7 +355,7 @@ class Copying:
         context.say(f"restored: {first}{more}")
 
     def _finish(self, namenode: NameNode) -> None:
-        """The parents of a copy beside the live data stand for no directory of the snapshot, and get no quota."""
+        """Restore the quotas of parents that were recreated in place, and remove the staging directory."""
         args, item = self.args, self.args.items[0]
         in_place = item.source == f"{calls.snapshot_path(args.destination, args.id)}/{args.relative(args.target(item))}"
         if args.made and in_place and args.made.startswith(f"{args.destination.rstrip('/')}/"):
@@ -358,14 +363,14 @@ class Copying:
         calls.delete_path(namenode, args.stage)
 
     def _require_as_planned(self, item: Item, target: str) -> None:
-        """A copy can take hours. A file that a rename replaces goes to no trash."""
+        """Refuse to replace a file that has changed during the copy, because a rename bypasses the trash."""
         if item.overwrite:
             self.service.on_active(lambda n: require_closed(n, target))
         live = self.service.on_active(lambda n: calls.entry_of(n, target)) if item.replaces else None
         if live and live.signature != item.replaces:
             raise OperationFailed(
                 f"{target} was written after the plan was made, so it is not replaced",
-                hint="end this job with `bdops jobs abort`. Look at the file, and restore again if it is still wrong",
+                hint="End this job with `bdops jobs abort`. Check the file, and restore again if it is still wrong.",
                 code="HDFS_PATH_EXISTS",
             )
         if live and self.args.saved_in:
@@ -382,36 +387,36 @@ class Copying:
             )
 
     def _abandon(self) -> str | None:
-        """End the program, remove what it has copied and the directories that were made for it; what stands."""
-        said = []
+        """Stop the program, remove the partial copy and the directories created for it, and describe what remains."""
+        notes = []
         if why := self._cancel():
-            said.append(f"the copy may still run ({why}). If {self.args.stage} comes back, delete it")
-        if there := self.service.on_active(self._remove):
-            said.append(f"restored, and stays: {format_list(there, NAMED)}")
-        return "; ".join(said) or None
+            notes.append(f"the copy may still run ({why}). If {self.args.stage} comes back, delete it")
+        if published := self.service.on_active(self._remove):
+            notes.append(f"already restored and kept: {format_list(published, NAMED)}")
+        return "; ".join(notes) or None
 
     def _cancel(self) -> str | None:
-        """Why the program cannot be ended. A host that is gone for good must keep no job open."""
+        """Stop the program, or return why that failed. A host that is gone must not keep the job open."""
         if all(i.host.name != self.args.host for i in self.deployment.instances):
-            return f"the inventory has no host {self.args.host} any more"
+            return f"{self.args.host} is no longer in the inventory"
         try:
             cancel_detached(self.pool, self.host, self.args.act, timeout_s=CANCEL_S)
         except Unreachable as e:
-            return f"{self.args.host} does not answer: {e.message}"
+            return f"{self.args.host} does not respond: {e.message}"
         return None
 
     def _remove(self, namenode: NameNode) -> list[str]:
-        """Remove the copies, and what was made for them and is empty; what has its name already."""
+        """Remove the staged copies and the empty directories created for them. Return the paths already published."""
         stage, folder, top = self.args.stage, self.args.folder, self.args.made
         begun = namenode.exists(stage)
         targets = [(self.args.staged(i), self.args.target(i)) for i in self.args.items]
-        there = [t for copied, t in targets if begun and not namenode.exists(copied) and namenode.exists(t)]
+        published = [t for copied, t in targets if begun and not namenode.exists(copied) and namenode.exists(t)]
         calls.delete_path(namenode, stage)
         remove_temporary_parents(namenode, folder, basename(stage))
         while top and (folder == top or folder.startswith(f"{top}/")):
             try:
                 calls.delete_path(namenode, folder, recursive=False)
-            except RemoteError:  # it is not empty: somebody uses it
+            except RemoteError:  # Somebody has put files into it.
                 break
             folder = folder.rpartition("/")[0]
-        return there
+        return published

@@ -1,4 +1,4 @@
-"""Files that were deleted and that a snapshot still holds: a walk through the directories does not meet them."""
+"""Find deleted files that a snapshot still holds, which a walk through the live directories misses."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from bdops.components.hdfs.state import BlockState
 from bdops.transport.hadoop.rpc import RemoteError
 
 LOOKUPS = 200
-"""How many times it is asked whether a snapshot has a file, to name it by where it is."""
+"""At most this many calls are spent on finding the snapshot paths of deleted files."""
 
 
 def all_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float = float("inf")) -> Iterator[BlockState]:
-    """The blocks of all files under a path, then of those that only snapshots still hold."""
+    """Yield the blocks of all files under a path, then those of files that exist only in snapshots."""
     yield from blocks_under(namenode, path, scanned)
     yield from held_blocks(namenode, path, scanned, until)
 
 
 def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -> Iterator[BlockState]:
-    """The blocks of files under a path that are gone, and that a snapshot still holds.
+    """Yield the blocks of deleted files under a path that a snapshot still holds.
 
-    By what was deleted from each snapshot to the next: a file is met once, in the last snapshot that has it. One that
-    was moved out of the directory is met too, though it may be elsewhere. What could not be looked at, or not before
-    `until` (of time.monotonic()), is noted in `scanned`.
+    This follows the deletions from each snapshot to the next, so a file is seen once, in the last snapshot that has it.
+    A file that was moved out of the directory is seen too. Anything that could not be examined before the monotonic
+    time `until` is recorded in `scanned`.
     """
     for root in calls.snapshot_roots(namenode):
         inside = _inside(path, root.path)
@@ -37,7 +37,7 @@ def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -
         try:
             for folder in _deleted(namenode, root.path, inside):
                 if time.monotonic() > until:
-                    scanned.unseen.append(f"snapshots of {root.path}: the time was up")
+                    scanned.unseen.append(f"snapshots of {root.path}: timed out")
                     return
                 yield from blocks_under(namenode, folder, scanned)
         except RemoteError as e:
@@ -47,7 +47,7 @@ def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -
 
 
 def _deleted(namenode: NameNode, root: str, inside: str) -> Iterator[str]:
-    """Where in snapshots that is which the next snapshot, or the directory of today, does not have any more."""
+    """Yield the snapshot paths of entries that the next snapshot, or the live directory, no longer has."""
     snapshots = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id)
     for older, newer in pairwise([*(s.name for s in snapshots), ""]):
         folder = calls.snapshot_path(root, older)
@@ -58,11 +58,11 @@ def _deleted(namenode: NameNode, root: str, inside: str) -> Iterator[str]:
         except RemoteError as e:
             if not e.is_unknown_method:
                 raise
-            yield f"{folder}/{inside}".rstrip("/")  # before Hadoop 3.1: the whole snapshot
+            yield f"{folder}/{inside}".rstrip("/")  # Before Hadoop 3.1, walk the whole snapshot.
 
 
 def _inside(path: str, root: str) -> str | None:
-    """Which part of a directory is meant by a path: "" is all, None nothing."""
+    """Return the part of `root` that a path selects: "" for all of it, and None for nothing."""
     path, root = f"{path.rstrip('/')}/", f"{root.rstrip('/')}/"
     if root.startswith(path):
         return ""
@@ -70,17 +70,17 @@ def _inside(path: str, root: str) -> str | None:
 
 
 def found_in_snapshots(namenode: NameNode, paths: list[str]) -> list[str]:
-    """The paths of files as the NameNode names them, those that are gone by where a snapshot still has them."""
+    """Replace the path of each deleted file by its path in the newest snapshot that has it."""
     roots = [r.path for r in calls.snapshot_roots(namenode) if r.snapshots]
     left = LOOKUPS
-    found = []
+    resolved = []
     for path in paths:
         root = max((r for r in roots if _inside(path, r)), key=len, default=None)
-        held: list[str] = []
+        candidates: list[str] = []
         if root is not None and left > 0 and not namenode.exists(path):
             newest_first = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id, reverse=True)[:left]
             file = (_inside(path, root) or "").rstrip("/")
-            held = [f"{calls.snapshot_path(root, s.name)}/{file}" for s in newest_first]
-            left -= len(held)
-        found.append(next((h for h in held if namenode.exists(h)), path))
-    return found
+            candidates = [f"{calls.snapshot_path(root, s.name)}/{file}" for s in newest_first]
+            left -= len(candidates)
+        resolved.append(next((h for h in candidates if namenode.exists(h)), path))
+    return resolved

@@ -1,7 +1,6 @@
-"""What changed between two snapshots, as it comes from the NameNode: any number of changes in little memory.
+"""Stream the changes between two snapshots in little memory.
 
-What is kept is one number for each renamed entry until its other end has come, and a few pages of directory listings
-to take sizes from.
+Only one ID per renamed entry is kept until its other half arrives, and a few listing pages for the sizes.
 """
 
 from __future__ import annotations
@@ -19,18 +18,18 @@ from bdops.transport.hadoop.rpc import RemoteError
 
 Kind = Literal["added", "removed", "renamed", "modified"]
 PAGES = 8
-"""Of the pages of listings read last so many are kept: changes come directory by directory."""
+"""This many listing pages are cached, because changes arrive directory by directory."""
 
 Page = Callable[[str, bytes], tuple[dict[bytes, Entry], bool]]
-"""A page of a directory behind a name, as calls.page_after."""
+"""A function that returns one page of a directory listing."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """One change; paths are relative to the directory, the directory itself is "".
+    """One change. Paths are relative to the snapshotted directory, which itself is "".
 
-    `size_bytes` and `files`: of what was added or removed, with all that is in it, or of a file that was modified as
-    it is now; None when nobody asked, or it is not there any more to ask about.
+    `size_bytes` and `files` cover everything that was added or removed, or a modified file's new size. They are None if
+    they were not requested or the path is gone.
     """
 
     kind: Kind
@@ -43,7 +42,7 @@ class Change:
 
 @dataclass
 class Totals:
-    """What has been counted so far, by kind of change. `unsized`: so many of which it is not known how big they are."""
+    """The running totals by kind of change. `unsized` counts the changes of unknown size."""
 
     changes: dict[str, int] = field(default_factory=dict)
     size_bytes: dict[str, int] = field(default_factory=dict)
@@ -58,10 +57,10 @@ class Totals:
 
 
 def changes(pages: Iterable[pb.SnapshotDiffReportListingProto]) -> Iterator[Change]:
-    """The changes of a report from an older to a later snapshot, in its order.
+    """Convert the pages of a diff report to changes, in their order.
 
-    A renamed entry is reported twice: as deleted, with where it went, and as created in its new place. An entry that
-    came from outside of the directory is created only. Which of the two is known when all has come, so those come last.
+    A rename is reported twice: as a deletion with its target, and as a creation. An entry that was moved in from
+    outside is only a creation. The two cannot be told apart before the end, so such additions come last.
     """
     arrived: dict[int, str] = {}
     left: set[int] = set()
@@ -88,7 +87,7 @@ def changes(pages: Iterable[pb.SnapshotDiffReportListingProto]) -> Iterator[Chan
 
 @dataclass
 class Sizes:
-    """Looks up how much there is at the paths of changes. `older` and `newer` are the roots of both states."""
+    """Looks up the sizes of changes. `older` and `newer` are the root paths of the two states."""
 
     older: str
     newer: str
@@ -97,18 +96,18 @@ class Sizes:
     summary: Callable[[str], Summary | None]
     _pages: OrderedDict[str, tuple[bytes, bytes | None, dict[bytes, Entry]]] = field(default_factory=OrderedDict)
 
-    def of(self, change: Change) -> Change:
-        """The change with what it is and how big; one that is renamed takes no room."""
+    def add_size(self, change: Change) -> Change:
+        """Add the change's type and size. A rename has no size."""
         if change.kind == "renamed":
             return change
         root = self.older if change.kind == "removed" else self.newer
         if not change.path:
             return replace(change, what="dir")
-        found = self._entry(f"{root}/{change.path}")
-        if found is None:
+        entry = self._entry(f"{root}/{change.path}")
+        if entry is None:
             return change
-        if found.kind != "dir":
-            return replace(change, what=found.kind, size_bytes=found.size_bytes, files=1)
+        if entry.kind != "dir":
+            return replace(change, what=entry.kind, size_bytes=entry.size_bytes, files=1)
         if change.kind == "modified":
             return replace(change, what="dir")
         inside = self.summary(f"{root}/{change.path}")
@@ -117,26 +116,26 @@ class Sizes:
         return replace(change, what="dir", size_bytes=inside.size_bytes, files=inside.files)
 
     def _entry(self, path: str) -> Entry | None:
-        """By a listing of its directory: the next thousand entries are asked for with the same call."""
+        """Look up an entry through a listing of its directory, which also caches the next thousand entries."""
         folder, _, text = path.rpartition("/")
         name = text.encode()
-        first, last, found = self._pages.get(folder, (b"", b"", {}))
-        if not found or name <= first or (last is not None and name > last):
-            # A name without its last byte is right before it in the order of listings, or nearly.
+        first, last, entries = self._pages.get(folder, (b"", b"", {}))
+        if not entries or name <= first or (last is not None and name > last):
+            # A name without its last byte sorts just before it, or nearly so.
             first = name[:-1]
-            found, more = self.page(folder, first)
-            last = max(found) if more and found else None
-            self._pages[folder] = (first, last, found)
+            entries, more = self.page(folder, first)
+            last = max(entries) if more and entries else None
+            self._pages[folder] = (first, last, entries)
         self._pages.move_to_end(folder)
         while len(self._pages) > PAGES:
             self._pages.popitem(last=False)
-        if name not in found and last is not None and name > last:
+        if name not in entries and last is not None and name > last:
             return self.alone(path)
-        return found.get(name)
+        return entries.get(name)
 
 
 def sizes(namenode: NameNode, root: str, older: str, newer: str) -> Sizes:
-    """Lookups on a NameNode. `newer` is a snapshot, or "" for what is there now."""
+    """Return size lookups on a NameNode. An empty `newer` means the live directory."""
 
     def summary(path: str) -> Summary | None:
         try:
@@ -156,13 +155,13 @@ def sizes(namenode: NameNode, root: str, older: str, newer: str) -> Sizes:
 
 
 def snapshot_changes(service: Nameservice, root: str, older: str, newer: str, *, sized: bool) -> Iterator[Change]:
-    """The changes between two snapshots of a directory, by one NameNode from the first page to the last.
+    """Stream the changes between two snapshots from one NameNode.
 
-    Raises RemoteError when a snapshot goes, or a failover comes, meanwhile: then it is to be asked for again.
+    Raises RemoteError if a snapshot is deleted or a failover happens meanwhile.
     """
     namenode = service.namenodes[service.active()]
-    found = changes(calls.diff_pages(namenode, root, older, newer))
-    return map(sizes(namenode, root, older, newer).of, found) if sized else found
+    stream = changes(calls.diff_pages(namenode, root, older, newer))
+    return map(sizes(namenode, root, older, newer).add_size, stream) if sized else stream
 
 
 def removed_files(namenode: NameNode, root: str, older: str, newer: str) -> Counter[str]:
@@ -170,7 +169,7 @@ def removed_files(namenode: NameNode, root: str, older: str, newer: str) -> Coun
     lookup, removed = sizes(namenode, root, older, newer), Counter[str]()
     for change in changes(calls.diff_pages(namenode, root, older, newer)):
         if change.kind == "removed":
-            removed[change.path.partition("/")[0]] += lookup.of(change).files or 0
+            removed[change.path.partition("/")[0]] += lookup.add_size(change).files or 0
     return removed
 
 

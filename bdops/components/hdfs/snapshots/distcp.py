@@ -1,8 +1,7 @@
-"""A copy of what changed between two snapshots to another cluster: the command, and whether it can be run.
+"""Plan an incremental copy of a snapshot to another cluster: the distcp command and its preconditions.
 
-The copy runs on the cluster's own YARN. `distcp -diff` (HDFS-7535, HDFS-8828) takes the list of changes from the
-NameNode instead of comparing both trees, and falls back or fails when the target is not what the older snapshot says:
-its conditions are looked at here first. The plan is pure.
+The copy runs on the cluster's YARN. `distcp -diff` (HDFS-7535, HDFS-8828) takes the changes from the NameNode instead
+of comparing both trees. It falls back or fails if the target differs from the older snapshot, so that is checked first.
 """
 
 from __future__ import annotations
@@ -22,16 +21,23 @@ from bdops.errors import UsageError
 from bdops.transport.hadoop.globs import literal
 
 PRESERVED = "-pugpxb"
-"""Owner, group, permissions, extended attributes, and block sizes: without these checksums of equal files differ."""
+"""These flags preserve owner, group, permissions, extended attributes and block size.
+
+Checksums depend on the block size.
+"""
 ON_TARGET = "   # on the target's cluster"
+CHECK_MANUALLY = "the target is not in the inventory; check it manually"
 LOOKED_AT = 5
-"""Of the target's newest snapshots so many are compared with what is there now."""
+"""This many of the target's newest snapshots are compared with its live directory."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Side:
-    """One of both directories. `changed_since`: whether it is another than its snapshot of that name says; of the
-    target alone, and its newest ones. `acls`: the NameNode supports ACLs. `empty`: it is known to have no entries."""
+    """The source or target directory.
+
+    `changed_since` says for the target's newest snapshots whether it has changed since. `acls` means that the NameNode
+    supports ACLs, and `empty` that the directory is known to have no entries.
+    """
 
     uri: str
     snapshots_allowed: bool = True
@@ -46,7 +52,7 @@ class Side:
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """What must be so, whether it is (None: that is not known), and why it matters, or what to do."""
+    """A precondition, whether it holds (None if unknown), and the reason or remedy."""
 
     text: str
     holds: bool | None
@@ -55,7 +61,7 @@ class Condition:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CopyPlan:
-    """`steps` are the command lines, in order; `older` None: everything is copied."""
+    """The command lines of a copy, in order. If `older` is None, everything is copied."""
 
     older: str | None
     newer: str
@@ -65,37 +71,32 @@ class CopyPlan:
 
     @property
     def holds(self) -> bool | None:
-        """False when a condition does not hold, None when that of one is not known."""
+        """Return False if any condition fails, None if any is unknown, and True otherwise."""
         answers = [c.holds for c in self.conditions]
         return False if False in answers else None if None in answers else True
 
 
 def deployment_of(clusters: Iterable[Cluster], target_uri: str) -> Deployment | None:
-    """The HDFS that a URI is in; None when none of these clusters has it. Raises UsageError when it is no directory."""
+    """Return the deployment that a URI refers to, or None. Raises UsageError unless it names a directory."""
     parts = urlsplit(target_uri)
     if parts.scheme not in ("hdfs", "webhdfs", "swebhdfs") or not parts.netloc or not parts.path.strip("/"):
-        raise UsageError(f"{target_uri} is no directory of a cluster", hint="hdfs://NAMESERVICE/DIR")
-    every = (d for c in clusters for d in c.deployments if d.component == "hdfs")
-    return next((d for d in every if d.settings.nameservice == parts.netloc), None)
+        raise UsageError(f"{target_uri} is not a directory in a cluster", hint="Use the form hdfs://NAMESERVICE/DIR.")
+    deployments = (d for c in clusters for d in c.deployments if d.component == "hdfs")
+    return next((d for d in deployments if d.settings.nameservice == parts.netloc), None)
 
 
 def plan(
     source: Side, target: Side | None, target_uri: str, *, older: str | None, newer: str | None, options: Sequence[str]
 ) -> CopyPlan:
-    """The command that brings the target from the older snapshot to the newer one.
+    """Plan the commands that bring the target from the older snapshot to the newer one.
 
-    Without `newer` the source's newest; without `older` the newest one before that both sides have. `target` None:
-    nothing is known of it. Raises UsageError when there is nothing to copy.
+    `newer` defaults to the source's newest snapshot, and `older` to the newest earlier one that both sides have.
+    `target` is None if it is not in the inventory. Raises UsageError when there is nothing to copy.
     """
     by_age = sorted(source.snapshots, key=lambda s: (s.taken_at, s.id))
-    if not by_age:
-        raise UsageError(f"{source.uri} has no snapshot", hint="bdops hdfs snapshot create", code="NO_BACKUP")
-    new = next((s for s in by_age if s.name == newer), None) if newer else by_age[-1]
-    if new is None:
-        raise UsageError(f"{source.uri} has no snapshot {newer}", hint="bdops hdfs snapshot list", code="NO_BACKUP")
-    before = [s for s in by_age if (s.taken_at, s.id) < (new.taken_at, new.id)]
+    new = _select_newer(source.uri, by_age, newer)
     if older is None and target is not None:
-        older = next((s.name for s in reversed(before) if s.name in target.names()), None)
+        older = next((s.name for s in reversed(by_age[: by_age.index(new)]) if s.name in target.names()), None)
     old = next((s for s in by_age if s.name == older), None)
     preserved = f"{PRESERVED}a" if source.acls else PRESERVED
     if older is None:
@@ -103,19 +104,28 @@ def plan(
         argv = ("hadoop", "distcp", "-update", preserved, *options, snapshot, target_uri)
     else:
         argv = ("hadoop", "distcp", "-update", "-diff", older, new.name, preserved, *options, source.uri, target_uri)
-    here, there = ("--destination", urlsplit(source.uri).path), ("--destination", urlsplit(target_uri).path)
+    at_source, at_target = ("--destination", urlsplit(source.uri).path), ("--destination", urlsplit(target_uri).path)
     steps = [
-        command("bdops hdfs snapshot need", new.name, "--by", f"the next copy to {target_uri}", *here),
-        *(_saving(f"before-{new.name}", there) if older is None and not (target and target.empty) else ()),
+        command("bdops hdfs snapshot need", new.name, "--by", f"the next copy to {target_uri}", *at_source),
+        *(_saving(f"before-{new.name}", at_target) if older is None and not (target and target.empty) else ()),
         command("", *argv),
-        command("bdops hdfs snapshot create --name", new.name, *there) + ON_TARGET,
+        command("bdops hdfs snapshot create --name", new.name, *at_target) + ON_TARGET,
     ]
     if older is not None:
-        steps.append(command("bdops hdfs snapshot need", older, "--none", *here))
+        steps.append(command("bdops hdfs snapshot need", older, "--none", *at_source))
     conditions = _incremental(source, target, target_uri, older, old, new) if older is not None else _whole(target)
     return CopyPlan(
         older=older, newer=new.name, command=argv, steps=tuple(steps), conditions=(*conditions, *_after(target, new))
     )
+
+
+def _select_newer(uri: str, by_age: Sequence[Snapshot], name: str | None) -> Snapshot:
+    if not by_age:
+        raise UsageError(f"{uri} has no snapshot", hint="bdops hdfs snapshot create", code="NO_BACKUP")
+    snapshot = next((s for s in by_age if s.name == name), None) if name else by_age[-1]
+    if snapshot is None:
+        raise UsageError(f"{uri} has no snapshot {name}", hint="bdops hdfs snapshot list", code="NO_BACKUP")
+    return snapshot
 
 
 def _saving(name: str, destination: Sequence[str]) -> tuple[str, ...]:
@@ -132,86 +142,69 @@ def _saving(name: str, destination: Sequence[str]) -> tuple[str, ...]:
 def _incremental(
     source: Side, target: Side | None, target_uri: str, older: str, old: Snapshot | None, new: Snapshot
 ) -> tuple[Condition, ...]:
-    found = [
+    in_order = old is not None and (old.taken_at, old.id) < (new.taken_at, new.id)
+    has_older = None if target is None else older in target.names()
+    changed = target.changed_since.get(older) if target and has_older else None
+    unchanged_detail = "distcp rejects a target that differs from its snapshot" if changed else "unknown"
+    return (
         Condition(f"{source.uri} has the snapshot {older}", old is not None),
+        Condition(f"{older} is older than {new.name}", in_order, "distcp would revert the changes"),
+        Condition(f"{target_uri} has the snapshot {older}", has_older, "" if target else CHECK_MANUALLY),
         Condition(
-            f"{older} is older than {new.name}",
-            old is not None and (old.taken_at, old.id) < (new.taken_at, new.id),
-            "distcp would take the changes back",
+            f"{target_uri} has not changed since {older}", None if changed is None else not changed, unchanged_detail
         ),
-    ]
-    unknown = target is None
-    has = None if target is None else older in target.names()
-    found.append(
-        Condition(f"{target_uri} has the snapshot {older}", has, "not in the inventory: look there" if unknown else "")
     )
-    changed = None if target is None or not has else target.changed_since.get(older)
-    found.append(
-        Condition(
-            f"{target_uri} has not changed since {older}",
-            None if changed is None else not changed,
-            "distcp refuses a target that is not as its snapshot says"
-            if changed
-            else "not known"
-            if changed is None
-            else "",
-        )
-    )
-    return tuple(found)
 
 
 def _whole(target: Side | None) -> tuple[Condition, ...]:
     if target is None:
-        text = "there is no snapshot that both sides have: everything is copied"
-        return (Condition(text, None, "not in the inventory: --from names one that both have"),)
-    return (Condition("both sides have no snapshot in common: everything is copied", True),)
+        text = "no common snapshot is known, so everything is copied"
+        return (Condition(text, None, "the target is not in the inventory; name a common snapshot with --from"),)
+    return (Condition("both sides have no snapshot in common, so everything is copied", True),)
 
 
 def _after(target: Side | None, new: Snapshot) -> tuple[Condition, ...]:
-    """What makes the next copy possible."""
+    """Return the conditions for the next incremental copy."""
     if target is None:
-        return (Condition("snapshots may be made of the target", None, "not in the inventory: look there"),)
+        return (Condition("the target is snapshottable", None, CHECK_MANUALLY),)
     return (
-        Condition("snapshots may be made of the target", target.snapshots_allowed, "bdops hdfs snapshot allow DIR"),
+        Condition("the target is snapshottable", target.snapshots_allowed, "bdops hdfs snapshot allow DIR"),
         Condition(
             f"the target has no snapshot {new.name} yet", new.name not in target.names(), "it was copied already"
         ),
     )
 
 
-def report(found: CopyPlan) -> Report:
-    """The plan for people and programs."""
+def report(copy_plan: CopyPlan) -> Report:
+
     words = {True: "yes", False: "no", None: "not known"}
     rows = [
         {"condition": c.text, "holds": words[c.holds], "detail": None if c.holds else c.detail or None}
-        for c in found.conditions
+        for c in copy_plan.conditions
     ]
     columns = (Column("condition"), Column("holds"), Column("detail"))
-    status = {True: "ok", False: "refused", None: "unknown"}[found.holds]
+    status = {True: "ok", False: "refused", None: "unknown"}[copy_plan.holds]
     return Report(
         status=status,  # type: ignore[arg-type]
-        facts={"from": found.older, "to": found.newer, "command": command("", *found.command)},
+        facts={"from": copy_plan.older, "to": copy_plan.newer, "command": command("", *copy_plan.command)},
         tables=(
             Table(name="conditions", columns=columns, rows=rows),
             Table(
                 name="steps",
                 columns=(Column("step"),),
-                rows=[{"step": s} for s in found.steps],
+                rows=[{"step": s} for s in copy_plan.steps],
             ),
         ),
         summary={
             True: "the copy can be made",
             False: "the copy cannot be made like this",
-            None: "whether the copy can be made is not known",
-        }[found.holds],
+            None: "it is unknown whether the copy can be made",
+        }[copy_plan.holds],
     )
 
 
 def side(service: Nameservice, uri: str, *, looked_at: int = 0) -> Side:
-    """A directory as its NameNode knows it, with so many of its newest snapshots compared with what is there now.
-
-    Raises BdopsError.
-    """
+    """Read a directory's snapshots, and compare the newest `looked_at` of them with the live directory."""
     path = urlsplit(uri).path.rstrip("/") or "/"
 
     def read(namenode: NameNode) -> Side:

@@ -1,4 +1,4 @@
-"""How snapshots stand, for checks: read in a few calls."""
+"""Collect the status of snapshots and images for the checks, in a few calls."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bdops.snapshots.status import SnapshotStatus, read_directory_status
 
 
 def policy_of(settings: Settings) -> SnapshotsWanted:
-    """What the inventory asks for."""
+
     return SnapshotsWanted(
         directories=settings.snapshot_dirs,
         max_age_h=settings.snapshot_max_age_h,
@@ -27,34 +27,34 @@ def policy_of(settings: Settings) -> SnapshotsWanted:
 
 
 def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[DirectorySnapshots, ...]:
-    """Every directory of which snapshots may be made, and those that the inventory wants some of. Raises BdopsError."""
+    """Return the status of all snapshottable directories, and of those that the inventory names."""
     roots = {r.path: r for r in calls.snapshot_roots(namenode)}
-    found = {r.path: DirectorySnapshots(path=r.path, snapshots=r.snapshots, limit=r.limit) for r in roots.values()}
+    by_path = {r.path: DirectorySnapshots(path=r.path, snapshots=r.snapshots, limit=r.limit) for r in roots.values()}
     for path in settings.snapshot_dirs:
         root = roots.get(path)
         if root is None:
-            found[path] = DirectorySnapshots(path=path)
+            by_path[path] = DirectorySnapshots(path=path)
             continue
         known = _read(namenode, settings, root)
-        newest, proved = newest_trusted(known), newest_tested(known)
-        found[path] = replace(
-            found[path],
+        newest, tested = newest_trusted(known), newest_tested(known)
+        by_path[path] = replace(
+            by_path[path],
             newest=newest.id if newest else None,
             newest_at=newest.taken_at if newest else None,
-            proved_at=proved.proved_at if proved else None,
+            proved_at=tested.proved_at if tested else None,
             gone=tuple(sorted(r.id for r in known if r.status == "failed")),
             failed_drill=unresolved_failure(known),
         )
     if not roots:
-        return tuple(found.values())
-    with suppress(NotAuthorised):  # The notes are the superuser's, and the inventory asks for none of these.
+        return tuple(by_path.values())
+    with suppress(NotAuthorised):  # Only the superuser can read the notes, and these are optional.
         noted = {entry.name for entry in namenode.listing(f"{settings.snapshot_catalogue}/snapshots")}
         for root in roots.values():
             if str(root.inode) in noted and root.path not in settings.snapshot_dirs:
-                found[root.path] = replace(
-                    found[root.path], failed_drill=unresolved_failure(_read(namenode, settings, root))
+                by_path[root.path] = replace(
+                    by_path[root.path], failed_drill=unresolved_failure(_read(namenode, settings, root))
                 )
-    return tuple(found.values())
+    return tuple(by_path.values())
 
 
 def _read(namenode: NameNode, settings: Settings, root: calls.SnapshotRoot) -> tuple[SnapshotRecord, ...]:
@@ -63,6 +63,6 @@ def _read(namenode: NameNode, settings: Settings, root: calls.SnapshotRoot) -> t
 
 
 def image_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatus:
-    """The images in the inventory's folder on this machine. Never raises: why not is in the answer."""
+    """Return the status of the images in `image_dir`. An error is part of the result."""
     settings = deployment.settings
     return read_directory_status(settings.image_dir, settings.image_max_age_h, deployment, timeout_s=timeout_s)

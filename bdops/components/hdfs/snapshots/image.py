@@ -1,7 +1,6 @@
-"""Images of the NameNode: the last checkpoint of the namespace, fetched over HTTP into a file, with its MD5 checked.
+"""NameNode images: download the last checkpoint over HTTP into a file, and verify its MD5.
 
-An image is as old as its checkpoint, whenever it was fetched: that is what its record says when it was taken. What
-came after it is in the edits of the JournalNodes.
+An image's record has the time of its checkpoint, not of the download. Later changes are in the JournalNodes' edits.
 """
 
 from __future__ import annotations
@@ -32,9 +31,9 @@ from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.http import at_minimum_rate
 
 SCHEME = "file:"
-"""Before the destination of images: a folder of this machine, not of HDFS."""
+"""This prefix marks a destination as a directory on this machine, not in HDFS."""
 MAGIC = b"HDFSIMG1"
-"""How an image begins (FSImageUtil.MAGIC_HEADER); its last four bytes are the length of the summary before them."""
+"""An image begins with these bytes (FSImageUtil.MAGIC_HEADER). Its last four bytes are the length of its summary."""
 LATEST = "/imagetransfer?getimage=1&txid=latest"
 FSNAMESYSTEM = "Hadoop:service=NameNode,name=FSNamesystem"
 TIMEOUT_S = 60.0
@@ -44,7 +43,7 @@ _NAME = re.compile(r"fsimage_(\d{19})")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offer:
-    """The newest image of one NameNode. `checkpoint_at`: of which moment the namespace in it is."""
+    """The newest image of one NameNode. `ahead_txns` transactions were written after its checkpoint."""
 
     instance: Instance
     txid: int
@@ -56,7 +55,7 @@ class Offer:
 
 @dataclass(frozen=True, slots=True)
 class ImageVault(FileRepository):
-    """The images of one nameservice in a folder on this machine (or mounted on it)."""
+    """The images of one nameservice, in a directory on this machine."""
 
     @property
     def destination(self) -> str:
@@ -66,10 +65,7 @@ class ImageVault(FileRepository):
         return tuple(replace(r, destination=self.destination) for r in self.files.records())
 
     def verify(self, record: SnapshotRecord, patience: Patience) -> str:
-        """Read an image to its end; in words what was found. Raises OperationFailed (BACKUP_DAMAGED).
-
-        What is found is noted: a damaged one does not count any more.
-        """
+        """Read an image to its end, record the result, and describe it. Raises OperationFailed (BACKUP_DAMAGED)."""
         if not record.good:
             raise OperationFailed(f"{record.id}: {record.error}", where=self.destination, code="BACKUP_GONE")
         file = self.files.file_of(record)
@@ -80,18 +76,18 @@ class ImageVault(FileRepository):
                 while part := source.read(CHUNK_BYTES):
                     ends.add(part)
             ends.check()
-        return f"{format_size(record.size_bytes or 0)}, SHA-256 as written, and as long as its summary says"
+        return f"{format_size(record.size_bytes or 0)}, SHA-256 and length verified"
 
     def act(self, step: Step, name: str) -> Action:
-        acts: Mapping[str, Action] = {
+        actions: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
             RESTORE_TEST: self.testing(Action(self._drill)),
             COMPARE: self.testing(Action(self._compare)),
         }
-        return acts.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.act(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
-        self.files.create(step_arguments(step, CreateArgs), lambda asked: self._fetched(asked, context))
+        self.files.create(step_arguments(step, CreateArgs), lambda requested: self._fetched(requested, context))
 
     def _drill(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, TempServerArgs)
@@ -104,32 +100,32 @@ class ImageVault(FileRepository):
         record = self.files.existing(args.id)
         image_restore_test.compare(args, record, self.files.file_of(record), context)
 
-    def _fetched(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
-        """From the NameNode with the newest image; from the other one when that fails."""
-        found, problems = offers(self.deployment)
-        if not found:
-            raise Unreachable(f"no NameNode gives an image: {'; '.join(problems)}", where=self.deployment.name)
-        for number, offer in enumerate(found, 1):
+    def _fetched(self, requested: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
+        """Download the newest image, falling back to the other NameNodes."""
+        images, problems = offers(self.deployment)
+        if not images:
+            raise Unreachable(f"no NameNode provides an image: {'; '.join(problems)}", where=self.deployment.name)
+        for number, offer in enumerate(images, 1):
             began = time.monotonic()
-            name = f"{asked.id}{SETTINGS.snapshot_files[0]}"
+            name = f"{requested.id}{SETTINGS.snapshot_files[0]}"
             try:
                 target = f"/imagetransfer?getimage=1&txid={offer.txid}"
-                with connections.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as answer:
-                    told = answer.expect().headers.get("X-MD5-Digest") or offer.md5
-                    parts = at_minimum_rate(answer.pieces(), grace_s=2 * TIMEOUT_S, where=server.where)
-                    watched = checked(parts, told, offer.size_bytes, context.waiting)
+                with connections.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as response:
+                    md5 = response.expect().headers.get("X-MD5-Digest") or offer.md5
+                    parts = at_minimum_rate(response.pieces(), grace_s=2 * TIMEOUT_S, where=server.where)
+                    watched = checked(parts, md5, offer.size_bytes, context.waiting)
                     size, sha256 = self.files.write_file(name, watched)
                 break
             except BdopsError as e:
-                if e.code.startswith("DESTINATION_") or number == len(found):
+                if e.code.startswith("DESTINATION_") or number == len(images):
                     raise
                 context.say(f"{offer.instance.name}: {e.message}")
         context.say(
-            f"{asked.id}: {format_size(size)} of {offer.instance.name}, up to transaction {offer.txid}"
-            + (f"; {offer.ahead_txns} came since" if offer.ahead_txns is not None else "")
+            f"{requested.id}: {format_size(size)} from {offer.instance.name}, up to transaction {offer.txid}"
+            + (f"; {offer.ahead_txns} were written since" if offer.ahead_txns is not None else "")
         )
         return replace(
-            asked,
+            requested,
             status="complete",
             what=("the namespace",),
             taken_at=offer.checkpoint_at,
@@ -138,36 +134,36 @@ class ImageVault(FileRepository):
             state={
                 FILE: name,
                 SHA256: sha256,
-                MD5: told,
+                MD5: md5,
                 "txid": offer.txid,
                 "server": offer.instance.name,
-                MADE_AT: asked.taken_at.isoformat(timespec="seconds"),
+                MADE_AT: requested.taken_at.isoformat(timespec="seconds"),
             },
         )
 
 
 def offers(deployment: Deployment) -> tuple[list[Offer], list[str]]:
-    """The newest image of each NameNode, the newest of all first; and what those said that gave none."""
-    found, problems = [], []
+    """Return each NameNode's newest image, newest first, and the errors of the NameNodes that provided none."""
+    images, problems = [], []
     for instance in deployment.instances:
         if "namenode" not in instance.roles:
             continue
         try:
             with connections.web(instance, timeout_s=TIMEOUT_S) as server:
                 bean, _ = server.bean(FSNAMESYSTEM)
-                with server.stream(LATEST) as answer:
-                    found.append(offer_of(instance, answer.expect().headers, bean))
+                with server.stream(LATEST) as response:
+                    images.append(offer_of(instance, response.expect().headers, bean))
         except BdopsError as e:
             problems.append(f"{instance.name}: {e.message}")
-    return sorted(found, key=lambda o: (-o.txid, o.ahead_txns is None, o.instance.name)), problems
+    return sorted(images, key=lambda o: (-o.txid, o.ahead_txns is None, o.instance.name)), problems
 
 
 def offer_of(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, object]) -> Offer:
-    """What a NameNode's answer says of its image. Raises Unreachable when that is not what a NameNode says."""
+    """Parse a NameNode's description of its image. Raises Unreachable if the headers are missing."""
     name = _NAME.search(headers.get("X-Image-Edits-Name") or "")
     md5 = headers.get("X-MD5-Digest")
     if name is None or md5 is None:
-        raise Unreachable("the answer has no image's name and MD5", where=instance.name, code="HDFS_NO_IMAGE")
+        raise Unreachable("the response has no image name or MD5", where=instance.name, code="HDFS_NO_IMAGE")
     txid, length = int(name[1]), headers.get("Content-Length")
     written = bean.get("LastWrittenTransactionId")
     checkpoint_ms = bean.get("LastCheckpointTime")
@@ -181,19 +177,23 @@ def offer_of(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, 
     )
 
 
-def checked(parts: Iterable[bytes], md5: str, size_bytes: int | None, tell: Callable[[str], None]) -> Iterator[bytes]:
-    """The bytes of an image as they come. Raises OperationFailed at the end when they are not what was promised."""
+def checked(
+    parts: Iterable[bytes], md5: str, size_bytes: int | None, on_progress: Callable[[str], None]
+) -> Iterator[bytes]:
+    """Pass an image's bytes through, and raise OperationFailed at the end if their MD5 or format is wrong."""
     digest = hashlib.md5(usedforsecurity=False)
     ends = Ends()
     for part in parts:
         digest.update(part)
         ends.add(part)
         yield part
-        tell(f"the image: {format_size(ends.size_bytes)}" + (f" of {format_size(size_bytes)}" if size_bytes else ""))
+        on_progress(
+            f"the image: {format_size(ends.size_bytes)}" + (f" of {format_size(size_bytes)}" if size_bytes else "")
+        )
     if digest.hexdigest() != md5:
         raise OperationFailed(
-            f"the image that came is not the one that was sent: its MD5 is {digest.hexdigest()}, not {md5}",
-            hint="fetch it again; if it stays so, look at the NameNode's disk",
+            f"the downloaded image is damaged: its MD5 is {digest.hexdigest()}, not {md5}",
+            hint="Download it again. If that fails too, check the NameNode's disk.",
             code="IMAGE_DAMAGED",
         )
     ends.check()
@@ -201,7 +201,7 @@ def checked(parts: Iterable[bytes], md5: str, size_bytes: int | None, tell: Call
 
 @dataclass(slots=True)
 class Ends:
-    """How a file that comes in parts begins and ends."""
+    """The first and last bytes of a file that arrives in parts."""
 
     first: bytes = b""
     last: bytes = b""
@@ -213,7 +213,7 @@ class Ends:
         self.last = (self.last + part[-4:])[-4:]
 
     def check(self) -> None:
-        """Raises OperationFailed (BACKUP_DAMAGED) when they are not those of an image."""
+        """Raise OperationFailed (BACKUP_DAMAGED) unless they are those of an image."""
         length = struct.unpack(">i", self.last)[0] if len(self.last) == 4 else -1
         if self.first[: len(MAGIC)] != MAGIC or not 0 < length <= self.size_bytes - len(MAGIC) - 4:
-            raise OperationFailed("it is no image of a NameNode, or a part of one", code="BACKUP_DAMAGED")
+            raise OperationFailed("it is not a complete NameNode image", code="BACKUP_DAMAGED")

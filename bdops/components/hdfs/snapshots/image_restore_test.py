@@ -1,7 +1,7 @@
-"""A throw-away NameNode on this machine that loads an image: the proof that the namespace can be had from it.
+"""Test an image by loading it into a temporary NameNode on this machine.
 
-It listens on the loopback address alone and stays in safe mode, for no DataNode ever reports to it: nothing is
-deleted or replicated. It reads the image in its place, by a link, checks its MD5 itself, and is asked how much it has.
+The NameNode listens only on the loopback address and never leaves safe mode, so it deletes and replicates nothing. It
+reads the image through a symbolic link and verifies its MD5. Its counts are then compared with the image.
 """
 
 from __future__ import annotations
@@ -39,16 +39,14 @@ LOADED_BYTES_PER_S = 4 << 20
 CALL_S = 30.0
 SMALLEST_HEAP_MB = 192
 HEAP_PER_BYTE = 8
-"""An inode takes some 500 bytes of memory with its blocks, and some 80 in the image."""
+"""An inode and its blocks take about 500 bytes of heap, and about 80 bytes in the image."""
 HEADER_BYTES = 1 << 16
 AUDIT = "org.apache.hadoop.hdfs.server.namenode.FSNamesystem.audit"
-"""The logger of who has asked for what."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImageFacts:
-    """What an image says of itself. `inodes`: how many files and directories are in it (None: packed in a way that
-    is not read here)."""
+    """An image's own metadata. `inodes` counts files and directories, and is None for an unsupported codec."""
 
     layout: int
     namespace_id: int
@@ -56,13 +54,10 @@ class ImageFacts:
     inodes: int | None
 
 
-# -- the image -----------------------------------------------------------------------------------------------------
-
-
 def image_facts(file: BinaryIO) -> ImageFacts:
-    """Read the summary at the end of an image, and the heads of two sections. Raises OperationFailed (BACKUP_DAMAGED).
+    """Read an image's summary and the heads of two sections. Raises OperationFailed (BACKUP_DAMAGED).
 
-    FSImageFormatProtobuf: the last four bytes are the length of the summary before them, which begins with its own.
+    The last four bytes are the length of the length-prefixed summary before them (FSImageFormatProtobuf).
     """
     try:
         end = file.seek(-4, 2)
@@ -74,7 +69,7 @@ def image_facts(file: BinaryIO) -> ImageFacts:
         system = pb.NameSystemSection.FromString(known["NS_INFO"]) if "NS_INFO" in known else None
         inodes = pb.INodeSection.FromString(known["INODE"]).numInodes if "INODE" in known else None
     except (ValueError, OverflowError, OSError, struct.error, IndexError, zlib.error, DecodeError) as e:
-        raise OperationFailed(f"it is no image of a NameNode, or a part of one: {e}", code="BACKUP_DAMAGED") from None
+        raise OperationFailed(f"it is not a complete NameNode image: {e}", code="BACKUP_DAMAGED") from None
     return ImageFacts(
         layout=struct.unpack(">i", struct.pack(">I", summary.layoutVersion))[0],
         namespace_id=system.namespaceId if system else 1,
@@ -84,7 +79,7 @@ def image_facts(file: BinaryIO) -> ImageFacts:
 
 
 def _head(file: BinaryIO, section: pb.FileSummary.Section, codec: str) -> bytes | None:
-    """The first bytes of a section, unpacked where it is packed by zlib or gzip; None where by something else."""
+    """Return the first bytes of a section, decompressed. Return None for codecs other than zlib and gzip."""
     file.seek(section.offset)
     packed = file.read(min(section.length, HEADER_BYTES))
     if not codec:
@@ -95,7 +90,7 @@ def _head(file: BinaryIO, section: pb.FileSummary.Section, codec: str) -> bytes 
 
 
 def _delimited(data: bytes) -> bytes:
-    """The message behind its length, which is a varint. Raises IndexError."""
+    """Return the message that follows a varint length. Raises IndexError."""
     size = shift = at = 0
     while True:
         byte = data[at]
@@ -105,12 +100,9 @@ def _delimited(data: bytes) -> bytes:
             return data[at : at + size]
 
 
-# -- the server ----------------------------------------------------------------------------------------------------
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """Where it listens, and as whom it is asked."""
+    """The ports of the temporary NameNode, and the user for its calls."""
 
     rpc_port: int
     http_port: int
@@ -124,9 +116,9 @@ class Server:
 
 
 def start(args: TempServerArgs, record: SnapshotRecord, file: Path, user: str, context: ActionContext) -> None:
-    """Start it, unless it runs, and wait until it has loaded the image.
+    """Start the NameNode unless it runs, and wait until it has loaded the image.
 
-    Raises OperationFailed with the end of its log, ConfigError without a Java, or with too little memory.
+    Raises OperationFailed with the end of its log, or ConfigError without Java or enough memory.
     """
     folder = Path(args.folder)
     if not temp_server.processes(folder):
@@ -136,9 +128,9 @@ def start(args: TempServerArgs, record: SnapshotRecord, file: Path, user: str, c
         folder,
         lambda: serves(folder),
         context,
-        what="the throw-away NameNode",
+        what="the temporary NameNode",
         timeout_s=START_S + (record.size_bytes or 0) / LOADED_BYTES_PER_S,
-        hint="`hadoop_home` of the hdfs settings names another Hadoop, as new as the cluster's",
+        hint="Set hadoop_home of hdfs in the inventory to a Hadoop that is as new as the cluster's.",
     )
 
 
@@ -157,14 +149,14 @@ def serves(folder: Path) -> bool:
 
 
 def _prepared(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: Path, user: str) -> list[str]:
-    """The folder with all that it needs; its command line."""
+    """Create the NameNode's directory and configuration, and return its command line."""
     server = Server(rpc_port=temp_server.free_port(), http_port=temp_server.free_port(), user=user)
     heap_mb = SMALLEST_HEAP_MB + HEAP_PER_BYTE * (record.size_bytes or 0) // 2**20
     if (free_mb := _free_mb()) is not None and heap_mb > free_mb:
         raise ConfigError(
-            f"a NameNode for an image of {format_size(record.size_bytes or 0)} takes some {heap_mb} MB of memory, and "
+            f"a NameNode for an image of {format_size(record.size_bytes or 0)} needs about {heap_mb} MB of memory, but "
             f"{free_mb} MB are free here",
-            hint="drill it on a larger machine: the image and its record are all that is needed there",
+            hint="Test it on a larger machine, which needs only the image and its record.",
             code="NO_ROOM_HERE",
         )
     current, name = folder / "name" / "current", f"fsimage_{record.state['txid']:019}"
@@ -183,7 +175,7 @@ def _prepared(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: 
         kept = {"rpc_port": server.rpc_port, "http_port": server.http_port, "user": user}
         (folder / SETTINGS_FILE).write_text(json.dumps(kept))
     except OSError as e:
-        raise ConfigError(f"a throw-away NameNode cannot be prepared: {e.strerror or e}", where=str(folder)) from None
+        raise ConfigError(f"a temporary NameNode cannot be prepared: {e.strerror or e}", where=str(folder)) from None
     return [
         args.java,
         f"-Xmx{heap_mb}m",
@@ -200,7 +192,7 @@ def _prepared(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: 
 
 
 def _version(facts: ImageFacts) -> str:
-    """What says of a name directory whose it is. The cluster's own ids are not in an image, and not needed."""
+    """Return the VERSION file of the name directory. An image lacks the cluster's IDs, which are not needed."""
     values = {
         "namespaceID": facts.namespace_id,
         "clusterID": "CID-bdops-drill",
@@ -220,7 +212,7 @@ def _site(folder: Path, server: Server) -> dict[str, str]:
         "dfs.namenode.rpc-address": f"{LOCALHOST}:{server.rpc_port}",
         "dfs.namenode.http-address": f"{LOCALHOST}:{server.http_port}",
         "dfs.namenode.rpc-bind-host": LOCALHOST,
-        # More than all blocks, and DataNodes that it has not: it never leaves safe mode by itself.
+        # These thresholds cannot be met, so the NameNode never leaves safe mode.
         "dfs.namenode.safemode.threshold-pct": "1.5",
         "dfs.namenode.safemode.min.datanodes": "1",
         "dfs.namenode.handler.count": "2",
@@ -242,14 +234,11 @@ def _load(folder: Path) -> Server | None:
         return None
 
 
-# -- the comparison ------------------------------------------------------------------------------------------------
-
-
 def compare(args: TempServerArgs, record: SnapshotRecord, file: Path, context: ActionContext) -> None:
-    """What it has loaded against the image and its record. Raises OperationFailed (DRILL_DIFFERS)."""
+    """Compare what the NameNode has loaded with the image and its record. Raises OperationFailed (DRILL_DIFFERS)."""
     server = _load(Path(args.folder))
     if server is None:
-        raise OperationFailed("the throw-away NameNode is gone", where=args.folder)
+        raise OperationFailed("the temporary NameNode is gone", where=args.folder)
     try:
         with file.open("rb") as source:
             facts = image_facts(source)
@@ -266,22 +255,22 @@ def compare(args: TempServerArgs, record: SnapshotRecord, file: Path, context: A
     wrong = [f"{k}: {loaded[k]} instead of {v}" for k, v in wanted.items() if v is not None and loaded[k] != v]
     if wrong:
         raise OperationFailed(
-            f"what a NameNode loads from it differs: {'; '.join(wrong)}", where=record.id, code="DRILL_DIFFERS"
+            f"the loaded namespace differs from the image: {'; '.join(wrong)}", where=record.id, code="DRILL_DIFFERS"
         )
     namenode = server.namenode()
     try:
-        whole = calls.summary_of(namenode, "/")
+        summary = calls.summary_of(namenode, "/")
     finally:
         namenode.close()
     context.say(
-        f"a throw-away NameNode has loaded it: {loaded['files and directories']:,} files and directories as the image "
-        f"says, {counts.get('BlocksTotal'):,} blocks, up to transaction {record.state['txid']}; walked through: "
-        f"{whole.files:,} files, {format_size(whole.size_bytes)}"
+        f"a temporary NameNode loaded it: {loaded['files and directories']:,} files and directories as "
+        f"expected, {counts.get('BlocksTotal'):,} blocks, up to transaction {record.state['txid']}; content summary: "
+        f"{summary.files:,} files, {format_size(summary.size_bytes)}"
     )
 
 
 def _checkpoint(info: Mapping[str, Any]) -> int | None:
-    """The transaction of the image that it has loaded, as it says itself."""
+    """Return the transaction of the image that the NameNode has loaded."""
     try:
         return int(json.loads(str(info.get("JournalTransactionInfo")))["MostRecentCheckpointTxId"])
     except (ValueError, KeyError, TypeError):

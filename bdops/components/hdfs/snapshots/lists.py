@@ -1,4 +1,4 @@
-"""What there is to see of snapshots: data in, reports out. Pure; tables are as lazy as their rows."""
+"""The reports of the snapshot commands. Their tables stream."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _TOTALS = (Column("kind", "change"), Column("changes"), Column("size_bytes", "si
 
 
 def difference(changes: Iterable[Change], *, listed: bool = True) -> Report:
-    """The changes as they come (or none of them), then how many there were of each kind."""
+    """List the changes, unless `listed` is false, and then their totals by kind."""
     totals = Totals()
 
     def counted() -> Iterator[dict[str, Any]]:
@@ -59,26 +59,26 @@ def difference(changes: Iterable[Change], *, listed: bool = True) -> Report:
 
 
 def directories(roots: Iterable[SnapshotRoot]) -> Report:
-    """The directories of which snapshots may be made."""
+    """List the snapshottable directories."""
     rows = [
         {"directory": r.path, "snapshots": r.snapshots, "limit": r.limit, "used": r.snapshots / max(1, r.limit)}
         for r in roots
     ]
     return Report(
-        summary=f"snapshots may be made of {plural(len(rows), 'directory', 'directories')}",
+        summary=f"{plural(len(rows), 'snapshottable directory', 'snapshottable directories')}",
         tables=(Table(name="directories", columns=_DIRECTORIES, rows=rows, empty="none"),),
     )
 
 
 def not_restored(plan: RestorePlan, snapshot: str) -> Report:
-    """Why nothing is restored: nothing is missing, or a person has to run the commands on a host of the cluster."""
+    """Explain why nothing was restored: nothing is missing, or the commands must be run manually."""
     if plan.no_host is None:
-        return Report(summary="nothing of it is missing", facts={"differ": plan.differing})
+        return Report(summary="nothing is missing", facts={"differ": plan.differing})
     rows = [{"command": line} for line in plan.commands]
-    hint = "run these on a host of the cluster, then the same again with --compare"
+    hint = "Run these commands on a cluster host, then repeat this one with --compare"
     return Report(
         status="failed",
         facts={"snapshot": snapshot, "pieces": plan.pieces, "size_bytes": plan.size_bytes},
         tables=(Table(name="commands", columns=(Column("command"),), rows=rows, empty="nothing is missing"),),
-        summary=f"nothing was restored: {plan.no_host}; {hint} (`hadoop_command` in the inventory names it)",
+        summary=f"nothing was restored: {plan.no_host} (see `hadoop_command` in the inventory). {hint}",
     )

@@ -134,5 +134,5 @@ def set_acl(namenode: NameNode, path: str, entries: tuple[AclEntry, ...]) -> Non
 
 def _read_acl(namenode: NameNode, path: str) -> tuple[AclEntry, ...]:
     request = pb.GetAclStatusRequestProto(src=path)
-    answer = namenode.connection.call(CLIENT, "getAclStatus", request, pb.GetAclStatusResponseProto)
-    return tuple(AclEntry(bool(e.scope), e.type, e.name, e.permissions) for e in answer.result.entries)
+    response = namenode.connection.call(CLIENT, "getAclStatus", request, pb.GetAclStatusResponseProto)
+    return tuple(AclEntry(bool(e.scope), e.type, e.name, e.permissions) for e in response.result.entries)

@@ -1,4 +1,4 @@
-"""What of a snapshot is not there any more, and what is there and differs: both trees side by side, page by page."""
+"""Compare a snapshot with the live directory, page by page, to find what is missing and what differs."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ MAX_MISSING = 20_000
 NAMED = 20
 
 Entries = Callable[[str], Iterator[tuple[bytes, Entry]]]
-"""A directory's entries by its path, in the order of the bytes of their names."""
+"""A function that yields a directory's entries in the byte order of their names."""
 
 
 @dataclass(slots=True)
 class Missing:
-    """`lost` are the topmost paths (relative, "" for all of it) that are not there any more, each with what it was.
+    """The result of a comparison. `lost` are the topmost missing paths (relative; "" for everything) and their entries.
 
-    `differing` counts those that are there and are not the same; the first ones are named, and all that were `wanted`.
+    `differing` counts the paths that exist but differ. The first are `named`, and the requested ones are in `wanted`.
     """
 
     lost: list[tuple[str, Entry]] = field(default_factory=list)
@@ -29,50 +29,49 @@ class Missing:
     wanted: dict[str, Entry] = field(default_factory=dict)
 
 
-def missing(ours: Entries, theirs: Entries, wanted: frozenset[str] = frozenset()) -> Missing:
-    """What the directory of a snapshot has and the live one has not. In memory is what is missing, and a page of each.
+def missing(snapshot: Entries, live: Entries, wanted: frozenset[str] = frozenset()) -> Missing:
+    """Find what the snapshot has and the live directory lacks.
 
-    `wanted` are relative paths of files that are to be found even where the live one differs. Two files are the same
-    when inode, length and time of modification are; a copy with the length and time of its original counts as well.
-    Raises UsageError when too much is missing for it to be brought back piece by piece.
+    `wanted` are relative paths of files to return even if a different live file exists. Raises UsageError when too much
+    is missing to restore it piece by piece.
     """
-    found = Missing()
+    result = Missing()
     folders = [""]
     while folders:
         folder = folders.pop()
-        for name, ours_entry, theirs_entry in _both(ours(folder), theirs(folder)):
+        for name, saved, current in _both(snapshot(folder), live(folder)):
             path = f"{folder}/{name.decode('utf-8', 'replace')}".lstrip("/")
-            if theirs_entry is None:
-                found.lost.append((path, ours_entry))
-                if len(found.lost) > MAX_MISSING:
+            if current is None:
+                result.lost.append((path, saved))
+                if len(result.lost) > MAX_MISSING:
                     raise UsageError(
                         f"more than {MAX_MISSING:,} files and directories are missing",
-                        hint="restore beside (--to DIR) and rename, or name a smaller --path",
+                        hint="Restore to a new directory with --to DIR and rename it, or select a smaller --path.",
                     )
-            elif ours_entry.kind == theirs_entry.kind == "dir":
+            elif saved.kind == current.kind == "dir":
                 folders.append(path)
-            elif is_same(ours_entry, theirs_entry):
-                found.same += 1
+            elif is_same(saved, current):
+                result.same += 1
             else:
-                found.differing += 1
-                if path in wanted and ours_entry.kind == theirs_entry.kind == "file":
-                    found.wanted[path] = ours_entry
-                elif len(found.named) < NAMED:
-                    found.named.append(path)
-    return found
+                result.differing += 1
+                if path in wanted and saved.kind == current.kind == "file":
+                    result.wanted[path] = saved
+                elif len(result.named) < NAMED:
+                    result.named.append(path)
+    return result
 
 
-def is_same(ours: Entry, theirs: Entry) -> bool:
-    """Whether a live file is the one that is in the snapshot, or a copy of it that kept its time. Pure."""
-    return (ours.kind, ours.size_bytes, ours.modified_ms) == (theirs.kind, theirs.size_bytes, theirs.modified_ms)
+def is_same(snapshot: Entry, live: Entry) -> bool:
+    """Return whether a live file is the snapshot's file, or a copy with the same length and modification time."""
+    return (snapshot.kind, snapshot.size_bytes, snapshot.modified_ms) == (live.kind, live.size_bytes, live.modified_ms)
 
 
 def _both(
-    ours: Iterator[tuple[bytes, Entry]], theirs: Iterator[tuple[bytes, Entry]]
+    snapshot: Iterator[tuple[bytes, Entry]], live: Iterator[tuple[bytes, Entry]]
 ) -> Iterator[tuple[bytes, Entry, Entry | None]]:
-    """Each of our entries with the other side's of the same name."""
-    other = next(theirs, None)
-    for name, entry in ours:
+    """Pair each snapshot entry with the live entry of the same name."""
+    other = next(live, None)
+    for name, entry in snapshot:
         while other is not None and other[0] < name:
-            other = next(theirs, None)
+            other = next(live, None)
         yield name, entry, other[1] if other is not None and other[0] == name else None

@@ -1,7 +1,4 @@
-"""What is done with snapshots of HDFS: how one is found, renamed, needed, proved; and what a restore of a path is.
-
-A path comes beside, to a new place, or back into place, where something of it is missing.
-"""
+"""Plan the snapshot commands: allow, rename, mark, test, and restore to a new path or in place."""
 
 from __future__ import annotations
 
@@ -41,73 +38,73 @@ ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-renam
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OfDirectory:
-    """What a step is told that lets snapshots be made of the directory `destination`, or no more."""
+    """The stored arguments of a step that allows or disallows snapshots of `destination`."""
 
     destination: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Renaming(SnapshotArgs):
-    """What a step is told that renames a snapshot."""
+    """The stored arguments of a step that renames a snapshot."""
 
     to: str
 
 
-def of_directory(vault: Repository) -> HdfsVault:
-    """The snapshots of a directory. Raises UsageError for images: `image` fetches these, and NameNodes restore them."""
-    if not isinstance(vault, HdfsVault):
+def of_directory(repository: Repository) -> HdfsVault:
+    """Return the repository if it holds directory snapshots. Raises UsageError for images."""
+    if not isinstance(repository, HdfsVault):
         raise UsageError(
-            f"{vault.destination} has images of the NameNode, and no snapshots of a directory",
-            hint="--destination DIR, a directory in HDFS",
+            f"{repository.destination} holds NameNode images, not directory snapshots",
+            hint="Name an HDFS directory with --destination DIR.",
         )
-    return vault
+    return repository
 
 
 def checked_name(name: str) -> str:
-    """A name that HDFS takes for a snapshot. Raises UsageError for another."""
+    """Return the name if HDFS accepts it for a snapshot. Raises UsageError otherwise."""
     if not name or "/" in name or ":" in name or name in (".", "..", ".snapshot"):
-        raise UsageError(f"{name!r} cannot be the name of a snapshot: no / and no : in it")
+        raise UsageError(f"{name!r} is not a valid snapshot name; it must not contain / or :")
     return name
 
 
 def checked_directory(directory: str) -> str:
-    """A full path. Raises UsageError for another."""
+    """Return the normalized path. Raises UsageError unless it is absolute."""
     if not directory.startswith("/"):
-        raise UsageError(f"{directory} is no full path in HDFS", hint=f"/{directory}")
+        raise UsageError(f"{directory} is not an absolute HDFS path", hint=f"Use /{directory}.")
     return directory.rstrip("/") or "/"
 
 
-def change_directory(vault: Repository, act: str) -> Proposal:
-    """Allow snapshots of a directory, or no more. Raises Refused when it is not there."""
-    found = of_directory(vault)
-    entry = found.service.on_active(lambda n: calls.entry_of(n, found.destination))
+def change_directory(repository: Repository, action: str) -> Proposal:
+    """Plan to allow or disallow snapshots of a directory. Raises Refused if it does not exist."""
+    directory = of_directory(repository)
+    entry = directory.service.on_active(lambda n: calls.entry_of(n, directory.destination))
     if entry is None or entry.kind != "dir":
-        raise Refused(f"there is no directory {found.destination} in HDFS", code="HDFS_NO_SUCH_PATH")
-    if act == DISALLOW:
-        found.service.on_active(lambda n: trash_root.require_empty(n, found.destination))
-    note = "snapshots may be made" if act == ALLOW else "no snapshots may be made any more"
-    args = as_json(OfDirectory(destination=found.destination))
-    return Proposal((Target(name=found.destination, acts=(act,), role="backup", note=note, args=args),))
+        raise Refused(f"there is no directory {directory.destination} in HDFS", code="HDFS_NO_SUCH_PATH")
+    if action == DISALLOW:
+        directory.service.on_active(lambda n: trash_root.require_empty(n, directory.destination))
+    note = "becomes snapshottable" if action == ALLOW else "is no longer snapshottable"
+    args = as_json(OfDirectory(destination=directory.destination))
+    return Proposal((Target(name=directory.destination, acts=(action,), role="backup", note=note, args=args),))
 
 
-def renaming(vault: Repository, snapshot: str, to: str) -> Proposal:
-    """Rename a snapshot. Raises Refused when there is one of the new name."""
-    known = of_directory(vault).records()
+def renaming(repository: Repository, snapshot: str, to: str) -> Proposal:
+    """Plan to rename a snapshot. Raises Refused if the new name is in use."""
+    known = of_directory(repository).records()
     record = find_good(known, snapshot)
     require_new(known, to)
-    args = as_json(Renaming(id=record.id, to=checked_name(to), destination=vault.destination))
+    args = as_json(Renaming(id=record.id, to=checked_name(to), destination=repository.destination))
     return Proposal((Target(name=record.id, acts=(RENAME,), role="backup", note=f"-> {to}", args=args),))
 
 
-def needing(vault: Repository, snapshot: str, by: str | None) -> Proposal:
-    """Note that something needs a snapshot, or (None) that nothing does any more."""
-    record = find_record(of_directory(vault).records(), snapshot)
+def needing(repository: Repository, snapshot: str, by: str | None) -> Proposal:
+    """Plan to mark a snapshot as needed, or to remove the mark if `by` is None."""
+    record = find_record(of_directory(repository).records(), snapshot)
     mark = {"kind": "needed", **({"why": by} if by else {})}
-    return Proposal((mark_target(record, mark, f"needed: {by}" if by else "not needed any more"),))
+    return Proposal((mark_target(record, mark, f"needed: {by}" if by else "no longer needed"),))
 
 
 def drill(
-    vault: HdfsVault | ImageVault,
+    repository: HdfsVault | ImageVault,
     snapshot: str | None,
     at: datetime,
     *,
@@ -115,57 +112,57 @@ def drill(
     size_bytes: int,
     server: Callable[[SnapshotRecord], TempServerArgs],
 ) -> Proposal:
-    """Restore a sample of files beside the data and compare; have an image loaded by a NameNode on this machine.
-
-    `server` gives what that NameNode needs.
-    """
-    record = find_good(vault.records(), snapshot)
-    if isinstance(vault, ImageVault):
-        note = "a throw-away NameNode loads it, is asked, removed"
+    """Plan a restore test: sample files for a directory snapshot, or a temporary NameNode (`server`) for an image."""
+    record = find_good(repository.records(), snapshot)
+    if isinstance(repository, ImageVault):
+        note = "a temporary NameNode loads it, and is removed"
         return Proposal((restore_test_target(record, server(record), note, at, "loaded by a NameNode"),))
     stamp = f"{at:%Y%m%d%H%M%S}-{record.state['snapshot_id']}"
-    folder = f"{vault.notes_path}/drills/{stamp}"
+    folder = f"{repository.notes_path}/drills/{stamp}"
     seed = str(record.state["snapshot_id"])  # A repeated test reads the files that failed.
     args = FileDrill(
         id=record.id, destination=record.destination, files=files, size_bytes=size_bytes, seed=seed, folder=folder
     )
     reads_all = record.state.get("files", files + 1) <= files and (record.size_bytes or 0) <= size_bytes
     limits = () if reads_all else (f"a sample of {files} files and {size_bytes} bytes",)
-    note = f"{files} files restored beside, compared, removed"
+    note = f"{files} files are restored to a temporary directory, compared and removed"
     return Proposal((restore_test_target(record, args, note, at, limits=limits),))
 
 
-def changes_since(vault: Repository, older: str, newer: str | None, *, sized: bool) -> Iterator[Change]:
-    """What changed from one snapshot to a later one, or (None) until now. Raises UsageError for one that is older."""
-    found = of_directory(vault)
-    there = [r for r in found.records() if r.good]
-    first, second = find_record(there, older), find_record(there, newer) if newer else None
+def changes_since(repository: Repository, older: str, newer: str | None, *, sized: bool) -> Iterator[Change]:
+    """Stream the changes from one snapshot to a later one, or to the live directory.
+
+    Raises UsageError if they are reversed.
+    """
+    directory = of_directory(repository)
+    usable = [r for r in directory.records() if r.good]
+    first, second = find_record(usable, older), find_record(usable, newer) if newer else None
     if second and second.taken_at < first.taken_at:
         raise UsageError(
             f"{second.id} is older than {first.id}",
             hint=command("bdops hdfs snapshot diff", second.id, "--to", first.id),
         )
-    return snapshot_changes(found.service, found.destination, first.id, second.id if second else "", sized=sized)
+    return snapshot_changes(
+        directory.service, directory.destination, first.id, second.id if second else "", sized=sized
+    )
 
 
-def verified(vault: HdfsVault | ImageVault, snapshot: str | None) -> Report:
-    """Look at all of a snapshot. Raises OperationFailed when it is damaged, or (of none by name) another one is."""
-    known = vault.records()
+def verified(repository: HdfsVault | ImageVault, snapshot: str | None) -> Report:
+    """Verify a snapshot. Raises OperationFailed if it is damaged, or if none is named and any other one is."""
+    known = repository.records()
     record = find_record(known, snapshot)
-    found = vault.verify(record, UNHURRIED)
+    summary = repository.verify(record, UNHURRIED)
     if snapshot is None and (bad := [r for r in known if not r.good]):
-        raise OperationFailed("; ".join(f"{r.id}: {r.error}" for r in bad), where=vault.destination)
-    return Report(facts={"snapshot": record.id}, summary=found)
-
-
-# -- a restore -----------------------------------------------------------------------------------------------------
+        raise OperationFailed("; ".join(f"{r.id}: {r.error}" for r in bad), where=repository.destination)
+    return Report(facts={"snapshot": record.id}, summary=summary)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wish:
-    """Which path of a snapshot is restored (`inside` its directory, "" is all), and where.
+    """A request to restore the path `inside` a snapshot ("" for everything).
 
-    `to` None: beside the directory. `in_place`: only what is missing, and of what differs the files of `overwrite`.
+    The target is `to`, or by default a directory beside the original. With `in_place`, only missing paths and the files
+    in `overwrite` are restored.
     """
 
     inside: str = ""
@@ -175,46 +172,51 @@ class Wish:
 
     def __post_init__(self) -> None:
         if self.in_place and self.to:
-            raise UsageError("either --to or --in-place")
+            raise UsageError("--to and --in-place exclude each other")
         if self.overwrite and not self.in_place:
-            raise UsageError("--overwrite is for --in-place")
+            raise UsageError("--overwrite needs --in-place")
         if self.to and not self.to.startswith("/"):
-            raise UsageError(f"--to {self.to}: no full path in HDFS", hint=command("--to", f"/{self.to}"))
+            raise UsageError(f"--to {self.to}: not an absolute HDFS path", hint=command("--to", f"/{self.to}"))
 
-    def find(self, vault: HdfsVault, snapshot: str | None) -> SnapshotRecord:
-        """The snapshot of a name, else the newest good one that has the path. Raises UsageError."""
-        return find_good(vault.records(), snapshot, having=self.inside or None, has=lambda r: vault.has(r, self.inside))
+    def find(self, repository: HdfsVault, snapshot: str | None) -> SnapshotRecord:
+        """Return the named snapshot, or else the newest good one that has the path. Raises UsageError."""
+        return find_good(
+            repository.records(), snapshot, having=self.inside or None, has=lambda r: repository.has(r, self.inside)
+        )
 
     def target(self, record: SnapshotRecord) -> str:
-        """The path in HDFS to which it comes."""
+        """Return the HDFS path to restore to."""
         root = record.destination.rstrip("/")
         if self.in_place:
             return f"{root}/{self.inside}".rstrip("/")
         return (self.to or f"{root}-restored/{record.id}/{self.inside}").rstrip("/")
 
 
-def compared(vault: HdfsVault, record: SnapshotRecord, inside: str, target: str, files: int | None) -> Report:
-    """Whether all of a path of a snapshot is at a place: lengths of all, checksums of so many `files`, None: of all.
+def compared(repository: HdfsVault, record: SnapshotRecord, inside: str, target: str, files: int | None) -> Report:
+    """Compare a snapshot path with `target`: all lengths and metadata, and the checksums of `files` files (None for
+    all).
 
-    Raises OperationFailed when it is not, UsageError when the snapshot does not have the path.
+    Raises OperationFailed if they differ, and UsageError if the snapshot lacks the path.
     """
-    source = f"{snapshot_path(vault.destination, record.id)}/{inside}".rstrip("/")
-    service = vault.service
+    source = f"{snapshot_path(repository.destination, record.id)}/{inside}".rstrip("/")
+    service = repository.service
     if service.on_active(lambda n: calls.entry_of(n, source)) is None:
         raise UsageError(f"there is no {inside or '/'} in {record.id}", code="HDFS_NO_SUCH_PATH")
     if service.on_active(lambda n: calls.entry_of(n, target)) is None:
-        raise OperationFailed(f"there is no {target}: nothing was restored", code="HDFS_NO_SUCH_PATH")
-    found = compare_paths(service, vault.web, source, target, files=files, patience=UNHURRIED)
-    if found.different:
-        raise OperationFailed(f"{found}: {'; '.join(found.named)}", where=target, code="RESTORE_DIFFERS")
-    return Report(facts={"snapshot": record.id, "from": source, "to": target}, summary=str(found))
+        raise OperationFailed(f"{target} does not exist, so nothing was restored there", code="HDFS_NO_SUCH_PATH")
+    comparison = compare_paths(service, repository.web, source, target, files=files, patience=UNHURRIED)
+    if comparison.different:
+        raise OperationFailed(f"{comparison}: {'; '.join(comparison.named)}", where=target, code="RESTORE_DIFFERS")
+    return Report(facts={"snapshot": record.id, "from": source, "to": target}, summary=str(comparison))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RestorePlan:
-    """`targets` are empty where nothing is to be done, or (`no_host` says why) no host has Hadoop's program: then the
-    `commands` are for a person. `left` names what is there, differs, and is left as it is; `differing` counts it.
-    `open_files` were open for writing, anywhere in the snapshot, when it was made.
+    """The plan of a restore.
+
+    `targets` is empty if nothing is missing, or if no host has the `hadoop` program. Then `no_host` has the reason, and
+    `commands` must be run manually. `differing` counts the live paths that differ, and `left` names those that are
+    kept. `open_files` were open for writing when the snapshot was created.
     """
 
     source: str
@@ -233,14 +235,14 @@ class RestorePlan:
         notes = []
         if self.left:
             named = ", ".join(self.left)
-            notes.append(f"{self.differing} differ from the snapshot; left as they are: {named} (--overwrite PATH)")
+            notes.append(f"{self.differing} differ from the snapshot and are kept: {named} (--overwrite PATH)")
         if self.open_files and self.pieces:
             notes.append(
                 f"{plural(self.open_files, 'file')} {'was' if self.open_files == 1 else 'were'} open for writing when "
                 "the snapshot was made. Such a file can lack its last bytes there, or have later ones"
             )
         if ".Trash" in self.target.split("/"):
-            notes.append(f"{self.target} is in a trash, which HDFS may empty soon: --to restores it elsewhere")
+            notes.append(f"{self.target} is in a trash, which HDFS may empty soon. Use --to to restore it elsewhere")
         return tuple(notes)
 
     @property
@@ -253,34 +255,34 @@ def plan_restore(
     deployment: Deployment,
     pool: SshPool,
     record: SnapshotRecord,
-    wish: Wish,
-    asked: RequestInfo,
+    request: Wish,
+    request_info: RequestInfo,
     *,
     checksums: int | None,
 ) -> RestorePlan:
-    """The plan for a path of a snapshot. Raises UsageError, and Refused when there is something at its new place."""
-    inside, target = wish.inside, wish.target(record)
-    stamp = f"{asked.at:%Y%m%d-%H%M%S}"
+    """Plan the restore of a snapshot path. Raises UsageError, or Refused if a new target already exists."""
+    inside, target = request.inside, request.target(record)
+    stamp = f"{request_info.at:%Y%m%d-%H%M%S}"
     source = f"{snapshot_path(record.destination, record.id)}/{inside}".rstrip("/")
     entry = service.on_active(lambda n: calls.entry_of(n, source))
     if entry is None:
         raise UsageError(f"there is no {inside or '/'} in {record.id}", code="HDFS_NO_SUCH_PATH")
     differing, left = 0, tuple[str, ...]()
-    if not wish.in_place:
+    if not request.in_place:
         if service.on_active(lambda n: n.exists(target)):
             raise Refused(
-                f"{target} is there already: nothing is restored over what lives",
-                hint="--to another path, --in-place for what is missing, or --compare what is there",
+                f"{target} already exists, and a restore never replaces live data",
+                hint="Use --to with another path, --in-place to restore what is missing, or --compare.",
                 code="HDFS_PATH_EXISTS",
             )
         pieces = [(_parent(target), Item(source=source, name=_name(target)), entry)]
     else:
-        pieces, differing, left = _in_place(service, source, target, entry, _below(wish.overwrite, inside))
+        pieces, differing, left = _in_place(service, source, target, entry, _below(request.overwrite, inside))
     for path in (f"{folder.rstrip('/')}/{item.name}" for folder, item, _ in pieces if item.overwrite):
         service.on_active(partial(require_closed, path=path))
-    found = batches((folder, item) for folder, item, _ in pieces)
+    grouped = batches((folder, item) for folder, item, _ in pieces)
     by_source = {item.source: e for _, item, e in pieces}
-    sizes = [sum(_size(service, i.source, by_source[i.source]) for i in batch.items) for batch in found]
+    sizes = [sum(_size(service, i.source, by_source[i.source]) for i in batch.items) for batch in grouped]
     host, program = find_host(deployment, pool)
     plan = RestorePlan(
         source=source,
@@ -293,13 +295,13 @@ def plan_restore(
     )
     if host is None:
         manual = ManualRestore(deployment.settings, snapshot_path(record.destination, record.id), stamp)
-        commands = service.on_active(lambda n: tuple(manual.commands(n, found, sizes)))
+        commands = service.on_active(lambda n: tuple(manual.commands(n, grouped, sizes)))
         return replace(plan, commands=commands, no_host=program)
-    made = [service.on_active(lambda n, f=b.folder: _topmost_absent(n, f)) for b in found]  # type: ignore[misc]
-    saving = _saving(record, asked) if any(item.overwrite for _, item, _ in pieces) else None
+    made = [service.on_active(lambda n, f=b.folder: _topmost_absent(n, f)) for b in grouped]  # type: ignore[misc]
+    saving = _saving(record, request_info) if any(item.overwrite for _, item, _ in pieces) else None
     targets = copy_targets(
         record,
-        found,
+        grouped,
         sizes,
         made,
         stamp=stamp,
@@ -313,10 +315,10 @@ def plan_restore(
     return replace(plan, targets=targets)
 
 
-def _saving(record: SnapshotRecord, asked: RequestInfo) -> CreateArgs:
+def _saving(record: SnapshotRecord, request_info: RequestInfo) -> CreateArgs:
     reason = pre_restore_reason(record.id)
-    name = asked.dated("before-restore")
-    return CreateArgs(id=name, destination=record.destination, by=asked.by, reason=reason, hold=reason)
+    name = request_info.dated("before-restore")
+    return CreateArgs(id=name, destination=record.destination, by=request_info.by, reason=reason, hold=reason)
 
 
 Piece = tuple[str, Item, Entry]
@@ -325,7 +327,7 @@ Piece = tuple[str, Item, Entry]
 def _in_place(
     service: Nameservice, source: str, target: str, entry: Entry, overwrite: frozenset[str]
 ) -> tuple[list[Piece], int, tuple[str, ...]]:
-    """What is to be brought back below a path that is there, how much of it differs, and what of that is left."""
+    """Return the pieces to restore in place, the number of differing paths, and the names of those that are kept."""
     namenode = service.namenodes[service.active()]
     live = calls.entry_of(namenode, target)
     if live is None:
@@ -337,31 +339,31 @@ def _in_place(
             item = Item(source=source, name=_name(target), overwrite=True, replaces=live.signature)
             return [(_parent(target), item, entry)], 1, ()
         return [], 1, (target,)
-    found = missing(
+    comparison = missing(
         lambda folder: calls.entries_of(namenode, f"{source}/{folder}".rstrip("/")),
         lambda folder: calls.entries_of(namenode, f"{target}/{folder}".rstrip("/")),
         overwrite,
     )
-    if unknown := overwrite - found.wanted.keys():
+    if unknown := overwrite - comparison.wanted.keys():
         raise UsageError(
-            f"--overwrite {', '.join(sorted(unknown))}: no file that is there and differs from the snapshot's",
-            hint="paths below the directory, as they are listed",
+            f"--overwrite {', '.join(sorted(unknown))}: not an existing file that differs from the snapshot",
+            hint="Give paths relative to the directory, as they are listed.",
         )
 
-    def piece(path: str, one: Entry, *, over: bool) -> Piece:
+    def piece(path: str, saved: Entry, *, over: bool) -> Piece:
         full = f"{target}/{path}"
         item = Item(source=f"{source}/{path}", name=_name(path))
         if over and (old := calls.entry_of(namenode, full)):
             item = replace(item, overwrite=True, replaces=old.signature)
-        return _parent(full), item, one
+        return _parent(full), item, saved
 
-    pieces = [piece(path, one, over=False) for path, one in found.lost]
-    pieces += [piece(path, one, over=True) for path, one in found.wanted.items()]
-    return pieces, found.differing, tuple(found.named)
+    pieces = [piece(path, saved, over=False) for path, saved in comparison.lost]
+    pieces += [piece(path, saved, over=True) for path, saved in comparison.wanted.items()]
+    return pieces, comparison.differing, tuple(comparison.named)
 
 
 def _below(paths: Collection[str], inside: str) -> frozenset[str]:
-    """Paths below the directory, as they are below a path in it. Raises UsageError for one that is not."""
+    """Make paths relative to `inside`. Raises UsageError for a path outside it."""
     below = set()
     for path in paths:
         clean = path.strip("/")
@@ -378,7 +380,7 @@ def _size(service: Nameservice, path: str, entry: Entry) -> int:
 
 
 def _topmost_absent(namenode: NameNode, folder: str) -> str | None:
-    """The highest directory that a copy into a folder has to make; None when the folder is there."""
+    """Return the topmost directory that must be created for `folder`, or None if it exists."""
     absent = None
     while folder and not namenode.exists(folder):
         absent, folder = folder, folder.rpartition("/")[0]

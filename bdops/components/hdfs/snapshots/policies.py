@@ -63,8 +63,8 @@ def _quota_requests(namenode: NameNode, source: str, path: str) -> Iterator[poli
     names, space = min(usage.quota, DONT_SET), min(usage.spaceQuota, DONT_SET)
     if (names, space) != (DONT_SET, DONT_SET):
         yield policies.SetQuotaRequestProto(path=path, namespaceQuota=names, storagespaceQuota=space)
-    for one in usage.typeQuotaInfos.typeQuotaInfo:
-        if one.quota < DONT_SET:
+    for type_quota in usage.typeQuotaInfos.typeQuotaInfo:
+        if type_quota.quota < DONT_SET:
             yield policies.SetQuotaRequestProto(
-                path=path, namespaceQuota=DONT_SET, storagespaceQuota=one.quota, storageType=one.type
+                path=path, namespaceQuota=DONT_SET, storagespaceQuota=type_quota.quota, storageType=type_quota.type
             )

@@ -1,4 +1,4 @@
-"""One directory's snapshots as a vault: the acts of jobs that make, delete, mark and prove them."""
+"""The snapshots of one directory as a repository, with the actions that create, delete, mark and test them."""
 
 from __future__ import annotations
 
@@ -46,34 +46,32 @@ from bdops.snapshots.targets import require_as_planned
 from bdops.transport.hadoop.rpc import RemoteError
 
 LIMIT_NEAR = 0.9
-"""So full a directory is warned about: past its limit no snapshot can be made."""
+"""A warning is printed from this fraction of the snapshot limit on."""
 MAX_ENTRIES, MAX_NOTE_BYTES = 1000, 15_000
 """An extended attribute has at most 16,384 bytes (dfs.namenode.fs-limits.max-xattr-size)."""
 OPEN_FILES = 1000
-"""How many files that are being written are counted."""
+"""At most this many open files are counted."""
 
 
 @dataclass
 class HdfsVault:
-    """The snapshots of the directory `destination`. `notes_path` is where in HDFS bdops keeps its notes."""
+    """The snapshots of the directory `destination`. `notes_path` is the HDFS directory of the catalogue."""
 
     destination: str
     service: Nameservice
     web: WebFiles
     notes_path: str
 
-    # -- reading -----------------------------------------------------------------------------------------------
-
     def root(self) -> SnapshotRoot:
-        """The directory. Raises OperationFailed when no snapshots of it may be made."""
-        found = self.service.on_active(calls.snapshot_roots)
-        for root in found:
+        """Return the directory. Raises OperationFailed if it is not snapshottable."""
+        roots = self.service.on_active(calls.snapshot_roots)
+        for root in roots:
             if root.path == self.destination:
                 return root
         raise OperationFailed(
-            f"no snapshots may be made of {self.destination}",
+            f"{self.destination} is not snapshottable",
             where=self.destination,
-            hint=f"Allow them with `{command('bdops hdfs snapshot allow', self.destination)}`.",
+            hint=f"Allow snapshots with `{command('bdops hdfs snapshot allow', self.destination)}`.",
             code="HDFS_NOT_SNAPSHOTTABLE",
         )
 
@@ -103,8 +101,8 @@ class HdfsVault:
             Measurement(f"directory {name}", "files", count, part=True, refilled=name in refilled)
             for name, count in (children or {}).items()
         )
-        whole = Measurement(self.destination, "files", files, refilled="" in refilled)
-        measures = (whole, Measurement(self.destination, "bytes", size), *parts)
+        total = Measurement(self.destination, "files", files, refilled="" in refilled)
+        measures = (total, Measurement(self.destination, "bytes", size), *parts)
         return Measurements(measures, lists_all=None if children is None else "directory ")
 
     def _refilled(self, root: SnapshotRoot, name: str) -> list[str]:
@@ -131,7 +129,7 @@ class HdfsVault:
         return self.service.on_active(count)
 
     def confirm(self, record: SnapshotRecord) -> None:
-        """Look at every block only if the NameNode knows of a file that has lost one."""
+        """Check every block of the snapshot, but only if the NameNode knows of a file that has lost one."""
         path = calls.snapshot_path(self.destination, record.id)
         if self.service.on_active(lambda n: n.exists(path) and next(n.corrupt_files(), None) is None):
             return
@@ -149,14 +147,14 @@ class HdfsVault:
         root = self.root()
         snapshot = self._find(root, id)
         if snapshot is None:
-            raise OperationFailed(f"there is no snapshot {id} any more", where=root.path)
+            raise OperationFailed(f"the snapshot {id} no longer exists", where=root.path)
         self.service.on_active(lambda n: self._catalogue(root).mark(n, snapshot, mark))
 
     def deletion_order_constraint(self) -> str | None:
         return why_oldest_alone(self.web.versions())
 
     def has(self, record: SnapshotRecord, inside: str) -> bool:
-        """Whether there is such a path in a snapshot."""
+        """Return whether the snapshot contains the path."""
         path = f"{calls.snapshot_path(self.destination, record.id)}/{inside}"
         return self.service.on_active(lambda n: n.exists(path))
 
@@ -168,17 +166,18 @@ class HdfsVault:
         return self.service.on_active(read)
 
     def verify(self, record: SnapshotRecord, patience: Patience) -> str:
-        """Look at the blocks of every file; in words what was found. Raises OperationFailed when one is lost."""
+        """Check the blocks of every file, and describe the result. Raises OperationFailed if one is missing."""
         if not record.good:
             raise OperationFailed(f"{record.id}: {record.error}", where=self.destination, code="BACKUP_GONE")
         path = calls.snapshot_path(self.destination, record.id)
         return str(look_at(self.service, path, Sample("", 0, 0), patience))
 
-    # -- acts --------------------------------------------------------------------------------------------------
-
     def act(self, step: Step, name: str) -> Action:
-        """A snapshot is whole or not there: one that was made stays when its job is closed, a drill's copies do not."""
-        acts = {
+        """Return the named action.
+
+        An aborted job keeps a created snapshot, but removes the copies of a restore test.
+        """
+        actions = {
             CREATE: snapshot_action(self._create, self._created),
             DELETE: snapshot_action(self._delete, self._deleted),
             MARK: snapshot_action(
@@ -192,7 +191,7 @@ class HdfsVault:
                 lambda s: self._drill(s).clean_up(),
             ),
         }
-        return acts[name]
+        return actions[name]
 
     def require_planned(self, planned: DatedArgs) -> None:
         """Raises OperationFailed if that snapshot is gone, or another one has its name."""
@@ -207,7 +206,7 @@ class HdfsVault:
         return DONE if record and record.status == "complete" and record.by else pending("the snapshot")
 
     def _deleted(self, step: Step) -> Progress:
-        return DONE if self._record(step) is None else pending("it to be gone")
+        return DONE if self._record(step) is None else pending("the snapshot to be deleted")
 
     def _drill(self, step: Step) -> Drill:
         return Drill(self.service, self.web, step_arguments(step, FileDrill))
@@ -216,7 +215,7 @@ class HdfsVault:
         self._drill(step).clean_up()
 
     def _create(self, step: Step, context: ActionContext) -> None:
-        """One call, which is whole or has no effect; then what is in it is counted and noted."""
+        """Create the snapshot, which is atomic, and then count and record its contents."""
         new = step_arguments(step, CreateArgs)
         root, name = self.root(), new.id
         began = time.monotonic()
@@ -224,13 +223,13 @@ class HdfsVault:
         if snapshot is None:
             if root.snapshots >= root.limit:
                 raise OperationFailed(
-                    f"{root.path} has {root.snapshots} snapshots, and may have no more",
+                    f"{root.path} has {root.snapshots} snapshots, which is its limit",
                     where=root.path,
                     hint="bdops hdfs snapshot prune --keep '24h 7d 4w 12m'",
                     code="HDFS_SNAPSHOT_LIMIT",
                 )
             if root.snapshots >= LIMIT_NEAR * root.limit:
-                context.say(f"{root.path} has {root.snapshots} snapshots of {root.limit} that it may have: prune them")
+                context.say(f"{root.path} has {root.snapshots} of at most {root.limit} snapshots. Prune them")
             self._make(root, name)
             snapshot = self._find(root, name)
         if snapshot is None:
@@ -253,27 +252,29 @@ class HdfsVault:
             if refilled := self._refilled(root, name):
                 self.service.on_active(lambda n: catalogue.write(n, made, REFILLED, {"directories": refilled}))
         except BdopsError as e:
-            context.say(f"what is in {path} could not be counted: {e.message}")
+            context.say(f"the contents of {path} could not be counted: {e.message}")
         self.service.on_active(lambda n: catalogue.write(n, made, MADE, note))
         hold_before_losses(self, context.say)
 
     def _make(self, root: SnapshotRoot, name: str) -> None:
-        """Make it; one that a call made whose answer was lost is there already."""
+        """Create the snapshot. It may already exist if the response to an earlier call was lost."""
         try:
             self.service.on_active(lambda n: calls.create_snapshot(n, root.path, name))
         except RemoteError as e:
             if self._find(root, name) is None:
                 raise OperationFailed(
-                    f"the snapshot {name} could not be made: {e.message}", where=root.path, code="SNAPSHOT_NOT_MADE"
+                    f"the snapshot {name} could not be created: {e.message}", where=root.path, code="SNAPSHOT_NOT_MADE"
                 ) from None
 
     def _open_files(self, path: str, context: ActionContext) -> int | None:
-        """How many files are being written: without dfs.namenode.snapshot.capture.openfiles their ends still grow in
-        the snapshot (HDFS-11402)."""
+        """Count the open files.
+
+        Without dfs.namenode.snapshot.capture.openfiles, they keep growing in the snapshot (HDFS-11402).
+        """
         try:
             count = self.service.on_active(lambda n: sum(1 for _ in islice(n.open_files(path), OPEN_FILES)))
         except BdopsError as e:
-            context.say(f"whether files are being written is not known: {e.message}")
+            context.say(f"it is unknown whether files are being written: {e.message}")
             return None
         if count:
             context.say(
@@ -284,7 +285,7 @@ class HdfsVault:
         return count
 
     def _delete(self, step: Step, context: ActionContext) -> None:
-        """The snapshot first, then its notes: what is noted and gone is seen, the other way round it is not."""
+        """Delete the snapshot before its notes, so that an interruption leaves a trace that is noticed."""
         planned = step_arguments(step, DeleteArgs)
         root, record = self.root(), confirm_deletion(self, planned, context)
         if record is None:
@@ -305,7 +306,7 @@ class HdfsVault:
         self.mark(wanted.id, wanted.mark)
 
     def renamed(self, old: str, new: str) -> None:
-        """Rename a snapshot, its notes with it; one that is renamed already is left as it is."""
+        """Rename a snapshot and its notes. A snapshot that is already renamed is left as it is."""
         root = self.root()
         if (before := self._find(root, old)) is not None:
             self.service.on_active(lambda n: self._catalogue(root).name(n, before))  # HDFS forgets its time.
@@ -318,8 +319,8 @@ class HdfsVault:
         self.service.on_active(lambda n: self._catalogue(root).name(n, snapshot))
 
     def _find(self, root: SnapshotRoot, name: str) -> Snapshot | None:
-        there = self.service.on_active(lambda n: calls.snapshots_of(n, root.path))
-        return next((s for s in there if s.name == name), None)
+        snapshots = self.service.on_active(lambda n: calls.snapshots_of(n, root.path))
+        return next((s for s in snapshots if s.name == name), None)
 
     def _catalogue(self, root: SnapshotRoot) -> Catalogue:
         return Catalogue(self.notes_path, root)

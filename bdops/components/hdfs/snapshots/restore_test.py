@@ -1,9 +1,8 @@
-"""A drill: sampled files of a snapshot are restored beside the data, read back and compared, and removed.
+"""The restore test of a snapshot: copy sample files to a temporary directory, read them back, compare and remove them.
 
-Every file of the snapshot is looked at for blocks that nobody has any more. The data of the sample alone is read, and
-goes through this machine: it is small. Each copy has an attribute that says what it is a copy of once it is whole, so
-that a drill that was killed is taken up from what is there. Each attempt has a name of its own: a DataNode that could
-not reach its NameNode goes on with a write that we have long given up, and it must not fall on a later one.
+Every file of the snapshot is checked for missing blocks, but only the sample's data passes through this machine. A
+finished copy gets an attribute that names its source, so a killed test can resume. Each attempt uses a new name,
+because a DataNode that could not reach its NameNode may complete an abandoned write much later.
 """
 
 from __future__ import annotations
@@ -30,30 +29,30 @@ from bdops.snapshots.arguments import SnapshotArgs
 COPY, SAMPLE = "bdops.copy", "bdops.sample"
 NAMED = 5
 PAGE_FILES = 1000
-"""After so many files a walk says how far it is, and can be left."""
+"""A walk reports its progress, and can be paused, after this many files."""
 
 
 @dataclass
 class Looked:
-    """What a walk through a snapshot has found."""
+    """The result of a walk through a snapshot."""
 
     files: int = 0
     size_bytes: int = 0
     thin: int = 0
-    """Blocks with fewer copies than they should have."""
+    """This counts the under-replicated blocks."""
     unreadable: list[str] = field(default_factory=list)
-    """Files with a block that no copy is left of."""
+    """These files have a missing block."""
 
     def __str__(self) -> str:
-        thin = f" ({plural(self.thin, 'block')} with fewer copies than wanted)" if self.thin else ""
-        return f"all blocks of {plural(self.files, 'file')}, {format_size(self.size_bytes)}, are there{thin}"
+        thin = f" ({plural(self.thin, 'block')} under-replicated)" if self.thin else ""
+        return f"all blocks of {plural(self.files, 'file')}, {format_size(self.size_bytes)}, are present{thin}"
 
 
 @dataclass
 class Sample:
-    """Files chosen by chance, each alike, as long as they fit: some of `count`, `size_bytes` at the most in all.
+    """A uniform random sample of up to `count` files with at most `size_bytes` in total.
 
-    The same seed chooses the same of the same files.
+    The seed makes it repeatable.
     """
 
     seed: str
@@ -66,7 +65,7 @@ class Sample:
         self._random = random.Random(self.seed)
 
     def offer(self, path: str, size_bytes: int) -> None:
-        """One more file. One that is larger than all may be together is never chosen."""
+        """Consider one more file. A file that is larger than the total limit is never chosen."""
         if size_bytes > self.size_bytes:
             return
         self._seen += 1
@@ -76,21 +75,21 @@ class Sample:
             self._chosen[place] = (path, size_bytes)
 
     def chosen(self) -> tuple[tuple[str, int], ...]:
-        """Paths with sizes, in the order of paths, so many of them that they fit."""
+        """Return the paths and sizes of the chosen files that fit, sorted by path."""
         left = self.size_bytes
-        found = []
+        fitting = []
         for path, size in self._random_order():
             if size <= left:
-                found.append((path, size))
+                fitting.append((path, size))
                 left -= size
-        return tuple(sorted(found))
+        return tuple(sorted(fitting))
 
     def _random_order(self) -> list[tuple[str, int]]:
         return random.Random(self.seed).sample(self._chosen, len(self._chosen))
 
 
 class Patience(Protocol):
-    """What a walk asks of whoever waits for it: part of core.actor.ActContext."""
+    """The part of an action's context through which a walk reports progress and pauses."""
 
     def wait(self, seconds: float) -> None: ...
     def waiting(self, text: str) -> None: ...
@@ -105,49 +104,49 @@ class _Unhurried:
 
 
 UNHURRIED = _Unhurried()
-"""Of a walk that nobody waits for in a job: it tells nothing, and is left by ^C."""
+"""This is the context of a walk outside a job. It reports nothing."""
 
 
 def look_at(service: Nameservice, path: str, sample: Sample, patience: Patience) -> Looked:
-    """Look at all files of a snapshot. Raises OperationFailed when one has a block that nobody has any more."""
+    """Check all files of a snapshot. Raises OperationFailed if one has a missing block."""
     namenode = service.namenodes[service.active()]
     if calls.entry_of(namenode, path) is None:
-        raise OperationFailed(f"there is no {path}: somebody deleted it", code="BACKUP_GONE")
-    found = look(path, walk(lambda f: namenode.listing(f, with_blocks=True), path), sample, patience)
-    if found.unreadable:
+        raise OperationFailed(f"{path} no longer exists", code="BACKUP_GONE")
+    result = look(path, walk(lambda f: namenode.listing(f, with_blocks=True), path), sample, patience)
+    if result.unreadable:
         raise OperationFailed(
-            f"{plural(len(found.unreadable), 'file')} of {found.files} cannot be read any more: "
-            + format_list(found.unreadable, NAMED),
+            f"{plural(len(result.unreadable), 'file')} of {result.files} can no longer be read: "
+            + format_list(result.unreadable, NAMED),
             where=path,
             hint=command("bdops hdfs blocks --path", path, "--missing"),
             code="SNAPSHOT_UNREADABLE",
         )
-    return found
+    return result
 
 
 def look(path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, context: Patience) -> Looked:
-    """Walk through all files under a path; the sample gets their paths relative to it."""
-    found = Looked()
+    """Check the files under a path, and offer their relative paths to the sample."""
+    result = Looked()
     for full, entry in files:
-        found.files += 1
-        found.size_bytes += entry.length_bytes
+        result.files += 1
+        result.size_bytes += entry.length_bytes
         relative = full.removeprefix(f"{path}/")
         located = entry.located
         states = [block_state(full, entry.replication, located, b) for b in located.blocks] if located else []
         if any(s.missing or s.corrupt for s in states):
-            found.unreadable.append(relative)
+            result.unreadable.append(relative)
         else:
             sample.offer(relative, entry.length_bytes)
-            found.thin += sum(1 for s in states if s.under_replicated)
-        if found.files % PAGE_FILES == 0:
-            context.waiting(f"the blocks of all files: {found.files:,} so far")
+            result.thin += sum(1 for s in states if s.under_replicated)
+        if result.files % PAGE_FILES == 0:
+            context.waiting(f"the blocks of all files: {result.files:,} so far")
             context.wait(0)
-    return found
+    return result
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileDrill(SnapshotArgs):
-    """What a drill's steps are told: so many `files` of so many bytes at the most are copied to `folder`."""
+    """The stored arguments of a restore test: up to `files` files and `size_bytes` bytes are copied to `folder`."""
 
     files: int
     size_bytes: int
@@ -157,7 +156,7 @@ class FileDrill(SnapshotArgs):
 
 @dataclass(frozen=True, slots=True)
 class Drill:
-    """One drill: where from, where to, and with what."""
+    """The actions of one restore test."""
 
     service: Nameservice
     web: WebFiles
@@ -172,11 +171,11 @@ class Drill:
         return self.args.folder
 
     def restore(self, context: ActionContext) -> None:
-        """Look at all files, and copy the sample. Raises OperationFailed when a file is lost, or cannot be read."""
+        """Check all files, and copy the sample. Raises OperationFailed if a file is missing or unreadable."""
         sample = Sample(self.args.seed, self.args.files, self.args.size_bytes)
-        looked = look_at(self.service, self.source, sample, context)
+        checked = look_at(self.service, self.source, sample, context)
         chosen = sample.chosen()
-        context.say(str(looked))
+        context.say(str(checked))
         self.service.on_active(lambda n: calls.make_directory(n, self.folder, mode=PRIVATE))
         copied = {path for _, path in self.service.on_active(self._copies)}
         for number, (path, size) in enumerate(chosen):
@@ -184,7 +183,7 @@ class Drill:
             context.wait(0)
             if path not in copied:
                 self._copy(f"{self.folder}/{number:04}-{secrets.token_hex(4)}", path, size)
-        note = json.dumps({"files": len(chosen), "of": looked.files}).encode()
+        note = json.dumps({"files": len(chosen), "of": checked.files}).encode()
         self.service.on_active(lambda n: calls.set_attribute(n, self.folder, SAMPLE, note))
 
     def _copy(self, target: str, path: str, size_bytes: int) -> None:
@@ -202,15 +201,17 @@ class Drill:
         self.service.on_active(lambda n: calls.set_attribute(n, target, COPY, note))
 
     def compare(self, context: ActionContext) -> None:
-        """Each copy against its file in the snapshot, by SHA-256 of what is read back; and the snapshot's file against
-        the live one, by HDFS's own checksums, where that has not changed. Raises OperationFailed when one differs."""
+        """Compare each copy with the snapshot by SHA-256, and the snapshot with unchanged live files by HDFS checksum.
+
+        Raises OperationFailed if any differs.
+        """
         copies = self.service.on_active(self._copies)
-        whole = decoded(self.service.on_active(lambda n: calls.attributes_of(n, self.folder))).get(SAMPLE, {})
-        if whole.get("files") != len(copies):
+        sample_note = decoded(self.service.on_active(lambda n: calls.attributes_of(n, self.folder))).get(SAMPLE, {})
+        if sample_note.get("files") != len(copies):
             raise OperationFailed(
-                f"{len(copies)} copies are there, and {whole.get('files')} were made",
+                f"{len(copies)} copies exist, but {sample_note.get('files')} were made",
                 where=self.folder,
-                hint="another drill makes them anew",
+                hint="Repeat the test with `bdops hdfs snapshot drill`.",
                 code="DRILL_DIFFERS",
             )
         differ: list[str] = []
@@ -227,7 +228,7 @@ class Drill:
                 if not is_same:
                     differ.append(f"{path} (the live file, unchanged since)")
         context.say(
-            f"{plural(len(copies), 'file')} of {whole.get('of')}, {format_size(size)}, restored beside and read back: "
+            f"{plural(len(copies), 'file')} of {sample_note.get('of')}, {format_size(size)}, restored and read back: "
             f"{len(differ)} differ; {live} also compared with the live files, which have not changed since"
         )
         if differ:
@@ -238,36 +239,36 @@ class Drill:
             )
 
     def _same_as_live(self, path: str) -> bool | None:
-        """Whether the live file has the checksum of the snapshot's. None: it has changed, or is open for writing."""
-        ours, live = f"{self.source}/{path}", f"{self.args.destination.rstrip('/')}/{path}"
+        """Return whether the live file has the snapshot's checksum, or None if it has changed or is open."""
+        in_snapshot, live = f"{self.source}/{path}", f"{self.args.destination.rstrip('/')}/{path}"
 
         def is_unchanged() -> bool:
-            return self.service.on_active(lambda n: _unchanged(n, ours, live))
+            return self.service.on_active(lambda n: _unchanged(n, in_snapshot, live))
 
         if not is_unchanged():
             return None
         # A writer can come at any moment, so a mismatch counts only if the file is still unchanged after it.
         try:
-            one, other = self.web.checksum(ours), self.web.checksum(live)
+            saved, current = self.web.checksum(in_snapshot), self.web.checksum(live)
         except OperationFailed:
             if is_unchanged():
                 raise
             return None
-        if one is None or other is None:  # An open file keeps its length and time until it is closed.
+        if saved is None or current is None:  # An open file keeps its length and time until it is closed.
             return None
-        return one == other or (False if is_unchanged() else None)
+        return saved == current or (False if is_unchanged() else None)
 
     def _copies(self, namenode: NameNode) -> list[tuple[str, str]]:
-        """The name of each whole copy, and of what it is one."""
-        found = []
+        """Return the name and the source path of each finished copy."""
+        copies = []
         for entry in namenode.listing(self.folder):
             note = decoded(calls.attributes_of(namenode, f"{self.folder}/{entry.name}")).get(COPY, {})
             if "path" in note:
-                found.append((entry.name, str(note["path"])))
-        return found
+                copies.append((entry.name, str(note["path"])))
+        return copies
 
     def clean_up(self) -> None:
-        """Delete what was restored; nothing else is there."""
+        """Delete the test's directory, which contains only its copies."""
         self.service.on_active(lambda n: calls.delete_path(n, self.folder))
 
     def cleaned_up(self) -> Progress:
@@ -275,9 +276,9 @@ class Drill:
         return pending("the restored copies to be removed") if left else DONE
 
 
-def _unchanged(namenode: NameNode, ours: str, live: str) -> bool:
-    """Whether the live file is the very one that is in the snapshot."""
-    a, b = calls.entry_of(namenode, ours), calls.entry_of(namenode, live)
+def _unchanged(namenode: NameNode, in_snapshot: str, live: str) -> bool:
+    """Return whether the live file is the same inode, with the same length and time, as in the snapshot."""
+    a, b = calls.entry_of(namenode, in_snapshot), calls.entry_of(namenode, live)
     return a is not None and b is not None and (a.inode, a.size_bytes, a.modified_ms) == (
         b.inode, b.size_bytes, b.modified_ms,
     )  # fmt: skip

@@ -34,5 +34,5 @@ def require_empty(namenode: NameNode, directory: str) -> None:
 
 def _is_enabled(namenode: NameNode) -> bool:
     request = pb.GetServerDefaultsRequestProto()
-    answer = namenode.connection.call(CLIENT, "getServerDefaults", request, pb.GetServerDefaultsResponseProto)
-    return answer.serverDefaults.snapshotTrashRootEnabled
+    response = namenode.connection.call(CLIENT, "getServerDefaults", request, pb.GetServerDefaultsResponseProto)
+    return response.serverDefaults.snapshotTrashRootEnabled

@@ -1,5 +1,4 @@
-"""The comparison of what a restore has brought with the snapshot: both trees side by side, any number of files in
-little memory."""
+"""Compare a restored tree with its snapshot, and restore its metadata. Both trees are streamed side by side."""
 
 from __future__ import annotations
 
@@ -30,7 +29,7 @@ Files = Iterable[tuple[str, FileEntry]]
 
 @dataclass
 class Compared:
-    """What a comparison has found. `different` are paths, each with how; the first ones are kept."""
+    """The result of a comparison. `different` counts the differing paths, and `named` describes the first ones."""
 
     files: int = 0
     size_bytes: int = 0
@@ -38,7 +37,7 @@ class Compared:
     named: list[str] = field(default_factory=list)
     checksums: int = 0
     incomparable: int = 0
-    """Files whose checksums are of different kinds, as with other sizes of blocks: their lengths alone are compared."""
+    """This counts files whose checksums use different algorithms. Only their lengths are compared."""
 
     def differ(self, path: str, how: str) -> None:
         self.different += 1
@@ -49,13 +48,13 @@ class Compared:
         text = f"{plural(self.files, 'file')}, {format_size(self.size_bytes)}: {COMPARED} compared, "
         text += f"{plural(self.checksums, 'checksum')} too"
         if self.incomparable:
-            text += f" ({self.incomparable} more are of another kind, as with other sizes of blocks)"
+            text += f" ({self.incomparable} more are not comparable, as with other block sizes)"
         return f"{text}; {self.different} differ"
 
 
-def pairs(ours: Files, theirs: Files) -> Iterator[tuple[str, FileEntry | None, FileEntry | None]]:
-    """The files of two trees side by side, by their relative paths, in the order in which walks go through them."""
-    left, right = iter(ours), iter(theirs)
+def pairs(source_files: Files, target_files: Files) -> Iterator[tuple[str, FileEntry | None, FileEntry | None]]:
+    """Pair the files of two trees by relative path, in walk order."""
+    left, right = iter(source_files), iter(target_files)
     a, b = next(left, None), next(right, None)
     while a is not None or b is not None:
         if b is None or (a is not None and _order(a[0]) < _order(b[0])):
@@ -71,54 +70,51 @@ def pairs(ours: Files, theirs: Files) -> Iterator[tuple[str, FileEntry | None, F
 
 
 def compare(
-    ours: Files,
-    theirs: Files,
+    source_files: Files,
+    target_files: Files,
     sample: Sample | None,
     checksums: Callable[[str], tuple[Checksum | None, Checksum | None]],
-    p: Patience,
+    context: Patience,
 ) -> Compared:
-    """Names and lengths of all files, and the checksums of a sample, or (None) of all."""
-    found = Compared()
+    """Compare the names and lengths of all files, and the checksums of the sample (of all if it is None)."""
+    result = Compared()
 
-    def hold(path: str) -> None:
-        one, other = checksums(path)
-        if one is None or other is None:
-            found.differ(path, "open for writing, so it may be longer than it is listed")
+    def compare_checksums(path: str) -> None:
+        expected, actual = checksums(path)
+        if expected is None or actual is None:
+            result.differ(path, "open for writing, so it may be longer than it is listed")
             return
-        if one.algorithm != other.algorithm:
-            found.incomparable += 1
+        if expected.algorithm != actual.algorithm:
+            result.incomparable += 1
             return
-        found.checksums += 1
-        if one != other:
-            found.differ(path, "another checksum")
+        result.checksums += 1
+        if expected != actual:
+            result.differ(path, "different checksum")
 
-    for path, a, b in pairs(ours, theirs):
-        found.files += 1
-        if a is None or b is None:
-            found.differ(path, "not in the snapshot" if a is None else "not restored")
+    for path, saved, restored in pairs(source_files, target_files):
+        result.files += 1
+        if saved is None or restored is None:
+            result.differ(path, "not in the snapshot" if saved is None else "not restored")
             continue
-        found.size_bytes += a.length_bytes
-        if a.length_bytes != b.length_bytes:
-            found.differ(path, f"{b.length_bytes} bytes, not {a.length_bytes}")
-        elif a.length_bytes and sample is None:
-            hold(path)
-        elif a.length_bytes and sample is not None:
+        result.size_bytes += saved.length_bytes
+        if saved.length_bytes != restored.length_bytes:
+            result.differ(path, f"{restored.length_bytes} bytes, not {saved.length_bytes}")
+        elif saved.length_bytes and sample is None:
+            compare_checksums(path)
+        elif saved.length_bytes and sample is not None:
             sample.offer(path, 0)
-        if found.files % PAGE_FILES == 0:
-            p.waiting(f"both trees to be compared: {found.files:,} files so far")
-            p.wait(0)
+        if result.files % PAGE_FILES == 0:
+            context.waiting(f"both trees to be compared: {result.files:,} files so far")
+            context.wait(0)
     for path, _ in sample.chosen() if sample else ():
-        hold(path)
-    return found
+        compare_checksums(path)
+    return result
 
 
 def compare_paths(
     service: Nameservice, web: WebFiles, source: str, target: str, *, files: int | None, patience: Patience
 ) -> Compared:
-    """A path of a snapshot against what was restored of it; checksums of so many files, None: of all.
-
-    Raises BdopsError.
-    """
+    """Compare a snapshot path with its restored copy, including the checksums of `files` files (None for all)."""
     namenode = service.namenodes[service.active()]
 
     def tree(root: str) -> Files:
@@ -129,15 +125,15 @@ def compare_paths(
         return web.checksum(f"{source}/{path}".rstrip("/")), web.checksum(f"{target}/{path}".rstrip("/"))
 
     sample = None if files is None else Sample(target, files, 0)
-    found = compare(tree(source), tree(target), sample, checksums, patience)
+    result = compare(tree(source), tree(target), sample, checksums, patience)
     for path, kind, copied in _counterparts(namenode, source, target, patience):
         if copied:
             expected, actual = read_metadata(namenode, source + path), read_metadata(namenode, target + path)
             if how := ", ".join(differences(expected, actual)):
-                found.differ(path.lstrip("/") or target, how)
+                result.differ(path.lstrip("/") or target, how)
         elif kind == "dir":
-            found.differ(path.lstrip("/") or target, "directory not restored")
-    return found
+            result.differ(path.lstrip("/") or target, "directory not restored")
+    return result
 
 
 def restore_metadata(service: Nameservice, source: str, target: str, patience: Patience) -> None:
@@ -168,21 +164,23 @@ def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: st
     if not directories and len({ec_policy_of(namenode, path) for path in sources}) == 1:
         prepare(sources[0], stage)
     for source in directories:
-        found = {source: ec_policy_of(namenode, source)}
-        if found[source] != ec_policy_of(namenode, stage):
+        policies = {source: ec_policy_of(namenode, source)}
+        if policies[source] != ec_policy_of(namenode, stage):
             prepare(source, f"{stage}/{basename(source)}")
         for path in (source + path for path, entry in _entries(namenode, source) if path and entry.kind == "dir"):
             context.wait(0)
-            found[path] = ec_policy_of(namenode, path)
-            if found[path] != found[dirname(path)]:
+            policies[path] = ec_policy_of(namenode, path)
+            if policies[path] != policies[dirname(path)]:
                 prepare(path, stage + path.removeprefix(dirname(source)))
 
 
 def _counterparts(namenode: NameNode, source: str, target: str, patience: Patience) -> Iterator[tuple[str, str, bool]]:
     """Yield each path of the source (relative, with its leading slash), its kind, and whether the target has it."""
-    for number, (path, ours, theirs) in enumerate(pairs(_entries(namenode, source), _entries(namenode, target)), 1):
-        if ours is not None:
-            yield path, ours.kind, theirs is not None and theirs.kind == ours.kind
+    for number, (path, source_files, target_files) in enumerate(
+        pairs(_entries(namenode, source), _entries(namenode, target)), 1
+    ):
+        if source_files is not None:
+            yield path, source_files.kind, target_files is not None and target_files.kind == source_files.kind
         if number % PAGE_FILES == 0:
             patience.waiting(f"owners, modes and ACLs: {number:,} files and directories so far")
             patience.wait(0)
@@ -198,16 +196,16 @@ def _entries(namenode: NameNode, root: str) -> Files:
 
 
 def require_closed(namenode: NameNode, path: str) -> None:
-    """For a file that is to be replaced. Raises Refused: an open one has bytes that its length does not show."""
+    """Raise Refused if a file to be replaced is open, because its length does not show all of its bytes."""
     if namenode.is_open(path):
         raise Refused(
-            f"{path} is open for writing, so it is not replaced: what its writer has sent would be lost",
-            hint=f"stop the writer. If it is gone, `{command('hdfs debug recoverLease -path', path)}` closes it. "
-            "Then abort the job, if there is one, and restore again",
+            f"{path} is open for writing, so it is not replaced: the data that its writer has sent would be lost",
+            hint=f"Stop the writer. If it is gone, `{command('hdfs debug recoverLease -path', path)}` closes it. "
+            "Then abort the job, if there is one, and restore again.",
             code="HDFS_FILE_OPEN",
         )
 
 
 def _order(path: str) -> tuple[bytes, ...]:
-    """Directories are listed by the bytes of names, and gone through where they come."""
+    """Return the sort key of a walk, which is depth first by the bytes of the names."""
     return tuple(part.encode() for part in path.split("/"))

@@ -1,15 +1,17 @@
-"""The lists of HDFS: states and blocks in, reports out. Pure; the blocks' table is as lazy as its blocks."""
+"""The reports of `bdops hdfs status`, `datanodes` and `blocks`."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
+from bdops.components.hdfs.facts.nodes import active_namenodes, live_datanodes
 from bdops.components.hdfs.facts.safe_mode import one_line, safe_mode_of, uncounted
 from bdops.components.hdfs.facts.status import STALE_S, HdfsView, unresponsive_datanodes
 from bdops.components.hdfs.facts.volumes import spread
-from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, instance_of
+from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, NameNodeState, instance_of
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.units import format_duration, plural
 
@@ -62,7 +64,7 @@ _BLOCKS = (
     Column("file"),
     Column("block"),
     Column("length_bytes", "size", "bytes"),
-    Column("live", "copies"),
+    Column("live", "replicas"),
     Column("wanted", "of"),
     Column("state"),
     Column("locations"),
@@ -72,16 +74,32 @@ _BLOCKS = (
 
 
 def status(state: HdfsState) -> Report:
-    """Who is active, how the namespace and its journal stand, and what is wrong with the data, in numbers."""
-    nodes = state.namenodes or ()
-    active = [n.instance for n in nodes if n.state == "active"]
-    live = [d for d in state.datanodes or () if d.live]
-    blocks, groups = (None, None) if uncounted(state) else (state.replicated_blocks, state.ec_groups)
+    """Report the NameNodes, the JournalNodes and the counts of degraded blocks."""
+    active = [n.instance for n in active_namenodes(state)]
+    live = len(live_datanodes(state))
     facts: dict[str, Any] = {
         "nameservice": state.nameservice,
         "active": active[0] if len(active) == 1 else active or None,
-        "live_datanodes": len(live) if state.datanodes is not None else None,
-        "dead_datanodes": sum(1 for d in state.datanodes if not d.live) if state.datanodes is not None else None,
+        "live_datanodes": None if state.datanodes is None else live,
+        "dead_datanodes": None if state.datanodes is None else len(state.datanodes) - live,
+        **_block_facts(state),
+        "_unread": dict(state.unread),
+    }
+    view = HdfsView(state)
+    return Report(
+        status=_status(state, active),
+        summary=_summary(state, active, live),
+        facts=facts,
+        tables=(
+            Table(name="namenodes", columns=_NAMENODES, rows=[_namenode_row(view, n) for n in state.namenodes or ()]),
+            Table(name="journalnodes", columns=_JOURNALS, rows=_journal_rows(state), empty="no JournalNodes"),
+        ),
+    )
+
+
+def _block_facts(state: HdfsState) -> dict[str, int | None]:
+    blocks, groups = (None, None) if uncounted(state) else (state.replicated_blocks, state.ec_groups)
+    return {
         "blocks": state.pending.total_blocks if state.pending else None,
         "under_replicated": blocks.low_redundancy if blocks else None,
         "missing": blocks.missing if blocks else None,
@@ -89,17 +107,7 @@ def status(state: HdfsState) -> Report:
         "ec_low_redundancy": groups.low_redundancy if groups else None,
         "ec_missing": groups.missing if groups else None,
         "pending_reconstruction": state.pending.reconstruction if state.pending else None,
-        "_unread": dict(state.unread),
     }
-    return Report(
-        status=_status(state, active),
-        summary=_summary(state, active, len(live)),
-        facts=facts,
-        tables=(
-            Table(name="namenodes", columns=_NAMENODES, rows=_namenode_rows(state)),
-            Table(name="journalnodes", columns=_JOURNALS, rows=_journal_rows(state), empty="no JournalNodes"),
-        ),
-    )
 
 
 def _status(state: HdfsState, active: list[str]) -> Status:
@@ -113,55 +121,57 @@ def _status(state: HdfsState, active: list[str]) -> Status:
 
 def _summary(state: HdfsState, active: list[str], live: int) -> str:
     if not active:
-        return state.NO_LEADER if any(n.state for n in state.namenodes or ()) else "no NameNode answers"
+        return "no NameNode is active" if any(n.state for n in state.namenodes or ()) else "no NameNode responds"
     who = ", ".join(_short(a) for a in active)
     if state.datanodes is None:
-        return f"{who} active; the DataNodes are not known: {state.unread.get('datanodes', 'absent from the state')}"
+        return f"{who} active; the DataNodes are unknown: {state.unread.get('datanodes', 'not collected')}"
     return f"{who} active, {live} of {plural(len(state.datanodes), 'DataNode')} live"
 
 
 def _short(name: str) -> str:
-    """`node1` of `prod/hdfs/node1/namenode`."""
+    """Return the host of an instance name, such as `node1` of `prod/hdfs/node1/namenode`."""
     parts = name.split("/")
     return parts[2] if len(parts) > 2 else name
 
 
 def _unheard(error_kind: str | None) -> str:
-    """Who was not let in does not know whether a server is down."""
+    """Return the status of a server with an error. A rejected login does not show whether it is down."""
     return "unknown" if error_kind == "refused" else "down"
 
 
-def _namenode_rows(state: HdfsState) -> list[dict[str, Any]]:
-    ids = {e.name: e.nn_id for e in state.expected_of("namenode")}
-    controllers = {_short(z.instance): z for z in state.zkfcs or ()}
-    view = HdfsView(state)
-    rows = []
-    for n in state.namenodes or ():
-        why_safe = safe.detail if (safe := safe_mode_of(view, n)) else None
-        zkfc = controllers.get(_short(n.instance))
-        behind = None
-        if n.last_txid is not None and n.checkpoint_txid is not None:
-            behind = max(0, n.last_txid - n.checkpoint_txid)
-        rows.append(
-            {
-                "namenode": _short(n.instance),
-                "id": ids.get(n.instance),
-                "state": n.state or _unheard(n.error_kind),
-                "safe_mode": "-" if n.safe_mode is None else "on" if n.safe_mode else "off",
-                "last_txid": n.last_txid,
-                "since_checkpoint": behind,
-                "checkpoint_age_s": (state.taken_at - n.checkpoint_at).total_seconds() if n.checkpoint_at else None,
-                "heap_used_bytes": n.heap_used_bytes,
-                "heap_max_bytes": n.heap_max_bytes,
-                "zkfc": None if zkfc is None else _unheard(zkfc.error_kind) if zkfc.error else "up",
-                "up_s": (state.taken_at - n.started_at).total_seconds() if n.started_at else None,
-                "version": n.version,
-                "problem": n.error or n.http_error or why_safe or one_line(n.not_ready_reason) or None,
-                "in_state_s": (state.taken_at - n.state_since).total_seconds() if n.state_since else None,
-                "safe_mode_reason": why_safe,
-            }
-        )
-    return rows
+def _namenode_row(view: HdfsView, node: NameNodeState) -> dict[str, Any]:
+    def age_s(moment: datetime | None) -> float | None:
+        return (view.state.taken_at - moment).total_seconds() if moment else None
+
+    expected = view.by_name.get(node.instance)
+    safe_mode_reason = safe_mode.detail if (safe_mode := safe_mode_of(view, node)) else None
+    since_checkpoint = None
+    if node.last_txid is not None and node.checkpoint_txid is not None:
+        since_checkpoint = max(0, node.last_txid - node.checkpoint_txid)
+    return {
+        "namenode": _short(node.instance),
+        "id": expected.nn_id if expected else None,
+        "state": node.state or _unheard(node.error_kind),
+        "safe_mode": {None: "-", True: "on", False: "off"}[node.safe_mode],
+        "last_txid": node.last_txid,
+        "since_checkpoint": since_checkpoint,
+        "checkpoint_age_s": age_s(node.checkpoint_at),
+        "heap_used_bytes": node.heap_used_bytes,
+        "heap_max_bytes": node.heap_max_bytes,
+        "zkfc": _zkfc_status(view.state, _short(node.instance)),
+        "up_s": age_s(node.started_at),
+        "version": node.version,
+        "problem": node.error or node.http_error or safe_mode_reason or one_line(node.not_ready_reason) or None,
+        "in_state_s": age_s(node.state_since),
+        "safe_mode_reason": safe_mode_reason,
+    }
+
+
+def _zkfc_status(state: HdfsState, host: str) -> str | None:
+    for zkfc in state.zkfcs or ():
+        if _short(zkfc.instance) == host:
+            return _unheard(zkfc.error_kind) if zkfc.error else "up"
+    return None
 
 
 def _journal_rows(state: HdfsState) -> list[dict[str, Any]]:
@@ -184,14 +194,14 @@ def _journal_rows(state: HdfsState) -> list[dict[str, Any]]:
 
 
 def datanodes(state: HdfsState, *, with_problems: bool = False) -> Report:
-    """One row a DataNode, those of the inventory that the NameNode does not know included."""
+    """List the DataNodes, including those of the inventory that the NameNode does not know."""
     if state.datanodes is None:
-        why = state.unread.get("datanodes", "absent from the state")
-        return Report(status="unknown", summary=f"the DataNodes are not known: {why}")
+        why = state.unread.get("datanodes", "not collected")
+        return Report(status="unknown", summary=f"the DataNodes are unknown: {why}")
     view = HdfsView(state)
-    hanging = unresponsive_datanodes(state)
+    unresponsive = unresponsive_datanodes(state)
     rows = [_datanode_row(state, d) for d in state.datanodes]
-    rows = [row | {"problem": row["problem"] or hanging.get(row["instance"])} for row in rows]
+    rows = [row | {"problem": row["problem"] or unresponsive.get(row["instance"])} for row in rows]
     seen = {e.name for d in state.datanodes if (e := instance_of(state, d))}
     rows += [
         {
@@ -225,7 +235,7 @@ def _datanode_row(state: HdfsState, d: DataNodeState) -> dict[str, Any]:
     life = "live" if d.live else "dead"
     unknown = "not in the inventory" if expected is None and state.expected is not None else None
     silent_s = (d.contact_age_s or 0) if d.live else 0
-    stale = f"last heard of {format_duration(silent_s)} ago" if silent_s >= STALE_S else None
+    stale = f"last heartbeat {format_duration(silent_s)} ago" if silent_s >= STALE_S else None
     return {
         "datanode": expected.host if expected else d.hostname,
         "address": f"{d.address}:{d.port}",
@@ -249,7 +259,7 @@ def _datanode_row(state: HdfsState, d: DataNodeState) -> dict[str, Any]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockFilter:
-    """Which blocks are wanted: those of which any is true; all when none is set."""
+    """Selects the blocks that match any of the set flags, or all blocks if none is set."""
 
     under_replicated: bool = False
     missing: bool = False
@@ -264,9 +274,9 @@ class BlockFilter:
         )
 
 
-def blocks(found: Iterable[BlockState], only: BlockFilter) -> Report:
-    """The blocks as they come."""
-    rows = (_block_row(b) for b in found if only.takes(b))
+def blocks(source: Iterable[BlockState], only: BlockFilter) -> Report:
+    """List the blocks lazily, so that the table streams."""
+    rows = (_block_row(b) for b in source if only.takes(b))
     return Report(tables=(Table(name="blocks", columns=_BLOCKS, rows=rows, empty="no blocks"),))
 
 
@@ -285,7 +295,7 @@ def _block_row(b: BlockState) -> dict[str, Any]:
 
 
 def block_word(block: BlockState) -> str:
-    """One word for how a block is."""
+
     if block.corrupt:
         return "corrupt"
     if block.being_written:

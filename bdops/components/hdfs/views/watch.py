@@ -1,4 +1,4 @@
-"""What `bdops watch` lists of HDFS, and what `bdops changes` compares. Pure."""
+"""The HDFS lists of `bdops watch`, and the attributes that `bdops changes` compares."""
 
 from __future__ import annotations
 
@@ -46,5 +46,5 @@ def _dated(state: HdfsState) -> Iterator[StartTime]:
 TRACES: ChangeTracking[HdfsState] = ChangeTracking(
     traits=_traits,
     dated=_dated,
-    blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log has who changed which file",
+    blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log shows who changed which file",
 )

@@ -1,1 +1,1 @@
-"""Taking DataNodes out for good: whether it can end, the hosts files that say it to NameNodes, and its end."""
+"""Decommission, maintenance and recommission of DataNodes."""

@@ -17,13 +17,15 @@ def conflicts(state: HdfsState) -> dict[str, str]:
     namenodes = state.namenodes or ()
     views = {n.instance: set(n.out_of_service) for n in namenodes if n.out_of_service is not None}
     live = {f"{d.address}:{d.port}" for d in state.datanodes or () if d.live}
-    found = {a: f"is missing from the hosts file of {n.instance}" for n in namenodes for a in _unlisted(state, n)}
+    descriptions = {
+        a: f"is missing from the hosts file of {n.instance}" for n in namenodes for a in _unlisted(state, n)
+    }
     for address in {address for view in views.values() for address in view}:
         out = [name for name, view in views.items() if address in view]
         if serving := [name for name in views if name not in out]:
-            found[address] = f"is out of service on {format_list(out)}, but in service on {format_list(serving)}"
+            descriptions[address] = f"is out of service on {format_list(out)}, but in service on {format_list(serving)}"
     # A NameNode does not know a DataNode that was stopped before its own start.
-    return {address: found[address] for address in sorted(live & found.keys())}
+    return {address: descriptions[address] for address in sorted(live & descriptions.keys())}
 
 
 def restart_warnings(state: HdfsState, instances: Collection[str]) -> Iterator[str]:

@@ -1,7 +1,7 @@
-"""Can these DataNodes leave for good? What HDFS would wait for without end, or do without a word. Pure.
+"""The safety checks of a decommission or maintenance: what HDFS would wait for forever, or would damage silently.
 
-A DataNode is called decommissioned when each of its blocks has on the others as many copies as it wants, or at least
-`dfs.replication`; of an erasure-coded group all units (DatanodeAdminManager.isSufficient).
+HDFS marks a DataNode decommissioned when each of its blocks has its replication factor elsewhere, or at least
+`dfs.replication` replicas. An erasure-coded group needs all its units (DatanodeAdminManager.isSufficient).
 """
 
 from __future__ import annotations
@@ -23,57 +23,56 @@ from bdops.core.units import plural
 NEEDED = ("datanodes", "survey", "replicated_blocks", "ec_groups")
 PENDING_RULE = "HDFS_SITE_PENDING"
 RULES: Mapping[str, str] = {
-    "HDFS_LEAVE_READING": "a reading that tells whether DataNodes can leave is missing",
-    "HDFS_LEAVE_OTHERWISE": "a DataNode that is to leave is in maintenance, or one that is to rest is decommissioned",
-    "HDFS_LEAVE_DOWN": "a DataNode that is to leave is not live, and may have the last copy of a block",
-    "HDFS_LEAVE_COPIES": "files want more copies than there would be DataNodes",
-    "HDFS_LEAVE_ROOM": "the DataNodes that stay would be too full",
-    "HDFS_LEAVE_RACK": "the DataNodes that stay are all on one rack: all files would be lost with it",
-    "HDFS_LEAVE_WRITTEN": "a file is being written on DataNodes that leave alone: its writer could not close it",
-    PENDING_RULE: "hdfs-site.xml has other changes that are not in force yet: the server would take them too",
+    "HDFS_LEAVE_READING": "data that the safety check needs could not be read",
+    "HDFS_LEAVE_OTHERWISE": "a DataNode to decommission is in maintenance, or the reverse",
+    "HDFS_LEAVE_DOWN": "a DataNode to decommission is not live, and may hold the last replica of a block",
+    "HDFS_LEAVE_COPIES": "files need more replicas than there would be DataNodes",
+    "HDFS_LEAVE_ROOM": "the remaining DataNodes would be too full",
+    "HDFS_LEAVE_RACK": "the remaining DataNodes are all on one rack, whose failure would lose all files",
+    "HDFS_LEAVE_WRITTEN": "a file is being written only to leaving DataNodes, so its writer could not close it",
+    PENDING_RULE: "hdfs-site.xml has other pending changes, which the server would apply too",
 }
-"""Every rule that the gate of a decommission can name, with its meaning."""
 FULL = 90
-"""Percent: from here on the room of HDFS is critical (HDFS_CAPACITY)."""
+"""HDFS_CAPACITY is critical from this percentage on."""
 WIDEST = 14
-"""The units of RS-10-4: no built-in policy has more."""
+"""RS-10-4, the widest built-in policy, has this many units."""
 FALLBACKS = ("NVDIMM", "SSD", "DISK", "ARCHIVE")
-"""Copies that find no room on their storage type go to the next (BlockStoragePolicySuite, the fallbacks for copies)."""
+"""Replicas that do not fit their storage type fall back to the next one (BlockStoragePolicySuite)."""
 
 
 def staying(state: HdfsState, datanodes: Collection[str]) -> list[DataNodeState]:
-    """Who can take the blocks of these (host:port)."""
+    """Return the DataNodes that can receive the blocks of the given ones (host:port)."""
     return [d for d in state.datanodes or () if d.live and d.admin_state == "normal" and address(d) not in datanodes]
 
 
 def address(datanode: DataNodeState) -> str:
-    """Where blocks are said to be, and how hosts files may name it."""
+    """Return the `host:port` by which block locations and hosts files name a DataNode."""
     return f"{datanode.address}:{datanode.port}"
 
 
 def known(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
-    """Those of them that a nameservice has: by the inventory, or by its NameNode."""
+    """Return the addresses that belong to this nameservice, according to the inventory or the NameNode."""
     records = {address(d) for d in state.datanodes or ()}
     return frozenset(d for d in datanodes if d in records or datanode_at(state, d))
 
 
 def dead(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
-    """Those of them that are not live to the NameNode, or not known to it."""
+    """Return the addresses that the NameNode does not list as live."""
     return frozenset(datanodes) - {address(d) for d in state.datanodes or () if d.live}
 
 
 def obstacles(
     state: HdfsState, datanodes: Collection[str], *, copies: int | None, written: Collection[BlockState] | None = ()
 ) -> tuple[Reason, ...]:
-    """Why DataNodes (host:port) must not begin to leave a nameservice now; none when they may.
+    """Return the reasons why these DataNodes (host:port) must not start to leave.
 
-    `copies`: its `dfs.replication`; None: they only rest for a while, and few blocks are copied. `written`: the blocks
-    that are being written, None: nobody can tell.
+    `copies` is `dfs.replication` for a decommission, and None for a maintenance. `written` has the blocks that are
+    being written, or is None if they are unknown.
     """
     if missing := unknown_reason(state, NEEDED, "HDFS_LEAVE_READING"):
         return (missing,)
     datanodes = known(state, datanodes)
-    for_good = () if copies is None else (
+    permanent = () if copies is None else (
         *_down(state, datanodes),
         *_copies(state, datanodes, copies),
         *_space(state, datanodes, copies),
@@ -82,7 +81,7 @@ def obstacles(
     other = "maintenance" if copies is not None else "decommission"
     return (
         *_otherwise(state, datanodes, other),
-        *for_good,
+        *permanent,
         *(_nobody_stays(state, datanodes) if copies is None else ()),
         *_written(state, datanodes, written),
         *_of_the_whole(state, datanodes),
@@ -92,52 +91,53 @@ def obstacles(
 def _otherwise(state: HdfsState, datanodes: Collection[str], other: str) -> Iterator[Reason]:
     for d in state.datanodes or ():
         if address(d) in datanodes and other in d.admin_state:
-            harm = f"{d.admin_state.replace('_', ' ')}: `bdops hdfs recommission` takes it out of that first"
+            harm = f"{d.admin_state.replace('_', ' ')}. Run `bdops hdfs recommission` first"
             yield _against("HDFS_LEAVE_OTHERWISE", [_name(state, address(d))], harm)
 
 
 def _nobody_stays(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
-    """A DataNode is in maintenance once each of its blocks has a copy in service."""
+    """Require one DataNode in service, because maintenance needs a replica of each block in service."""
     if datanodes and not staying(state, datanodes):
-        harm = "no DataNode would be in service, and each block needs a copy on one: take them one after the other"
+        harm = "no DataNode would be in service, but each block needs a replica on one. Do them one at a time"
         yield _against("HDFS_LEAVE_COPIES", [_name(state, d) for d in sorted(datanodes)], harm, acceptable=True)
 
 
 def _down(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
-    """The copies on a dead DataNode count no more. So while no block is missing, none needs its disks."""
+    """Refuse to remove a dead DataNode while blocks are missing. Otherwise no block needs its disks."""
     missing = sum(counts.missing for counts in (state.replicated_blocks, state.ec_groups) if counts)
     if missing and (gone := [_name(state, d) for d in sorted(dead(state, datanodes))]):
         harm = (
-            f"it is not live, and its disks may have the last copies of {plural(missing, 'missing block')}: start it "
-            "first. `bdops hdfs blocks --missing` names the files. If it is gone for good, accept this"
+            f"it is not live, and its disks may have the last replicas of {plural(missing, 'missing block')}. Start it "
+            "first. `bdops hdfs blocks --missing` lists the files. If it is gone permanently, accept this risk"
         )
         yield _against("HDFS_LEAVE_DOWN", gone, harm, acceptable=True)
 
 
-def _copies(state: HdfsState, datanodes: Collection[str], usual: int) -> Iterator[Reason]:
-    """A file that wants more copies than DataNodes stay has one on those that leave, or had too few before."""
+def _copies(state: HdfsState, datanodes: Collection[str], default_replication: int) -> Iterator[Reason]:
+    """Find files whose replication factor exceeds the remaining DataNodes."""
     survey, groups = state.survey, state.ec_groups
-    if survey is None or groups is None or dead(state, datanodes) == set(datanodes):  # dead ones leave at once
+    if survey is None or groups is None or dead(state, datanodes) == set(datanodes):  # Dead ones leave at once.
         return
     stay, now = len(staying(state, datanodes)), len(staying(state, ()))
     would = f"{plural(stay, 'DataNode')} would stay"
     for wanted in survey.wanted or ():
-        ends = not wanted.striped and usual <= stay
-        if wanted.copies <= stay or (ends and wanted.copies > now):
+        finishes = not wanted.striped and default_replication <= stay
+        if wanted.copies <= stay or (finishes and wanted.copies > now):
             continue
-        word = "unit" if wanted.striped else "copy"
-        harm = f"they want {plural(wanted.copies, word, 'copies' if word == 'copy' else None)}, and {would}: "
-        harm += "they would lack copies from then on; " if ends else "it would never end; "
-        # Nobody is told to lower files to one copy: they are lost with the next disk.
+        noun = "unit" if wanted.striped else "replica"
+        harm = f"they need {plural(wanted.copies, noun)}, but {would}, so"
+        harm += " they would stay under-replicated. " if finishes else " the decommission would never finish. "
+        # Never suggest a replication factor of 1, with which the next disk failure loses data.
         fewer = (
-            f", or lower them: --set-replication {stay}, or `{command('hdfs dfs -setrep', stay, 'PATH')}`"
+            f", or lower their replication factor with --set-replication {stay} or "
+            f"`{command('hdfs dfs -setrep', stay, 'PATH')}`"
             if stay > 1 and not wanted.striped
             else ""
         )
-        yield _against("HDFS_LEAVE_COPIES", wanted.files, f"{harm}add a DataNode first{fewer}", acceptable=ends)
-    looked = survey.complete and survey.wanted is not None
-    if not looked and stay < (usual if groups.total == 0 else max(usual, WIDEST)):
-        harm = f"{would}, and not all files were looked at: some may want more copies"
+        yield _against("HDFS_LEAVE_COPIES", wanted.files, f"{harm}Add a DataNode first{fewer}", acceptable=finishes)
+    examined = survey.complete and survey.wanted is not None
+    if not examined and stay < (default_replication if groups.total == 0 else max(default_replication, WIDEST)):
+        harm = f"{would}, and not all files were examined, so some may need more replicas"
         yield _against("HDFS_LEAVE_COPIES", ["/"], harm, Permission.UNKNOWN, acceptable=True)
 
 
@@ -246,17 +246,17 @@ def _placement_limits(
 def _racks(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
     now, then = ({d.rack for d in staying(state, leave)} for leave in ((), datanodes))
     if len(then) == 1 < len(now):
-        harm = f"all copies of all files would be on {then.pop()}: add a DataNode on another rack first"
+        harm = f"all replicas of all files would be on {then.pop()}. Add a DataNode on another rack first"
         yield _against("HDFS_LEAVE_RACK", sorted(str(r) for r in now - then), harm, acceptable=True)
 
 
 def written_there_alone(
     state: HdfsState, datanodes: Collection[str], written: Collection[BlockState]
 ) -> list[BlockState]:
-    """The blocks that are being written there, with no copy on a DataNode that stays.
+    """Return the open blocks that have replicas on these DataNodes, but none on a remaining one.
 
-    HDFS does not wait for them (HDFS-17658). Once it calls their DataNodes decommissioned, the writer cannot close the
-    file ("does not have enough number of replicas"), and who stops a DataNode takes them along.
+    HDFS does not wait for them (HDFS-17658). Once their DataNodes are decommissioned, the writer cannot close the file,
+    and stopping the DataNodes loses the data.
     """
     stay = {address(d) for d in staying(state, datanodes)}
     return [b for b in written if stay.isdisjoint(b.locations) and not set(datanodes).isdisjoint(b.locations)]
@@ -264,17 +264,17 @@ def written_there_alone(
 
 def _written(state: HdfsState, datanodes: Collection[str], written: Collection[BlockState] | None) -> Iterator[Reason]:
     if written is None:
-        harm = "this version does not list open files, and has too many files to look at: a writer may be cut off"
+        harm = "this version does not list open files, and there are too many files to scan, so a writer may fail"
         yield _against("HDFS_LEAVE_WRITTEN", ["/"], harm, Permission.UNKNOWN, acceptable=True)
-    elif found := written_there_alone(state, datanodes, written):
-        harm = "being written, and no other DataNode has it: its writer could not close it. It is waited for"
-        yield _against("HDFS_LEAVE_WRITTEN", [b.file for b in found], harm, Permission.WAIT)
+    elif blocks := written_there_alone(state, datanodes, written):
+        harm = "being written only to these DataNodes, so its writer could not close it"
+        yield _against("HDFS_LEAVE_WRITTEN", [b.file for b in blocks], harm, Permission.WAIT)
 
 
 def _of_the_whole(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
-    """A NameNode in safe mode copies nothing. Those of a nameservice that nobody asked would not be told to."""
-    those = frozenset(datanodes)
-    for o in (*in_safe_mode(HdfsView(state), those), *unseen(state, those)):
+    """Report safe mode, in which nothing is replicated, and nameservices that would not decommission the DataNodes."""
+    addresses = frozenset(datanodes)
+    for o in (*in_safe_mode(HdfsView(state), addresses), *unseen(state, addresses)):
         yield _against(o.rule, [o.object], o.harm, o.verdict, acceptable=o.acceptable)
 
 
@@ -294,7 +294,7 @@ def _against(
 
 
 def spellings(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
-    """The names by which a hosts file may have these DataNodes (host:port), in small letters."""
+    """Return all lowercase names by which a hosts file may list these DataNodes (host:port)."""
     hosts = {(d.rpartition(":")[0], d.rpartition(":")[2]) for d in datanodes}
     hosts |= {(d.hostname, str(d.port)) for at in datanodes for d in records_at(state, at)}
     for host, port in tuple(hosts):

@@ -1,4 +1,4 @@
-"""The hosts files of all NameNodes: found, changed over SSH, and read again by the NameNodes (refreshNodes)."""
+"""Find the hosts files of all NameNodes, edit them over SSH, and reload them (refreshNodes)."""
 
 from __future__ import annotations
 
@@ -23,17 +23,15 @@ from bdops.transport.ssh.pool import SshPool
 
 CALL_S = 20.0
 OBJECT, KEY = "namenodes", "hosts entries"
-"""In the ledger, once for all files: they are kept together or not at all. The value is JSON: the path and our names in
-it, by NameNode."""
+"""One ledger entry covers all files. Its JSON value has each NameNode's path and the names that the job added."""
 PROVIDER = "dfs.namenode.hosts.provider.classname"
 COMBINED_CLASS = "org.apache.hadoop.hdfs.server.blockmanagement.CombinedHostFileManager"
-"""With it `dfs.hosts` is a JSON file."""
+"""With this provider, `dfs.hosts` is a JSON file."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostsFile:
-    """The file by which a NameNode learns who is to leave. `combined`: the JSON one. `copies`: how many copies of a
-    block it wants at least before a DataNode may go (`dfs.replication`)."""
+    """A NameNode's exclude file, or its JSON hosts file if `combined`. `copies` is its `dfs.replication`."""
 
     namenode: Instance
     path: str
@@ -42,23 +40,23 @@ class HostsFile:
 
 
 def hosts_file(namenode: Instance, conf: Mapping[str, str]) -> HostsFile:
-    """By the NameNode's own configuration. Raises Refused with what to set, where there is none."""
+    """Return the hosts file that the NameNode's configuration names. Raises Refused if bdops cannot use it."""
     combined = conf.get(PROVIDER) == COMBINED_CLASS
     key = "dfs.hosts" if combined else "dfs.hosts.exclude"
     path = conf.get(key, "").strip()
     if not path:
         raise Refused(
-            f"{key} is not set: HDFS has no file that says who is to leave",
+            f"{key} is not set, so HDFS has no exclude file",
             where=namenode.name,
-            hint=f"on each NameNode's host make an empty file, such as /etc/hadoop/conf/{key}, that the NameNode may "
-            f"read; set {key} to its path in hdfs-site.xml; then `bdops hdfs restart @namenode`",
+            hint=f"Create an empty file such as /etc/hadoop/conf/{key} on each NameNode host, set {key} to its "
+            f"path in hdfs-site.xml, then run `bdops hdfs restart @namenode`.",
             code="HDFS_NO_HOSTS_FILE",
         )
     if CLOUDERA in path:
         raise Refused(
-            f"{path} is Cloudera Manager's: it would write it anew",
+            f"{path} belongs to Cloudera Manager, which would overwrite it",
             where=namenode.name,
-            hint="do this in Cloudera Manager; `bdops hdfs datanodes` shows how far it is",
+            hint="Do this in Cloudera Manager. `bdops hdfs datanodes` shows the progress.",
             code="HDFS_HOSTS_FILE_MANAGED",
         )
     copies = int(conf.get("dfs.replication", "3"))
@@ -67,35 +65,35 @@ def hosts_file(namenode: Instance, conf: Mapping[str, str]) -> HostsFile:
 
 @dataclass(frozen=True, slots=True)
 class HostsFiles:
-    """Those of the NameNodes of all nameservices that have the same DataNodes."""
+    """The hosts files of the NameNodes of all nameservices that share the DataNodes."""
 
     pool: SshPool
     namenodes: Sequence[Instance]
 
     def found(self, *, for_a_while: bool = False) -> tuple[HostsFile, ...]:
-        """Each NameNode's. Raises what its web server does: one that is down would bring back who has left.
+        """Return the file of every NameNode. All must respond, because one that is down would later undo the change.
 
-        Raises Refused where there is none, or it has no place for who is to rest `for_a_while`.
+        Raises Refused if there is no file, or if maintenance is requested and a file is not JSON.
         """
         files = tuple(hosts_file(n, configuration(n)) for n in self.namenodes)
         if for_a_while and (plain := next((f for f in files if not f.combined), None)):
             raise Refused(
-                "HDFS takes maintenance from a JSON hosts file alone, and has plain ones",
+                "maintenance mode needs a JSON hosts file, but the NameNodes use plain ones",
                 where=plain.namenode.name,
-                hint=f"on each NameNode set {PROVIDER} to {COMBINED_CLASS}, and dfs.hosts to a new file with the text "
-                f'[]. Each name in {plain.path} goes there as {{"hostName": "NAME", "adminState": "DECOMMISSIONED"}}. '
-                "Then `bdops hdfs restart @namenode`",
+                hint=f"On each NameNode, set {PROVIDER} to {COMBINED_CLASS}, and dfs.hosts to a new file that contains "
+                f'[]. Add each name in {plain.path} as {{"hostName": "NAME", "adminState": "DECOMMISSIONED"}}. '
+                "Then run `bdops hdfs restart @namenode`.",
                 code="HDFS_NO_MAINTENANCE",
             )
         return files
 
     def out_of_service(self, file: HostsFile) -> Mapping[str, str]:
-        """The names that are not to serve by this file, with their states in it. Raises what `change` does."""
+        """Return the admin state of each name that the file takes out of service."""
         with _told(file):
             return parse_exclusions(read_text(self.pool, file.namenode, file.path, timeout_s=CALL_S), time.time())
 
     def change(self, file: HostsFile, change: Callable[[str], str]) -> None:
-        """Raises what `change_text` does, and OperationFailed for a text that is not what HDFS reads."""
+        """Edit the file. Raises OperationFailed if its content is not a valid hosts file."""
         with _told(file):
             change_text(self.pool, file.namenode, file.path, change, timeout_s=CALL_S)
 
@@ -105,9 +103,9 @@ class HostsFiles:
             self.change(file, lambda text: reduce(readmitted, datanodes, text))
 
     def restore(self, override: Override) -> str | None:
-        """Take out what a job has put into the files: that, and nothing else.
+        """Remove exactly the entries that a job added.
 
-        Raises what the first NameNode or host raises that cannot be reached, after all others are done.
+        If a NameNode or host fails, raise that after trying all others.
         """
         gone, errors = [], list[BdopsError]()
         for name, (path, ours) in json.loads(override.value or "{}").items():
@@ -118,31 +116,34 @@ class HostsFiles:
             try:
                 self.change(HostsFile(namenode=namenode, path=path), partial(remove_exclusions, names=ours))
                 self._refreshed(namenode)
-            except NotListening:  # it reads the file when it starts
+            except NotListening:  # It reads the file when it starts.
                 continue
             except BdopsError as e:
                 errors.append(e)
         if errors:
             raise errors[0]
-        return f"{format_list(gone)} is not in the inventory any more" if gone else None
+        return f"{format_list(gone)} is no longer in the inventory" if gone else None
 
     def refresh(self, datanodes: Collection[str], *, out: bool) -> None:
-        """Have all NameNodes read their files again. Raises OperationFailed when one has it otherwise than wanted."""
+        """Have all NameNodes reload their files.
+
+        Raises OperationFailed if a DataNode's state does not change as requested.
+        """
         for namenode in self.namenodes:
             states = self._refreshed(namenode)
             wrong = [d for d in datanodes if d in states and (states[d] != "normal") != out]
             if wrong:
-                why = f"still has {format_list(wrong)} as {states[wrong[0]]} after it has read its hosts file again"
+                why = f"still lists {format_list(wrong)} as {states[wrong[0]]} after reloading its hosts file"
                 hint = (
-                    "has the path changed in hdfs-site.xml since its start? Then restart the NameNode first"
+                    "If the path in hdfs-site.xml has changed since the NameNode started, restart the NameNode first."
                     if out
-                    else "another entry of the file names it, perhaps by an alias: take that out, then "
-                    "`hdfs dfsadmin -refreshNodes`"
+                    else "Remove the other entry that names the DataNode, perhaps by an alias, then run `hdfs "
+                    "dfsadmin -refreshNodes`."
                 )
                 raise OperationFailed(f"the NameNode {why}", where=namenode.name, hint=hint, code="HDFS_HOSTS_FILE")
 
     def _refreshed(self, namenode: Instance) -> Mapping[str, str]:
-        """What each DataNode (host:port) is to a NameNode that has just read its hosts file."""
+        """Have a NameNode reload its hosts file, and return the admin state of each DataNode (host:port)."""
         with connections.rpc(namenode, namenode.settings.rpc_port, timeout_s=CALL_S) as connection:
             client = NameNode(connection)
             client.refresh_nodes()
@@ -158,17 +159,17 @@ def _told(file: HostsFile) -> Iterator[None]:
 
 
 def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
-    """The files that say who may be a DataNode and who is to leave, of each NameNode; or why it does not tell."""
+    """Return each NameNode's include and exclude files, or the error that kept its configuration from being read."""
     namenodes = [i for i in deployment.instances if "namenode" in i.roles]
-    told = read_all({n.name: partial(configuration, n) for n in namenodes}, timeout_s=timeout_s)
-    found = [AccessFile(server=n, error=told.unread[n.name]) for n in namenodes if n.name in told.unread]
+    configs = read_all({n.name: partial(configuration, n) for n in namenodes}, timeout_s=timeout_s)
+    files = [AccessFile(server=n, error=configs.unread[n.name]) for n in namenodes if n.name in configs.unread]
     for key in ("dfs.hosts.exclude", "dfs.hosts"):
-        paths = ((n, told.values.get(n.name, {}).get(key, "").strip()) for n in namenodes)
-        found += [AccessFile(server=n, path=path) for n, path in paths if path]
-    return found
+        paths = ((n, configs.values.get(n.name, {}).get(key, "").strip()) for n in namenodes)
+        files += [AccessFile(server=n, path=path) for n, path in paths if path]
+    return files
 
 
 def configuration(namenode: Instance) -> Mapping[str, str]:
-    """What a NameNode runs with."""
+    """Return a NameNode's running configuration."""
     with connections.web(namenode, timeout_s=CALL_S) as web:
         return web.configuration()

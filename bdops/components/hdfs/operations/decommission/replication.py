@@ -1,4 +1,4 @@
-"""Files that want more copies than DataNodes would stay get fewer, so that a decommission can end."""
+"""Lower replication factors that exceed the remaining DataNodes, so that a decommission can finish."""
 
 from __future__ import annotations
 
@@ -18,23 +18,23 @@ from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed, Refused
 
 OBJECT, KEY = "files", "replication"
-"""In the ledger. The previous value is JSON: the copies of each file, by its path."""
+"""The previous value in the ledger is JSON: the replication factor of each file, by path."""
 MOST_FILES = 10_000
-"""The plan and the journal name each file, so that it can be taken back."""
+"""The plan and the journal list every file for undo, so their number is limited."""
 CALL_S = 20.0
 _RULE = "HDFS_LEAVE_COPIES"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fewer:
-    """These files are to have so many `copies`. `files` has by path how many they want now."""
+    """The stored change of `files` to replication factor `copies`. `files` maps each path to its current factor."""
 
     copies: int
     files: Mapping[str, int]
 
 
 def read_fewer(deployment: Deployment, stay: int, copies: int) -> Fewer | None:
-    """As `fewer_of`, by a walk through all files. Raises what that and the NameNode's calls raise."""
+    """Walk all files and return the replication change that they need."""
     with nameservice(deployment, timeout_s=CALL_S) as client:
         namenode = client.namenodes[client.active()]
         roots = [root.path for root in snapshot_roots(namenode) if root.snapshots]
@@ -42,15 +42,15 @@ def read_fewer(deployment: Deployment, stay: int, copies: int) -> Fewer | None:
 
 
 def fewer_of(blocks: Iterable[BlockState], snapshot_roots: Collection[str], stay: int, copies: int) -> Fewer | None:
-    """The files that want more copies than the DataNodes that `stay`; None: there is none.
+    """Return the change for files that need more replicas than the DataNodes that `stay`, or None.
 
-    Raises Refused where that many `copies` would not help, and for too many files. A block has as many copies as the
-    file or any snapshot of it wants (INodeFile.getPreferredBlockReplication), and a snapshot cannot be changed.
+    Raises Refused if the change would not help or affects too many files. A block keeps the highest factor of its file
+    and that file's snapshots (INodeFile.getPreferredBlockReplication), and a snapshot cannot be changed.
     """
     if copies > stay:
         raise Refused(
-            f"refused, nothing was changed: {plural(stay, 'DataNode')} would stay, too few for {copies} copies",
-            hint="add a DataNode first" + (f", or --set-replication {stay}" if stay > 1 else ""),
+            f"refused, nothing was changed: {plural(stay, 'DataNode')} would stay, too few for {copies} replicas",
+            hint="Add a DataNode first" + (f", or use --set-replication {stay}." if stay > 1 else "."),
             code=_RULE,
         )
     files: dict[str, int] = {}
@@ -59,39 +59,39 @@ def fewer_of(blocks: Iterable[BlockState], snapshot_roots: Collection[str], stay
             files[block.file] = block.wanted
         if len(files) > MOST_FILES:
             raise Refused(
-                f"refused, nothing was changed: over {MOST_FILES} files want more than {stay} copies, too many to "
-                f"take back: {format_list(list(files)[:3])}, ...",
-                hint=f"add a DataNode first; or lower dfs.replication, and "
-                f"`{command('hdfs dfs -setrep', copies, 'FOLDER')}`",
+                f"refused, nothing was changed: over {MOST_FILES} files need more than {stay} replicas, too many to "
+                f"undo: {format_list(list(files)[:3])}, ...",
+                hint=f"Add a DataNode first, or lower dfs.replication and run "
+                f"`{command('hdfs dfs -setrep', copies, 'DIR')}`.",
                 code=_RULE,
             )
     roots = tuple(f"{root.rstrip('/')}/" for root in snapshot_roots)
-    if held := [path for path in files if path.startswith(roots)]:
+    if in_snapshots := [path for path in files if path.startswith(roots)]:
         raise Refused(
-            f"refused, nothing was changed: {format_list(held, 3)}: in a folder with snapshots, which keep "
-            f"the copies that "
-            "a file wanted",
-            hint="add a DataNode first, or delete those snapshots: `bdops hdfs snapshot list`",
+            f"refused, nothing was changed: {format_list(in_snapshots, 3)}: in a directory with snapshots, "
+            f"which keep the "
+            "old replication factor",
+            hint="Add a DataNode first, or delete those snapshots. `bdops hdfs snapshot list` shows them.",
             code=_RULE,
         )
     return Fewer(copies=copies, files=files) if files else None
 
 
 def lowered(state: HdfsState, datanodes: Collection[str], fewer: Fewer | None) -> HdfsState:
-    """The state as the proof is to see it: without the wishes that `fewer` ends. Pure.
+    """Return the state as it will be after the replication change, for the safety checks.
 
-    Files that were made since the plan, or that only snapshots have, still count as far as the state names them.
+    Files that were created since the plan, or exist only in snapshots, still count if the state names them.
     """
     if fewer is None or state.survey is None or state.survey.wanted is None:
         return state
-    if fewer.copies > len(staying(state, datanodes)):  # another DataNode has gone since
+    if fewer.copies > len(staying(state, datanodes)):  # Another DataNode has gone since the plan.
         return state
     left = (replace(w, files=tuple(f for f in w.files if f not in fewer.files)) for w in state.survey.wanted)
     return replace(state, survey=replace(state.survey, wanted=tuple(w for w in left if w.files)))
 
 
 def set_copies(deployment: Deployment, files: Mapping[str, int]) -> None:
-    """Give files (by path) so many copies; one that is gone is passed over. Raises OperationFailed, StateUnknown."""
+    """Set replication factors by path, skipping deleted files. Raises OperationFailed or StateUnknown."""
     web = WebFiles.of(deployment)
     for path, copies in files.items():
         try:

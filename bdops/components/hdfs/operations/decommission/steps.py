@@ -1,4 +1,4 @@
-"""DataNodes leave for good, and come back: the steps of a job, their acts, and when they are done."""
+"""The job steps and actions that decommission DataNodes, put them into maintenance, and recommission them."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from functools import partial
 from bdops.checks.advice import render_all
 from bdops.components.hdfs.client.connect import written_in
 from bdops.components.hdfs.collect.collector import read_exactly
+from bdops.components.hdfs.facts.nodes import active_namenodes
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations.decommission import replication
 from bdops.components.hdfs.operations.decommission.feasibility import (
@@ -46,20 +47,24 @@ WATCHED = frozenset({"datanodes", "pending"})
 READ_S = 6.0
 INTERVAL_S = 2.0
 STALLED_S = 600.0
-"""So long no block less is left to copy, and none is being copied. The NameNode looks every 30 s
-(dfs.namenode.decommission.interval), and gives a copy that failed up five minutes later."""
+"""A decommission has stalled when no block is replicated for this long.
+
+The NameNode scans every 30 s (dfs.namenode.decommission.interval), and retries a failed replication after five minutes.
+"""
 PATIENT_S = 3600.0
-"""For a NameNode that starts again, or is busy with other blocks. A pause would take the decommission back."""
+"""The job waits this long for a NameNode that restarts or is busy with other blocks, because a pause would undo the
+decommission.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Leaving:
-    """What a step is told: the DataNodes that are to leave, or to serve again, by address and port.
+    """The stored arguments of a step. `datanodes` are the addresses (host:port) that leave or return.
 
-    `for_s`: for how long; None: for good. `forgotten`: those of them that do not run, and that the NameNode has not
-    seen since its start. `taken_down`: the instances that are stopped afterwards. `streams`: how many blocks a
-    DataNode may send at once meanwhile; None: as it is. `fewer`: the files that get fewer copies first, or theirs back.
-    `already`: those whose decommission had begun before.
+    `for_s` is the duration of a maintenance, or None for a decommission. `forgotten` are stopped DataNodes that the
+    NameNode has not seen since its start. `taken_down` are the instances to stop afterwards. `streams` is a temporary
+    limit of replication streams per DataNode. `fewer` has the files whose replication factor is lowered first, or
+    restored. `already` are the DataNodes whose decommission began before the job.
     """
 
     datanodes: tuple[str, ...]
@@ -74,62 +79,62 @@ class Leaving:
 def targets(
     state: HdfsState,
     instances: Collection[str],
-    act: str,
+    action: str,
     for_s: float | None = None,
     streams: int | None = None,
     fewer: Fewer | None = None,
 ) -> tuple[Target, ...]:
-    """An act for the DataNodes among these instances: one target for all of them. `for_s` is for MAINTENANCE.
+    """Return one target for all DataNodes among these instances. `for_s` applies to MAINTENANCE.
 
-    Raises UsageError when there is none, Refused for one that may run and that the NameNode does not know,
-    StateUnknown when no active NameNode tells whom it knows.
+    Raises UsageError when there is no DataNode, Refused when the NameNode does not know one that may be running, and
+    StateUnknown when no NameNode is active.
     """
     wanted = {e.name: f"{e.address}:{e.port}" for e in state.expected_of("datanode") if e.name in instances}
     if not wanted:
-        raise UsageError("no DataNode is among these instances", hint="bdops hdfs datanodes")
+        raise UsageError("the selection contains no DataNode", hint="bdops hdfs datanodes")
     if state.datanodes is None:
-        why = state.unread.get("datanodes", "no answer")
-        raise StateUnknown(f"which DataNodes the NameNode has is not known: {why}", hint="bdops hdfs status")
-    there = {e.name: address(d) for d in state.datanodes if (e := instance_of(state, d)) and e.name in wanted}
-    view, unknown = HdfsView(state), wanted.keys() - there.keys()
-    ended = {p.instance for p in view.probes.values() if p.error_kind in ("not_running", "silent")}
-    forgotten = (unknown & ended) - view.elsewhere.keys() if act == DECOMMISSION else set()
-    if act != RECOMMISSION and (doubtful := sorted(unknown - forgotten)):
+        why = state.unread.get("datanodes", "no response")
+        raise StateUnknown(f"the NameNode's list of DataNodes is unknown: {why}", hint="bdops hdfs status")
+    registered = {e.name: address(d) for d in state.datanodes if (e := instance_of(state, d)) and e.name in wanted}
+    view, unknown = HdfsView(state), wanted.keys() - registered.keys()
+    stopped = {p.instance for p in view.probes.values() if p.error_kind in ("not_running", "silent")}
+    forgotten = (unknown & stopped) - view.elsewhere.keys() if action == DECOMMISSION else set()
+    if action != RECOMMISSION and (doubtful := sorted(unknown - forgotten)):
         raise Refused(
             f"the NameNode does not know {format_list(doubtful)}", hint="bdops hdfs check", code="HDFS_DATANODE_MISSING"
         )
-    wish = Leaving(
-        datanodes=tuple(sorted({**wanted, **there}.values())),
+    request = Leaving(
+        datanodes=tuple(sorted({**wanted, **registered}.values())),
         for_s=for_s,
         streams=streams,
         fewer=fewer,
         forgotten=tuple(sorted(wanted[name] for name in forgotten)),
-        already=_leaving_for_good(state, there.values()),
+        already=_leaving_for_good(state, registered.values()),
     )
-    return (_target(state, wish, act),)
+    return (_target(state, request, action),)
 
 
 def way_back(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Let those serve again that these steps have taken out."""
-    those = [step for step in steps if TAKEN_OUT.intersection(step.acts)]
-    wishes = [step_arguments(step, Leaving) for step in those]
-    others = {d for wish in wishes for d in _not_ours(state, wish)}
-    gone = tuple(sorted({d for wish in wishes for d in wish.datanodes} - others))
-    fewer = next((wish.fewer for wish in wishes if wish.fewer), None)
+    """Return the targets that recommission the DataNodes which these steps took out of service."""
+    matching = [step for step in steps if TAKEN_OUT.intersection(step.acts)]
+    requests = [step_arguments(step, Leaving) for step in matching]
+    others = {d for request in requests for d in _not_ours(state, request)}
+    gone = tuple(sorted({d for request in requests for d in request.datanodes} - others))
+    fewer = next((request.fewer for request in requests if request.fewer), None)
     back = (_target(state, Leaving(datanodes=gone, fewer=fewer), RECOMMISSION),) if gone else ()
     names = [datanode_at(state, d) or d for d in others]
     return (
         *back,
-        *not_undone(names, "this job has not begun that decommission. `bdops hdfs recommission` ends it"),
-        *not_undone(fewer.files if fewer and not gone else (), "the number of copies, as no DataNode comes back"),
+        *not_undone(names, "this job did not start that decommission. `bdops hdfs recommission` cancels it"),
+        *not_undone(fewer.files if fewer and not gone else (), "the replication factor, because no DataNode returns"),
     )
 
 
-def _not_ours(state: HdfsState, wish: Leaving) -> Collection[str]:
-    """Those that are out by another's decommission: one from before the plan, or one after our maintenance."""
-    if wish.for_s is not None:
-        return _leaving_for_good(state, wish.datanodes)
-    return [one for one in wish.already if not in_service(state, [one])]
+def _not_ours(state: HdfsState, request: Leaving) -> Collection[str]:
+    """Return the DataNodes that somebody else decommissioned, before the plan or after our maintenance."""
+    if request.for_s is not None:
+        return _leaving_for_good(state, request.datanodes)
+    return [datanode for datanode in request.already if not in_service(state, [datanode])]
 
 
 def _leaving_for_good(state: HdfsState, datanodes: Collection[str]) -> tuple[str, ...]:
@@ -138,34 +143,42 @@ def _leaving_for_good(state: HdfsState, datanodes: Collection[str]) -> tuple[str
     )
 
 
-def _target(state: HdfsState, wish: Leaving, act: str) -> Target:
-    datanodes = wish.datanodes
+def _target(state: HdfsState, request: Leaving, action: str) -> Target:
+    datanodes = request.datanodes
     live = [d for d in _records(state, datanodes) if d.live]
     to_copy = sum(d.used_bytes for d in live if d.admin_state != "decommissioned")
     notes = {
-        DECOMMISSION: f"{format_size(to_copy)} to copy" if live else "dead: HDFS makes new copies from the others",
-        MAINTENANCE: f"for {format_duration(wish.for_s or 0)}; blocks that no other DataNode has are copied first",
-        RECOMMISSION: "new blocks may come",
+        DECOMMISSION: f"{format_size(to_copy)} to copy"
+        if live
+        else "dead, so HDFS re-replicates from the other replicas",
+        MAINTENANCE: f"for {format_duration(request.for_s or 0)}; blocks that no other DataNode has are copied first",
+        RECOMMISSION: "receives new blocks again",
     }
-    more = [f"{plural(wish.streams, 'stream')} a DataNode meanwhile"] if wish.streams else []
-    if wish.fewer:
-        copies = "their former copies" if act == RECOMMISSION else f"{wish.fewer.copies} copies"
-        more.append(f"{copies} for {plural(len(wish.fewer.files), 'file')}: {format_list(list(wish.fewer.files), 3)}")
+    more = [f"{plural(request.streams, 'stream')} per DataNode meanwhile"] if request.streams else []
+    if request.fewer:
+        copies = (
+            "the previous replication factor"
+            if action == RECOMMISSION
+            else f"replication factor {request.fewer.copies}"
+        )
+        more.append(
+            f"{copies} for {plural(len(request.fewer.files), 'file')}: {format_list(list(request.fewer.files), 3)}"
+        )
     return Target(
-        name=f"{act} {','.join(sorted(datanode_at(state, d) or d for d in datanodes))}",
-        acts=(act,) if act == RECOMMISSION else (GATE, act),
-        role=act,
-        note="; ".join((notes[act], *more)),
-        args=as_json(wish),
+        name=f"{action} {','.join(sorted(datanode_at(state, d) or d for d in datanodes))}",
+        acts=(action,) if action == RECOMMISSION else (GATE, action),
+        role=action,
+        note="; ".join((notes[action], *more)),
+        args=as_json(request),
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Leaver:
-    """Carries out the acts, in all nameservices that have the same DataNodes.
+    """Performs the actions in all nameservices that share the DataNodes.
 
-    `whole` brings a state with all that gates look at, `each` those of the nameservices with what is watched, `written`
-    the blocks that are being written in each. `set_copies` gives files (by path) so many copies.
+    `whole` collects everything that the safety checks need. `each` collects the WATCHED fields of each nameservice, and
+    `written` its open blocks. `set_copies` sets replication factors by path.
     """
 
     files: HostsFiles
@@ -180,7 +193,7 @@ class Leaver:
 
     @classmethod
     def of(cls, deployment: Deployment, pool: SshPool, whole: Callable[[], HdfsState]) -> Leaver:
-        """That of a nameservice and those beside it."""
+
         services = (deployment, *deployment.beside)
         return cls(
             files=HostsFiles(pool, [i for d in services for i in d.instances if "namenode" in i.roles]),
@@ -190,51 +203,58 @@ class Leaver:
             set_copies=partial(replication.set_copies, deployment),
         )
 
-    def obstacles(self, wish: Leaving) -> tuple[Reason, ...]:
-        """Why they must not leave now. Raises Refused where the NameNodes have no hosts file, and what these raise."""
-        files = self.files.found(for_a_while=wish.for_s is not None)
+    def obstacles(self, request: Leaving) -> tuple[Reason, ...]:
+        """Return the reasons why the DataNodes must not leave now.
+
+        Raises Refused if the NameNodes have no hosts file.
+        """
+        files = self.files.found(for_a_while=request.for_s is not None)
         for file in files:
             self.files.out_of_service(file)
-        copies = max(file.copies for file in files) if wish.for_s is None else None
-        state = replication.lowered(self.whole(), wish.datanodes, wish.fewer)
+        copies = max(file.copies for file in files) if request.for_s is None else None
+        state = replication.lowered(self.whole(), request.datanodes, request.fewer)
         both = zip((state, *state.beside), self.written(), strict=True)
-        found = (r for s, written in both for r in obstacles(s, wish.datanodes, copies=copies, written=written))
-        return (*found, *(self.streams.obstacles() if wish.streams else ()))
+        reasons = (r for s, written in both for r in obstacles(s, request.datanodes, copies=copies, written=written))
+        return (*reasons, *(self.streams.obstacles() if request.streams else ()))
 
     def act(self, name: str) -> Action:
-        """One of ACTS."""
+
         return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._take_out))
 
     def _take_out(self, step: Step, context: ActionContext) -> None:
-        """Write the DataNodes into all hosts files, and wait until HDFS lets them go. Their entries are borrowed until
-        then, and stay after."""
-        wish = step_arguments(step, Leaving)
-        until = None if wish.for_s is None else time.time() + wish.for_s
-        if wish.streams:
-            self.streams.record_override(wish.streams, context)
-        if wish.fewer:
-            former = json.dumps(wish.fewer.files)
-            context.record_override(replication.OBJECT, replication.KEY, previous=former, value=str(wish.fewer.copies))
-            self.set_copies(dict.fromkeys(wish.fewer.files, wish.fewer.copies))
+        """Add the DataNodes to all hosts files, and wait until HDFS releases them.
+
+        Until then a pause removes the entries.
+        """
+        request = step_arguments(step, Leaving)
+        until = None if request.for_s is None else time.time() + request.for_s
+        if request.streams:
+            self.streams.record_override(request.streams, context)
+        if request.fewer:
+            former = json.dumps(request.fewer.files)
+            context.record_override(
+                replication.OBJECT, replication.KEY, previous=former, value=str(request.fewer.copies)
+            )
+            self.set_copies(dict.fromkeys(request.fewer.files, request.fewer.copies))
         files = self.files.found(for_a_while=until is not None)
-        absent = [(f, sorted(set(wish.datanodes) - self.files.out_of_service(f).keys())) for f in files]
+        absent = [(f, sorted(set(request.datanodes) - self.files.out_of_service(f).keys())) for f in files]
         if ours := {f.namenode.name: (f.path, names) for f, names in absent if names}:
             context.record_override(OBJECT, KEY, previous=None, value=json.dumps(ours))
         for file, names in absent:
-            # Who rests already gets a new end.
-            if new := names if until is None else wish.datanodes:
+            # A DataNode that is already in maintenance gets the new expiry time.
+            if new := names if until is None else request.datanodes:
                 self._write(file, new, until)
-        self.files.refresh(wish.datanodes, out=True)
-        until = self._await_gone(wish, context, until)
+        self.files.refresh(request.datanodes, out=True)
+        until = self._await_gone(request, context, until)
         context.keep(OBJECT, KEY)
-        if wish.fewer:
+        if request.fewer:
             context.keep(replication.OBJECT, replication.KEY)
-        if wish.streams:
+        if request.streams:
             self.streams.release_override(context)
         if until is not None:
             context.say(
-                f"in maintenance until {datetime.fromtimestamp(until, UTC).astimezone():%d %b %H:%M}. If they are down "
-                "then, HDFS copies all their blocks anew: ask for it again before that, with a new --for"
+                f"in maintenance until {datetime.fromtimestamp(until, UTC).astimezone():%d %b %H:%M}. If "
+                f"they are still down then, HDFS re-replicates all their blocks. Repeat the command to extend it"
             )
 
     def _write(self, file: HostsFile, datanodes: Collection[str], until: float | None) -> None:
@@ -244,28 +264,30 @@ class Leaver:
         self.files.change(file, change)
 
     def _await_empty(self, step: Step, context: ActionContext) -> None:
-        """Wait until no block is being written on the DataNodes: HDFS calls them decommissioned before that.
+        """Wait until no block is being written to the DataNodes, which HDFS does not wait for.
 
-        Raises OperationFailed when a writer keeps its block open for long.
+        Raises OperationFailed when a writer keeps its block open for too long.
         """
         datanodes = frozenset(step_arguments(step, Leaving).datanodes)
-        pace = Rate(STALLED_S)
+        progress = Rate(STALLED_S)
         while True:
             try:
-                # What cannot be told was accepted at the gate.
-                files = [b.file for some in self.written() for b in some or () if datanodes.intersection(b.locations)]
-            except (StateUnknown, Unreachable) as e:  # a failover
-                if pace.is_stalled(-1):
+                # If the open files are unknown, the user has accepted that risk.
+                files = [
+                    b.file for blocks in self.written() for b in blocks or () if datanodes.intersection(b.locations)
+                ]
+            except (StateUnknown, Unreachable) as e:  # A failover is in progress.
+                if progress.is_stalled(-1):
                     raise
-                context.waiting(f"the NameNodes to tell what is being written: {e.message}")
+                context.waiting(f"the NameNodes to list the open files: {e.message}")
             else:
                 if not files:
                     return
-                if pace.is_stalled(len(files)):
+                if progress.is_stalled(len(files)):
                     raise OperationFailed(
                         f"after {format_duration(STALLED_S)} files are still being written there: {format_list(files)}",
-                        hint="let their writers close them; `hdfs debug recoverLease -path FILE` where a writer is "
-                        "gone. Or stop it now with `bdops hdfs stop`: the writers go on with their other DataNodes",
+                        hint="Close the files, or run `hdfs debug recoverLease -path FILE` if a writer is gone. "
+                        "Or stop the DataNode now with `bdops hdfs stop`; the writers use their other DataNodes.",
                         code="HDFS_DATANODE_NOT_EMPTY",
                     )
                 context.waiting(f"writers to finish {plural(len(files), 'block')} there: {format_list(files, 3)}")
@@ -273,90 +295,97 @@ class Leaver:
             context.wait(INTERVAL_S)
 
     def _recommission(self, step: Step, context: ActionContext) -> None:
-        wish = step_arguments(step, Leaving)
-        datanodes, states = wish.datanodes, self.each()
-        if wish.fewer:
-            self.set_copies(wish.fewer.files)
+        request = step_arguments(step, Leaving)
+        datanodes, states = request.datanodes, self.each()
+        if request.fewer:
+            self.set_copies(request.fewer.files)
         try:
             self.files.readmit([frozenset[str]().union(*(spellings(s, [d]) for s in states)) for d in datanodes])
-        except Refused:  # there is no hosts file that bdops may change
+        except Refused:  # There is no hosts file that bdops may change.
             if not all(in_service(state, datanodes) for state in states):
                 raise
-            context.say("they serve already: nothing to do")
+            context.say("the DataNodes are already in service; nothing to do")
             return
         self.files.refresh(datanodes, out=False)
 
-    def _await_gone(self, wish: Leaving, context: ActionContext, until: float | None) -> float | None:
-        """Returns when a maintenance ends. Raises OperationFailed when nothing has got on for a while, with why."""
-        datanodes, wanted = wish.datanodes, "decommissioned" if wish.for_s is None else "in_maintenance"
-        pace, own = Rate(STALLED_S), Rate(PATIENT_S)
-        sight = ProgressTimeout("the state of the DataNodes", PATIENT_S)
+    def _await_gone(self, request: Leaving, context: ActionContext, until: float | None) -> float | None:
+        """Wait until HDFS releases the DataNodes, and return the end of a maintenance.
+
+        Raises OperationFailed on a stall.
+        """
+        datanodes, wanted = request.datanodes, "decommissioned" if request.for_s is None else "in_maintenance"
+        progress, own_progress = Rate(STALLED_S), Rate(PATIENT_S)
+        timeout = ProgressTimeout("the state of the DataNodes", PATIENT_S)
         while True:
-            until = self._extended(wish, until, used=0.5)
+            until = self._extended(request, until, used=0.5)
             states = self.each()
-            waiting = [why for state in states if (why := still(state, datanodes, wanted, wish.forgotten))]
-            unread = next((s.unread.get("datanodes", "no answer") for s in states if s.datanodes is None), None)
+            waiting = [why for state in states if (why := still(state, datanodes, wanted, request.forgotten))]
+            unread = next((s.unread.get("datanodes", "no response") for s in states if s.datanodes is None), None)
             left = sum(blocks_left(state, datanodes) for state in states)
             if not waiting:
                 try:
                     self._require_no_writer(states, datanodes)
-                except (StateUnknown, Unreachable) as e:  # a failover
-                    waiting, unread = [f"the NameNodes to tell what is being written: {e.message}"], e.message
+                except (StateUnknown, Unreachable) as e:  # A failover is in progress.
+                    waiting, unread = [f"the NameNodes to list the open files: {e.message}"], e.message
                 else:
-                    return self._extended(wish, until, used=0.01)
-            elif pace.is_stalled(left, at_work=bool(unread) or any(map(_is_copying, states))):
-                raise self._stalled(wish, waiting[0], self.obstacles(wish), STALLED_S)
-            elif own.is_stalled(left, at_work=bool(unread)):
-                self._require_a_way(wish, waiting[0], context)
-                own = Rate(PATIENT_S)
-            sight.require(unread)
-            context.waiting("; ".join(waiting) + pace.words)
+                    return self._extended(request, until, used=0.01)
+            elif progress.is_stalled(left, at_work=bool(unread) or any(map(_is_copying, states))):
+                raise self._stalled(request, waiting[0], self.obstacles(request), STALLED_S)
+            elif own_progress.is_stalled(left, at_work=bool(unread)):
+                self._require_a_way(request, waiting[0], context)
+                own_progress = Rate(PATIENT_S)
+            timeout.require(unread)
+            context.waiting("; ".join(waiting) + progress.words)
             context.pause_if_due()
             context.wait(INTERVAL_S)
 
-    def _extended(self, wish: Leaving, until: float | None, *, used: float) -> float | None:
-        """The end of a maintenance; a new one where the copying before it has `used` such a part of its time."""
-        if until is None or wish.for_s is None or until - time.time() > (1 - used) * wish.for_s:
+    def _extended(self, request: Leaving, until: float | None, *, used: float) -> float | None:
+        """Return the end of the maintenance, renewed if the fraction `used` of its duration has passed."""
+        if until is None or request.for_s is None or until - time.time() > (1 - used) * request.for_s:
             return until
-        until = time.time() + wish.for_s
+        until = time.time() + request.for_s
         for file in self.files.found(for_a_while=True):
-            self._write(file, wish.datanodes, until)
-        self.files.refresh(wish.datanodes, out=True)
+            self._write(file, request.datanodes, until)
+        self.files.refresh(request.datanodes, out=True)
         return until
 
-    def _require_a_way(self, wish: Leaving, waiting: str, context: ActionContext) -> None:
-        """A busy cluster always copies some block. Ours may only wait for their turn, unless a rule forbids them."""
+    def _require_a_way(self, request: Leaving, waiting: str, context: ActionContext) -> None:
+        """Fail only if a safety check explains the lack of progress.
+
+        On a busy cluster, our blocks may just be queued.
+        """
         try:
-            found = [r for r in self.obstacles(wish) if r.verdict is Permission.REFUSE and not context.accepts(r.rule)]
-        except BdopsError:  # It is asked again in an hour, and must not end a decommission that may be sound.
-            found = []
-        if found:
-            raise self._stalled(wish, waiting, found, PATIENT_S)
+            reasons = [
+                r for r in self.obstacles(request) if r.verdict is Permission.REFUSE and not context.accepts(r.rule)
+            ]
+        except BdopsError:  # This is retried in an hour, and must not abort a sound decommission.
+            reasons = []
+        if reasons:
+            raise self._stalled(request, waiting, reasons, PATIENT_S)
         context.say(
-            f"HDFS copies other blocks, but for {format_duration(PATIENT_S)} the job has waited for {waiting}. "
-            "It waits on: `bdops hdfs check` may tell why"
+            f"HDFS is replicating other blocks, but the job has waited {format_duration(PATIENT_S)} for "
+            f"{waiting}. It keeps waiting; see `bdops hdfs check`"
         )
 
-    def _stalled(self, wish: Leaving, waiting: str, reasons: Sequence[Reason], for_s: float) -> OperationFailed:
-        whys = "; ".join(map(describe, reasons)) or "no rule that bdops knows forbids it"
+    def _stalled(self, request: Leaving, waiting: str, reasons: Sequence[Reason], for_s: float) -> OperationFailed:
+        causes = "; ".join(map(describe, reasons)) or "no known cause"
         state = self.whole()
         return OperationFailed(
-            f"none of their blocks was copied for {format_duration(for_s)}; it waits for {waiting}: {whys}",
-            hint="\n".join(map(str, render_all(diagnose_leaving(state, _records(state, wish.datanodes)))))
+            f"no block was replicated for {format_duration(for_s)} while waiting for {waiting}: {causes}",
+            hint="\n".join(map(str, render_all(diagnose_leaving(state, _records(state, request.datanodes)))))
             or "bdops hdfs check",
             code="HDFS_DECOMMISSION_STALLED",
         )
 
     def _require_no_writer(self, states: Sequence[HdfsState], datanodes: Collection[str]) -> None:
-        """Raises OperationFailed where a writer could not close its file: it can when the DataNodes serve again."""
+        """Raise OperationFailed if a writer could not close its file. It can once the DataNodes are back in service."""
         both = zip(states, self.written(), strict=True)
-        # What cannot be told was accepted at the gate.
+        # If the open files are unknown, the user has accepted that risk.
         files = [b.file for state, blocks in both for b in written_there_alone(state, datanodes, blocks or ())]
         if files:
             raise OperationFailed(
-                f"{format_list(files, 3)}: being written, and no DataNode that stays has it: its writer "
-                f"could not close it",
-                hint="the DataNodes serve again; the job waits for the writer when it is resumed",
+                f"{format_list(files, 3)}: being written only to leaving DataNodes, so its writer could not close it",
+                hint="The DataNodes are back in service. When you resume the job, it waits for the writer.",
                 code="HDFS_LEAVE_WRITTEN",
             )
 
@@ -366,40 +395,38 @@ def _is_copying(state: HdfsState) -> bool:
 
 
 def in_service(state: HdfsState, datanodes: Collection[str]) -> bool:
-    """Whether the NameNode knows all of these DataNodes, and has none of them as leaving or gone."""
+    """Return whether the NameNode lists all of these DataNodes as in service."""
     return set(datanodes) <= {address(d) for d in _records(state, datanodes) if d.admin_state == "normal"}
 
 
 def blocks_left(state: HdfsState, datanodes: Collection[str]) -> int:
-    """How many blocks are still to be copied off DataNodes, as far as the NameNode has looked."""
+    """Return how many blocks are left to replicate, as far as the NameNode has scanned."""
     return sum((d.leaving.low_redundancy or 0) for d in _records(state, datanodes) if d.leaving)
 
 
 def still(
     state: HdfsState, datanodes: Collection[str], wanted: str = "decommissioned", forgotten: Collection[str] = ()
 ) -> str | None:
-    """What a nameservice is waited for; None: it says that all of them are as they are wanted.
-
-    It need not know those that are `forgotten`.
-    """
-    if state.datanodes is None or not any(n.state == "active" for n in state.namenodes or ()):
-        return f"an active NameNode of {state.nameservice} to tell how far it is"
+    """Describe what the job waits for, or return None if all but `forgotten` DataNodes are as `wanted`."""
+    if state.datanodes is None or not active_namenodes(state):
+        return f"an active NameNode of {state.nameservice} to report the progress"
     records = _records(state, datanodes)
     if unknown := known(state, datanodes) - {*map(address, records), *forgotten}:
         return f"{format_list(sorted(unknown))} to be known to its NameNode"
     leaving = [d for d in records if d.admin_state != wanted]
-    if not leaving:
-        return None
-    if back := [d for d in leaving if d.admin_state == "normal"]:
-        return f"{format_list(d.name for d in back)} to leave: it serves again, as somebody has changed the hosts file"
-    if down := [d for d in leaving if not d.live]:
-        return f"{format_list(d.name for d in down)} to be back: it went down with blocks that are still to be copied"
-    left = blocks_left(state, datanodes)
+    return _describe_leaving(leaving, blocks_left(state, datanodes)) if leaving else None
+
+
+def _describe_leaving(leaving: Sequence[DataNodeState], left: int) -> str:
+    if back := [d.name for d in leaving if d.admin_state == "normal"]:
+        return f"{format_list(back)} to leave: it is in service again, because somebody changed the hosts file"
+    if down := [d.name for d in leaving if not d.live]:
+        return f"{format_list(down)} to come back: it went down with blocks left to replicate"
     if not left:
-        return f"the NameNode to look at the blocks of {format_list(d.name for d in leaving)}"
-    there = sum(d.blocks for d in leaving)  # Hadoop 2 does not tell
-    size = f", about {format_size(sum(d.used_bytes for d in leaving) / there * left)}" if there else ""
-    return f"{plural(left, 'block')} to be copied{size}"
+        return f"the NameNode to scan the blocks of {format_list(d.name for d in leaving)}"
+    blocks = sum(d.blocks for d in leaving)  # Hadoop 2 reports 0.
+    size = f", about {format_size(sum(d.used_bytes for d in leaving) / blocks * left)}" if blocks else ""
+    return f"{plural(left, 'block')} to be replicated{size}"
 
 
 def _records(state: HdfsState, datanodes: Collection[str]) -> list[DataNodeState]:

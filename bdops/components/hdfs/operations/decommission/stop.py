@@ -1,4 +1,4 @@
-"""A decommission that ends with the stop of its DataNodes: the steps, and what the gate will see then. Pure."""
+"""The steps of a decommission that ends by stopping its DataNodes, and the state that the stop's gate will see."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.core.plan import EMPTY, Target
 from bdops.core.step_arguments import as_json, step_arguments
 
 _ELSEWHERE = "elsewhere:0"
-"""Where a copy is that HDFS has yet to place."""
+"""This stands for the location of a replica that HDFS has yet to create."""
 
 
 def targets(
@@ -25,31 +25,31 @@ def targets(
     streams: int | None = None,
     fewer: Fewer | None = None,
 ) -> tuple[Target, ...]:
-    """Decommission the DataNodes among these instances, see that each is empty, stop it. Raises as `leaving.targets`.
+    """Return targets that decommission the DataNodes, wait for their writers, and stop them.
 
-    `why_no_service` tells why the service of an instance cannot be asked about, or None. One that does not answer
-    may have lost its host, and is not stopped then.
+    `why_no_service` explains why an instance's service status cannot be read. If such a DataNode does not respond
+    either, its host may be gone, and it is not stopped.
     """
     (drain,) = steps.targets(state, instances, steps.DECOMMISSION, streams=streams, fewer=fewer)
     view = HdfsView(state)
     names = [name for name in view.of_role("datanode") if name in instances]
     lost = {n: why for n in names if view.how(n) in ("down", "silent") and (why := why_no_service(n))}
     stopped = tuple(name for name in names if name not in lost)
-    wish = step_arguments(drain, steps.Leaving)
+    request = step_arguments(drain, steps.Leaving)
     first = replace(
         drain,
         acts=(*drain.acts, EMPTY) if lost else drain.acts,
-        note=drain.note + "".join(f"; the service of {name} is left as it is: {why}" for name, why in lost.items()),
-        args=as_json(replace(wish, taken_down=stopped)),
+        note=drain.note + "".join(f"; the service of {name} is not stopped: {why}" for name, why in lost.items()),
+        args=as_json(replace(request, taken_down=stopped)),
     )
-    note = "for good: take it out of the inventory afterwards"
-    args = as_json(steps.Leaving(datanodes=wish.datanodes))
+    note = "permanently; remove it from the inventory afterwards"
+    args = as_json(steps.Leaving(datanodes=request.datanodes))
     stops = restart.targets(view, stopped, "stop")
     return first, *(replace(t, acts=(EMPTY, *t.acts), note=note, args=args) for t in stops)
 
 
 def emptied(state: HdfsState, instances: Collection[str]) -> HdfsState:
-    """The state with these DataNodes decommissioned, and their copies elsewhere, in all nameservices."""
+    """Return the state with these DataNodes decommissioned and their replicas moved, in all nameservices."""
     return _without(state, {a for a in map(address, state.datanodes or ()) if datanode_at(state, a) in instances})
 
 

@@ -1,1 +1,1 @@
-"""The volumes of DataNodes: evened out by the disk balancer in each, added and removed while it runs."""
+"""Balance, add and remove the volumes of a running DataNode."""

@@ -1,10 +1,11 @@
-"""What must move between the volumes of a DataNode until they are about as full. Pure."""
+"""Plan the moves between the volumes of a DataNode that make them about equally full."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 
+from bdops.checks.advice import Advice
 from bdops.components.hdfs.facts.volumes import by_kind, on_one_disk, used_share
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 from bdops.core.report import Column, Report, Table
@@ -12,11 +13,7 @@ from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import StateUnknown
 
 USUAL_PER_S = 10 << 20
-"""Bytes. What a disk balancer copies unless it is told otherwise (dfs.disk.balancer.max.disk.throughputInMBperSec)."""
-NOT_ITS_OWN = (
-    "other programs fill that volume, and the disk balancer moves only blocks of HDFS: see with `du` what is there "
-    "beside the folder `current`"
-)
+"""This is the disk balancer's default rate in bytes (dfs.disk.balancer.max.disk.throughputInMBperSec)."""
 _VOLUMES = (
     Column("datanode"),
     Column("volume"),
@@ -33,7 +30,7 @@ _VOLUMES = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolumeMove:
-    """So many bytes from one volume to another, by their ids."""
+    """A move of `bytes` between two volumes, which are given by ID."""
 
     source: str
     target: str
@@ -41,10 +38,10 @@ class VolumeMove:
 
 
 def moves(datanode: DataNodeState, threshold: float) -> tuple[VolumeMove, ...]:
-    """The moves after which each volume is within `threshold` percent of the others of its storage type.
+    """Return the moves that bring each volume within `threshold` percent of the average of its storage type.
 
-    Each goes from the fullest volume to the emptiest, until one of them is at the average. What other programs have on
-    a disk counts, and stays. Nothing moves where folders share a disk: their numbers are wrong.
+    Each move goes from the fullest volume to the emptiest, until one of them reaches the average. Non-DFS data counts,
+    but cannot move. Nothing moves if directories share a disk, because their figures are wrong.
     """
     if on_one_disk(datanode):
         return ()
@@ -53,121 +50,130 @@ def moves(datanode: DataNodeState, threshold: float) -> tuple[VolumeMove, ...]:
 
 def _among(volumes: Collection[VolumeState], threshold: float) -> list[VolumeMove]:
     size = {v.uuid: v.capacity_bytes for v in volumes}
-    room = sum(v.remaining_bytes for v in volumes) / sum(size.values())
-    excess = {v.uuid: round(room * v.capacity_bytes) - v.remaining_bytes for v in volumes}
+    free_ratio = sum(v.remaining_bytes for v in volumes) / sum(size.values())
+    excess = {v.uuid: round(free_ratio * v.capacity_bytes) - v.remaining_bytes for v in volumes}
     movable = {v.uuid: v.used_bytes for v in volumes}
 
-    def apart(uuid: str) -> float:
+    def deviation(uuid: str) -> float:
         return 100 * excess[uuid] / size[uuid]
 
-    found: list[VolumeMove] = []
-    # What is left of HDFS's on a disk that others have filled is not worth a move.
-    while givers := [u for u in size if excess[u] > 0 and movable[u] > size[u] / 100]:
-        source, target = max(givers, key=apart), min(size, key=apart)
+    plan: list[VolumeMove] = []
+    # The little HDFS data on a disk that other programs have filled is not worth a move.
+    while sources := [u for u in size if excess[u] > 0 and movable[u] > size[u] / 100]:
+        source, target = max(sources, key=deviation), min(size, key=deviation)
         amount = min(excess[source], movable[source], -excess[target])
-        if amount <= 0 or max(apart(source), -apart(target)) <= threshold:
+        if amount <= 0 or max(deviation(source), -deviation(target)) <= threshold:
             break
-        found.append(VolumeMove(source=source, target=target, bytes=amount))
+        plan.append(VolumeMove(source=source, target=target, bytes=amount))
         excess[source] -= amount
         movable[source] -= amount
         excess[target] += amount
-    return found
+    return plan
 
 
 def filled_by_others(volume: VolumeState) -> bool:
-    """Whether most of what is on a volume is not HDFS's, so that moving blocks frees little."""
+    """Return whether most of a volume's data is not HDFS data, so that moving blocks frees little."""
     others = volume.capacity_bytes - volume.remaining_bytes - volume.used_bytes
     return others > max(2 * volume.used_bytes, volume.capacity_bytes / 4)
 
 
 def stays_uneven(datanode: DataNodeState, threshold: float) -> str | None:
-    """Why the disk balancer leaves volumes of a DataNode far apart, or may not run; None: nothing is known to."""
+    """Explain why the disk balancer would leave a DataNode's volumes unbalanced, or return None."""
     kinds = by_kind(datanode)
-    shares = {v.uuid: used_share(v.capacity_bytes, v.remaining_bytes) for some in kinds.values() for v in some}
+    shares = {v.uuid: used_share(v.capacity_bytes, v.remaining_bytes) for volumes in kinds.values() for v in volumes}
     if not datanode.volumes:
-        return "its volumes are not told"
+        return "its volumes are not reported"
     if not shares or max(shares.values()) - min(shares.values()) <= threshold:
         return None
     if datanode.admin_state != "normal":
-        return "it is out of service, and is left alone"
-    if any(filled_by_others(v) for some in kinds.values() for v in some if shares[v.uuid] == max(shares.values())):
-        return NOT_ITS_OWN
+        return "it is out of service, and is skipped"
+    if any(
+        filled_by_others(v) for volumes in kinds.values() for v in volumes if shares[v.uuid] == max(shares.values())
+    ):
+        return Advice("hdfs.full.volume_non_dfs").render().text
     if moves(datanode, threshold):
         off = (datanode.version or "").startswith("3.0.")
-        return "Hadoop 3.0 has its disk balancer off unless dfs.disk.balancer.enabled is true" if off else None
+        return "Hadoop 3.0 disables the disk balancer unless dfs.disk.balancer.enabled is true" if off else None
     if on_one_disk(datanode):
         return None
-    if all(max(of) - min(of) <= threshold for of in ([shares[v.uuid] for v in some] for some in kinds.values())):
+    if all(
+        max(percents) - min(percents) <= threshold
+        for percents in ([shares[v.uuid] for v in volumes] for volumes in kinds.values())
+    ):
         return "its storage types differ, and only `hdfs mover` moves blocks between them, by the files' storage policy"
-    return "the threshold counts to both sides of the average: a smaller --threshold moves more"
+    return "the threshold applies on both sides of the average; a smaller --threshold moves more"
 
 
 def whole_rate(bytes_per_s: int | None) -> int:
-    """The nearest rate that the disk balancer takes, which counts in whole MiB; of None its usual one."""
+    """Round a rate to whole MiB, as the disk balancer requires. None gives its default."""
     return max(1, round((bytes_per_s or USUAL_PER_S) / 2**20)) << 20
 
 
 def serving(state: HdfsState, names: Collection[str]) -> dict[str, DataNodeState]:
-    """The live DataNodes among these instances. Raises StateUnknown when the DataNodes were not read."""
+    """Return the live DataNodes among these instances. Raises StateUnknown when the DataNodes were not read."""
     if state.datanodes is None:
-        why = state.unread.get("datanodes", "no answer")
-        raise StateUnknown(f"how full the volumes are is not known: {why}", hint="bdops hdfs status")
+        why = state.unread.get("datanodes", "no response")
+        raise StateUnknown(f"the usage of the volumes is unknown: {why}", hint="bdops hdfs status")
     wanted = frozenset(names)
     return {name: d for d in state.datanodes if d.live and (name := name_of(state, d)) in wanted}
 
 
 def planned(datanodes: Mapping[str, DataNodeState], threshold: float) -> dict[str, tuple[VolumeMove, ...]]:
-    """The moves of those that have any. DataNodes that leave, or rest, are left alone."""
-    return {n: found for n, d in datanodes.items() if d.admin_state == "normal" and (found := moves(d, threshold))}
+    """Return the moves by DataNode. DataNodes that are out of service are skipped."""
+    return {
+        n: node_moves for n, d in datanodes.items() if d.admin_state == "normal" and (node_moves := moves(d, threshold))
+    }
 
 
 def words(plan: Mapping[str, Collection[VolumeMove]], bytes_per_s: int) -> str:
-    """`1.2 TiB to move on 3 DataNodes; about 12 h at 10.0 MiB/s a DataNode`. All of them work at once."""
-    each = [sum(move.bytes for move in some) for some in plan.values()]
+    """Describe a plan, as in `1.2 TiB to move on 3 DataNodes; about 12 h at 10.0 MiB/s per DataNode`."""
+    sizes = [sum(move.bytes for move in node_moves) for node_moves in plan.values()]
     return (
-        f"{format_size(sum(each))} to move on {plural(len(each), 'DataNode')}; about "
-        f"{format_duration(max(each, default=0) / bytes_per_s)} at {format_size(bytes_per_s)}/s a DataNode"
+        f"{format_size(sum(sizes))} to move on {plural(len(sizes), 'DataNode')}; about "
+        f"{format_duration(max(sizes, default=0) / bytes_per_s)} at {format_size(bytes_per_s)}/s per DataNode"
     )
 
 
 def volumes_report(
     datanodes: Mapping[str, DataNodeState], paths: Mapping[str, str], threshold: float, bytes_per_s: int
 ) -> Report:
-    """All their volumes, the fullest first, with what each gives or takes. `paths` are by the volumes' ids."""
+    """List all volumes, the fullest first, with the planned moves. `paths` maps volume IDs to directories."""
     plan = planned(datanodes, threshold)
-    rows = []
+    rows = [row for name, d in datanodes.items() for row in _volume_rows(name, d, plan.get(name, ()), paths)]
+    tables = [Table(name="volumes", columns=_VOLUMES, rows=sorted(rows, key=_fullest_first))]
+    by_reason: dict[str, list[str]] = {}
     for name, d in datanodes.items():
-        shared = {v.uuid for group in on_one_disk(d) for v in group}
-        rows += [
-            {
-                "datanode": name,
-                "volume": paths.get(v.uuid) or v.mount or v.uuid,
-                "kind": v.kind,
-                "share": used_share(v.capacity_bytes, v.remaining_bytes),
-                "capacity_bytes": v.capacity_bytes,
-                "used_bytes": v.used_bytes,
-                "gives_bytes": sum(m.bytes for m in plan.get(name, ()) if m.source == v.uuid) or None,
-                "takes_bytes": sum(m.bytes for m in plan.get(name, ()) if m.target == v.uuid) or None,
-                "note": "failed" if v.failed else "shares its disk: nothing is moved" if v.uuid in shared else None,
-                "id": v.uuid,
-            }
-            for v in d.volumes
-        ]
-        rows += [{"datanode": name, "volume": path, "note": "failed"} for path in d.failed_volumes]
-    alike: dict[str, list[str]] = {}
-    for name, d in datanodes.items():
-        if why := stays_uneven(d, threshold):
-            alike.setdefault(why, []).append(name)
-    notes = [{"note": f"{format_list(names, 3)}: {why}"} for why, names in alike.items()]
+        if reason := stays_uneven(d, threshold):
+            by_reason.setdefault(reason, []).append(name)
+    if notes := [{"note": f"{format_list(names, 3)}: {reason}"} for reason, names in by_reason.items()]:
+        tables.append(Table(name="notes", columns=(Column("note"),), rows=notes))
     nothing = f"nothing to move at a threshold of {threshold:g}% on {plural(len(datanodes), 'live DataNode')}"
     return Report(
         summary=words(plan, bytes_per_s) if plan else nothing,
-        facts={"_to_move_bytes": sum(move.bytes for some in plan.values() for move in some)},
-        tables=(
-            Table(name="volumes", columns=_VOLUMES, rows=sorted(rows, key=_fullest_first)),
-            *([Table(name="notes", columns=(Column("note"),), rows=notes)] if notes else []),
-        ),
+        facts={"_to_move_bytes": sum(move.bytes for node_moves in plan.values() for move in node_moves)},
+        tables=tuple(tables),
     )
+
+
+def _volume_rows(
+    name: str, datanode: DataNodeState, node_moves: Collection[VolumeMove], paths: Mapping[str, str]
+) -> Iterator[dict[str, object]]:
+    shared = {v.uuid for group in on_one_disk(datanode) for v in group}
+    for v in datanode.volumes:
+        yield {
+            "datanode": name,
+            "volume": paths.get(v.uuid) or v.mount or v.uuid,
+            "kind": v.kind,
+            "share": used_share(v.capacity_bytes, v.remaining_bytes),
+            "capacity_bytes": v.capacity_bytes,
+            "used_bytes": v.used_bytes,
+            "gives_bytes": sum(m.bytes for m in node_moves if m.source == v.uuid) or None,
+            "takes_bytes": sum(m.bytes for m in node_moves if m.target == v.uuid) or None,
+            "note": "failed" if v.failed else "shares its disk, so nothing is moved" if v.uuid in shared else None,
+            "id": v.uuid,
+        }
+    for path in datanode.failed_volumes:
+        yield {"datanode": name, "volume": path, "note": "failed"}
 
 
 def _fullest_first(row: Mapping[str, object]) -> float:

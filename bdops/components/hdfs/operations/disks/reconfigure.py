@@ -1,6 +1,7 @@
-"""The steps that add a volume to a DataNode, or remove one, while it runs: its hdfs-site.xml, then a reconfiguration.
+"""The steps that add or remove a DataNode volume without a restart: edit hdfs-site.xml, then reconfigure.
 
-Nothing of it is in the ledger: a volume that was added may have last copies at once, and only a gate may take it away.
+Nothing is recorded in the ledger for automatic restore. An added volume may hold last replicas at once, so only a step
+with a safety check may remove it.
 """
 
 from __future__ import annotations
@@ -40,12 +41,12 @@ from bdops.transport.ssh.pool import SshPool
 ADD, REMOVE = "add-volume", "remove-volume"
 ACTS = frozenset({ADD, REMOVE})
 TOLD_S = 120.0
-"""So soon the NameNode knows of it: the DataNode reports all its blocks at once."""
+"""The NameNode learns of a change within this time, because the DataNode sends a block report at once."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """What a step is told. `entry`: the volume as DATA_DIR has it, or is to have it."""
+    """The stored arguments of a step. `entry` is the volume as it is written in DATA_DIR."""
 
     datanode: str
     entry: str
@@ -58,21 +59,21 @@ class Change:
 
 def _target(change: Change, rank: int) -> Target:
     act = ADD if change.add else REMOVE
-    note = "it gets new blocks" if change.add else "HDFS copies its blocks anew from other DataNodes; its files stay"
+    note = "receives new blocks" if change.add else "HDFS re-replicates its blocks; its files stay on the disk"
     note += "; change data_dirs in the inventory afterwards"
     name = f"{change.datanode} {change.folder}"
     return Target(name=name, acts=(GATE, act), rank=rank, role=act, note=note, args=as_json(change))
 
 
 def way_back(steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Remove what these steps have added, and add what they have removed."""
+    """Return the targets that remove what these steps added, and add what they removed."""
     done = [step_arguments(step, Change) for step in reversed(steps) if ACTS.intersection(step.acts)]
     return tuple(_target(replace(change, add=not change.add), rank) for rank, change in enumerate(done))
 
 
 @dataclass(frozen=True, slots=True)
 class Changer:
-    """`read` brings the DataNodes of the nameservice, `whole` all that gates look at."""
+    """Adds and removes volumes. `read` collects the DataNodes, and `whole` everything that the safety checks need."""
 
     pool: SshPool
     deployment: Deployment
@@ -80,58 +81,62 @@ class Changer:
     whole: Callable[[], HdfsState]
 
     def targets(self, names: Collection[str], add: Sequence[str], remove: Sequence[str]) -> tuple[Target, ...]:
-        """One for each DataNode and volume, one after the other; none for what is added already.
+        """Return one target per DataNode and volume, in sequence. Volumes that are already in use are skipped.
 
-        Raises Refused for a volume that the DataNode has not got, or that has failed, and what its host raises.
+        Raises Refused for a volume that the DataNode does not have, or that has failed.
         """
         changes = []
         for name in names:
-            written = {folder_of(e): e for e in entries(self._file(name).values().get(DATA_DIR, ""))}
+            configured = {folder_of(e): e for e in entries(self._file(name).values().get(DATA_DIR, ""))}
             used = self._used(name)
-            if not written or (strange := set(used) - written.keys() - set(map(folder_of, remove))):
-                raise self._file(name).not_its_file(f"its {DATA_DIR} lacks {format_list(strange if written else used)}")
+            if not configured or (unlisted := set(used) - configured.keys() - set(map(folder_of, remove))):
+                raise self._file(name).not_its_file(
+                    f"its {DATA_DIR} lacks {format_list(unlisted if configured else used)}"
+                )
             for entry in add:
-                if folder_of(entry) in written.keys() - set(used):
-                    why = f"{folder_of(entry)} is in its {DATA_DIR}, and is not in use: it may have failed"
-                    raise Refused(why, where=name, hint="--remove it first, then --add it", code="HDFS_NO_SUCH_VOLUME")
+                if folder_of(entry) in configured.keys() - set(used):
+                    why = f"{folder_of(entry)} is in its {DATA_DIR}, but is not in use and may have failed"
+                    raise Refused(why, where=name, hint="Use --remove first, then --add.", code="HDFS_NO_SUCH_VOLUME")
                 if folder_of(entry) not in used:
                     changes.append(Change(datanode=name, entry=entry, add=True))
             for folder in map(folder_of, remove):
-                if folder not in written and folder not in used:
-                    hint = f"it has {', '.join(written)}"
-                    raise Refused(f"it has no volume {folder}", where=name, hint=hint, code="HDFS_NO_SUCH_VOLUME")
-                changes.append(Change(datanode=name, entry=written.get(folder, folder), add=False))
+                if folder not in configured and folder not in used:
+                    hint = f"Its volumes are {', '.join(configured)}."
+                    raise Refused(
+                        f"the DataNode has no volume {folder}", where=name, hint=hint, code="HDFS_NO_SUCH_VOLUME"
+                    )
+                changes.append(Change(datanode=name, entry=configured.get(folder, folder), add=False))
         return tuple(_target(change, rank) for rank, change in enumerate(changes))
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
-        """Why it must not be done now. Raises Refused for what cannot be done at all, and what the servers raise."""
+        """Return the reasons not to make the change now. Raises Refused if it is impossible."""
         change = step_arguments(step, Change)
         file, used = self._file(change.datanode), self._used(change.datanode)
-        found = list(file.obstacles([DATA_DIR]))
+        reasons = list(file.obstacles([DATA_DIR]))
         if change.add and change.folder not in used:
-            found += rules.badly_mounted(change.folder, self._mounts(change, used))
+            reasons += rules.badly_mounted(change.folder, self._mounts(change, used))
         if not change.add:
             values = file.values()
             left = entries(with_entry(values.get(DATA_DIR, ""), change.entry, there=False))
             tolerated = values.get(TOLERATED) or file.running().get(TOLERATED, "0")
-            found += rules.too_few(change.datanode, len(left) if set(used) - {change.folder} else 0, int(tolerated))
-            # One that has failed has no copy that counts.
-            found += self._last_copies(change) if change.folder in used else ()
-        return tuple(found)
+            reasons += rules.too_few(change.datanode, len(left) if set(used) - {change.folder} else 0, int(tolerated))
+            # A failed volume holds no replica that counts.
+            reasons += self._last_copies(change) if change.folder in used else ()
+        return tuple(reasons)
 
     def act(self) -> Action:
-        """One of ACTS."""
+
         return Action(self._change, abandon=self._abandon)
 
     def _change(self, step: Step, context: ActionContext) -> None:
-        """Raises OperationFailed when the DataNode refuses: its file is as it was then."""
+        """Apply the change. If the DataNode rejects it, restore its file and raise OperationFailed."""
         change = step_arguments(step, Change)
         file = self._file(change.datanode)
         self._write(change, there=change.add)
         try:
             file.reconfigure([DATA_DIR])
             if (change.folder in self._used(change.datanode)) != change.add:
-                raise file.not_its_file(f"it has read its configuration, and nothing has changed for {change.folder}")
+                raise file.not_its_file(f"it reloaded its configuration, but nothing changed for {change.folder}")
         except (OperationFailed, Refused):
             with suppress(BdopsError):
                 self._abandon(step)
@@ -139,29 +144,33 @@ class Changer:
         self._await_told(change, context)
 
     def _abandon(self, step: Step) -> str:
-        """Make the file say what the DataNode does: its next start must not finish a change that was given up."""
+        """Make the file match the running DataNode, so that its next start does not complete an abandoned change."""
         change = step_arguments(step, Change)
-        look = f"Before its next start, see whether {DATA_DIR} in its hdfs-site.xml should have {change.folder}"
+        reminder = (
+            f"Before its next start, check whether {DATA_DIR} in its hdfs-site.xml should contain {change.folder}"
+        )
         if all(i.name != change.datanode for i in self.deployment.instances):
-            return f"{change.datanode} is not in the inventory any more. {look}"
+            return f"{change.datanode} is no longer in the inventory. {reminder}"
         try:
             in_use = change.folder in self._used(change.datanode)
             self._write(change, there=in_use)
         except Unreachable:
-            # Only a host that is gone closes the job. A DataNode that is just down will start with that file.
+            # Only an unreachable host closes the job. A DataNode that is merely down will start with that file.
             try:
                 self.pool.run(self._instance(change.datanode).host, ("true",), timeout_s=CALL_S)
             except Unreachable:
-                return f"the host of {change.datanode} does not answer. {look}"
+                return f"the host of {change.datanode} does not respond. {reminder}"
             raise
-        return f"{change.folder} is {'in use' if in_use else 'not in use'}, and its hdfs-site.xml says so"
+        return f"{change.folder} is {'in use' if in_use else 'not in use'}, and its hdfs-site.xml matches that"
 
     def _write(self, change: Change, *, there: bool) -> None:
         file = self._file(change.datanode)
         file.change(lambda values: {DATA_DIR: with_entry(values.get(DATA_DIR, ""), change.entry, there=there)})
 
     def _await_told(self, change: Change, context: ActionContext) -> None:
-        """Until the NameNode counts the volumes that the DataNode has: the gate of the next step goes by its word."""
+        """Wait until the NameNode lists the DataNode's current volumes, because the next step's safety check relies on
+        it.
+        """
         until = time.monotonic() + TOLD_S
         while True:
             state = self.read()
@@ -170,12 +179,12 @@ class Changer:
                 return
             if time.monotonic() > until:
                 raise OperationFailed(
-                    f"the NameNode has not heard of the change after {format_duration(TOLD_S)}",
+                    f"the NameNode does not show the change after {format_duration(TOLD_S)}",
                     where=change.datanode,
                     hint="bdops hdfs datanodes",
                     code="HDFS_RECONFIG_FAILED",
                 )
-            context.waiting("the NameNode to hear of it")
+            context.waiting("the NameNode to show the volume change")
             context.wait(1.0)
 
     def count_last_replicas(self, change: Change) -> int | None:
@@ -204,43 +213,43 @@ class Changer:
         """Yield each nameservice that uses the DataNode, with its state and its name for the DataNode."""
         instance, own = self._instance(change.datanode), self.whole()
         for deployment, state in zip((self.deployment, *self.deployment.beside), (own, *own.beside), strict=True):
-            if there := instance_at(state, instance.host.address, instance.settings.data_port):
-                yield deployment, state, there.name
+            if expected := instance_at(state, instance.host.address, instance.settings.data_port):
+                yield deployment, state, expected.name
 
     def _last_copies(self, change: Change) -> Iterator[Reason]:
-        """By a walk through the files of every nameservice on the DataNode."""
+        """Walk the files of every nameservice on the DataNode to find last replicas."""
         volumes = self._volume_ids(change)
         for deployment, state, name in self._nameservices(change):
             if missing := unknown_reason(state, ("datanodes",), "HDFS_VOLUME_UNSEEN"):
                 yield missing
                 continue
-            view, those, scanned = HdfsView(state), frozenset({name}), Scanned()
-            for o in (*in_safe_mode(view, those), *(unseen(state, those) if deployment is self.deployment else ())):
+            view, names, scanned = HdfsView(state), frozenset({name}), Scanned()
+            for o in (*in_safe_mode(view, names), *(unseen(state, names) if deployment is self.deployment else ())):
                 yield Reason(rule=o.rule, verdict=o.verdict, objects=(o.object,), harm=o.harm, acceptable=o.acceptable)
             yield from rules.last_copies(view, _blocks(deployment, scanned), name, volumes)
             if scanned.unseen:
-                harm = f"not all files were looked at: {'; '.join(scanned.unseen)}"
+                harm = f"not all files were examined: {'; '.join(scanned.unseen)}"
                 yield Reason(
                     rule="HDFS_VOLUME_UNSEEN", verdict=Permission.UNKNOWN, objects=("/",), harm=harm, acceptable=True
                 )
 
     def _mounts(self, change: Change, used: Collection[str]) -> dict[str, str]:
-        """Where the disks of these folders are mounted. Raises Refused when the new one is not there."""
-        instance, found = self._instance(change.datanode), {}
+        """Return the mount point of each directory. Raises Refused if the new one does not exist."""
+        instance, mounts = self._instance(change.datanode), {}
         for folder in (*used, change.folder):
             argv = ("df", "-P", "--", folder)
             sudo = instance.service and instance.service.sudo
-            done = self.pool.run(instance.host, with_sudo(argv) if sudo else argv, timeout_s=CALL_S)
-            if mount := df_numbers(done.stdout.splitlines())[3]:
-                found[folder] = mount
-        if change.folder not in found:
+            result = self.pool.run(instance.host, with_sudo(argv) if sudo else argv, timeout_s=CALL_S)
+            if mount := df_numbers(result.stdout.splitlines())[3]:
+                mounts[folder] = mount
+        if change.folder not in mounts:
             raise Refused(
-                f"there is no folder {change.folder}: {done.stderr.strip()}",
+                f"there is no directory {change.folder}: {result.stderr.strip()}",
                 where=instance.host.name,
-                hint="mount the disk, and make the folder; it must belong to the DataNode's user",
+                hint="Mount the disk, and create the directory with the DataNode's user as its owner.",
                 code="HDFS_NO_SUCH_VOLUME",
             )
-        return found
+        return mounts
 
     def _used(self, datanode: str) -> tuple[str, ...]:
         instance = self._instance(datanode)
@@ -250,7 +259,7 @@ class Changer:
         except RemoteError as e:
             if not e.is_unknown_method:
                 raise
-        hint = f"change {DATA_DIR} in its hdfs-site.xml, then `{command('bdops hdfs restart', datanode)}`"
+        hint = f"Change {DATA_DIR} in its hdfs-site.xml, then run `{command('bdops hdfs restart', datanode)}`."
         raise Refused("--add and --remove need Hadoop 3", where=datanode, hint=hint, code="HDFS_TOO_OLD")
 
     def _instance(self, name: str) -> Instance:
@@ -261,11 +270,11 @@ class Changer:
 
 
 def _blocks(deployment: Deployment, scanned: Scanned) -> Iterator[BlockState]:
-    """All of a nameservice, for as long as a gate may walk; `scanned` says when that was not enough."""
+    """Yield all blocks of a nameservice until the survey timeout, which `scanned` then records."""
     until = time.monotonic() + deployment.settings.restart.survey_timeout_s
     with nameservice(deployment, timeout_s=CALL_S) as client:
         for block in all_blocks(client.namenodes[client.active()], "/", scanned, until):
             if time.monotonic() > until:
-                scanned.unseen.append("the time was up (restart.survey_timeout_s)")
+                scanned.unseen.append("timed out (restart.survey_timeout_s)")
                 return
             yield block

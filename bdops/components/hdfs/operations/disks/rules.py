@@ -1,4 +1,4 @@
-"""May a volume be added to a DataNode, or removed from it? And how dfs.datanode.data.dir names volumes. Pure."""
+"""The safety checks for adding and removing volumes, and the syntax of dfs.datanode.data.dir."""
 
 from __future__ import annotations
 
@@ -13,34 +13,33 @@ from bdops.core.gate import Permission, Reason
 from bdops.core.units import plural
 
 RULES: Mapping[str, str] = {
-    "HDFS_DISKS_OFF": "a DataNode has no disk balancer, or has it switched off",
-    "HDFS_DISKS_FOREIGN": "the disk balancer of a DataNode runs somebody else's plan",
-    "HDFS_DISKS_UPGRADE": "an upgrade is not finalised: blocks from before it take room on both volumes once moved",
-    "HDFS_VOLUME_MOUNT": "a new folder is on the system's disk, or on that of another volume: is its disk mounted?",
-    "HDFS_VOLUME_LAST_COPY": "a volume that is to be removed has the last copy of a block, or a unit that is needed",
-    "HDFS_VOLUME_UNSEEN": "not all blocks were looked at: a volume that is to be removed may have a last copy",
-    "HDFS_VOLUME_TOLERATED": "too few volumes would be left: the DataNode could not start again",
+    "HDFS_DISKS_OFF": "a DataNode has no disk balancer, or it is disabled",
+    "HDFS_DISKS_FOREIGN": "the disk balancer of a DataNode is running another plan",
+    "HDFS_DISKS_UPGRADE": "an upgrade is not finalized, so a moved block from before it uses space on both volumes",
+    "HDFS_VOLUME_MOUNT": "a new directory is on the system disk or on another volume's disk, and may be unmounted",
+    "HDFS_VOLUME_LAST_COPY": "the volume to remove holds the last replica of a block, or a unit that is needed",
+    "HDFS_VOLUME_UNSEEN": "not all blocks were examined, so the volume to remove may hold a last replica",
+    "HDFS_VOLUME_TOLERATED": "too few volumes would be left for the DataNode to start again",
 }
-"""Every rule that the gates of `hdfs disks` can name, with its meaning."""
 DATA_DIR, TOLERATED = "dfs.datanode.data.dir", "dfs.datanode.failed.volumes.tolerated"
 NAMED = 100
 _ENTRY = re.compile(r"(?:\[\w*\]\s*)?(file:(?://)?)?(.*)", re.DOTALL)
 
 
 def entries(value: str) -> list[str]:
-    """The volumes in a value of DATA_DIR, as they are written: `[SSD]file:///data/1`."""
+    """Split a DATA_DIR value into entries such as `[SSD]file:///data/1`."""
     return [entry.strip() for entry in value.split(",") if entry.strip()]
 
 
 def folder_of(entry: str) -> str:
-    """`/data/1` of an entry, whichever way it is written."""
+    """Return the directory of an entry, such as `/data/1`."""
     match = _ENTRY.fullmatch(entry.strip())
     assert match is not None
     return posixpath.normpath(unquote(match[2]) if match[1] else match[2])
 
 
 def with_entry(value: str, entry: str, *, there: bool) -> str:
-    """A value of DATA_DIR with a volume, or without it. One that is so already stays as it is written."""
+    """Return a DATA_DIR value with or without a volume. A value that needs no change is returned as it is."""
     others = [e for e in entries(value) if folder_of(e) != folder_of(entry)]
     if (len(others) < len(entries(value))) == there:
         return value
@@ -48,14 +47,14 @@ def with_entry(value: str, entry: str, *, there: bool) -> str:
 
 
 def kept_for_rollback(state: HdfsState) -> Iterator[Reason]:
-    """After `-upgrade` each volume has hard links to its blocks in `previous`, so that a move frees nothing there.
+    """Refuse moves after `-upgrade`, because hard links in `previous` keep the blocks on the source volume.
 
-    The trash of a rolling upgrade is no reason: a move deletes the old files itself (FsDatasetImpl.removeOldReplica).
+    A rolling upgrade is no obstacle, because a move deletes the old files (FsDatasetImpl.removeOldReplica).
     """
     if any(n.state == "active" and n.upgrade_finalized is False for n in state.namenodes or ()):
         harm = (
-            "until the upgrade is finalised a volume keeps the blocks from before it: moves fill the empty volume, and "
-            "free no room on the full one. See HDFS_UPGRADE of `bdops hdfs check`"
+            "until the upgrade is finalized, moves fill the empty volume without freeing space on the full "
+            "one. See HDFS_UPGRADE"
         )
         yield Reason(
             rule="HDFS_DISKS_UPGRADE", verdict=Permission.REFUSE, objects=(state.cluster,), harm=harm, acceptable=True
@@ -63,34 +62,34 @@ def kept_for_rollback(state: HdfsState) -> Iterator[Reason]:
 
 
 def without_disk_balancer(datanodes: Mapping[str, DataNodeState]) -> Iterator[Reason]:
-    """By their versions, where the DataNodes cannot be asked."""
+    """Find DataNodes without a disk balancer by their version, for a plan from a saved state."""
     if old := sorted(name for name, d in datanodes.items() if (d.version or "").startswith("2.")):
         harm = (
-            "Hadoop 2 has no disk balancer (CDH 5.8.2 and later have `hdfs diskbalancer`). With "
-            "AvailableSpaceVolumeChoosingPolicy in dfs.datanode.fsdataset.volume.choosing.policy new blocks go to the "
-            "emptier volumes. Or decommission the DataNode, empty it, and take it back"
+            "Hadoop 2 has no disk balancer (CDH 5.8.2 and later have `hdfs diskbalancer`). Set "
+            "dfs.datanode.fsdataset.volume.choosing.policy to AvailableSpaceVolumeChoosingPolicy, or decommission, "
+            "empty and recommission the DataNode"
         )
         yield Reason(rule="HDFS_DISKS_OFF", verdict=Permission.REFUSE, objects=tuple(old), harm=harm)
 
 
 def badly_mounted(folder: str, mounts: Mapping[str, str]) -> Iterator[Reason]:
-    """`mounts`: where the disks of the new folder and of the DataNode's other volumes are mounted."""
+    """Refuse a directory on the system disk or on another volume's disk. `mounts` maps directories to mount points."""
     mount = mounts[folder]
-    beside = [other for other, its in mounts.items() if its == mount and other != folder]
-    if mount == "/" or beside:
-        disk = f"the disk of {beside[0]}, which HDFS would count twice" if beside else "the system's disk"
-        harm = f"it is on {disk}. Is the new disk mounted?"
+    sharing = [other for other, other_mount in mounts.items() if other_mount == mount and other != folder]
+    if mount == "/" or sharing:
+        disk = f"the disk of {sharing[0]}, which HDFS would count twice" if sharing else "the system disk"
+        harm = f"it is on {disk}. Check that the new disk is mounted"
         yield Reason(rule="HDFS_VOLUME_MOUNT", verdict=Permission.REFUSE, objects=(folder,), harm=harm, acceptable=True)
 
 
 def too_few(datanode: str, left: int, tolerated: int) -> Iterator[Reason]:
-    """A DataNode refuses to start unless it has more volumes than may fail (DataNode.startDataNode)."""
+    """Require more volumes than may fail, without which a DataNode does not start (DataNode.startDataNode)."""
     if left and left > tolerated:
         return
     harm = (
-        f"{plural(left, 'volume')} would be left, and {TOLERATED} is {tolerated}: lower that in its hdfs-site.xml first"
+        f"{plural(left, 'volume')} would be left, and {TOLERATED} is {tolerated}. Lower that in its hdfs-site.xml first"
         if left
-        else "this is its last volume: `bdops hdfs decommission` takes the whole DataNode out"
+        else "this is its last volume. Remove the whole DataNode with `bdops hdfs decommission`"
     )
     yield Reason(rule="HDFS_VOLUME_TOLERATED", verdict=Permission.REFUSE, objects=(datanode,), harm=harm)
 
@@ -98,9 +97,10 @@ def too_few(datanode: str, left: int, tolerated: int) -> Iterator[Reason]:
 def last_replicas(
     view: HdfsView, blocks: Iterable[BlockState], datanode: str, volumes: Collection[str] | None
 ) -> Iterator[BlockState]:
-    """The blocks that could not be read without these volumes (ids) of a DataNode; None: without any one of its own.
+    """Yield the blocks that would be unreadable without these volumes (IDs) of a DataNode. None means any of its
+    volumes.
 
-    Copies on DataNodes that are not up do not count, though the NameNode still has them for ten minutes.
+    Replicas on DataNodes that are down do not count, although the NameNode lists them for ten more minutes.
     """
     for block in blocks:
         holders = [datanode_at(view.state, address) for address in block.locations]
@@ -118,14 +118,18 @@ def last_copies(
 ) -> Iterator[Reason]:
     """Yield a reason to keep the volumes if they have `last_replicas`."""
     files: dict[str, None] = {}
-    count, copying = 0, True
+    count, recovering = 0, True
     for block in last_replicas(view, blocks, datanode, volumes):
         count += 1
-        copying = copying and (block.under_replicated or block.being_written) and not block.corrupt
+        recovering = recovering and (block.under_replicated or block.being_written) and not block.corrupt
         if len(files) < NAMED:
             files[block.file] = None
     if count:
-        harm = f"{plural(count, 'block')} could not be read without it: "
-        harm += "new copies are waited for" if copying else "`hdfs dfs -setrep -w 2 PATH` makes a second copy first"
-        verdict = Permission.WAIT if copying else Permission.REFUSE
+        harm = f"{plural(count, 'block')} would be unreadable without it. "
+        harm += (
+            "Waiting for new replicas"
+            if recovering
+            else "Create a second replica first with `hdfs dfs -setrep -w 2 PATH`"
+        )
+        verdict = Permission.WAIT if recovering else Permission.REFUSE
         yield Reason(rule="HDFS_VOLUME_LAST_COPY", verdict=verdict, objects=tuple(files), harm=harm, acceptable=True)

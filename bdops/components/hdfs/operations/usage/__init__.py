@@ -1,1 +1,1 @@
-"""What takes the names and the room of a nameservice: quotas, trash, small files."""
+"""Namespace and space usage: quotas, trash and small files."""

@@ -1,4 +1,4 @@
-"""The steps that empty the trash, one for each user and place, and their act."""
+"""The steps and the action that empty the trash. There is one step per trash directory."""
 
 from __future__ import annotations
 
@@ -36,17 +36,17 @@ from bdops.transport.hadoop.rpc import RemoteError
 
 EMPTY_TRASH = "empty-trash"
 PIECE = 20_000
-"""So many names are deleted by one call at the most: all clients wait while the NameNode does it (HDFS-13671)."""
+"""One call deletes at most this many names, because all clients wait meanwhile (HDFS-13671)."""
 LATE_AFTER = timedelta(hours=1)
 """After this time any change of `Current` stops the step. The job engine stops it for growth at any time."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Emptying:
-    """What a step is told. `delete`: the inode of each directory in the trash at `path` that goes, by its name.
+    """The stored arguments of a step. `delete` maps each directory to delete, in the trash at `path`, to its inode.
 
-    `checkpoint`: `Current` becomes a checkpoint. `current`: what the plan found in it at `seen_at`, where it goes.
-    `names`: the number of files and directories that the plan counted in each directory.
+    `checkpoint` renames `Current` to a checkpoint. `current` is what the plan counted in `Current` at `seen_at`, if
+    that is deleted. `names` is the number of files and directories that the plan counted in each directory.
     """
 
     path: str
@@ -57,70 +57,73 @@ class Emptying:
     names: Mapping[str, int | None] = field(default_factory=dict)
 
     def is_late(self, now: datetime) -> bool:
-        """Whether `Current` is to go, and was looked at too long ago to go unseen."""
+        """Return whether `Current` is to be deleted, and was counted so long ago that it must be counted again."""
         return CURRENT in self.delete and (self.seen_at is None or now - self.seen_at > LATE_AFTER)
 
 
 def due(trash: Trash, now: datetime, *, older_than_s: float, current: bool) -> Trash:
-    """With those heaps alone that are to go. Pure."""
+    """Return the trash with only the directories that are due for deletion."""
     before = now - timedelta(seconds=older_than_s)
     return replace(trash, heaps=tuple(h for h in trash.heaps if (h.made_at <= before if h.made_at else current)))
 
 
-def targets(found: Sequence[Trash], going: Sequence[Trash], now: datetime, *, checkpoint: bool) -> list[Target]:
-    """A step for each trash of which something is `going`, or whose `Current` becomes a checkpoint. Pure."""
-    renamed = _undated(found) if checkpoint else set()
-    return [target(t, now, checkpoint=t.path in renamed) for t in going if t.heaps or t.path in renamed]
+def targets(trashes: Sequence[Trash], expiring: Sequence[Trash], now: datetime, *, checkpoint: bool) -> list[Target]:
+    """Return a step for each trash with something to delete, or whose `Current` becomes a checkpoint."""
+    renamed = _undated(trashes) if checkpoint else set()
+    return [target(t, now, checkpoint=t.path in renamed) for t in expiring if t.heaps or t.path in renamed]
 
 
 def notes(
-    found: Sequence[Trash], going: Sequence[Trash], settings: TrashSettings, *, leaves_current: bool
+    trashes: Sequence[Trash], expiring: Sequence[Trash], settings: TrashSettings, *, leaves_current: bool
 ) -> Iterator[str]:
-    """What is said before the plan: what stays and why, and how much goes. Pure."""
-    yield from (f"{title}: {text}" for title, text in remarks(going))
-    if leaves_current and (undated := _undated(found)):
-        yield f"Current stays in {len(undated)} of them, as its age is not known: --checkpoint, --current"
+    """Yield the notes before the plan: what stays and why, and how much is deleted."""
+    yield from (f"{title}: {text}" for title, text in remarks(expiring))
+    if leaves_current and (undated := _undated(trashes)):
+        yield f"Current stays in {len(undated)} of them, because its age is unknown. See --checkpoint and --current"
     if settings.zone is None:
-        yield "the NameNode's time zone is not known: checkpoints count as up to a day younger than they are"
-    yield f"to delete: {amount([heap for t in going for heap in t.heaps])}"
+        yield "the NameNode's time zone is unknown, so checkpoints count as up to a day younger than they are"
+    yield f"to delete: {amount([heap for t in expiring for heap in t.heaps])}"
 
 
-def _undated(found: Sequence[Trash]) -> set[str]:
-    return {t.path for t in found if any(heap.made_at is None for heap in t.heaps)}
+def _undated(trashes: Sequence[Trash]) -> set[str]:
+    return {t.path for t in trashes if any(heap.made_at is None for heap in t.heaps)}
 
 
-def target(going: Trash, now: datetime, *, checkpoint: bool) -> Target:
-    """The step of one trash, of which `due` has left what goes. Pure."""
-    names = {heap.path.rpartition("/")[2]: heap.inode for heap in going.heaps}
+def target(expiring: Trash, now: datetime, *, checkpoint: bool) -> Target:
+    """Return the step for one trash, which `due` has reduced to the directories to delete."""
+    names = {heap.path.rpartition("/")[2]: heap.inode for heap in expiring.heaps}
     old = len(names.keys() - {CURRENT})
     what = " and ".join([*([plural(old, "checkpoint")] if old else []), *(names.keys() & {CURRENT})])
-    note = [f"deletes {what} for good: {amount(going.heaps)}"] if names else []
+    note = [f"deletes {what} permanently: {amount(expiring.heaps)}"] if names else []
     note += [f"{CURRENT} becomes a checkpoint"] if checkpoint else []
-    current = next((heap for heap in going.heaps if heap.path == f"{going.path}/{CURRENT}"), None)
-    counts = {heap.path.rpartition("/")[2]: heap.names for heap in going.heaps}
+    current = next((heap for heap in expiring.heaps if heap.path == f"{expiring.path}/{CURRENT}"), None)
+    counts = {heap.path.rpartition("/")[2]: heap.names for heap in expiring.heaps}
     emptying = Emptying(
-        path=going.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now, names=counts
+        path=expiring.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now, names=counts
     )
-    args = {**as_json(emptying), PAUSES: True, INDEPENDENT: going.path}
-    return Target(name=going.path, acts=(GATE, EMPTY_TRASH), role="trash", note="; ".join(note), args=args)
+    args = {**as_json(emptying), PAUSES: True, INDEPENDENT: expiring.path}
+    return Target(name=expiring.path, acts=(GATE, EMPTY_TRASH), role="trash", note="; ".join(note), args=args)
 
 
 def change(args: Emptying, now: Heap | None) -> str | None:
-    """How `Current` differs from what the plan found; None: it does not, or is another directory, which stays. Pure."""
-    then = args.current
+    """Describe how `Current` differs from the plan.
+
+    Return None if it is unchanged, or is a new directory, which stays.
+    """
+    planned = args.current
     if now is None or now.inode != args.delete.get(CURRENT):
         return None
-    if then is None or then.names is None or now.names is None:
-        return f"{now.path} could not be counted, and may have more than the plan found"
-    if (now.names, now.space_bytes) != (then.names, then.space_bytes):
-        return f"{now.path} had {amount([then])}, and has {amount([now])}"
+    if planned is None or planned.names is None or now.names is None:
+        return f"{now.path} could not be counted, and may contain more than the plan counted"
+    if (now.names, now.space_bytes) != (planned.names, planned.space_bytes):
+        return f"{now.path} had {amount([planned])}, and has {amount([now])}"
     return None
 
 
 def changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
-    """By a step's id, the `change` of the `Current` that it deletes. Raises what the NameNode's calls raise."""
-    going = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, Emptying)).delete}
-    return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in going.items()}
+    """Return the changes of the `Current` that each step deletes, by step ID."""
+    expiring = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, Emptying)).delete}
+    return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in expiring.items()}
 
 
 def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
@@ -136,7 +139,7 @@ def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
 
 
 def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
-    """For a job that is resumed, or has run for long: what was deleted since must not go for good unseen."""
+    """Stop a late or resumed job from permanently deleting files that entered the trash after the plan."""
     if not step_arguments(step, Emptying).is_late(datetime.now(UTC)):
         return ()
     return tuple(
@@ -146,7 +149,7 @@ def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
 
 
 def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
-    """The act. A directory that is another one by now stays. Raises what the NameNode's calls raise."""
+    """Delete the planned directories. One that was replaced since the plan stays."""
     args = step_arguments(step, Emptying)
     assert TRASH in args.path.split("/"), args.path
     denied: dict[str, BdopsError] = {}
@@ -156,13 +159,13 @@ def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
             path = f"{args.path}/{name}"
             entry = gentle.entry(path)
             if entry is None or entry.inode != inode:
-                context.say(f"{path} is gone already" + ("; the new one of that name stays" if entry else ""))
+                context.say(f"{path} is already gone" + ("; the new directory of that name stays" if entry else ""))
             else:
                 with _unless_denied(path, denied):
                     delete_in_pieces(gentle, path, entry, context)
         if args.checkpoint and gentle.entry(f"{args.path}/{CURRENT}"):
             zone = read_settings(deployment, timeout_s=CALL_S).zone
-            # Without the zone a name as late as any clock shows: the NameNode must not take it for older than it is.
+            # Without the time zone, use the latest possible name, so that the NameNode does not expire it early.
             latest = max(clock_readings(gentle))
             now = latest.astimezone(zone) if zone else latest + timedelta(hours=14)
             with _unless_denied(current := f"{args.path}/{CURRENT}", denied):
@@ -186,9 +189,10 @@ def _unless_denied(path: str, denied: dict[str, BdopsError]) -> Iterator[None]:
 
 
 def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionContext, piece: int = PIECE) -> int:
-    """Delete a file or directory; of a large one what is in it first, until `piece` names are left.
+    """Delete a file or directory, and return a lower bound of its names.
 
-    One that the NameNode cannot count within a call counts as large. Returns how many names it had, at least.
+    The contents of a large directory are deleted first, until `piece` names are left. A directory that the NameNode
+    cannot count in one call is treated as large.
     """
     context.pause_if_due()
     names = 1
@@ -200,9 +204,9 @@ def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionCon
         names = use.names if isinstance(use, QuotaUse) else 1
         left = names if isinstance(use, QuotaUse) else math.inf
         if left > piece:
-            context.waiting(f"{path} to be deleted, piece by piece")
-            for inner, found in gentle.entries(path):
-                left -= delete_in_pieces(gentle, inner, found, context, piece)
+            context.waiting(f"{path} to be deleted in batches")
+            for child_path, child in gentle.entries(path):
+                left -= delete_in_pieces(gentle, child_path, child, context, piece)
                 if left <= piece:
                     break
     if not gentle.call(lambda n: delete_path(n, path)) and gentle.entry(path):

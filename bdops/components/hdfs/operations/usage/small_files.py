@@ -1,4 +1,4 @@
-"""Which folders have many small files. Each file costs the NameNode the same memory, whatever its size."""
+"""Find directories with many small files. Every file costs the NameNode the same memory, whatever its size."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ _COLUMNS = (
 
 @dataclass
 class Folder:
-    """What was counted in a folder so far, but for the folders in it that have a row of their own.
+    """The counts of one directory so far, without the subdirectories that have their own row.
 
-    `left`: the directories that are still to be listed, each with the name behind which that goes on.
-    An empty directory has no row: it counts for `above`, the folder that it is in.
+    `left` has the directories still to be listed, each with the name after which to continue. An empty directory has no
+    row, and counts for its parent `above`.
     """
 
     path: str
@@ -46,10 +46,11 @@ class Folder:
 def count_files(
     gentle: Gentle, path: str, *, depth: int, small_bytes: int, tell: Callable[[int], None]
 ) -> list[Folder]:
-    """The folders down to `depth` below a directory, until the time is over. `tell` hears how many files were seen.
+    """Count the directories down to `depth` below a path, until the time is up. `tell` receives the number of files
+    seen.
 
-    They take turns, a page each. So the small ones are soon done, and where the time does not do for all, those that
-    are not done are the largest: a walk from A to Z would tell nothing of the last letters.
+    The directories take turns, one page each. Small ones thus finish early, and those left unfinished are the largest.
+    An alphabetical walk would never reach the last ones.
     """
     folders = [Folder(path, 0, left=[(path, b"")])]
     turns, seen = deque(folders), 0
@@ -86,7 +87,7 @@ def count_files(
 
 
 def small_files(folders: Sequence[Folder], *, small_bytes: int, top: int) -> Report:
-    """The folders with the most small files and empty directories, which cost the NameNode as much. Pure."""
+    """Report the directories with the most small files and empty directories, which cost the NameNode the same."""
     rows = [
         {
             "path": f.path,
@@ -102,10 +103,11 @@ def small_files(folders: Sequence[Folder], *, small_bytes: int, top: int) -> Rep
         if f.small or f.empty_directories
     ]
     facts: dict[str, object] = {}
-    if cut := sorted((f for f in folders if f.left), key=lambda f: -f.files - f.directories):
+    if unfinished := sorted((f for f in folders if f.left), key=lambda f: -f.files - f.directories):
         facts["time was over"] = (
-            f"{plural(len(cut), 'folder')} may have more: {format_list((f.path for f in cut), 3)}. "
-            "Name one of them, or give it longer: --for 30m"
+            f"{plural(len(unfinished), 'directory', 'directories')} may have more: "
+            f"{format_list((f.path for f in unfinished), 3)}. "
+            "Select one of them, or allow more time with --for 30m"
         )
     if forbidden := [path for f in folders for path in f.forbidden]:
         facts["may not be read"] = format_list(forbidden, 4)

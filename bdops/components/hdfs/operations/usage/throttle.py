@@ -1,4 +1,4 @@
-"""Calls that go through much of a namespace, made so that its clients do not notice."""
+"""A throttled NameNode client for scans of a namespace, so that other clients do not notice them."""
 
 from __future__ import annotations
 
@@ -18,17 +18,14 @@ from bdops.transport.hadoop.rpc import RemoteError
 
 T = TypeVar("T")
 REST = 3
-"""bdops rests so many times as long as a call took. A busy NameNode answers late, and is asked less."""
+"""The pause after a call is this multiple of its duration, so a busy NameNode receives fewer calls."""
 CALL_S = 60.0
 NO_TIME = "not counted in time (--for)"
 
 
 @dataclass
 class Gentle:
-    """The active NameNode, one call at a time. Calls raise what NameNode's do.
-
-    `until` is the moment of monotonic() after which nothing is counted any more.
-    """
+    """Calls the active NameNode with pauses. Nothing is counted after the monotonic time `until`."""
 
     namenode: NameNode
     until: float = math.inf
@@ -39,11 +36,11 @@ class Gentle:
     def is_over(self) -> bool:
         return max(time.monotonic(), self._rested_at) > self.until
 
-    def call(self, ask: Callable[[NameNode], T]) -> T:
+    def call(self, request: Callable[[NameNode], T]) -> T:
         self.wait(max(0.0, self._rested_at - time.monotonic()))
         began = time.monotonic()
         try:
-            return ask(self.namenode)
+            return request(self.namenode)
         finally:
             self._rested_at = time.monotonic() + REST * (time.monotonic() - began)
 
@@ -51,11 +48,11 @@ class Gentle:
         return self.call(lambda n: entry_of(n, path))
 
     def page(self, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
-        """Up to 1000 entries (`dfs.ls.limit`), without the places of blocks, and whether there are more."""
+        """Return up to 1000 entries (`dfs.ls.limit`) without block locations, and whether there are more."""
         return self.call(lambda n: page_after(n, folder, after))
 
     def entries(self, folder: str) -> Iterator[tuple[str, Entry]]:
-        """What is in a directory, with whole paths; nothing when it is not there."""
+        """Yield the entries of a directory with their full paths, or nothing if it does not exist."""
         after, more = b"", True
         while more:
             page, more = self.page(folder, after)
@@ -63,21 +60,21 @@ class Gentle:
             after = next(reversed(page), after)
 
     def directories(self, pattern: str) -> list[str]:
-        """Those that a path with `*`, `?` or `[` in its parts stands for. A path without is given as it is."""
-        found = ["/"]
+        """Expand `*`, `?` and `[` in a path to directories. A path without them is returned unchanged."""
+        paths = ["/"]
         for part in filter(None, pattern.split("/")):
-            if any(sign in part for sign in "*?["):
-                inside = (path for folder in found for path, entry in self.entries(folder) if entry.kind == "dir")
-                found = [path for path in inside if fnmatchcase(path.rpartition("/")[2], part)]
+            if any(wildcard in part for wildcard in "*?["):
+                inside = (path for folder in paths for path, entry in self.entries(folder) if entry.kind == "dir")
+                paths = [path for path in inside if fnmatchcase(path.rpartition("/")[2], part)]
             else:
-                found = [below(folder, part.encode()) for folder in found]
-        return found
+                paths = [below(folder, part.encode()) for folder in paths]
+        return paths
 
     def count(self, path: str) -> QuotaUse | str | None:
-        """Names and bytes below a directory; why they are not known; None where it is not there.
+        """Return the names and bytes below a directory, the reason why they are unknown, or None if it does not exist.
 
-        Of one with a quota the NameNode knows them. Any other it counts, and lets clients in between
-        (`dfs.content-summary.limit`). It goes on with a count that we no longer wait for: then no other is begun.
+        Without a quota the NameNode must count them, and yields its lock meanwhile (`dfs.content-summary.limit`). It
+        continues a count that has timed out, so no further count is started then.
         """
         if self.is_over:
             return NO_TIME
@@ -95,5 +92,5 @@ class Gentle:
 
 
 def below(folder: str, name: bytes) -> str:
-    """The path of an entry of a directory."""
+    """Return the path of a directory entry."""
     return f"{folder.rstrip('/')}/{name.decode(errors='replace')}"

@@ -1,8 +1,8 @@
-"""The trash: where it is, whose, how large and how old.
+"""Find the trash directories, and their owners, sizes and ages.
 
-A client moves what it deletes to `Current` in its user's trash. From time to time the NameNode renames that to the time
-of day, a checkpoint, and deletes old checkpoints (TrashPolicyDefault). Files keep their own dates, so only the name of
-a checkpoint tells since when they are deleted.
+A client moves deleted files to `Current` in its user's trash. The NameNode periodically renames that to a timestamp (a
+checkpoint), and deletes old checkpoints (TrashPolicyDefault). Files keep their own dates, so only a checkpoint's name
+shows when they were deleted.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ from bdops.transport.hadoop import connections
 TRASH, CURRENT = ".Trash", "Current"
 NAME_FORMAT = "%y%m%d%H%M%S"
 _CHECKPOINT = re.compile(r"(\d{10})(\d\d)?(?:-\d+)?")
-"""Old versions wrote no seconds. A second one in the same second gets a number."""
+"""Old versions wrote no seconds. A second checkpoint within one second gets a suffix."""
 LATEST_ZONE = timezone(timedelta(hours=-12))
-"""Taken where the NameNode's zone is not known: then no checkpoint seems older than it is."""
+"""This zone is assumed if the NameNode's is unknown, so that no checkpoint seems older than it is."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TrashSettings:
-    """The NameNode's own. `interval_s`: how long it keeps checkpoints, 0: it empties no trash. None: not told."""
+    """The NameNode's settings. `interval_s` is how long it keeps checkpoints: 0 for forever, None if unknown."""
 
     homes: str = "/user"
     interval_s: float | None = None
@@ -43,7 +43,7 @@ class TrashSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Heap:
-    """`Current`, or a checkpoint with the moment when it was made. `names` and `space_bytes` None: not counted."""
+    """`Current`, or a checkpoint with its creation time. `names` and `space_bytes` are None until they are counted."""
 
     path: str
     inode: int
@@ -54,9 +54,10 @@ class Heap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Trash:
-    """One user's trash in one place. `in_snapshots`: a directory above it has snapshots, which may keep its blocks.
+    """One trash directory of one user. `in_snapshots` means that snapshots of a parent may keep its blocks.
 
-    `strange`: what is in it and is neither `Current` nor a checkpoint. `unknown`: why not all of it is known.
+    `strange` has the entries that are neither `Current` nor a checkpoint. `unknown` is the reason why it is not fully
+    counted.
     """
 
     user: str
@@ -68,16 +69,18 @@ class Trash:
 
 
 def read_settings(deployment: Deployment, *, timeout_s: float) -> TrashSettings:
-    """From the first NameNode whose web server tells."""
-    found = TrashSettings()
+    """Return the settings from the first NameNode whose web server responds."""
+    settings = TrashSettings()
     for instance in (i for i in deployment.instances if "namenode" in i.roles):
         with suppress(BdopsError, ValueError), connections.web(instance, timeout_s=timeout_s) as server:
             values = server.configuration()
             interval_s = 60 * float(values.get("fs.trash.interval", 0))
-            found = TrashSettings(homes=values.get("dfs.user.home.dir.prefix", "/user"), interval_s=interval_s)
+            settings = TrashSettings(homes=values.get("dfs.user.home.dir.prefix", "/user"), interval_s=interval_s)
             java = server.bean("java.lang:type=Runtime")[0].get("SystemProperties", ())
-            return replace(found, zone=java_zone(next((p["value"] for p in java if p["key"] == "user.timezone"), "")))
-    return found
+            return replace(
+                settings, zone=java_zone(next((p["value"] for p in java if p["key"] == "user.timezone"), ""))
+            )
+    return settings
 
 
 def clock_readings(gentle: Gentle) -> tuple[datetime, ...]:
@@ -85,40 +88,41 @@ def clock_readings(gentle: Gentle) -> tuple[datetime, ...]:
 
     Ages count from the earlier one, so that one clock that is ahead cannot make a checkpoint due.
     """
-    heard_ms = max((r.last_contact_ms for r in gentle.call(lambda n: n.datanode_reports("live"))), default=0)
-    return (datetime.now(UTC), *([datetime.fromtimestamp(heard_ms / 1000, UTC)] if heard_ms else ()))
+    heartbeat_ms = max((r.last_contact_ms for r in gentle.call(lambda n: n.datanode_reports("live"))), default=0)
+    return (datetime.now(UTC), *([datetime.fromtimestamp(heartbeat_ms / 1000, UTC)] if heartbeat_ms else ()))
 
 
 def made_at(name: str, zone: tzinfo | None) -> datetime | None:
-    """When the checkpoint of this name was made; None for a name that is none. Pure."""
-    if found := _CHECKPOINT.fullmatch(name):
+    """Return the creation time in a checkpoint's name, or None for any other name."""
+    if match := _CHECKPOINT.fullmatch(name):
         with suppress(ValueError):
-            return datetime.strptime(found[1] + (found[2] or "00"), NAME_FORMAT).replace(tzinfo=zone or LATEST_ZONE)
+            return datetime.strptime(match[1] + (match[2] or "00"), NAME_FORMAT).replace(tzinfo=zone or LATEST_ZONE)
     return None
 
 
 def read_trash(gentle: Gentle, settings: TrashSettings, users: Sequence[str], zones: Sequence[str]) -> list[Trash]:
-    """The trash of these users (default: all) that has something in it, not counted yet.
+    """Return the non-empty trash directories of these users (default: all), not yet counted.
 
-    It is in their homes, and in `.Trash/USER` of directories with snapshots (Hadoop 3.4) and of encryption `zones`.
+    They are in the home directories, and in `.Trash/USER` of encryption `zones` and snapshottable directories.
     """
     roots = gentle.call(snapshot_roots)
     homes = [f"{settings.homes}/{user}" for user in users] or gentle.directories(f"{settings.homes}/*")
-    places = {f"{home}/{TRASH}": home.rpartition("/")[2] for home in homes}
-    found = []
+    owners = {f"{home}/{TRASH}": home.rpartition("/")[2] for home in homes}
+    trashes = []
     for shared in dict.fromkeys(f"{top.rstrip('/')}/{TRASH}" for top in (*zones, *(r.path for r in roots))):
         try:
-            inside = [path for path, entry in gentle.entries(shared) if entry.kind == "dir"]
+            owners |= _user_directories(gentle, shared, users)
         except NotAuthorised as e:
-            found.append(Trash(user="?", path=shared, unknown=e.message))
-            continue
-        # In a home, checkpoints lie beside the folders of users.
-        names = {path: path.rpartition("/")[2] for path in inside}
-        places |= {p: n for p, n in names.items() if n != CURRENT and not made_at(n, UTC) and (n in users or not users)}
-    found += [_trash(gentle, user, path, settings.zone, roots) for path, user in places.items()]
-    others = set(places)
-    found = [replace(t, strange=tuple(p for p in t.strange if p not in others)) for t in found]
-    return [trash for trash in found if trash.heaps or trash.strange or trash.unknown]
+            trashes.append(Trash(user="?", path=shared, unknown=e.message))
+    trashes += [_trash(gentle, user, path, settings.zone, roots) for path, user in owners.items()]
+    trashes = [replace(t, strange=tuple(p for p in t.strange if p not in owners)) for t in trashes]
+    return [trash for trash in trashes if trash.heaps or trash.strange or trash.unknown]
+
+
+def _user_directories(gentle: Gentle, shared: str, users: Sequence[str]) -> dict[str, str]:
+    """Map the directories in a shared trash to their users. In a home directory, checkpoints lie beside them."""
+    names = {path: path.rpartition("/")[2] for path, entry in gentle.entries(shared) if entry.kind == "dir"}
+    return {p: n for p, n in names.items() if n != CURRENT and not made_at(n, UTC) and (n in users or not users)}
 
 
 def _trash(gentle: Gentle, user: str, path: str, zone: tzinfo | None, roots: Iterable[SnapshotRoot]) -> Trash:
@@ -134,12 +138,12 @@ def _trash(gentle: Gentle, user: str, path: str, zone: tzinfo | None, roots: Ite
                 strange.append(inner)
     except NotAuthorised as e:
         return Trash(user=user, path=path, unknown=e.message)
-    held = any(r.snapshots and path.startswith(f"{r.path.rstrip('/')}/") for r in roots)
-    return Trash(user=user, path=path, heaps=tuple(heaps), in_snapshots=held, strange=tuple(strange))
+    in_snapshot = any(r.snapshots and path.startswith(f"{r.path.rstrip('/')}/") for r in roots)
+    return Trash(user=user, path=path, heaps=tuple(heaps), in_snapshots=in_snapshot, strange=tuple(strange))
 
 
 def counted(gentle: Gentle, trash: Trash) -> Trash:
-    """With the names and bytes of its heaps, as far as there is time. One that is gone by now is left out."""
+    """Count the trash's directories until the time is up. Those that were deleted meanwhile are left out."""
     heaps, unknown = [], trash.unknown
     for heap in trash.heaps:
         use = gentle.count(heap.path)
@@ -152,10 +156,10 @@ def counted(gentle: Gentle, trash: Trash) -> Trash:
 
 
 def amount(heaps: Sequence[Heap]) -> str:
-    """`1.5 GiB with all copies, 1,200 names`. Pure."""
+    """Describe the total size, as in `1.5 GiB including replicas, 1,200 names`."""
     least = "at least " if any(heap.names is None for heap in heaps) else ""
     space = format_size(sum(heap.space_bytes or 0 for heap in heaps))
-    return f"{least}{space} with all copies, {sum(heap.names or 0 for heap in heaps):,} names"
+    return f"{least}{space} including replicas, {sum(heap.names or 0 for heap in heaps):,} names"
 
 
 _COLUMNS = (
@@ -169,28 +173,29 @@ _COLUMNS = (
 )
 
 
-def trash_list(found: Sequence[Trash], settings: TrashSettings, now: datetime) -> Report:
-    """Each trash, the largest first, and whether the NameNode empties them. Pure."""
-    rows = sorted((_row(trash, now) for trash in found), key=lambda row: -(row["space_bytes"] or 0))
-    emptied = "not known"
+def trash_list(trashes: Sequence[Trash], settings: TrashSettings, now: datetime) -> Report:
+    """List each trash, the largest first, and whether the NameNode empties them."""
+    rows = sorted((_row(trash, now) for trash in trashes), key=lambda row: -(row["space_bytes"] or 0))
+    emptied = "unknown"
     if settings.interval_s is not None:
         emptied = f"after {format_duration(settings.interval_s)}" if settings.interval_s else "never"
     return Report(
-        status="unknown" if any(trash.unknown for trash in found) else "ok",
-        summary=f"{plural(len(found), 'trash folder')}: {amount([heap for trash in found for heap in trash.heaps])}",
-        facts={"the NameNode empties it": f"{emptied} (fs.trash.interval)", **dict(remarks(found))},
+        status="unknown" if any(trash.unknown for trash in trashes) else "ok",
+        summary=f"{plural(len(trashes), 'trash directory', 'trash directories')}: "
+        f"{amount([heap for trash in trashes for heap in trash.heaps])}",
+        facts={"the NameNode empties it": f"{emptied} (fs.trash.interval)", **dict(remarks(trashes))},
         tables=(Table(name="trash", columns=_COLUMNS, rows=rows, empty=""),),
     )
 
 
-def remarks(found: Sequence[Trash]) -> Iterator[tuple[str, str]]:
-    """What the numbers do not say, each with a title. Pure."""
-    if unknown := [trash for trash in found if trash.unknown]:
+def remarks(trashes: Sequence[Trash]) -> Iterator[tuple[str, str]]:
+    """Yield a title and a text for each caveat of the figures."""
+    if unknown := [trash for trash in trashes if trash.unknown]:
         yield "not known", f"{format_list((trash.path for trash in unknown), 3)}: {unknown[0].unknown}"
-    if strange := [path for trash in found for path in trash.strange]:
-        yield "not counted, never deleted", f"{format_list(strange, 3)}: no checkpoint"
-    if held := [trash.path for trash in found if trash.in_snapshots and trash.heaps]:
-        yield "snapshots may keep the space", format_list(held, 3)
+    if strange := [path for trash in trashes for path in trash.strange]:
+        yield "not counted, never deleted", f"{format_list(strange, 3)}: not a checkpoint"
+    if in_snapshot := [trash.path for trash in trashes if trash.in_snapshots and trash.heaps]:
+        yield "snapshots may keep the space", format_list(in_snapshot, 3)
 
 
 def _row(trash: Trash, now: datetime) -> dict[str, Any]:
