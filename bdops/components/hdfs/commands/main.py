@@ -13,7 +13,7 @@ from bdops.cli.session import get_session
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
 
 if TYPE_CHECKING:
-    pass
+    from bdops.components.hdfs.operations.driver import HdfsActor
 
 app = component_app("hdfs")
 
