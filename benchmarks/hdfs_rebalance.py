@@ -16,13 +16,13 @@ import time
 
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.operations.rebalance.balancer import argv
-from bdops.components.hdfs.operations.rebalance.imbalance import Aim, uneven
+from bdops.components.hdfs.operations.rebalance.balancer import balancer_command
+from bdops.components.hdfs.operations.rebalance.imbalance import BalanceGoal, measure_imbalance
 from bdops.lab.lab import Lab
 from benchmarks.timing import BDOPS, arguments, chosen_lab
 from tests.support.hdfs import disks
 
-AIM = Aim(threshold=5)
+AIM = BalanceGoal(threshold=5)
 FILES = 20
 RATE = 1 << 20
 MIB = 2**20
@@ -32,11 +32,13 @@ def measure(lab: Lab, who: str, *, by_hand: bool, small_blocks: bool = True) -> 
     """Print a row; whether the requirements are met."""
     disks.make_uneven(lab, FILES)
     usual, state = disks.bandwidth(lab, "node4"), disks.state(lab)
-    planned, before = uneven(state, AIM), disks.live(lab)["node4"].used_bytes
+    planned, before = measure_imbalance(state, AIM), disks.live(lab)["node4"].used_bytes
     command = [BDOPS, "hdfs", "rebalance", "-i", str(lab.inventory), "--yes", "--threshold=5", f"--bandwidth={RATE}B/s"]
     if by_hand:
         disks.set_bandwidth(lab, RATE)
-        command = list(argv(str(hdfs.program_file(lab, "node3")), config.USER, state, AIM, small_blocks=small_blocks))
+        command = list(
+            balancer_command(str(hdfs.program_file(lab, "node3")), config.USER, state, AIM, small_blocks=small_blocks)
+        )
     began = time.monotonic()
     done = subprocess.run(command, capture_output=True, text=True, timeout=1800, check=False)
     took_s, planned_s = time.monotonic() - began, planned.seconds(RATE)

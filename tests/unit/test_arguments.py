@@ -10,9 +10,9 @@ import pytest
 from bdops.components.es.snapshots.registration import CleanUp, Registration
 from bdops.components.es.snapshots.repository import NewSnapshot
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
-from bdops.components.hdfs.snapshots.copying import Copy
-from bdops.components.hdfs.snapshots.planning import OfDirectory, Renaming
-from bdops.components.hdfs.snapshots.restore_test import FileDrill
+from bdops.components.hdfs.snapshots.copying import CopyArgs
+from bdops.components.hdfs.snapshots.planning import DirectoryArgs, RenameArgs
+from bdops.components.hdfs.snapshots.restore_test import RestoreTestArgs
 from bdops.components.host.operations.driver import Command
 from bdops.components.kafka.operations.driver import KafkaActor
 from bdops.components.kafka.operations.reassign.dirs import DirBatch
@@ -60,10 +60,10 @@ KINDS: dict[str, type] = {
     "a ZooKeeper of its own": TempServerArgs,
     "an ensemble that is made again": Rebuilding,
     "an ensemble that is tidied up": Rebuilding,
-    "files that are copied": Copy,
-    "files for a proof": FileDrill,
-    "a directory that may have snapshots": OfDirectory,
-    "a new name": Renaming,
+    "files that are copied": CopyArgs,
+    "files for a proof": RestoreTestArgs,
+    "a directory that may have snapshots": DirectoryArgs,
+    "a new name": RenameArgs,
     "a need": MarkArgs,
     "a command on a host": Command,
 }
@@ -77,7 +77,7 @@ def test_the_plan_of_a_job_that_was_begun_before_is_read(name: str) -> None:
     # What was added since is empty in an old plan.
     if kind is Restoring:
         known["topic_ids"] = {}
-    if kind is Copy:
+    if kind is CopyArgs:
         known["items"] = [{**item, "replaces": None} for item in known["items"]]
     again = as_json(step_arguments(step, kind))
     assert {key: value for key, value in again.items() if key in known or value is not None} == known

@@ -10,7 +10,7 @@ from bdops.checks.pages import with_texts
 from bdops.components.hdfs.checks import CHECKS
 from bdops.components.hdfs.checks.causation import CAUSATION, find_outage
 from bdops.components.hdfs.collect.collector import candidate_readings, read_state
-from bdops.components.hdfs.collect.endpoints import DOORS
+from bdops.components.hdfs.collect.endpoints import ENDPOINTS
 from bdops.components.hdfs.facts.nodes import active_namenodes
 from bdops.components.hdfs.facts.status import unresponsive_datanodes
 from bdops.components.hdfs.gates.stop import READINGS, RULES, gate_facts
@@ -20,7 +20,7 @@ from bdops.components.hdfs.operations.disks.rules import RULES as DISK_RULES
 from bdops.components.hdfs.operations.rebalance.imbalance import RULES as BALANCE_RULES
 from bdops.components.hdfs.operations.usage.rules import RULES as TRASH_RULES
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
-from bdops.components.hdfs.views.watch import LISTS, TRACES
+from bdops.components.hdfs.views.watch import CHANGE_TRACKING, LISTS
 from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
@@ -52,9 +52,9 @@ def serving(state: HdfsState) -> Mapping[str, bool | None]:
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HdfsState]:
     """Return the job driver, which is imported only when a job needs it."""
-    from bdops.components.hdfs.operations.driver import HdfsActor
+    from bdops.components.hdfs.operations.driver import HdfsDriver
 
-    return HdfsActor(deployment, pool)
+    return HdfsDriver(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
@@ -74,7 +74,7 @@ def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
     """Return the NameNodes' hosts files."""
     from bdops.components.hdfs.operations.decommission import hosts_files
 
-    return hosts_files.kept_files(deployment, timeout_s)
+    return hosts_files.access_files(deployment, timeout_s)
 
 
 def file_sizes(deployment: Deployment, directory: str, timeout_s: float) -> dict[str, int]:
@@ -111,7 +111,7 @@ COMPONENT = Component(
     kept_files=kept_files,
     file_sizes=file_sizes,
     read_file=read_file,
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
+    changes=CHANGE_TRACKING,
 )

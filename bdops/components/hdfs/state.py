@@ -530,18 +530,18 @@ class HdfsState:
 
 
 Places = Mapping[tuple[RoleName, str, int], ExpectedInstance]
-_last: tuple[object, Places] = (None, {})
+_last_index: tuple[object, Places] = (None, {})
 """This caches the index of the last inventory, because checks look up thousands of servers in a row."""
 
 
 def _places(expected: tuple[ExpectedInstance, ...] | None) -> Places:
-    global _last
-    if _last[0] is not expected:
+    global _last_index
+    if _last_index[0] is not expected:
         places = {(e.role, ip, e.port): e for e in reversed(expected or ()) for ip in e.ips}
         places |= {(e.role, e.host.lower(), e.port): e for e in reversed(expected or ())}
         places |= {(e.role, e.address.lower(), e.port): e for e in reversed(expected or ())}
-        _last = (expected, places)
-    return _last[1]
+        _last_index = (expected, places)
+    return _last_index[1]
 
 
 def instance_at(state: HdfsState, host: str, port: int | str, role: RoleName = "datanode") -> ExpectedInstance | None:
@@ -595,7 +595,7 @@ def datanode_at(state: HdfsState, address: str) -> str | None:
     return expected.name if expected else None
 
 
-def unreported(state: HdfsState) -> tuple[str, ...]:
+def without_block_report(state: HdfsState) -> tuple[str, ...]:
     """Return the live DataNodes that have sent no block report to the active NameNode, while others have."""
     live = [d for d in state.datanodes or () if d.live]
     if all(d.block_report_age_s is None for d in live):

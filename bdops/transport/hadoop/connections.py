@@ -101,11 +101,11 @@ def kerberos_ticket(settings: Settings, *, timeout_s: float) -> Ticket | None:
 
 
 def _login(instance: Instance, timeout_s: float) -> Login:
-    from bdops.transport.hadoop.sasl import logged_in
+    from bdops.transport.hadoop.sasl import authenticate
     from bdops.transport.kerberos.login import KerberosLogin
 
     login = KerberosLogin(instance.settings.kerberos or Kerberos(), timeout_s=timeout_s)
-    return lambda channel, where, until: logged_in(channel, login, partial(matches_hostname, instance), where, until)
+    return lambda channel, where, until: authenticate(channel, login, partial(matches_hostname, instance), where, until)
 
 
 def principal_host(instance: Instance) -> str:

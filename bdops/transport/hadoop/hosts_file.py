@@ -24,7 +24,7 @@ CLOUDERA = "/cloudera-scm-agent/process/"
 def parse_exclusions(text: str, now_s: float) -> dict[str, str]:
     """Return the admin state of each excluded name, in lowercase. An expired maintenance does not count."""
     if _is_json(text):
-        return {_name(e): _state(e) for e in _entries(text) if _state(e) != NORMAL and not _is_over(e, now_s)}
+        return {_name(e): _state(e) for e in _entries(text) if _state(e) != NORMAL and not _is_expired(e, now_s)}
     return {word.lower(): DECOMMISSIONED for line in text.splitlines() for word in _words(line)[0]}
 
 
@@ -57,13 +57,13 @@ def add_exclusions(
     for datanode in datanodes:
         names = {datanode.lower(), datanode.rpartition(":")[0].lower(), *(aliases or {}).get(datanode, ())}
         existing = [e for e in entries if _name(e) in names]
-        entry = _place(datanode) | _other_fields(existing)
+        entry = _address_fields(datanode) | _other_fields(existing)
         replaced = [e for e in existing if _state(e) != NORMAL and (_name(e) == datanode.lower() or e | EXPIRED == e)]
         entries = [e for e in entries if e not in replaced]
         if replaced and _has_normal(entries) and not _has_normal(existing):
             entries.append(entry)  # It stays allowed to register if the job is aborted.
         entries.append(entry | state)
-    return _dumped(entries)
+    return _serialize(entries)
 
 
 def remove_exclusions(text: str, names: Collection[str]) -> str:
@@ -77,7 +77,7 @@ def remove_exclusions(text: str, names: Collection[str]) -> str:
             left.append(entry)
         elif _other_fields([entry]) and not has_normal:
             left.append(entry | EXPIRED)
-    return text if left == entries else _dumped(left)
+    return text if left == entries else _serialize(left)
 
 
 def readmitted(text: str, names: Collection[str]) -> str:
@@ -93,7 +93,7 @@ def readmitted(text: str, names: Collection[str]) -> str:
             stays.update(_other_fields([gone, stays]))
         else:
             entries.append({key: value for key, value in gone.items() if key not in EXPIRED})
-    return _dumped(entries)
+    return _serialize(entries)
 
 
 def _has_normal(entries: Iterable[Entry]) -> bool:
@@ -118,11 +118,11 @@ def _entries(text: str) -> list[Entry]:
     return entries
 
 
-def _dumped(entries: list[Entry]) -> str:
+def _serialize(entries: list[Entry]) -> str:
     return "[\n" + ",\n".join(f"  {json.dumps(e)}" for e in entries) + "\n]\n"
 
 
-def _place(datanode: str) -> Entry:
+def _address_fields(datanode: str) -> Entry:
     host, _, port = datanode.rpartition(":")
     return {"hostName": host, "port": int(port)}
 
@@ -135,7 +135,7 @@ def _state(entry: Entry) -> str:
     return str(entry.get("adminState") or NORMAL)
 
 
-def _is_over(entry: Entry, now_s: float) -> bool:
+def _is_expired(entry: Entry, now_s: float) -> bool:
     ends_ms = entry.get("maintenanceExpireTimeInMS")
     return _state(entry) == IN_MAINTENANCE and ends_ms is not None and ends_ms <= 1000 * now_s
 

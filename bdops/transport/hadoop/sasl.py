@@ -23,7 +23,7 @@ PREAMBLE = b"hrpc" + bytes([9, 0, 0xDF])
 CALL_ID = -33
 PROTECTIONS = {"privacy": 4, "integrity": 2, "authentication": 1}
 """These are the protection levels and their bits, the strongest first."""
-MOST_BYTES = 0xFFFFFF
+MAX_MESSAGE_BYTES = 0xFFFFFF
 Message = ipc.RpcSaslProto
 
 
@@ -32,7 +32,7 @@ class _Sealed:
 
     def __init__(self, messages: _Messages, context: Context, *, encrypted: bool, most_bytes: int) -> None:
         self._messages, self._context, self._encrypted, self._most = messages, context, encrypted, most_bytes
-        self._have = BytesIO()
+        self._buffer = BytesIO()
 
     def sendall(self, data: bytes, /) -> None:
         for at in range(0, len(data), self._most):
@@ -43,7 +43,7 @@ class _Sealed:
             self._messages.send(Message(state=Message.WRAP, token=token))
 
     def recv(self, size: int, /) -> bytes:
-        if not (part := self._have.read(size)):
+        if not (part := self._buffer.read(size)):
             message = self._messages.read()
             if message is None:
                 return b""
@@ -57,8 +57,8 @@ class _Sealed:
                 raise Unreachable(
                     "the server sent plain text although privacy was negotiated", where=self._messages.where
                 )
-            self._have = BytesIO(data)
-            part = self._have.read(size)
+            self._buffer = BytesIO(data)
+            part = self._buffer.read(size)
         return part
 
     def settimeout(self, seconds: float, /) -> None:
@@ -127,7 +127,7 @@ def _refused(header: ipc.RpcResponseHeaderProto, where: str) -> NotAuthorised:
     )
 
 
-def logged_in(
+def authenticate(
     channel: Channel, login: KerberosLogin, is_host: Callable[[str], bool], where: str, until: float
 ) -> Channel:
     """Authenticate on a new connection, and return the channel to use from then on.
@@ -160,7 +160,7 @@ def logged_in(
     )
     messages.send(Message(state=Message.INITIATE, token=token, auths=[chosen]))
     try:
-        return _agreed(messages, context)
+        return _negotiate(messages, context)
     except GssError as e:
         raise NotAuthorised(f"the server did not prove who it is: {e}", where=where, code="KERBEROS_REFUSED") from None
 
@@ -171,7 +171,7 @@ def _expected(message: ipc.RpcSaslProto | None, where: str) -> ipc.RpcSaslProto:
     return message
 
 
-def _agreed(messages: _Messages, context: Context) -> Channel:
+def _negotiate(messages: _Messages, context: Context) -> Channel:
     """Complete the exchange, choosing the strongest protection that the server offers."""
     protection, server_limit = None, 0
     while True:
@@ -186,7 +186,7 @@ def _agreed(messages: _Messages, context: Context) -> Channel:
             protection = next((name for name, bit in PROTECTIONS.items() if offered[:1] and offered[0] & bit), None)
             if protection is None:
                 raise Unreachable("the server offers no known protection level", where=messages.where)
-            own_limit = 0 if protection == "authentication" else MOST_BYTES
+            own_limit = 0 if protection == "authentication" else MAX_MESSAGE_BYTES
             reply = context.wrap(bytes([PROTECTIONS[protection]]) + own_limit.to_bytes(3, "big"), encrypted=False)
         messages.send(Message(state=Message.RESPONSE, token=reply))
     if protection is None:

@@ -16,14 +16,14 @@ from typing import Any
 import pytest
 
 from bdops.components.hdfs.client.connect import live_blocks, nameservice
-from bdops.components.hdfs.client.disk_balancer import mover
+from bdops.components.hdfs.client.disk_balancer import open_disk_balancer
 from bdops.components.hdfs.lab import config, web
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.operations.decommission.hosts_files import configuration
 from bdops.components.hdfs.operations.decommission.streams import KEYS
-from bdops.components.hdfs.operations.disks.moves import moves
-from bdops.components.hdfs.operations.rebalance.balancer import MAIN, argv
-from bdops.components.hdfs.operations.rebalance.imbalance import LOCK, Aim, uneven
+from bdops.components.hdfs.operations.disks.moves import plan_moves
+from bdops.components.hdfs.operations.rebalance.balancer import MAIN, balancer_command
+from bdops.components.hdfs.operations.rebalance.imbalance import LOCK, BalanceGoal, measure_imbalance
 from bdops.core.model import Instance
 from bdops.lab import processes, volumes
 from bdops.lab.lab import Lab
@@ -38,7 +38,7 @@ from tests.support.labs import against, own_lab
 # Thorough: a lab of its own, and minutes of copying at a low bandwidth.
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(3600)]
 Eventually = Callable[..., Any]
-FIVE = Aim(threshold=5)
+FIVE = BalanceGoal(threshold=5)
 USUAL = 100 << 20
 REBALANCE = ("hdfs", "rebalance", "--threshold", "5%", "--yes", "--bandwidth")
 DECOMMISSION = ("hdfs", "decommission", "node4", "--yes", "--streams", "8")
@@ -178,7 +178,7 @@ def test_a_window_and_an_interrupt_pause_it_and_leave_nothing(
     assert not is_locked(small)
     succeeds(run, "jobs", "abort")
     succeeds(run, *REBALANCE, "20MB/s")
-    assert uneven(disks.state(small), FIVE).beyond == ()
+    assert measure_imbalance(disks.state(small), FIVE).beyond == ()
     assert "nothing to do" in succeeds(run, *REBALANCE, "20MB/s")
 
 
@@ -218,7 +218,9 @@ def test_a_foreign_balancer_is_refused_and_its_lock_is_waited_out_after_a_crash(
 ) -> None:
     disks.make_uneven(small, 8)
     # It leaves out the small blocks, and never gives up.
-    by_hand = argv(str(hdfs.program_file(small, "node1")), config.USER, disks.state(small), FIVE, small_blocks=False)
+    by_hand = balancer_command(
+        str(hdfs.program_file(small, "node1")), config.USER, disks.state(small), FIVE, small_blocks=False
+    )
     with subprocess.Popen(
         (*by_hand, "-idleiterations", "-1"), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
     ) as theirs:
@@ -230,7 +232,7 @@ def test_a_foreign_balancer_is_refused_and_its_lock_is_waited_out_after_a_crash(
     assert (refused.returncode, "HDFS_BALANCE_FOREIGN" in refused.stderr) == (5, True), refused.stderr
     assert is_locked(small)
     succeeds(run, *REBALANCE, "20MB/s", "--accept-risk", "HDFS_BALANCE_FOREIGN")
-    assert uneven(disks.state(small), FIVE).beyond == ()
+    assert measure_imbalance(disks.state(small), FIVE).beyond == ()
     assert_clean(small)
 
 
@@ -254,12 +256,12 @@ def test_it_goes_on_elsewhere_when_the_host_of_the_balancer_dies(
 @pytest.mark.parametrize(("when", "number"), job_control.moments(15, 2))
 def test_a_rebalance_that_is_killed_leaves_nothing(small: Lab, run: Bdops, home: Path, when: str, number: int) -> None:
     """It is resumed when it was killed before an event, and aborted when after one."""
-    if uneven(disks.state(small), FIVE).to_move_bytes < 5 << 20:
+    if measure_imbalance(disks.state(small), FIVE).to_move_bytes < 5 << 20:
         disks.make_uneven(small, 6)
     job_control.killed(small, home, when, number, *REBALANCE, "20MB/s")
     if not job_control.newest_state(small).is_over:
         succeeds(run, "jobs", "resume" if when == "before" else "abort")
-    assert when == "after" or uneven(disks.state(small), FIVE).beyond == ()
+    assert when == "after" or measure_imbalance(disks.state(small), FIVE).beyond == ()
     assert_clean(small)
     assert_nothing_is_left(small)
 
@@ -360,7 +362,7 @@ def test_a_volume_is_added_filled_under_load_and_removed(
     small: Lab, run: Bdops, home: Path, clients: list[str], eventually: Eventually
 ) -> None:
     def work() -> Any:
-        with mover(server(small, "node2", "datanode")) as client:
+        with open_disk_balancer(server(small, "node2", "datanode")) as client:
             return client.work()
 
     files = disks.make_uneven(small, 8) | single_copy_on(small, "node2", "/single")
@@ -387,7 +389,7 @@ def test_a_volume_is_added_filled_under_load_and_removed(
             job.kill()
         succeeds(run, "jobs", "resume")
     assert_nothing_lost("hdfs disks", report)
-    assert moves(disks.live(small)["node2"], 4) == ()
+    assert plan_moves(disks.live(small)["node2"], 4) == ()
     assert_whole(small, files)
 
     web.delete(small, "/single")

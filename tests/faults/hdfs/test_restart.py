@@ -18,7 +18,7 @@ from bdops.components.hdfs.client.connect import await_heartbeat, nameservice
 from bdops.components.hdfs.client.namenode import DataNodeReport, NameNode
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.operations.driver import HdfsActor
+from bdops.components.hdfs.operations.driver import HdfsDriver
 from bdops.lab import java
 from bdops.lab.lab import Lab
 from bdops.lab.supervision import clean_environment
@@ -137,7 +137,7 @@ def test_a_datanode_is_told_to_end_just_after_a_heartbeat(lab: Lab) -> None:
     """A heartbeat while it ends can tell a load below zero. The NameNode then finds all others too busy."""
     deployment, address = lab.deployment("hdfs"), lab.host("node4").address
     step = replace(SHUTDOWN, instance=f"{lab.name}/hdfs/node4/datanode")
-    actor = HdfsActor(deployment, SshPool())
+    actor = HdfsDriver(deployment, SshPool())
     with nameservice(deployment, timeout_s=20) as client:
 
         def report() -> DataNodeReport:

@@ -38,7 +38,7 @@ def snapshots(lab: Lab, bdops: Bdops) -> Iterator[Snapshots]:
 
 
 def names(lab: Lab) -> set[str]:
-    return {snapshot.name for snapshot in on_active(lab, lambda n: calls.snapshots_of(n, ROOT))}
+    return {snapshot.name for snapshot in on_active(lab, lambda n: calls.list_snapshots(n, ROOT))}
 
 
 def test_a_wipe_and_renames_cost_no_last_copy(lab: Lab, snapshots: Snapshots) -> None:

@@ -17,7 +17,7 @@ from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
-from bdops.components.hdfs.operations.driver import HdfsActor
+from bdops.components.hdfs.operations.driver import HdfsDriver
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import HOLD, Catalogue
@@ -56,7 +56,7 @@ def a_directory(lab: Lab, bdops: Bdops) -> Iterator[None]:
 
 
 def names(lab: Lab) -> set[str]:
-    return {s.name for s in on_active(lab, lambda n: calls.snapshots_of(n, ROOT))}
+    return {s.name for s in on_active(lab, lambda n: calls.list_snapshots(n, ROOT))}
 
 
 def snapshot(lab: Lab, name: str) -> None:
@@ -254,7 +254,7 @@ def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: P
         process.kill()
     folder = f"{NOTES}/drills/{drills(lab)[0]}"
     damaged = f"{folder}/{min(e.name for e in on_active(lab, lambda n: [*n.listing(folder)]))}"
-    copy = on_active(lab, lambda n: calls.attributes_of(n, damaged))["bdops.copy"]
+    copy = on_active(lab, lambda n: calls.get_attributes(n, damaged))["bdops.copy"]
     hdfs_web.write(lab, damaged, b"something else")
     on_active(lab, lambda n: calls.set_attribute(n, damaged, "bdops.copy", copy))
     resumed = bdops("jobs", "resume", "-o", "json", timeout_s=120)
@@ -290,7 +290,7 @@ def test_a_hold_that_comes_between_plan_and_act_is_heeded(lab: Lab, home: Path, 
 
     def hold(namenode: NameNode) -> None:
         root = next(r for r in calls.snapshot_roots(namenode) if r.path == ROOT)
-        one = next(s for s in calls.snapshots_of(namenode, ROOT) if s.name == "one")
+        one = next(s for s in calls.list_snapshots(namenode, ROOT) if s.name == "one")
         Catalogue(NOTES, root).write(namenode, one, HOLD, {"reason": "audit"})
 
     on_active(lab, hold)
@@ -363,7 +363,7 @@ def test_an_image_is_proved_by_a_namenode_that_loads_it(lab: Lab, home: Path, bd
     ok(bdops, "image", "--name", "one", "--to", str(tmp_path), at=())
     with (tmp_path / "one.fsimage").open("rb") as source:
         facts = image_facts(source)
-    there = on_active(lab, lambda n: calls.summary_of(n, "/"))
+    there = on_active(lab, lambda n: calls.content_summary(n, "/"))
     assert facts.inodes == there.files + there.directories
     with job_control.running(lab, home, "hdfs", "snapshot", "drill", "one", *at, "--yes") as (process, await_event):
         await_event("act_announced", act="drill-restore")
@@ -553,7 +553,7 @@ def test_a_host_that_is_gone_keeps_no_step_open(lab: Lab, in_inventory: bool) ->
             ("add-volume", disk, "next start"),
         ):
             step = Step(id="1", component="hdfs", name="one", acts=(act,), args=args)
-            abandon = HdfsActor(deployment, pool).act(step, act).abandon
+            abandon = HdfsDriver(deployment, pool).act(step, act).abandon
             assert abandon
             assert words in str(abandon(step))
     assert not in_restoring(lab)
@@ -572,7 +572,7 @@ def test_a_datanode_that_is_only_down_keeps_its_disk_change_open(lab: Lab) -> No
         args={"datanode": model.name, "entry": "/data/2", "add": True},
     )
     with SshPool() as pool:
-        abandon: Any = HdfsActor(down, pool).act(step, "add-volume").abandon
+        abandon: Any = HdfsDriver(down, pool).act(step, "add-volume").abandon
         with pytest.raises(Unreachable):
             abandon(step)
 

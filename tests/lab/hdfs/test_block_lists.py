@@ -143,7 +143,7 @@ def test_under_replicated_blocks_come_from_the_queues(
         assert leftovers(lab) == []
     finally:
         trees.remove(lab, ROOT)
-        faults.await_whole(lab)
+        faults.await_healthy(lab)
 
 
 @pytest.mark.thorough

@@ -133,7 +133,7 @@ class TestClients:
         assert standby != hdfs.NAMENODES[before]
         with hdfs.connection(lab, standby, 8019, timeout_s=30) as connection:
             FailoverController(connection).graceful_failover(timeout_s=30)
-        lab.wait("the failover", lambda: hdfs_faults.active_host(lab) == standby, hdfs_faults.SHOWN_S)
+        lab.wait("the failover", lambda: hdfs_faults.active_host(lab) == standby, hdfs_faults.DETECTED_S)
         # The client still believes in the old one, which is a standby now.
         assert service.on_active(lambda n: list(n.listing("/")))
         assert service.active() != before

@@ -9,7 +9,7 @@ from typing import Any
 
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.collect.collector import read_state
-from bdops.components.hdfs.gates.federation import strange_pools
+from bdops.components.hdfs.gates.federation import unknown_block_pools
 from bdops.components.hdfs.lab.faults import active
 from bdops.components.hdfs.snapshots import calls
 from bdops.lab.lab import Lab
@@ -94,4 +94,4 @@ def test_the_only_copy_of_a_file_that_only_a_snapshot_has_is_seen(bdops, lab) ->
 def test_the_datanodes_have_the_block_pool_of_their_nameservice_alone(lab) -> None:
     state = read_state(lab.deployment("hdfs"), timeout_s=20, readings=frozenset({"block_pools"}))
     assert {p.id for p in state.block_pools or ()} == {n.block_pool for n in state.namenodes or ()}
-    assert strange_pools(state) == ()
+    assert unknown_block_pools(state) == ()

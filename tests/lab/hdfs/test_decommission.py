@@ -206,7 +206,7 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
         state, [e.name for e in state.expected_of("datanode") if e.host == "node4"], steps.MAINTENANCE, 60
     )
     earlier: Any = replace(rest, args={**rest.args, "already": []})
-    assert [one.acts for one in steps.way_back(state, [earlier])] == [()]
+    assert [one.acts for one in steps.undo_targets(state, [earlier])] == [()]
 
     assert bdops("jobs", "undo", first, "--yes").returncode == 0
     await_state(lab, "node4", "normal")

@@ -63,7 +63,7 @@ def content(lab: Lab, root: str) -> dict[str, bytes]:
     found: dict[str, bytes] = {}
 
     def walk(path: str) -> None:
-        for name, entry in on_active(lab, lambda n: list(calls.entries_of(n, path))):
+        for name, entry in on_active(lab, lambda n: list(calls.list_entries(n, path))):
             full = f"{path}/{name.decode()}"
             if entry.kind == "dir":
                 walk(full)

@@ -15,7 +15,7 @@ from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.components.hdfs.lab.load import EC_POLICY
-from bdops.components.hdfs.operations.decommission.replication import set_copies
+from bdops.components.hdfs.operations.decommission.replication import set_replication
 from bdops.components.hdfs.snapshots import calls
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
@@ -164,7 +164,7 @@ def test_the_printed_commands_restore_access_too(lab: Lab, bdops: Bdops, tmp_pat
 
 
 def test_paths_that_have_vanished_are_skipped(lab: Lab) -> None:
-    set_copies(lab.deployment("hdfs"), {f"{ROOT}/gone": 2, f"{PLAIN}/below": 2, PLAIN: 2})
+    set_replication(lab.deployment("hdfs"), {f"{ROOT}/gone": 2, f"{PLAIN}/below": 2, PLAIN: 2})
     assert webhdfs(lab, "GET", PLAIN, "GETFILESTATUS")["FileStatus"]["replication"] == 2
     assert on_active(lab, lambda n: list(n.listing(f"{PLAIN}/below"))) == []
-    assert on_active(lab, lambda n: list(calls.entries_of(n, f"{PLAIN}/below"))) == []
+    assert on_active(lab, lambda n: list(calls.list_entries(n, f"{PLAIN}/below"))) == []

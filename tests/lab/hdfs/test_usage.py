@@ -13,8 +13,8 @@ import yaml
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab import web
 from bdops.components.hdfs.lab.faults import active
-from bdops.components.hdfs.operations.usage.empty_trash import delete_in_pieces
-from bdops.components.hdfs.operations.usage.throttle import Gentle
+from bdops.components.hdfs.operations.usage.empty_trash import delete_in_batches
+from bdops.components.hdfs.operations.usage.throttle import ThrottledNameNode
 from bdops.components.hdfs.operations.usage.trash import NAME_FORMAT, clock_readings, read_settings
 from bdops.components.hdfs.snapshots import calls
 from bdops.lab.lab import Lab
@@ -104,8 +104,8 @@ def test_a_large_directory_is_deleted_in_pieces_with_a_pause_between(lab: Lab) -
         def waiting(self, text: str) -> None: ...
 
     def delete(namenode: Any) -> None:
-        gentle, context = Gentle(namenode), Context()
-        delete_in_pieces(gentle, TOP, gentle.entry(TOP), context, piece=3)  # type: ignore[arg-type]
+        gentle, context = ThrottledNameNode(namenode), Context()
+        delete_in_batches(gentle, TOP, gentle.entry(TOP), context, piece=3)  # type: ignore[arg-type]
 
     active(lab, delete)
     assert left == [["a", "b", "c"], ["a", "b", "c"], ["b", "c"]]
@@ -128,7 +128,7 @@ def test_a_saved_plan_does_not_delete_what_came_into_current_since(lab: Lab, bdo
 
 
 def test_the_namenode_gives_a_second_reading_of_the_clock(lab: Lab) -> None:
-    local, remote = active(lab, lambda n: clock_readings(Gentle(n)))
+    local, remote = active(lab, lambda n: clock_readings(ThrottledNameNode(n)))
     assert timedelta(0) <= local - remote < timedelta(minutes=1)
 
 

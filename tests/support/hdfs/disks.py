@@ -12,7 +12,7 @@ from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web
 from bdops.components.hdfs.operations.disks.rules import DATA_DIR, TOLERATED
 from bdops.components.hdfs.operations.rebalance.balancer import READINGS
-from bdops.components.hdfs.operations.site_config import with_values
+from bdops.components.hdfs.operations.site_config import set_site_values
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.state import DataNodeState, HdfsState
 from bdops.lab.lab import Lab
@@ -57,7 +57,7 @@ def make_small(lab: Lab) -> None:
     counted = {"fs.du.interval": "5000", "fs.getspaceused.jitterMillis": "0"}
     for host in hdfs.DATANODES:
         disk, text = lab.small_volume("even", host, DISK_MB).as_uri(), site(lab, host).read_text()
-        if (wanted := with_values(text, {DATA_DIR: disk, TOLERATED: "0", **counted})) != text:
+        if (wanted := set_site_values(text, {DATA_DIR: disk, TOLERATED: "0", **counted})) != text:
             lab.stop("datanode", host)
             site(lab, host).write_text(wanted)
         lab.start("datanode", host)

@@ -28,7 +28,7 @@ def remove(lab: Lab, *paths: str) -> None:
     def on_namenode(namenode: NameNode) -> None:
         for root in calls.snapshot_roots(namenode):
             if root.path in paths:
-                for one in calls.snapshots_of(namenode, root.path):
+                for one in calls.list_snapshots(namenode, root.path):
                     calls.delete_snapshot(namenode, root.path, one.name)
                 calls.disallow_snapshots(namenode, root.path)
         for path in paths:

@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.snapshots.image import ImageVault
-from bdops.components.hdfs.snapshots.restore_test import UNHURRIED
+from bdops.components.hdfs.snapshots.image import ImageRepository
+from bdops.components.hdfs.snapshots.restore_test import NO_PROGRESS
 from bdops.components.kafka.snapshots.repository import KafkaVault
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
@@ -332,7 +332,7 @@ def test_that_there_was_to_be_one_is_noted_and_a_resume_makes_it(tmp_path: Path)
 
 def vault_with_one(component: str, path: Path, content: bytes) -> Any:
     deployment = Deployment(cluster="prod", component=component, instances=(), settings=None)
-    vault: Any = (KafkaVault if component == "kafka" else ImageVault).of(path / "backups", deployment)
+    vault: Any = (KafkaVault if component == "kafka" else ImageRepository).of(path / "backups", deployment)
     made(vault.files, data=content, suffix=settings(component).snapshot_files[0])
     return vault
 
@@ -345,7 +345,7 @@ def test_damage_that_a_vault_finds_is_noted_in_the_catalogue(component: str, wri
     assert record.good
     vault.files.file_of(record).write_bytes(written)
     with pytest.raises(OperationFailed) as raised:
-        vault.load(record) if component == "kafka" else vault.verify(record, UNHURRIED)
+        vault.load(record) if component == "kafka" else vault.verify(record, NO_PROGRESS)
     assert raised.value.code == "BACKUP_DAMAGED"
     (found,) = vault.files.records()
     assert (found.good, found.error) == (False, raised.value.message)

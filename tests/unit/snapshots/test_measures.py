@@ -86,14 +86,14 @@ def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() ->
 def test_a_renamed_hdfs_snapshot_keeps_its_place(noted: bool) -> None:
     renamed = Snapshot(name="renamed", id=1, taken_at=NOON + timedelta(days=1))
     notes = {1: {catalogue.OF: {"taken_at": (NOON - timedelta(days=1)).isoformat()}}} if noted else {}
-    first, newest = catalogue.records(ROOT, [renamed, Snapshot(name="newest", id=2, taken_at=NOON)], notes)
+    first, newest = catalogue.build_records(ROOT, [renamed, Snapshot(name="newest", id=2, taken_at=NOON)], notes)
     assert (newest_good([first, newest]), first.taken_at < NOON) == (newest, noted)
 
 
 @pytest.mark.parametrize("hold", [b'{"reason": "au', b'{"version": 2}'])
 def test_an_hdfs_snapshot_with_a_note_that_cannot_be_read_is_unknown(hold: bytes) -> None:
-    notes = {1: catalogue.decoded({catalogue.HOLD: hold})}
-    (record,) = catalogue.records(ROOT, [Snapshot(name="one", id=1, taken_at=NOON)], notes)
+    notes = {1: catalogue.decode_notes({catalogue.HOLD: hold})}
+    (record,) = catalogue.build_records(ROOT, [Snapshot(name="one", id=1, taken_at=NOON)], notes)
     assert record.status == "unknown"
 
 

@@ -39,7 +39,7 @@ def tree(days: int, names: Iterable[str]) -> SnapshotRecord:
 def directory(path: str, **days: int) -> tuple[SnapshotRecord, ...]:
     there = [Snapshot(name=name, id=98 - d, taken_at=NOON - timedelta(days=d)) for name, d in days.items()]
     gone = {99: {catalogue.OF: {"name": f"deleted from {path}", "taken_at": (NOON + timedelta(hours=1)).isoformat()}}}
-    return catalogue.records(SnapshotRoot(path=path, inode=1, snapshots=len(there), limit=100), there, gone)
+    return catalogue.build_records(SnapshotRoot(path=path, inode=1, snapshots=len(there), limit=100), there, gone)
 
 
 def test_the_newest_good_snapshot_of_each_directory_stays() -> None:

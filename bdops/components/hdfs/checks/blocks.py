@@ -16,11 +16,11 @@ from bdops.components.hdfs.facts.nodes import (
 )
 from bdops.components.hdfs.facts.placement import (
     absent_datanodes,
+    count_targets,
     degraded_blocks,
-    emptied,
-    half_reported,
-    kept_corrupt,
-    places,
+    irreplaceable_corrupt_files,
+    nearly_empty_datanodes,
+    partially_reported,
     suspect_datanodes,
 )
 from bdops.components.hdfs.state import (
@@ -35,7 +35,7 @@ def check_corrupt(state: HdfsState, limits: Limits) -> Verdict:
     assert state.replicated_blocks is not None
     count = state.replicated_blocks.corrupt
     severity = limits["corrupt"].severity(count)
-    stuck = kept_corrupt(state)
+    stuck = irreplaceable_corrupt_files(state)
     return Verdict(
         f"{plural(count, 'block')} with a corrupt replica",
         find_corrupt_files(state, severity) if count else (),
@@ -90,7 +90,7 @@ def summarize_under_replicated(state: HdfsState, count: int, at_risk: int) -> st
 def diagnose_under_replicated(state: HdfsState) -> Advice | None:
     assert state.replicated_blocks is not None
     if wanted := _excess_replication(state, striped=False):
-        return Advice("hdfs.under_replicated.too_few_datanodes", wanted=wanted, datanodes=places(state))
+        return Advice("hdfs.under_replicated.too_few_datanodes", wanted=wanted, datanodes=count_targets(state))
     if _is_only_misplaced(state):
         return Advice("hdfs.under_replicated.misplaced")
     if state.replicated_blocks.corrupt >= state.replicated_blocks.low_redundancy:
@@ -99,9 +99,9 @@ def diagnose_under_replicated(state: HdfsState) -> Advice | None:
         return Advice("hdfs.under_replicated.decommissioning")
     if not state.datanodes or suspect_datanodes(state):
         return None
-    if partial := half_reported(state):
+    if partial := partially_reported(state):
         return Advice("hdfs.under_replicated.partial_block_report", nodes=partial)
-    if empty := emptied(state):
+    if empty := nearly_empty_datanodes(state):
         return Advice("hdfs.under_replicated.empty_datanodes", nodes=empty)
     return Advice("hdfs.under_replicated.no_datanode_down")
 
@@ -134,7 +134,7 @@ def diagnose_ec_groups(state: HdfsState) -> Advice | None:
     if state.ec_groups.missing and (failed := diagnose_failed_volumes(state)):
         return failed
     if wanted := _excess_replication(state, striped=True):
-        return Advice("hdfs.ec_groups.too_few_datanodes", wanted=wanted, datanodes=places(state))
+        return Advice("hdfs.ec_groups.too_few_datanodes", wanted=wanted, datanodes=count_targets(state))
     only_degraded = state.ec_groups.low_redundancy and not state.ec_groups.missing
     if _is_only_leaving(state, striped=True) or (only_degraded and _is_explained_by_leaving(state)):
         return Advice("hdfs.under_replicated.decommissioning")
@@ -191,7 +191,11 @@ def _count_at_risk(state: HdfsState, reported: int | None, *, striped: bool) -> 
 def _excess_replication(state: HdfsState, *, striped: bool) -> int | None:
     """Return the highest replication factor or group width if it exceeds the DataNodes although none is absent."""
     wanted = max((b.wanted for b in degraded_blocks(state, striped=striped)), default=0)
-    return wanted if state.datanodes is not None and wanted > places(state) and not absent_datanodes(state) else None
+    return (
+        wanted
+        if state.datanodes is not None and wanted > count_targets(state) and not absent_datanodes(state)
+        else None
+    )
 
 
 def _is_only_leaving(state: HdfsState, *, striped: bool) -> bool:

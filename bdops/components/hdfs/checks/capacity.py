@@ -17,9 +17,15 @@ from bdops.components.hdfs.facts.nodes import (
     live_datanodes,
     serving_datanodes,
 )
-from bdops.components.hdfs.facts.placement import emptied
-from bdops.components.hdfs.facts.volumes import KINDS, by_kind, counted_once, miscounted, used_share
-from bdops.components.hdfs.operations.disks.moves import filled_by_others
+from bdops.components.hdfs.facts.placement import nearly_empty_datanodes
+from bdops.components.hdfs.facts.volumes import (
+    STORAGE_TYPES,
+    datanodes_with_shared_disks,
+    deduplicate_disks,
+    used_percent,
+    volumes_by_type,
+)
+from bdops.components.hdfs.operations.disks.moves import is_mostly_non_dfs
 from bdops.components.hdfs.operations.rebalance.pitfalls import (
     BALANCER_THRESHOLD,
     MANY_DELETIONS,
@@ -44,11 +50,11 @@ Volumes = Sequence[tuple[DataNodeState, VolumeState]]
 
 
 def _live_counted_once(state: HdfsState) -> list[DataNodeState]:
-    return [counted_once(d) for d in live_datanodes(state)]
+    return [deduplicate_disks(d) for d in live_datanodes(state)]
 
 
 def _used_percent(storage: DataNodeState | VolumeState) -> float:
-    return used_share(storage.capacity_bytes, storage.remaining_bytes)
+    return used_percent(storage.capacity_bytes, storage.remaining_bytes)
 
 
 def _describe_usage(storage: DataNodeState | VolumeState) -> str:
@@ -61,7 +67,7 @@ def check_capacity(state: HdfsState, limits: Limits) -> Verdict:
     if not capacity:
         cause = Advice("hdfs.capacity.no_volumes") if nodes else Advice("hdfs.capacity.no_datanodes")
         return Verdict("no live DataNode has any capacity", severity=Severity.CRITICAL, advice=[cause])
-    percent = used_share(capacity, remaining)
+    percent = used_percent(capacity, remaining)
     severity = limits["used"].severity(percent)
     metrics = (limits["used"].metric(round(percent, 1)), Metric("remaining", remaining, "bytes"))
     if severity is Severity.OK and (full := tuple(find_full_storage_types(nodes, limits["used"]))):
@@ -77,15 +83,15 @@ def find_full_storage_types(nodes: Sequence[DataNodeState], threshold: Threshold
     New files for SSD or NVDIMM fall back to DISK (BlockStoragePolicySuite), so those types may be full on purpose.
     """
     volumes = [v for d in nodes for v in d.volumes if not v.failed]
-    kinds = sorted(KINDS.keys() & {v.kind for v in volumes})
+    kinds = sorted(STORAGE_TYPES.keys() & {v.kind for v in volumes})
     if len(kinds) < 2:
         return
     for kind in kinds:
         capacity = sum(v.capacity_bytes for v in volumes if v.kind == kind)
         remaining = sum(v.remaining_bytes for v in volumes if v.kind == kind)
-        percent = used_share(capacity, remaining)
+        percent = used_percent(capacity, remaining)
         severity = threshold.severity(percent)
-        if KINDS[kind]:
+        if STORAGE_TYPES[kind]:
             severity = Severity.WARNING if severity is Severity.CRITICAL else Severity.OK
         if severity is not Severity.OK:
             detail = f"{percent:.0f}% used, {format_size(remaining)} of {format_size(capacity)} left on all DataNodes"
@@ -115,7 +121,7 @@ def check_full(state: HdfsState, limits: Limits) -> Verdict:
             findings.append(datanode_finding(state, d, severity, f"all volumes: {_describe_usage(d)}"))
             full_nodes.append(d)
             continue
-        for v in (v for v in d.volumes if not v.failed and v.kind in (None, *KINDS)):
+        for v in (v for v in d.volumes if not v.failed and v.kind in (None, *STORAGE_TYPES)):
             highest = max(highest, _used_percent(v))
             if (severity := threshold.severity(_used_percent(v))) is not Severity.OK:
                 findings.append(datanode_finding(state, d, severity, f"volume {_volume_name(v)}: {_describe_usage(v)}"))
@@ -162,7 +168,7 @@ def _has_high_non_dfs_use(datanode: DataNodeState) -> bool:
 
 def diagnose_full_volumes(full: Volumes) -> list[Advice | None]:
     """Advise on volumes that are full although their DataNodes are not."""
-    if all(filled_by_others(v) for _, v in full):
+    if all(is_mostly_non_dfs(v) for _, v in full):
         return [Advice("hdfs.full.volume_non_dfs")]
     if not _has_target_volume(full):
         return [Advice("hdfs.full.only_volume_of_type")] if all(v.kind for _, v in full) else []
@@ -193,10 +199,10 @@ def notice_uneven_volumes(nodes: Sequence[DataNodeState]) -> list[Advice | None]
 
 def _find_filling_volume(datanode: DataNodeState) -> VolumeState | None:
     """Return the fullest volume if another one of its type is far emptier. A small one may be unmounted."""
-    for volumes in by_kind(datanode).values():
+    for volumes in volumes_by_type(datanode).values():
         lowest = min((_used_percent(v) for v in volumes if not _is_small(datanode, v)), default=100.0)
         limit = max(FILLING_PERCENT, lowest + UNEVEN_POINTS)
-        if filling := [v for v in volumes if _used_percent(v) >= limit and not filled_by_others(v)]:
+        if filling := [v for v in volumes if _used_percent(v) >= limit and not is_mostly_non_dfs(v)]:
             return max(filling, key=_used_percent)
     return None
 
@@ -223,7 +229,7 @@ def check_non_dfs(state: HdfsState, limits: Limits) -> Verdict:
 
 def _peer_averages(nodes: Sequence[DataNodeState]) -> dict[str, float]:
     """Map each DataNode to the percentage used of all that share a storage type with it, as the balancer does."""
-    kinds = {d.name: frozenset(by_kind(d) or KINDS) for d in nodes}
+    kinds = {d.name: frozenset(volumes_by_type(d) or STORAGE_TYPES) for d in nodes}
     averages = {}
     for group in set(kinds.values()):
         peers = [d for d in nodes if group & kinds[d.name]]
@@ -232,7 +238,7 @@ def _peer_averages(nodes: Sequence[DataNodeState]) -> dict[str, float]:
 
 
 def check_skew(state: HdfsState, limits: Limits) -> Verdict:
-    nodes = [counted_once(d) for d in serving_datanodes(state)]
+    nodes = [deduplicate_disks(d) for d in serving_datanodes(state)]
     if len(nodes) < 2:
         return Verdict("fewer than two DataNodes in service")
     averages = _peer_averages(nodes)
@@ -263,9 +269,9 @@ def diagnose_skew(
         return [Advice("hdfs.balancer.upgrade", code="HDFS_ROLLING_UPGRADE")]
     if has_unfinalized_upgrade(state):
         return [Advice("hdfs.balancer.upgrade", code="HDFS_UPGRADE")]
-    if state.replicated_blocks and state.replicated_blocks.missing and emptied(state):
+    if state.replicated_blocks and state.replicated_blocks.missing and nearly_empty_datanodes(state):
         return [Advice("hdfs.balancer.missing_blocks")]
-    if without_space and not miscounted(state):
+    if without_space and not datanodes_with_shared_disks(state):
         return [Advice("hdfs.balancer.non_dfs", nodes=without_space)]
     return [
         diagnose_balancer_limit(state, overfull) or Advice("hdfs.balancer.run"),

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Finding, Limits, Severity, Verdict, worst
-from bdops.components.hdfs.facts.safe_mode import uncounted
+from bdops.components.hdfs.facts.safe_mode import why_counts_invalid
 from bdops.components.hdfs.state import DataNodeState, HdfsState, NameNodeState, name_of
 
 Evaluate = Callable[[HdfsState, Limits], Verdict]
@@ -38,7 +38,7 @@ def unknown_in_safe_mode(evaluate: Evaluate) -> Evaluate:
     def wrapped(state: HdfsState, limits: Limits) -> Verdict:
         verdict = evaluate(state, limits)
         severity = verdict.severity or worst(f.severity for f in verdict.findings)
-        if severity is Severity.OK and (reason := uncounted(state)):
+        if severity is Severity.OK and (reason := why_counts_invalid(state)):
             return Verdict(f"unknown: {reason}", severity=Severity.UNKNOWN, advice=[Advice("hdfs.blocks.safe_mode")])
         return verdict
 

@@ -16,7 +16,7 @@ from bdops.components.hdfs.checks.logs import diagnose_from_logs, diagnose_sigte
 from bdops.components.hdfs.facts.nodes import (
     live_datanodes,
 )
-from bdops.components.hdfs.facts.placement import finds_no_place
+from bdops.components.hdfs.facts.placement import is_replication_stalled
 from bdops.components.hdfs.facts.status import STALE_S, unresponsive_datanodes
 from bdops.components.hdfs.operations.decommission.agreement import conflicts
 from bdops.components.hdfs.operations.decommission.feasibility import address
@@ -247,7 +247,7 @@ def describe_progress(state: HdfsState, datanode: DataNodeState) -> str:
         f"{left.only_copies} with no replica in service" if left.only_copies else None,
         f"{left.open_files} in open files" if left.open_files else None,
         "no replication in progress"
-        if finds_no_place(state, datanode) and not is_blocked_by_open_files(datanode)
+        if is_replication_stalled(state, datanode) and not is_blocked_by_open_files(datanode)
         else None,
     )
     return f"{label}: {', '.join(filter(None, facts))}"

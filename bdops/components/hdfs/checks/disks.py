@@ -12,9 +12,9 @@ from bdops.components.hdfs.checks.common import (
 from bdops.components.hdfs.facts.nodes import (
     live_datanodes,
 )
-from bdops.components.hdfs.facts.placement import not_mounted
-from bdops.components.hdfs.facts.safe_mode import uncounted
-from bdops.components.hdfs.facts.volumes import on_one_disk
+from bdops.components.hdfs.facts.placement import possibly_unmounted_volumes
+from bdops.components.hdfs.facts.safe_mode import why_counts_invalid
+from bdops.components.hdfs.facts.volumes import shared_disk_groups
 from bdops.components.hdfs.state import (
     DataNodeState,
     HdfsState,
@@ -26,11 +26,14 @@ def check_volumes(state: HdfsState, limits: Limits) -> Verdict:
     live = live_datanodes(state)
     failed_count = sum(d.failed_volume_count for d in live)
     failed = [(d, detail) for d in live for detail in describe_failed_volumes(d)]
-    small = [(d, f"volume {v.mount or v.uuid} has only {format_size(v.capacity_bytes)}") for d, v in not_mounted(state)]
+    small = [
+        (d, f"volume {v.mount or v.uuid} has only {format_size(v.capacity_bytes)}")
+        for d, v in possibly_unmounted_volumes(state)
+    ]
     shared = [
         (d, f"{len(group)} data directories share one disk, so HDFS counts its capacity {len(group)} times")
         for d in live
-        for group in on_one_disk(d)
+        for group in shared_disk_groups(d)
     ]
     counts = (
         plural(failed_count, "failed volume") if failed_count or not (small or shared) else None,
@@ -59,7 +62,7 @@ def diagnose_failed(state: HdfsState) -> Advice | None:
     """Warn against replacing a failed disk unless every block is known to have a replica elsewhere."""
     if any(counts and counts.missing for counts in (state.replicated_blocks, state.ec_groups)):
         return Advice("hdfs.volume.missing_blocks")
-    if state.replicated_blocks is None or uncounted(state):
+    if state.replicated_blocks is None or why_counts_invalid(state):
         return Advice("hdfs.volume.blocks_unknown")
     if any(d.failed_volume_count and (d.version or "").startswith("2.") for d in live_datanodes(state)):
         return Advice("hdfs.volume.hadoop2")

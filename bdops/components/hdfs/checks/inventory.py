@@ -14,7 +14,7 @@ from bdops.components.hdfs.facts.nodes import (
     live_datanodes,
 )
 from bdops.components.hdfs.facts.status import HdfsView
-from bdops.components.hdfs.gates.federation import strange_pools
+from bdops.components.hdfs.gates.federation import unknown_block_pools
 from bdops.components.hdfs.operations.decommission.agreement import is_excluded
 from bdops.components.hdfs.state import (
     DataNodeProbe,
@@ -34,11 +34,11 @@ def check_missing(state: HdfsState, limits: Limits) -> Verdict:
         e.name
         for e in state.expected_of("datanode")
         if e.name not in view.datanodes
-        and e.name not in view.elsewhere
+        and e.name not in view.on_other_port
         # A restarted NameNode forgets a DataNode that was decommissioned and stopped.
         and not is_excluded(state, f"{e.address}:{e.port}")
     ]
-    if view.elsewhere and not missing:
+    if view.on_other_port and not missing:
         return evaluate_wrong_ports(view)
     return Verdict(
         f"{plural(len(missing), 'DataNode')} not registered with the NameNode",
@@ -48,10 +48,10 @@ def check_missing(state: HdfsState, limits: Limits) -> Verdict:
 
 
 def evaluate_wrong_ports(view: HdfsView) -> Verdict:
-    ports = [str(port) for port in sorted({d.port for d in view.elsewhere.values()})]
+    ports = [str(port) for port in sorted({d.port for d in view.on_other_port.values()})]
     return Verdict(
-        f"{plural(len(view.elsewhere), 'DataNode')} on another port than in the inventory",
-        tuple(Finding(name, Severity.WARNING, view.why_unknown(name)) for name in view.elsewhere),
+        f"{plural(len(view.on_other_port), 'DataNode')} on another port than in the inventory",
+        tuple(Finding(name, Severity.WARNING, view.why_unknown(name)) for name in view.on_other_port),
         advice=[Advice("hdfs.inventory.wrong_port", ports=ports)],
     )
 
@@ -99,7 +99,7 @@ def _hosts_with_other_address(state: HdfsState) -> list[str]:
 
 def check_unknown(state: HdfsState, limits: Limits) -> Verdict:
     unknown = [d for d in live_datanodes(state) if instance_of(state, d) is None]
-    only_ports_differ = len(HdfsView(state).elsewhere) == len(unknown)
+    only_ports_differ = len(HdfsView(state).on_other_port) == len(unknown)
     return Verdict(
         f"{plural(len(unknown), 'DataNode')} not in the inventory",
         tuple(Finding(d.name, Severity.WARNING, f"live at {d.address}:{d.port}, rack {d.rack}") for d in unknown),
@@ -114,7 +114,7 @@ def check_pools(state: HdfsState, limits: Limits) -> Verdict | None:
         return Verdict(
             f"unknown: {reason}", severity=Severity.UNKNOWN, advice=[Advice("hdfs.inventory.block_pools_unknown")]
         )
-    pools = strange_pools(state)
+    pools = unknown_block_pools(state)
     # An unclaimed pool may belong to a nameservice that does not report its own.
     nameservices = (state, *state.beside) if pools else (state,)
     if silent := [s.nameservice or s.cluster for s in nameservices if not any(n.block_pool for n in s.namenodes or ())]:

@@ -46,13 +46,13 @@ class Journal:
 
 def measure_journal(state: HdfsState) -> Journal:
     nodes, view = state.journalnodes or (), HdfsView(state)
-    used = [n.instance for n in nodes if n.instance not in view.unwritten]
+    used = [n.instance for n in nodes if n.instance not in view.unused_journalnodes]
     # An unknown address may be an inventory member under another name, as long as one is unaccounted for.
     foreign = view.unknown_streams[sum(name not in view.streams for name in used) :]
     out_of_sync = {name for s in state.journal_streams or () if s.out_of_sync and (name := _instance_name(state, s))}
     return Journal(
         members=[*used, *(s.address for s in foreign)],
-        unused=view.unwritten,
+        unused=view.unused_journalnodes,
         foreign=foreign,
         errors={n.instance: n.error for n in nodes if n.error},
         refused={n.instance for n in nodes if n.error_kind == "refused"},

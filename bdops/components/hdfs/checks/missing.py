@@ -17,17 +17,11 @@ from bdops.components.hdfs.facts.nodes import (
 from bdops.components.hdfs.facts.placement import (
     absent_datanodes,
     degraded_blocks,
-    emptied,
-    half_reported,
+    nearly_empty_datanodes,
+    partially_reported,
     suspect_datanodes,
 )
-from bdops.components.hdfs.state import (
-    BlockState,
-    HdfsState,
-    datanode_at,
-    name_of,
-    unreported,
-)
+from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, name_of, without_block_report
 from bdops.core.units import plural
 
 
@@ -81,15 +75,17 @@ def find_unreadable_files(state: HdfsState, by_file: dict[str, BlockState]) -> I
 
 def _possible_holders(state: HdfsState) -> tuple[str, ...]:
     """Return the DataNodes that may hold missing blocks. A healthy one does not, even while it is leaving."""
-    healthy = {name_of(state, d) for d in live_datanodes(state) if not d.failed_volume_count} - set(unreported(state))
-    return tuple(name for name in suspect_datanodes(state) if name not in healthy) or half_reported(state)
+    healthy = {name_of(state, d) for d in live_datanodes(state) if not d.failed_volume_count} - set(
+        without_block_report(state)
+    )
+    return tuple(name for name in suspect_datanodes(state) if name not in healthy) or partially_reported(state)
 
 
 def diagnose_missing(state: HdfsState, blocks: Collection[BlockState]) -> list[Advice | None]:
     assert state.replicated_blocks is not None
-    if pending := unreported(state):
+    if pending := without_block_report(state):
         return [Advice("hdfs.missing.block_reports_pending", nodes=pending)]
-    if partial := half_reported(state):
+    if partial := partially_reported(state):
         return [Advice("hdfs.missing.partial_block_report", nodes=partial)]
     if cause := diagnose_corruption(state, blocks) or diagnose_failed_volumes(state):
         return [cause]
@@ -115,7 +111,7 @@ def diagnose_failed_volumes(state: HdfsState) -> Advice | None:
 
 def diagnose_without_failure(state: HdfsState) -> Advice:
     """Explain missing blocks when no DataNode and no volume has failed."""
-    if empty := emptied(state):
+    if empty := nearly_empty_datanodes(state):
         return Advice("hdfs.missing.empty_datanodes", nodes=empty)
     if since := next((n.state_since for n in active_namenodes(state) if n.state_since), None):
         active_s = (state.taken_at - since).total_seconds()

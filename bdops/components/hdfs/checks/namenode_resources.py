@@ -13,7 +13,7 @@ from bdops.components.hdfs.checks.common import (
     unknown_because_of,
     unknown_metric,
 )
-from bdops.components.hdfs.facts.versions import slows_with_age
+from bdops.components.hdfs.facts.versions import slows_with_uptime
 from bdops.components.hdfs.state import (
     HdfsState,
     NameNodeState,
@@ -104,7 +104,7 @@ def diagnose_rpc_queue(state: HdfsState, slow: Sequence[NameNodeState]) -> Advic
     if _is_journal_majority_slow(state):
         return Advice("hdfs.rpc_queue.slow_journals")
     for node in slow:
-        if node.started_at and slows_with_age(node.version) and state.taken_at - node.started_at > LONG_UPTIME:
+        if node.started_at and slows_with_uptime(node.version) and state.taken_at - node.started_at > LONG_UPTIME:
             return Advice("hdfs.rpc_queue.slows_with_uptime", version=node.version)
     return None
 

@@ -19,7 +19,7 @@ from bdops.components.hdfs.facts.nodes import (
     in_rolling_upgrade,
     lagging_journalnodes,
 )
-from bdops.components.hdfs.facts.safe_mode import safe_mode_of
+from bdops.components.hdfs.facts.safe_mode import diagnose_safe_mode
 from bdops.components.hdfs.facts.status import HdfsView, severity_of
 from bdops.components.hdfs.state import (
     HdfsState,
@@ -158,7 +158,7 @@ def check_safe_mode(state: HdfsState, limits: Limits) -> Verdict:
     view = HdfsView(state)
     findings, advice = [], {}
     for node in nodes:
-        if safe_mode := safe_mode_of(view, node):
+        if safe_mode := diagnose_safe_mode(view, node):
             severity = Severity.CRITICAL if node.state == "active" else Severity.WARNING
             detail = f"{node.state}, in safe mode: {safe_mode.detail.rstrip('.')}"
             findings.append(Finding(node.instance, severity, detail, safe_mode.waits_for or (node.instance,)))

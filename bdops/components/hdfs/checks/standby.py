@@ -60,7 +60,7 @@ def evaluate_standby(view: HdfsView, node: NameNodeState, limits: Limits) -> Ite
         return
     if not node.safe_mode:
         yield from evaluate_readiness(view, node)
-    if stalled := view.why_reads_nothing(name):
+    if stalled := view.why_not_tailing(name):
         severity = limits["edits_age"].severity(node.edits_age_s or 0)
         yield Finding(name, severity, stalled, (name,), cause="hdfs.standby.not_tailing")
     if node.last_txid is None:

@@ -15,9 +15,9 @@ from bdops.components.hdfs.facts.nodes import (
     active_namenodes,
     live_datanodes,
 )
-from bdops.components.hdfs.facts.placement import COPIES
-from bdops.components.hdfs.facts.versions import slows_with_age
-from bdops.components.hdfs.facts.volumes import KINDS, by_kind
+from bdops.components.hdfs.facts.placement import DEFAULT_REPLICATION
+from bdops.components.hdfs.facts.versions import slows_with_uptime
+from bdops.components.hdfs.facts.volumes import STORAGE_TYPES, volumes_by_type
 from bdops.components.hdfs.state import (
     DataNodeState,
     HdfsState,
@@ -64,7 +64,7 @@ def evaluate_threads(state: HdfsState, loads: Loads, threshold: Threshold) -> tu
         threads = plural(count, "transfer thread")
         if (severity := threshold.severity(count)) is not Severity.OK:
             findings.append(datanode_finding(state, d, severity, threads))
-        elif len(loads) > 2 and count >= max(OUTLIER_THREADS, OUTLIER_FACTOR * usual) and slows_with_age(d.version):
+        elif len(loads) > 2 and count >= max(OUTLIER_THREADS, OUTLIER_FACTOR * usual) and slows_with_uptime(d.version):
             findings.append(
                 datanode_finding(state, d, Severity.WARNING, f"{threads} that may be hung; the median is {usual:.0f}")
             )
@@ -96,7 +96,7 @@ def find_negative_loads(state: HdfsState, loads: Loads, average: float) -> list[
     """Find DataNodes whose negative load lowers the average so far that too few others get new blocks."""
     others = [count for _, count in loads if count >= 0]
     busy = sum(count > CONSIDER_LOAD_FACTOR * average for count in others)
-    if not busy or len(others) - busy >= COPIES:
+    if not busy or len(others) - busy >= DEFAULT_REPLICATION:
         return []
     effect = f"so the NameNode considers {busy} of the {len(others)} others too busy, and writes can fail"
     return [
@@ -117,7 +117,7 @@ def find_avoided_storage_types(loads: Loads, average: float) -> tuple[list[Findi
             counts_by_kind.setdefault(kind, []).append(count)
     findings, factor = [], CONSIDER_LOAD_FACTOR
     for kind, counts in sorted(counts_by_kind.items()):
-        if KINDS[kind] or min(counts) < SUSTAINED_THREADS or min(counts) <= CONSIDER_LOAD_FACTOR * average:
+        if STORAGE_TYPES[kind] or min(counts) < SUSTAINED_THREADS or min(counts) <= CONSIDER_LOAD_FACTOR * average:
             continue
         detail = (
             f"accepts no new files: every DataNode with free space runs {min(counts)} threads or more, over twice the "
@@ -132,7 +132,9 @@ def _kinds_with_space(datanode: DataNodeState) -> list[str]:
     if not datanode.volumes:  # A hand-written state may omit them.
         return ["DISK"] if datanode.remaining_bytes >= MIN_FREE_BYTES else []
     return [
-        kind for kind, volumes in by_kind(datanode).items() if any(v.remaining_bytes >= MIN_FREE_BYTES for v in volumes)
+        kind
+        for kind, volumes in volumes_by_type(datanode).items()
+        if any(v.remaining_bytes >= MIN_FREE_BYTES for v in volumes)
     ]
 
 

@@ -15,7 +15,7 @@ from bdops.components.hdfs.facts.nodes import (
     in_rolling_upgrade,
     live_datanodes,
 )
-from bdops.components.hdfs.facts.versions import line_of, newer
+from bdops.components.hdfs.facts.versions import is_newer, release_line
 from bdops.components.hdfs.state import (
     DataNodeState,
     HdfsState,
@@ -117,9 +117,9 @@ def diagnose_versions(active: str, counts: Counter[str]) -> Advice:
     NameNode's.
     """
     usual = counts.most_common(1)[0][0]
-    if newer(usual, active):
+    if is_newer(usual, active):
         return Advice("hdfs.versions.namenodes_behind", version=usual)
-    if ahead := sorted(v for v in counts if newer(v, active) and line_of(v) != line_of(active)):
+    if ahead := sorted(v for v in counts if is_newer(v, active) and release_line(v) != release_line(active)):
         return Advice("hdfs.versions.newer_layout", versions=ahead)
     return Advice("hdfs.versions.left_behind", version=active)
 

@@ -77,10 +77,10 @@ def read_survey(deployment: Deployment, *, call_timeout_s: float, timeout_s: flo
     """Survey all files of the active NameNode within `timeout_s`."""
     until = time.monotonic() + timeout_s
     with nameservice(deployment, timeout_s=call_timeout_s) as client:
-        return surveyed(client.namenodes[client.active()], deployment.settings, until)
+        return survey_namespace(client.namenodes[client.active()], deployment.settings, until)
 
 
-def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurvey:
+def survey_namespace(namenode: NameNode, settings: Settings, until: float) -> BlockSurvey:
     """Survey all files, including those that exist only in snapshots, until the monotonic time `until`."""
     scanned = Scanned(skip_healthy=True)
     return survey(
@@ -92,7 +92,7 @@ def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurve
     )
 
 
-def written_in(deployment: Deployment, *, timeout_s: float) -> list[BlockState] | None:
+def read_open_blocks(deployment: Deployment, *, timeout_s: float) -> list[BlockState] | None:
     """Return the blocks that are being written, or None if an old NameNode has too many files to scan.
 
     `timeout_s` applies to each call.

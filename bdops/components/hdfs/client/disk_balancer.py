@@ -19,13 +19,13 @@ from bdops.transport.hadoop.rpc import Connection, RemoteError
 CALL_S = 10.0
 CANCEL_S = 30.0
 """A DataNode responds when the current block is copied, after at most 20 s."""
-UNDER_WAY = 1
+IN_PROGRESS = 1
 """This is DiskBalancerWorkStatus.Result.PLAN_UNDER_PROGRESS."""
 _STEP = "org.apache.hadoop.hdfs.server.diskbalancer.planner.MoveStep"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
+class PlanStatus:
     """The last plan that a DataNode received since its start.
 
     `name` is chosen by the sender, and empty without a plan.
@@ -52,7 +52,7 @@ def plan_text(datanode_id: str, move: VolumeMove, bytes_per_s: int, now_s: float
     return json.dumps({"volumeSetPlans": [step], "nodeUUID": datanode_id, "timeStamp": int(now_s * 1000)})
 
 
-def why_none(error: RemoteError) -> str | None:
+def why_unavailable(error: RemoteError) -> str | None:
     """Explain an error that means that the disk balancer is absent or disabled. Return None for other errors."""
     if error.is_unknown_method:
         return "the disk balancer needs Hadoop 3"
@@ -62,7 +62,7 @@ def why_none(error: RemoteError) -> str | None:
 
 
 @dataclass(frozen=True, slots=True)
-class Mover:
+class DiskBalancerClient:
     """Calls raise Unreachable, NotAuthorised or RemoteError."""
 
     connection: Connection
@@ -75,16 +75,16 @@ class Mover:
         )
         return {uuid: path.rstrip("/") for uuid, path in json.loads(response.value).items()}
 
-    def work(self) -> Work:
+    def work(self) -> PlanStatus:
         request = pb.QueryPlanStatusRequestProto()
         response = self.connection.call(
             CLIENT_DATANODE, "queryDiskBalancerPlan", request, pb.QueryPlanStatusResponseProto
         )
         items = [entry["workItem"] for entry in json.loads(response.currentStatus or "[]")]
-        return Work(
+        return PlanStatus(
             id=response.planID,
             name=response.planFile,
-            running=response.result == UNDER_WAY,
+            running=response.result == IN_PROGRESS,
             copied_bytes=sum(item.get("bytesCopied", 0) for item in items),
             error=next((item["errMsg"] for item in items if item.get("errMsg")), None),
         )
@@ -100,7 +100,7 @@ class Mover:
         )
         self.connection.call(CLIENT_DATANODE, "submitDiskBalancerPlan", request, pb.SubmitDiskBalancerPlanResponseProto)
 
-    def cancel(self, work: Work) -> None:
+    def cancel(self, work: PlanStatus) -> None:
         request = pb.CancelPlanRequestProto(planID=work.id)
         self.connection.call(
             CLIENT_DATANODE, "cancelDiskBalancerPlan", request, pb.CancelPlanResponseProto, timeout_s=CANCEL_S
@@ -108,7 +108,7 @@ class Mover:
 
 
 @contextmanager
-def mover(datanode: Instance) -> Iterator[Mover]:
+def open_disk_balancer(datanode: Instance) -> Iterator[DiskBalancerClient]:
 
     with connections.rpc(datanode, datanode.settings.ipc_port, timeout_s=CALL_S) as connection:
-        yield Mover(connection)
+        yield DiskBalancerClient(connection)

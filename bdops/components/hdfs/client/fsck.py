@@ -50,7 +50,7 @@ _BLOCK = re.compile(r"^\d+\. \S+:(blk_-?\d+_\d+) len=")
 _REPLICA = re.compile(r"DatanodeInfoWithStorage\[([^,\]]+),[^\]]*\]\(([A-Z_ ]+)\)")
 
 
-def corrupt_copies(lines: Iterable[str]) -> dict[str, tuple[str, ...]]:
+def corrupt_replicas(lines: Iterable[str]) -> dict[str, tuple[str, ...]]:
     """Return the DataNodes (host:port) with corrupt replicas by block, from `-files -blocks -replicaDetails`."""
     locations = {}
     for line in lines:

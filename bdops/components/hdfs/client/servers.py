@@ -80,7 +80,7 @@ class DataNodeServer:
 
 
 @dataclass(frozen=True, slots=True)
-class Reconfigured:
+class ReconfigurationStatus:
     """The status of a server's last reconfiguration.
 
     `began_ms` is by its clock, and 0 for never. `errors` are by key.
@@ -112,11 +112,13 @@ class Reconfiguration:
         request, response_type = pb.StartReconfigurationRequestProto(), pb.StartReconfigurationResponseProto
         self.connection.call(RECONFIGURATION, "startReconfiguration", request, response_type)
 
-    def last(self) -> Reconfigured:
+    def last(self) -> ReconfigurationStatus:
         request, response_type = pb.GetReconfigurationStatusRequestProto(), pb.GetReconfigurationStatusResponseProto
         status = self.connection.call(RECONFIGURATION, "getReconfigurationStatus", request, response_type)
         errors = {c.name: c.errorMessage.strip().splitlines()[0] for c in status.changes if c.errorMessage.strip()}
-        return Reconfigured(status.startTime, ended=not status.startTime or bool(status.endTime), errors=errors)
+        return ReconfigurationStatus(
+            status.startTime, ended=not status.startTime or bool(status.endTime), errors=errors
+        )
 
 
 @dataclass

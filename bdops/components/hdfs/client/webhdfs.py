@@ -21,7 +21,7 @@ from bdops.transport.http import Http, Response
 from bdops.transport.http_errors import HttpFailed, body_excerpt
 
 TIMEOUT_S = 60.0
-LONGEST_ANSWER = 1 << 20
+MAX_RESPONSE_BYTES = 1 << 20
 """This limits responses other than file contents."""
 
 
@@ -79,7 +79,7 @@ class WebFiles:
 
     def read(self, path: str) -> Iterator[bytes]:
         """Stream a file's content, which the DataNode verifies. Raises OperationFailed or Unreachable."""
-        with self._by_datanode("GET", path, {"op": "OPEN"}) as response:
+        with self._request_datanode("GET", path, {"op": "OPEN"}) as response:
             try:
                 yield from at_minimum_rate(response.pieces(), grace_s=2 * request_timeout(TIMEOUT_S), where=path)
             except HttpFailed as e:
@@ -106,11 +106,11 @@ class WebFiles:
         if block_bytes:
             options["blocksize"] = block_bytes
         headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size_bytes)}
-        with self._by_datanode("PUT", path, options, body=parts, headers=headers, expected=201) as response:
-            response.read(LONGEST_ANSWER)
+        with self._request_datanode("PUT", path, options, body=parts, headers=headers, expected=201) as response:
+            response.read(MAX_RESPONSE_BYTES)
 
     @contextmanager
-    def _by_datanode(
+    def _request_datanode(
         self,
         method: str,
         path: str,
@@ -125,7 +125,7 @@ class WebFiles:
         server, target = namenode.sent_to(location.headers["Location"], self.addresses)
         with server, server.stream(target, method=method, body=body, headers=headers) as response:
             if response.status != expected:
-                raise _failure(method, path, server.where, response.status, response.read(LONGEST_ANSWER))
+                raise _failure(method, path, server.where, response.status, response.read(MAX_RESPONSE_BYTES))
             yield response
 
     def on_active(
@@ -162,7 +162,7 @@ def _failure(method: str, path: str, where: str, status: int, body: bytes) -> Op
     return OperationFailed(f"{method} {path}: {why}", where=where, code=code)
 
 
-def is_open(instance: Instance, *, timeout_s: float, until: float | None = None) -> bool | None:
+def allows_anonymous(instance: Instance, *, timeout_s: float, until: float | None = None) -> bool | None:
     """Return whether WebHDFS accepts the superuser's name without a Kerberos ticket, or None without a response."""
     s = instance.settings
     try:

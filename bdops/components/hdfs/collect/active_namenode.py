@@ -10,15 +10,15 @@ from itertools import islice
 from typing import Any
 
 from bdops.components.hdfs.client.blocks import Scanned, block_being_written
-from bdops.components.hdfs.client.connect import surveyed
-from bdops.components.hdfs.client.fsck import corrupt_copies, fsck
+from bdops.components.hdfs.client.connect import survey_namespace
+from bdops.components.hdfs.client.fsck import corrupt_replicas, fsck
 from bdops.components.hdfs.client.namenode import ActiveNameNode, BlockStats, DataNodeReport, NameNode
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.degraded_blocks import most_urgent
 from bdops.components.hdfs.collect.node_survey import is_small, survey_datanodes
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.settings import Settings
-from bdops.components.hdfs.snapshots.deleted_files import all_blocks, found_in_snapshots
+from bdops.components.hdfs.snapshots.deleted_files import all_blocks, resolve_snapshot_paths
 from bdops.components.hdfs.snapshots.health import directory_snapshots
 from bdops.components.hdfs.state import (
     BlockCounts,
@@ -111,7 +111,7 @@ class ActiveSource:
     def survey(self, before: dict[str, Any]) -> BlockSurvey:
         state = replace(self.base, **before)
         if self.stopping is None or state.datanodes is None or is_small(state, self.active.deployment):
-            return surveyed(self.namenode, self.settings, self.scan_until)
+            return survey_namespace(self.namenode, self.settings, self.scan_until)
         return survey_datanodes(self.active, state, self.stopping, self.survey_until)
 
     def backups(self, _: dict[str, Any]) -> tuple[DirectorySnapshots, ...]:
@@ -132,7 +132,7 @@ class ActiveSource:
             return CorruptFiles(paths=())
         limit = self.settings.named_objects
         paths = list(islice(dict.fromkeys(islice(self.namenode.corrupt_files(), limit * 2)), limit + 1))
-        named = found_in_snapshots(self.namenode, paths[:limit]) if paths else []
+        named = resolve_snapshot_paths(self.namenode, paths[:limit]) if paths else []
         return CorruptFiles(paths=tuple(named), complete=len(paths) <= limit)
 
     def open_blocks(self, before: dict[str, Any]) -> OpenBlocks:
@@ -193,7 +193,7 @@ class ActiveSource:
             if time.monotonic() > self.scan_until:
                 break
             with suppress(BdopsError):  # The counts and names are useful without the locations.
-                where |= corrupt_copies(fsck(self.active.http, file, "files", "blocks", "replicadetails"))
+                where |= corrupt_replicas(fsck(self.active.http, file, "files", "blocks", "replicadetails"))
         return [replace(b, corrupt_on=where[b.block]) if b.block in where else b for b in blocks]
 
 

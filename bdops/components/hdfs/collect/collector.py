@@ -13,15 +13,15 @@ from typing import Any
 from bdops.collect.parallel import Collected, addresses_of, describe_error, read_all
 from bdops.components.hdfs.client.namenode import ActiveNameNode, NameNode
 from bdops.components.hdfs.client.servers import DataNodeServer, FailoverController, JournalServer
-from bdops.components.hdfs.client.webhdfs import is_open
+from bdops.components.hdfs.client.webhdfs import allows_anonymous
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.active_namenode import ActiveSource
 from bdops.components.hdfs.collect.node_survey import same_datanodes
-from bdops.components.hdfs.facts.status import DOUBTFUL_S, STALE_S, HdfsView
+from bdops.components.hdfs.facts.status import FRESH_HEARTBEAT_S, STALE_S, HdfsView
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.operations.decommission.agreement import is_excluded
 from bdops.components.hdfs.settings import Settings
-from bdops.components.hdfs.snapshots.health import image_snapshots, policy_of
+from bdops.components.hdfs.snapshots.health import image_snapshots, snapshot_policy
 from bdops.components.hdfs.state import (
     BlockPool,
     DataNodeProbe,
@@ -47,20 +47,20 @@ from bdops.transport.hadoop.rpc import Connection, NotListening, RemoteError
 from bdops.transport.http_errors import NO_NAME
 
 ROLES: tuple[RoleName, ...] = ("namenode", "zkfc", "journalnode", "datanode")
-OF_ACTIVE = (
+ACTIVE_FIELDS = (
     "journal_streams", "datanodes", "replicated_blocks", "ec_groups", "pending", "corrupt_files", "degraded_blocks",
     "open_blocks", "rolling_upgrade", "survey", "backups", "slow_servers", "quotas",
 )  # fmt: skip
 """Only the active NameNode can provide these fields."""
-NAMES = frozenset({"corrupt_files", "degraded_blocks", "open_blocks"})
+BLOCK_NAME_FIELDS = frozenset({"corrupt_files", "degraded_blocks", "open_blocks"})
 GATES_ONLY = frozenset({"datanode_probes", "open_blocks", "survey", "block_pools"})
 """Only gates request these fields in full, because they cost a call per DataNode or a walk through all files."""
 BESIDE = "beside"
 """Checks request this in a federation: the NameNodes of the other nameservices, and `block_pools` of some DataNodes."""
-ALL = frozenset({"namenodes", "zkfcs", "journalnodes", "images", "routers", "logs", *OF_ACTIVE}) - GATES_ONLY
+ALL = frozenset({"namenodes", "zkfcs", "journalnodes", "images", "routers", "logs", *ACTIVE_FIELDS}) - GATES_ONLY
 COUNTS_ONLY = "counts_only"
 """This marker leaves out the names of the blocks and files behind the counts."""
-LISTED = (ALL - NAMES) | {COUNTS_ONLY}
+LISTED = (ALL - BLOCK_NAME_FIELDS) | {COUNTS_ONLY}
 """The server lists need these fields."""
 STOPPING = "stopping/"
 """A requested field with this prefix names an instance that the safety check is about."""
@@ -74,9 +74,9 @@ MARGIN = 0.9
 """A server's calls may take this fraction of the timeout. The rest is for assembling the results."""
 SCAN_SHARE = 0.5
 """The search for degraded blocks may take this fraction of the timeout."""
-ASK_ALL = 40
+PROBE_ALL_LIMIT = 40
 """Up to this many DataNodes are all probed every time, so that one that has just died or hangs is noticed at once."""
-LEAST_S = 1.0
+MIN_SSH_S = 1.0
 """With less time left, nothing is read over SSH, because connecting takes about this long."""
 PROBE_S = 3.0
 """A DataNode has this long to answer a probe, which needs no disk access."""
@@ -136,7 +136,7 @@ def _with_dependencies(readings: frozenset[str]) -> frozenset[str]:
     wanted = readings & (ALL | GATES_ONLY)
     if COUNTS_ONLY not in readings and wanted & {"replicated_blocks", "ec_groups"}:
         # These fields explain counts that are not zero. A survey already names the degraded blocks.
-        wanted |= {"datanodes", *NAMES} - ({"degraded_blocks"} if "survey" in wanted else set())
+        wanted |= {"datanodes", *BLOCK_NAME_FIELDS} - ({"degraded_blocks"} if "survey" in wanted else set())
     if BESIDE in readings and "survey" not in wanted:
         wanted |= {BESIDE}
     return wanted
@@ -173,7 +173,7 @@ def read_exactly(
         taken_at=datetime.now(UTC),
         nameservice=settings.nameservice,
         expected=expected_instances(deployment),
-        backup_policy=policy_of(settings),
+        backup_policy=snapshot_policy(settings),
         quotas=None if settings.quota_dirs else (),
         routers=None if settings.routers else (),
     )
@@ -181,10 +181,10 @@ def read_exactly(
     results = read_all(_server_tasks(request) | _cluster_tasks(request), timeout_s=timeout_s)
     state = _add_cluster_results(_assemble_servers(request, results), request, results)
     if state.datanodes is not None:
-        names = watched | _to_ask(state) if "datanode_probes" in wanted else _unheard(state)
-        state = _with_probes(state, _probes(state, deployment, names, min(request.left_s, request_timeout(PROBE_S))))
+        names = watched | _datanodes_to_probe(state) if "datanode_probes" in wanted else _absent_datanodes(state)
+        state = _add_probes(state, _probes(state, deployment, names, min(request.left_s, request_timeout(PROBE_S))))
     if "logs" in wanted:
-        state = _with_hosts_files(state, deployment, request.left_s / 2)
+        state = _add_hosts_files_if_needed(state, deployment, request.left_s / 2)
         state = replace(state, logs=_logs(state, deployment, request.left_s))
     return replace(state, unread={**state.unread, **_server_errors(state)})
 
@@ -214,7 +214,10 @@ def _cluster_tasks(request: Request) -> dict[str, Callable[[], Any]]:
         datanodes, pools_s = request.servers("datanode"), timeout_s * MARGIN
         if BESIDE in request.wanted:
             # A hung DataNode must leave enough time for the probe that detects it.
-            datanodes, pools_s = datanodes[:: len(datanodes) // ASK_ALL + 1], min(PROBE_S, timeout_s * SCAN_SHARE)
+            datanodes, pools_s = (
+                datanodes[:: len(datanodes) // PROBE_ALL_LIMIT + 1],
+                min(PROBE_S, timeout_s * SCAN_SHARE),
+            )
         tasks["block_pools"] = partial(read_block_pools, datanodes, timeout_s=pools_s)
     if "routers" in request.wanted:
         tasks |= {f"router {r}": partial(read_router, r, settings, timeout_s * MARGIN) for r in settings.routers}
@@ -231,9 +234,9 @@ def _assemble_servers(request: Request, results: Collected) -> HdfsState:
     expected = tuple(
         replace(e, ips=tuple(sorted(results.values.get(f"address {e.name}", ())))) for e in request.base.expected or ()
     )
-    answers = records("namenode", _late_namenode)
+    answers = records("namenode", _timed_out_namenode)
     state = replace(request.base, expected=expected, namenodes=tuple(a.state for a in answers))
-    state = _with_active(state, answers, request.wanted)
+    state = _add_active_fields(state, answers, request.wanted)
     if "zkfcs" in request.wanted:
         state = replace(state, zkfcs=tuple(records("zkfc", partial(ZkfcState, error_kind="silent"))))
     if "journalnodes" in request.wanted:
@@ -255,8 +258,8 @@ def _add_cluster_results(state: HdfsState, request: Request, results: Collected)
     return replace(state, **fields, unread={**state.unread, **errors})
 
 
-def _late_namenode(instance: str, error: str) -> NameNodeAnswer:
-    return NameNodeAnswer(NameNodeState(instance=instance, error=error, error_kind="silent"))
+def _timed_out_namenode(instance: str, error: str) -> NameNodeResult:
+    return NameNodeResult(NameNodeState(instance=instance, error=error, error_kind="silent"))
 
 
 def error_kind(error: BdopsError) -> ErrorKind:
@@ -292,7 +295,7 @@ def expected_instances(deployment: Deployment) -> tuple[ExpectedInstance, ...]:
 
 
 @dataclass(frozen=True, slots=True)
-class NameNodeAnswer:
+class NameNodeResult:
     """A NameNode's own state, the fields that it provided, and the errors of the others."""
 
     state: NameNodeState
@@ -330,7 +333,7 @@ def deferred_readings(namenode: NameNodeState, wanted: Collection[str]) -> dict[
     return dict.fromkeys(sorted(DEFERRABLE.intersection(wanted)), why)
 
 
-def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
+def read_namenode(server: Server, request: Request) -> NameNodeResult:
     """Collect a NameNode's own state and, from the active one, the fields of the whole nameservice."""
     with server.rpc() as connection, server.http() as http:
         namenode = NameNode(connection)
@@ -342,13 +345,15 @@ def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
             # Only superusers may query the HA state.
             kind = "refused" if isinstance(e, NotAuthorised) else error_kind(e)
             starting = starting_state(state, http) if kind == "not_running" else None
-            return NameNodeAnswer(starting or replace(state, error=describe_error(e), error_kind=kind))
+            return NameNodeResult(starting or replace(state, error=describe_error(e), error_kind=kind))
         state = replace(
             state, state=status.state, ready=status.ready, not_ready_reason=status.not_ready_reason, safe_mode=safe_mode
         )
         state, pages, clock = _read_jmx(state, http)
         if server.settings.security == "kerberos":
-            state = replace(state, open_web=is_open(server.instance, timeout_s=server.timeout_s, until=server.until))
+            state = replace(
+                state, open_web=allows_anonymous(server.instance, timeout_s=server.timeout_s, until=server.until)
+            )
         source = ActiveSource(
             active=ActiveNameNode(request.deployment, server.instance, namenode, http),
             base=replace(request.base, namenodes=(state,)),
@@ -373,7 +378,7 @@ def _read_jmx(state: NameNodeState, http: HttpServer) -> tuple[NameNodeState, di
         for bean in (parse.EC_GROUPS, parse.NAMENODE_STATUS, parse.JVM):
             with suppress(StateUnknown):  # Hadoop 2 has no erasure coding.
                 pages[bean], clock = http.bean(bean)
-        state = _with_beans(state, pages)
+        state = _add_jmx_fields(state, pages)
         wait_ms, waiting = parse.rpc_queue(http.beans(parse.RPC_ACTIVITY)[0])
         state = replace(state, rpc_wait_ms=wait_ms, rpc_waiting=waiting)
     except (BdopsError, ValueError, KeyError, TypeError) as e:
@@ -381,11 +386,11 @@ def _read_jmx(state: NameNodeState, http: HttpServer) -> tuple[NameNodeState, di
     return state, pages, clock
 
 
-def _read_fields(state: NameNodeState, source: ActiveSource, wanted: frozenset[str]) -> NameNodeAnswer:
+def _read_fields(state: NameNodeState, source: ActiveSource, wanted: frozenset[str]) -> NameNodeResult:
     readings: dict[str, Any] = {}
     unread = deferred_readings(state, wanted)
     # A standby also receives all heartbeats, so the DataNodes are known even when no NameNode is active.
-    for name in OF_ACTIVE if state.state == "active" else ("datanodes",):
+    for name in ACTIVE_FIELDS if state.state == "active" else ("datanodes",):
         if name not in wanted or name in unread:
             continue
         try:
@@ -397,7 +402,7 @@ def _read_fields(state: NameNodeState, source: ActiveSource, wanted: frozenset[s
         reported = sum(1 for d in live if d.block_report_age_s is not None)
         out = tuple(f"{d.address}:{d.port}" for d in datanodes if d.admin_state != "normal")
         state = replace(state, live_datanodes=len(live), reported_datanodes=reported, out_of_service=out)
-    return NameNodeAnswer(state, readings, unread)
+    return NameNodeResult(state, readings, unread)
 
 
 def starting_state(state: NameNodeState, http: HttpServer) -> NameNodeState | None:
@@ -406,7 +411,7 @@ def starting_state(state: NameNodeState, http: HttpServer) -> NameNodeState | No
     It is either still starting, or the inventory has the wrong RPC port. In both cases it is not down.
     """
     try:
-        phase = parse.starting(http.bean(parse.STARTUP)[0])
+        phase = parse.startup_phase(http.bean(parse.STARTUP)[0])
         used, largest = parse.heap(http.bean(parse.MEMORY)[0])
     except (BdopsError, ValueError, TypeError):
         return None
@@ -423,7 +428,7 @@ def starting_state(state: NameNodeState, http: HttpServer) -> NameNodeState | No
     )
 
 
-def _with_beans(state: NameNodeState, pages: dict[str, parse.Bean]) -> NameNodeState:
+def _add_jmx_fields(state: NameNodeState, pages: dict[str, parse.Bean]) -> NameNodeState:
     info = pages[parse.NAMENODE_INFO]
     last, checkpoint = parse.txids(info)
     used, largest = parse.heap(pages[parse.MEMORY])
@@ -509,7 +514,7 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
             return replace(state, http_error=describe_error(e))
 
 
-def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterable[str]) -> HdfsState:
+def _add_active_fields(state: HdfsState, answers: list[NameNodeResult], wanted: Iterable[str]) -> HdfsState:
     """Add the active NameNode's fields. If two are active, use the one with the newer transaction."""
     active = [a for a in answers if a.state.state == "active"]
     if active:
@@ -519,7 +524,7 @@ def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterab
             state = replace(state, datanodes=spare.readings["datanodes"])
         return state
     readings: dict[str, Any] = next((a.readings for a in answers if a.readings), {})
-    missing = [name for name in OF_ACTIVE if name in wanted and name not in readings]
+    missing = [name for name in ACTIVE_FIELDS if name in wanted and name not in readings]
     any_responded = any(a.state.state for a in answers)
     why = (
         "no NameNode is active"
@@ -531,7 +536,7 @@ def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterab
     return replace(state, **readings, unread={**state.unread, **dict.fromkeys(missing, why)})
 
 
-def _unheard(state: HdfsState) -> frozenset[str]:
+def _absent_datanodes(state: HdfsState) -> frozenset[str]:
     """Return the inventory's DataNodes that are stale, dead, unregistered or decommissioned."""
     serving = (d for d in state.datanodes or () if d.live and d.admin_state != "decommissioned")
     fresh = (d for d in serving if (d.contact_age_s or 0) < STALE_S)
@@ -539,10 +544,10 @@ def _unheard(state: HdfsState) -> frozenset[str]:
     return frozenset(e.name for e in state.expected_of("datanode")) - names
 
 
-def _to_ask(state: HdfsState) -> frozenset[str]:
+def _datanodes_to_probe(state: HdfsState) -> frozenset[str]:
     """Return the DataNodes to probe: all in a small cluster, and otherwise those without a fresh heartbeat."""
     names = frozenset(e.name for e in state.expected_of("datanode"))
-    if len(names) <= ASK_ALL:
+    if len(names) <= PROBE_ALL_LIMIT:
         return names
     view = HdfsView(state)
     fresh = {
@@ -551,7 +556,7 @@ def _to_ask(state: HdfsState) -> frozenset[str]:
         if d.live
         and d.admin_state != "decommissioned"
         and d.contact_age_s is not None
-        and d.contact_age_s <= DOUBTFUL_S
+        and d.contact_age_s <= FRESH_HEARTBEAT_S
     }
     return names - fresh
 
@@ -579,27 +584,27 @@ def _probes(
 def _logs(state: HdfsState, deployment: Deployment, left_s: float) -> tuple[ServerLog, ...] | None:
     """Read the logs of the servers that are down. Return None if too little time is left."""
     removed = {e.name for e in state.expected_of("datanode") if is_excluded(state, f"{e.address}:{e.port}")}
-    down = HdfsView(state).missed - removed
+    down = HdfsView(state).needing_logs - removed
     if not down:
         return ()
-    if left_s < LEAST_S:
+    if left_s < MIN_SSH_S:
         return None
     from bdops.collect.server_logs import read_logs  # A healthy cluster needs no SSH.
 
     return read_logs(deployment, down, LOG_RULES, timeout_s=left_s * MARGIN)
 
 
-def _with_hosts_files(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:
+def _add_hosts_files_if_needed(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:
     """The files need SSH, so they are read only if a DataNode is out of service or unknown to the NameNode."""
     unknown = state.datanodes is not None and len(HdfsView(state).datanodes) < len(state.expected_of("datanode"))
-    if left_s < LEAST_S or not (unknown or any(n.out_of_service for n in state.namenodes or ())):
+    if left_s < MIN_SSH_S or not (unknown or any(n.out_of_service for n in state.namenodes or ())):
         return state
-    from bdops.components.hdfs.operations.decommission.maintenance import with_hosts_files
+    from bdops.components.hdfs.operations.decommission.maintenance import add_hosts_files
 
-    return with_hosts_files(state, deployment, timeout_s=left_s * MARGIN)
+    return add_hosts_files(state, deployment, timeout_s=left_s * MARGIN)
 
 
-def _with_probes(state: HdfsState, probes: tuple[DataNodeProbe, ...]) -> HdfsState:
+def _add_probes(state: HdfsState, probes: tuple[DataNodeProbe, ...]) -> HdfsState:
     """Add the probes to the state, and their results to the records of dead DataNodes."""
     by_name = {p.instance: p for p in probes}
 

@@ -10,7 +10,7 @@ from bdops.components.hdfs.client.blocks import Scanned, block_id, blocks_of_fil
 from bdops.components.hdfs.client.fsck import block_owners
 from bdops.components.hdfs.client.namenode import ActiveNameNode, NameNode
 from bdops.components.hdfs.collect import parse
-from bdops.components.hdfs.snapshots.deleted_files import found_in_snapshots, held_blocks
+from bdops.components.hdfs.snapshots.deleted_files import resolve_snapshot_paths, snapshot_only_blocks
 from bdops.components.hdfs.state import BlockState, DegradedBlocks
 from bdops.errors import StateUnknown
 
@@ -45,7 +45,7 @@ def _resolved(namenode: NameNode, path: str, queued: dict[int, str], others: Ite
         queued.pop(block_id(block), None)
         yield block
     if queued:
-        held = held_blocks(namenode, path, Scanned(skip_healthy=True), float("inf"))
+        held = snapshot_only_blocks(namenode, path, Scanned(skip_healthy=True), float("inf"))
         yield from (block for block in held if block_id(block) in queued)
 
 
@@ -55,7 +55,7 @@ def most_urgent(active: ActiveNameNode, namesystem: parse.Bean, *, limit: int, t
     first = dict(islice(queued.items(), limit))
     blocks = _listed(active.rpc, first, first.values())
     if deleted := [file for block, file in first.items() if block not in blocks]:
-        blocks |= _listed(active.rpc, first, found_in_snapshots(active.rpc, list(dict.fromkeys(deleted))))
+        blocks |= _listed(active.rpc, first, resolve_snapshot_paths(active.rpc, list(dict.fromkeys(deleted))))
     return DegradedBlocks(
         blocks=tuple(b for b in blocks.values() if b.missing or b.under_replicated),
         scanned_files=len(set(first.values())),

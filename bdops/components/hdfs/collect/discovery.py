@@ -13,7 +13,7 @@ from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_addres
 from bdops.transport.hadoop import connections
 from bdops.transport.http_errors import BadStatus, LoginRefused
 
-EVERY = "0.0.0.0"
+WILDCARD = "0.0.0.0"
 NO_NAMENODE = (
     "Use a NameNode's web port, which is 9870 (50070 in Hadoop 2). HttpFS, Knox and DataNodes do not describe "
     "the cluster."
@@ -60,7 +60,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return Discovery(servers=servers, settings=settings, notes=notes)
 
 
-def _place(text: str, instance: Instance, usual: int = 8020) -> tuple[str, int]:
+def _host_and_port(text: str, instance: Instance, usual: int = 8020) -> tuple[str, int]:
     """Return the host and port of a configured address.
 
     A NameNode omits the `usual` port from fs.defaultFS (DFSUtilClient.getNNUri).
@@ -75,13 +75,13 @@ def _namenodes(conf: Mapping[str, str], service: str, instance: Instance, scheme
     names = [n.strip() for n in conf.get(f"dfs.ha.namenodes.{service}", "").split(",") if n.strip()]
     if not names:
         default = conf["fs.defaultFS"].partition("://")[2].partition("/")[0]
-        host, port = _place(conf.get("dfs.namenode.rpc-address") or default, instance)
+        host, port = _host_and_port(conf.get("dfs.namenode.rpc-address") or default, instance)
         settings = {"rpc_port": port, "http_port": instance.settings.http_port}
         yield DiscoveredServer(address=host, roles=("namenode",), settings=settings)
     for name in names:
-        host, port = _place(conf[f"dfs.namenode.rpc-address.{service}.{name}"], instance)
-        at = conf.get(f"dfs.namenode.{scheme}-address.{service}.{name}", EVERY)
-        _, web = _place(at, instance, instance.settings.http_port)
+        host, port = _host_and_port(conf[f"dfs.namenode.rpc-address.{service}.{name}"], instance)
+        at = conf.get(f"dfs.namenode.{scheme}-address.{service}.{name}", WILDCARD)
+        _, web = _host_and_port(at, instance, instance.settings.http_port)
         yield DiscoveredServer(
             address=host, roles=("namenode",), settings={"nn_id": name, "rpc_port": port, "http_port": web}
         )
@@ -95,16 +95,16 @@ def _namenodes(conf: Mapping[str, str], service: str, instance: Instance, scheme
 
 def _journals(conf: Mapping[str, str], journal: str, instance: Instance, scheme: str) -> Iterator[DiscoveredServer]:
     usual = 8481 if scheme == "https" else 8480
-    _, web = _place(conf.get(f"dfs.journalnode.{scheme}-address", EVERY), instance, usual)
+    _, web = _host_and_port(conf.get(f"dfs.journalnode.{scheme}-address", WILDCARD), instance, usual)
     for place in journal.partition("/")[0].split(";") if journal else ():
-        host, port = _place(place, instance, 8485)
+        host, port = _host_and_port(place, instance, 8485)
         yield DiscoveredServer(address=host, roles=("journalnode",), settings={"rpc_port": port, "http_port": web})
 
 
 def _datanodes(
     conf: Mapping[str, str], info: Mapping[str, Any], instance: Instance, scheme: str
 ) -> Iterator[DiscoveredServer]:
-    ipc = int(conf.get("dfs.datanode.ipc.address", f"{EVERY}:9867").rpartition(":")[2])
+    ipc = int(conf.get("dfs.datanode.ipc.address", f"{WILDCARD}:9867").rpartition(":")[2])
     for name, node in json.loads(info.get("LiveNodes", "{}")).items():
         address, _, data = str(node["xferaddr"]).rpartition(":")
         web = int(str(node["infoSecureAddr" if scheme == "https" else "infoAddr"]).rpartition(":")[2])

@@ -18,10 +18,10 @@ from bdops.transport.kerberos.login import kdc_endpoint
 
 SERVICES = {"namenode": "NameNode", "datanode": "DataNode", "journalnode": "JournalNode"}
 """These roles have a web server. The values are their JMX service names."""
-SIGNS = (connections.RPC_SIGN, *map(connections.web_sign, SERVICES.values()))
+SIGNATURES = (connections.RPC_SIGN, *map(connections.web_sign, SERVICES.values()))
 
 
-def ports(instance: Instance) -> Sequence[Endpoint]:
+def instance_endpoints(instance: Instance) -> Sequence[Endpoint]:
     """Return the instance's RPC port, its web server, and the KDC."""
     s: Settings = instance.settings
     (role,) = instance.roles
@@ -39,7 +39,7 @@ def _version(connection: Connection) -> str:
     return f"Hadoop {DataNodeServer(connection).info().version}"
 
 
-def _answers(server: Callable[[Connection], FailoverController | JournalServer], connection: Connection) -> str:
+def _probe_versions(server: Callable[[Connection], FailoverController | JournalServer], connection: Connection) -> str:
     try:
         if not server(connection).versions():
             raise _another_server(connection)
@@ -59,11 +59,11 @@ def _another_server(connection: Connection) -> Unreachable:
     )
 
 
-ASK: dict[str, Callable[[Connection], str]] = {
+RPC_PROBES: dict[str, Callable[[Connection], str]] = {
     "namenode": _status,
     "datanode": _version,
-    "zkfc": partial(_answers, FailoverController),
-    "journalnode": partial(_answers, JournalServer),
+    "zkfc": partial(_probe_versions, FailoverController),
+    "journalnode": partial(_probe_versions, JournalServer),
 }
 
 
@@ -76,7 +76,7 @@ def _rpc(instance: Instance, role: str) -> Endpoint:
     def probe(timeout_s: float) -> str:
         with connections.rpc(instance, port, timeout_s=timeout_s) as connection:
             try:
-                return ASK[role](connection)
+                return RPC_PROBES[role](connection)
             except RemoteError as e:
                 if "nknown protocol" in e.text:
                     raise _another_server(connection) from None
@@ -125,4 +125,4 @@ def _web(instance: Instance, role: str) -> Endpoint:
     )
 
 
-DOORS = Endpoints(of=ports, signatures=SIGNS)
+ENDPOINTS = Endpoints(of=instance_endpoints, signatures=SIGNATURES)

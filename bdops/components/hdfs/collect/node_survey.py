@@ -19,16 +19,16 @@ from dataclasses import replace
 from bdops.collect.parallel import describe_error
 from bdops.components.hdfs.client import metasave
 from bdops.components.hdfs.client.blocks import blocks_of_open_files
-from bdops.components.hdfs.client.connect import surveyed
+from bdops.components.hdfs.client.connect import survey_namespace
 from bdops.components.hdfs.client.fsck import BlockOwner, block_owners
 from bdops.components.hdfs.client.namenode import LARGEST_BLOCK_LIST_BYTES, ActiveNameNode, NameNode
 from bdops.components.hdfs.client.servers import DataNodeServer
 from bdops.components.hdfs.collect.degraded_blocks import LISTED_BLOCKS
 from bdops.components.hdfs.collect.namespace_walk import NAMED_FILES
-from bdops.components.hdfs.facts.placement import late_reports
+from bdops.components.hdfs.facts.placement import unreported_since_failover
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.node_blocks import Blocks, NodeBlocks, covers_all_volumes
-from bdops.components.hdfs.snapshots.deleted_files import found_in_snapshots
+from bdops.components.hdfs.snapshots.deleted_files import resolve_snapshot_paths
 from bdops.components.hdfs.state import BlockState, BlockSurvey, DataNodeState, HdfsState, NameNodeState
 from bdops.core.model import Deployment, Instance
 from bdops.errors import BdopsError, StateUnknown
@@ -73,7 +73,7 @@ def survey_datanodes(active: ActiveNameNode, state: HdfsState, names: Collection
     try:
         return _from_block_lists(active, state, datanodes, until)
     except BdopsError as e:
-        walked = surveyed(active.rpc, active.deployment.settings, until)
+        walked = survey_namespace(active.rpc, active.deployment.settings, until)
         why = f"the NameNode cannot list the blocks of a DataNode: {describe_error(e)}"
         return walked if walked.complete else replace(walked, unseen=(why, *walked.unseen))
 
@@ -86,7 +86,7 @@ def _from_block_lists(
     # Open files come first, so that a block that is completed meanwhile is in at least one of the two lists.
     open_blocks = list(blocks_of_open_files(active.rpc))
     summary = NodeBlocks(state, open_blocks, _corrupt_replicas(active, state, until))
-    late, slowest_s = frozenset(late_reports(state)), 0.0
+    late, slowest_s = frozenset(unreported_since_failover(state)), 0.0
     instances = {i.name: i for i in active.deployment.instances}
     for name, datanode in datanodes.items():
         began = time.monotonic()
@@ -172,7 +172,7 @@ def _with_snapshot_paths(namenode: NameNode, survey: BlockSurvey) -> BlockSurvey
     """Name the first deleted files by their paths in a snapshot. The NameNode reports their former paths."""
     files = [*(f for single in survey.single for f in single.files), *(b.file for b in survey.degraded)]
     first = list(dict.fromkeys(files))[:NAMED_FILES]
-    paths = dict(zip(first, found_in_snapshots(namenode, first), strict=True)) if first else {}
+    paths = dict(zip(first, resolve_snapshot_paths(namenode, first), strict=True)) if first else {}
     return replace(
         survey,
         single=tuple(replace(s, files=tuple(paths.get(f, f) for f in s.files)) for s in survey.single),

@@ -51,10 +51,10 @@ def live_nodes(info: Bean) -> dict[str, NodeFacts]:
     leaving = {
         str(node.get("xferaddr")): _leaving(node)
         for key in ("DecomNodes", "EnteringMaintenanceNodes")
-        for node in _inner(info, key, {}).values()
+        for node in _json_attribute(info, key, {}).values()
     }
     facts = {}
-    for node in _inner(info, "LiveNodes", {}).values():
+    for node in _json_attribute(info, "LiveNodes", {}).values():
         failed = tuple(node.get("failedStorageIDs") or ())
         age_s = node.get("lastContact")
         facts[str(node.get("xferaddr"))] = NodeFacts(
@@ -78,16 +78,16 @@ def _leaving(node: Bean) -> Leaving:
     )
 
 
-_STARTS_WITH = (("LoadingFsImage", "its image"), ("LoadingEdits", "its edits"), ("SavingCheckpoint", "a checkpoint"))
+_STARTUP_PHASES = (("LoadingFsImage", "its image"), ("LoadingEdits", "its edits"), ("SavingCheckpoint", "a checkpoint"))
 
 
-def starting(progress: Bean) -> str | None:
+def startup_phase(progress: Bean) -> str | None:
     """Describe a NameNode's startup phase, or return None when it has loaded everything.
 
     Its web server responds at once, but its RPC port opens only after the image and edits are loaded, which can take
     hours (NameNode.initialize, StartupProgressMetrics).
     """
-    for phase, what in _STARTS_WITH:
+    for phase, what in _STARTUP_PHASES:
         share = progress.get(f"{phase}PercentComplete")
         if share is not None and float(share) < 1:
             verb = "writing" if phase == "SavingCheckpoint" else "loading"
@@ -105,13 +105,13 @@ def rpc_queue(ports: Iterable[Bean]) -> tuple[float | None, int | None]:
 
 def txids(info: Bean) -> tuple[int | None, int | None]:
     """Return the last transaction that was written or applied, and that of the newest checkpoint."""
-    inner = _inner(info, "JournalTransactionInfo", {})
+    inner = _json_attribute(info, "JournalTransactionInfo", {})
     return _int(inner.get("LastAppliedOrWrittenTxId")), _int(inner.get("MostRecentCheckpointTxId"))
 
 
 def failed_name_dirs(info: Bean) -> tuple[str, ...] | None:
     """Return the failed name directories, or None if the NameNode does not report them."""
-    status = _inner(info, "NameDirStatuses", None)
+    status = _json_attribute(info, "NameDirStatuses", None)
     return None if status is None else tuple(sorted(status.get("failed", {})))
 
 
@@ -131,7 +131,7 @@ def rolling_upgrade(info: Bean) -> RollingUpgrade:
 def block_pools(datanode: Bean) -> dict[str, set[str]]:
     """Return the NameNode hosts by block pool, from DataNodeInfo (DataNode.getNamenodeAddresses)."""
     pools: dict[str, set[str]] = {}
-    for host, pool in _inner(datanode, "NamenodeAddresses", {}).items():
+    for host, pool in _json_attribute(datanode, "NamenodeAddresses", {}).items():
         if pool:  # There is none before the first handshake with that NameNode.
             pools.setdefault(str(pool), set()).add(str(host))
     return pools
@@ -191,7 +191,7 @@ def slow_servers(status: Bean) -> tuple[SlowServer, ...] | None:
     Since Hadoop 2.9, DataNodes measure their peers (dfs.datanode.peer.stats.enabled) and disks
     (dfs.datanode.fileio.profiling.sampling.percentage). Peer latencies are reported since 3.4 (HDFS-16582).
     """
-    peers, disks = _inner(status, "SlowPeersReport", None), _inner(status, "SlowDisksReport", None)
+    peers, disks = _json_attribute(status, "SlowPeersReport", None), _json_attribute(status, "SlowDisksReport", None)
     if peers is None and disks is None:
         return None
     servers = []
@@ -211,7 +211,7 @@ def slow_servers(status: Bean) -> tuple[SlowServer, ...] | None:
 def without_active(federation: Bean) -> tuple[str, ...]:
     """Return the nameservices for which a router knows no active NameNode (RBFMetrics.getNamenodes)."""
     active: dict[str, bool] = {}
-    for node in _inner(federation, "Namenodes", {}).values():
+    for node in _json_attribute(federation, "Namenodes", {}).values():
         name = str(node.get("nameserviceId"))
         active[name] = active.get(name, False) or node.get("state") == "ACTIVE"
     return tuple(sorted(name for name, has_active in active.items() if not has_active))
@@ -234,7 +234,7 @@ _STREAM = re.compile(
 def journal_streams(info: Bean) -> tuple[JournalStream, ...]:
     """Return the progress of the writes to each JournalNode. A standby has no streams."""
     streams = []
-    for manager in _inner(info, "NameJournalStatus", []):
+    for manager in _json_attribute(info, "NameJournalStatus", []):
         for match in _STREAM.finditer(str(manager.get("stream", ""))):
             streams.append(
                 JournalStream(
@@ -252,7 +252,7 @@ def from_ms(milliseconds: int) -> datetime:
     return datetime.fromtimestamp(milliseconds / 1000, UTC)
 
 
-def _inner(bean: Bean, name: str, default: Any) -> Any:
+def _json_attribute(bean: Bean, name: str, default: Any) -> Any:
     """Decode an attribute that holds JSON in a string."""
     text = bean.get(name)
     return json.loads(text) if text else default

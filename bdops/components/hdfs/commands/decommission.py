@@ -58,7 +58,7 @@ def register(app: App) -> None:
         Example: bdops hdfs decommission node3 --stop --reason 'lease is over'
         """
         session, accepted = get_session(ctx), accepted_risks(["hdfs"], accept_risk)
-        run: Callable[..., None] = partial(_show, file=state) if state else _carry_out
+        run: Callable[..., None] = partial(_show_saved_plan, file=state) if state else _run
         run(session, datanode, "decommission", accepted, stop=stop, streams=streams, copies=set_replication)
 
     @app.command(task=Task.MOVE)
@@ -80,7 +80,7 @@ def register(app: App) -> None:
 
         Example: bdops hdfs maintenance node3 --for 2h --reason 'new memory'
         """
-        run: Callable[..., None] = partial(_show, file=state) if state else _carry_out
+        run: Callable[..., None] = partial(_show_saved_plan, file=state) if state else _run
         run(get_session(ctx), datanode, "maintenance", accepted_risks(["hdfs"], accept_risk), for_s)
 
     @app.command(task=Task.MOVE)
@@ -89,10 +89,10 @@ def register(app: App) -> None:
 
         Example: bdops hdfs recommission node3
         """
-        _carry_out(get_session(ctx), datanode, "recommission")
+        _run(get_session(ctx), datanode, "recommission")
 
 
-def _carry_out(
+def _run(
     session: Session,
     selectors: Sequence[str],
     action: str,
@@ -104,8 +104,8 @@ def _carry_out(
     copies: int | None = None,
 ) -> None:
     from bdops.components.hdfs.operations.decommission import steps
-    from bdops.components.hdfs.operations.decommission.preview import outlook
-    from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
+    from bdops.components.hdfs.operations.decommission.preview import preview_report
+    from bdops.components.hdfs.operations.decommission.stop import targets_with_stop
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         fewer = driver.fewer(state, names, copies) if copies else None
@@ -113,14 +113,14 @@ def _carry_out(
             planned = targets_with_stop(state, names, driver.why_no_service, streams, fewer)
         else:
             planned = steps.targets(state, names, action, for_s, streams, fewer)
-        if action != steps.RECOMMISSION and (report := outlook(state, planned[0])).tables:
+        if action != steps.RECOMMISSION and (report := preview_report(state, planned[0])).tables:
             session.show_first(report)
         return planned
 
     plan_and_run(session, "hdfs", ",".join(selectors), targets, command=session.command, options={"accepted": accepted})
 
 
-def _show(
+def _show_saved_plan(
     session: Session,
     selectors: Sequence[str],
     action: str,
@@ -134,18 +134,23 @@ def _show(
 ) -> None:
     """Show the plan for a saved state."""
     from bdops.cli.saved_plan import show_plan
-    from bdops.components.hdfs.commands.rebalance import in_saved_state
+    from bdops.components.hdfs.commands.rebalance import select_saved_datanodes
     from bdops.components.hdfs.operations.decommission import preview, steps
-    from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
+    from bdops.components.hdfs.operations.decommission.stop import targets_with_stop
 
     state = session.state("hdfs", None, file)
-    names = in_saved_state(state, selectors)
-    fewer = preview.fewer(state, names, copies) if copies else None
+    names = select_saved_datanodes(state, selectors)
+    fewer = preview.replication_change(state, names, copies) if copies else None
     if stop:
         planned = targets_with_stop(state, names, lambda name: None, streams, fewer)
     else:
         planned = steps.targets(state, names, action, for_s, streams, fewer)
     reasons = preview.obstacles(state, planned[0])
     show_plan(
-        session, planned, reasons, accepted, preview.outlook(state, planned[0]), unseen=preview.unseen(state, action)
+        session,
+        planned,
+        reasons,
+        accepted,
+        preview.preview_report(state, planned[0]),
+        unseen=preview.describe_unchecked(state, action),
     )

@@ -12,22 +12,27 @@ from bdops.cli.help import Task
 from bdops.cli.options import StateOption
 from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, plan_and_run, window_seconds
 from bdops.cli.session import get_session
-from bdops.components.hdfs.commands.rebalance import Threshold, datanodes_named, in_saved_state, parse_bandwidth
+from bdops.components.hdfs.commands.rebalance import (
+    Threshold,
+    parse_bandwidth,
+    select_datanodes,
+    select_saved_datanodes,
+)
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.hdfs.operations.driver import HdfsActor
+    from bdops.components.hdfs.operations.driver import HdfsDriver
     from bdops.components.hdfs.state import HdfsState
     from bdops.core.plan import Target
 
 
-def _folders(texts: list[str] | None) -> list[str] | None:
-    from bdops.components.hdfs.operations.disks.rules import folder_of
+def _validate_paths(texts: list[str] | None) -> list[str] | None:
+    from bdops.components.hdfs.operations.disks.rules import entry_directory
 
     for text in texts or ():
-        if "," in text or not folder_of(text).startswith("/"):
+        if "," in text or not entry_directory(text).startswith("/"):
             raise typer.BadParameter(
                 f"{text!r} is not a single absolute path, such as /data/4/hdfs or [SSD]/data/4/hdfs"
             )
@@ -54,7 +59,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--add",
                 metavar="PATH",
-                callback=_folders,
+                callback=_validate_paths,
                 help="Add this volume instead of balancing. May be repeated.",
             ),
         ] = None,
@@ -63,7 +68,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--remove",
                 metavar="PATH",
-                callback=_folders,
+                callback=_validate_paths,
                 help="Remove this volume instead of balancing. May be repeated.",
             ),
         ] = None,
@@ -78,72 +83,74 @@ def register(app: App) -> None:
 
         Example: bdops hdfs disks node3 --threshold 5% --dry-run
         """
-        from bdops.components.hdfs.operations.disks.moves import whole_rate
+        from bdops.components.hdfs.operations.disks.moves import round_rate
         from bdops.jobs.executor import Limits
 
         paths = [*(add or ()), *(remove or ())]
         if paths:
-            _require_fitting(paths, datanode, bandwidth, state)
+            _require_compatible_options(paths, datanode, bandwidth, state)
         session = get_session(ctx)
-        rate = whole_rate(bandwidth)
+        rate = round_rate(bandwidth)
         accepted = accepted_risks(["hdfs"], accept_risk)
         if state:
-            _show(session, state, datanode, threshold, rate, accepted)
+            _show_saved_plan(session, state, datanode, threshold, rate, accepted)
             return
-        chosen = datanodes_named(session, datanode or ["@datanode"])
+        chosen = select_datanodes(session, datanode or ["@datanode"])
 
         def targets(driver: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
             if not paths:
-                return _evening(session, driver, now, chosen, threshold, rate)
-            return tuple(driver.changer().targets(chosen, add or (), remove or ()))
+                return _balance_targets(session, driver, now, chosen, threshold, rate)
+            return tuple(driver.volume_changer().targets(chosen, add or (), remove or ()))
 
         selector, options = ",".join(datanode or ()) or None, {"accepted": accepted}
         limits = Limits(within_s=window_seconds(session, within, between), accepted=accepted)
         plan_and_run(session, "hdfs", selector, targets, command="hdfs disks", options=options, limits=limits)
 
 
-def _evening(
-    session: Session, driver: HdfsActor, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
+def _balance_targets(
+    session: Session, driver: HdfsDriver, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
 ) -> tuple[Target, ...]:
     """Show the volumes of these DataNodes, and return the targets that balance them."""
     from bdops.components.hdfs.operations.disks import balance
-    from bdops.components.hdfs.operations.disks.moves import serving, volumes_report
+    from bdops.components.hdfs.operations.disks.moves import selected_datanodes, volumes_report
 
     targets = balance.targets(now, chosen, threshold, rate)
-    live = serving(now, chosen)
-    session.show_first(volumes_report(live, driver.evener().paths(live), threshold, rate))
+    live = selected_datanodes(now, chosen)
+    session.show_first(volumes_report(live, driver.disk_balancer().paths(live), threshold, rate))
     return targets
 
 
-def _require_fitting(paths: list[str], datanode: list[str] | None, bandwidth: int | None, state: Path | None) -> None:
+def _require_compatible_options(
+    paths: list[str], datanode: list[str] | None, bandwidth: int | None, state: Path | None
+) -> None:
     """Raise UsageError where the other options do not fit --add and --remove."""
-    from bdops.components.hdfs.operations.disks.rules import folder_of
+    from bdops.components.hdfs.operations.disks.rules import entry_directory
 
     if not datanode:
         raise UsageError("--add and --remove need a DataNode", hint="bdops hdfs disks node3 --add /data/4/hdfs")
     if bandwidth:
         raise UsageError("--add and --remove move nothing, and take no --bandwidth", hint="Omit --bandwidth.")
-    if len({folder_of(path) for path in paths}) < len(paths):
+    if len({entry_directory(path) for path in paths}) < len(paths):
         raise UsageError("a volume is named twice", hint="To replace a disk, use --remove, replace it, then use --add.")
     if state:
         hint = "Use --dry-run instead of --state."
         raise UsageError("--add and --remove need the DataNode's directories, which a saved state lacks", hint=hint)
 
 
-def _show(
+def _show_saved_plan(
     session: Session, file: Path, selectors: list[str] | None, threshold: float, rate: int, accepted: tuple[str, ...]
 ) -> None:
     """Show the volumes and the plan for a saved state."""
     from bdops.cli.saved_plan import show_plan
     from bdops.components.hdfs.operations.disks import balance, rules
-    from bdops.components.hdfs.operations.disks.moves import planned, serving, volumes_report
+    from bdops.components.hdfs.operations.disks.moves import plan_all, selected_datanodes, volumes_report
     from bdops.components.hdfs.state import name_of
 
     state = session.state("hdfs", None, file)
-    chosen = in_saved_state(state, selectors) or [name_of(state, d) for d in state.datanodes or ()]
-    live = serving(state, chosen)
-    busy = {name: live[name] for name in planned(live, threshold)}
-    reasons = (*rules.kept_for_rollback(state), *rules.without_disk_balancer(busy)) if busy else ()
+    chosen = select_saved_datanodes(state, selectors) or [name_of(state, d) for d in state.datanodes or ()]
+    live = selected_datanodes(state, chosen)
+    busy = {name: live[name] for name in plan_all(live, threshold)}
+    reasons = (*rules.upgrade_obstacles(state), *rules.without_disk_balancer(busy)) if busy else ()
     show_plan(
         session,
         balance.targets(state, chosen, threshold, rate),

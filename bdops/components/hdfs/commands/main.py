@@ -13,7 +13,7 @@ from bdops.cli.session import get_session
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
 
 if TYPE_CHECKING:
-    from bdops.components.hdfs.operations.driver import HdfsActor
+    from bdops.components.hdfs.operations.driver import HdfsDriver
 
 app = component_app("hdfs")
 
@@ -106,7 +106,7 @@ def failover(
         get_session(ctx),
         "hdfs",
         selector,
-        lambda driver, state, names: failover_targets(cast("HdfsActor", driver).view(state), to),
+        lambda driver, state, names: failover_targets(cast("HdfsDriver", driver).view(state), to),
         command="hdfs failover",
     )
 

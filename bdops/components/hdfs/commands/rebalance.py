@@ -19,8 +19,8 @@ from bdops.errors import StateUnknown, UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.hdfs.operations.rebalance.bandwidth import Wanted
-    from bdops.components.hdfs.operations.rebalance.imbalance import Aim
+    from bdops.components.hdfs.operations.rebalance.bandwidth import RequestedBandwidth
+    from bdops.components.hdfs.operations.rebalance.imbalance import BalanceGoal
     from bdops.components.hdfs.state import HdfsState
     from bdops.core.plan import Target
 
@@ -44,7 +44,7 @@ def parse_threshold(text: str | float) -> float:
     raise typer.BadParameter(f"{text!r} is not a percentage from 1 to 100, such as 5%")
 
 
-def _bandwidth(text: str | None) -> str | None:
+def _validate_bandwidth(text: str | None) -> str | None:
     if text not in (None, "auto"):
         parse_bandwidth(str(text))
     return text
@@ -70,7 +70,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--bandwidth",
                 metavar="RATE",
-                callback=_bandwidth,
+                callback=_validate_bandwidth,
                 help="Bandwidth per DataNode, such as 50MB/s, or auto (default: unchanged).",
             ),
         ] = None,
@@ -96,28 +96,30 @@ def register(app: App) -> None:
         Example: bdops hdfs rebalance --threshold 5% --bandwidth auto --between 22:00-06:00
         """
         from bdops.components.hdfs.operations.rebalance.balancer import READINGS
-        from bdops.components.hdfs.operations.rebalance.imbalance import Aim
+        from bdops.components.hdfs.operations.rebalance.imbalance import BalanceGoal
         from bdops.components.hdfs.operations.rebalance.report import plan_report
         from bdops.jobs.executor import Limits
 
         session = get_session(ctx)
-        wanted: Wanted = None if bandwidth is None else "auto" if bandwidth == "auto" else parse_bandwidth(bandwidth)
+        wanted: RequestedBandwidth = (
+            None if bandwidth is None else "auto" if bandwidth == "auto" else parse_bandwidth(bandwidth)
+        )
         saved = session.state("hdfs", selector, state, READINGS) if state else None
-        named = partial(in_saved_state, saved) if saved else partial(datanodes_named, session)
-        aim = Aim(threshold=threshold, sources=named(source), targets=named(target))
+        named = partial(select_saved_datanodes, saved) if saved else partial(select_datanodes, session)
+        aim = BalanceGoal(threshold=threshold, sources=named(source), targets=named(target))
         brief = session.output == "table" and not session.verbose
         if saved:
             session.show(plan_report(saved, aim, wanted if isinstance(wanted, int) else None, brief=brief))
             return
         accepted = accepted_risks(["hdfs"], accept_risk)
         limits = Limits(within_s=window_seconds(session, within, between), accepted=accepted)
-        targets = _balancing(session, selector, aim, wanted, brief=brief)
+        targets = _target_planner(session, selector, aim, wanted, brief=brief)
         options = {"accepted": accepted}
         plan_and_run(session, "hdfs", selector, targets, command="hdfs rebalance", options=options, limits=limits)
 
 
-def _balancing(
-    session: Session, selector: str | None, aim: Aim, wanted: Wanted, *, brief: bool
+def _target_planner(
+    session: Session, selector: str | None, aim: BalanceGoal, wanted: RequestedBandwidth, *, brief: bool
 ) -> Callable[[Any, Any, Collection[str]], tuple[Target, ...]]:
     """Return a function that plans the balancer's targets for a live state, and shows the report first."""
     from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth
@@ -140,7 +142,7 @@ def _balancing(
     return targets
 
 
-def datanodes_named(session: Session, selectors: Sequence[str] | None) -> tuple[str, ...]:
+def select_datanodes(session: Session, selectors: Sequence[str] | None) -> tuple[str, ...]:
     """Return the DataNodes that these selectors name. Raises UsageError if there is none."""
     if not selectors:
         return ()
@@ -152,7 +154,7 @@ def datanodes_named(session: Session, selectors: Sequence[str] | None) -> tuple[
     return datanodes
 
 
-def in_saved_state(state: HdfsState, patterns: Sequence[str] | None) -> tuple[str, ...]:
+def select_saved_datanodes(state: HdfsState, patterns: Sequence[str] | None) -> tuple[str, ...]:
     """Return the DataNodes of a saved state that match by host, name or address. Raises UsageError."""
     datanodes, selected = state.expected_of("datanode"), []
     aliases = {e.name: (e.host, e.name, e.address, f"{e.host}/datanode") for e in datanodes}

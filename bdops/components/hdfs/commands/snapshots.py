@@ -31,13 +31,15 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot create --destination /data --reason 'before the migration'
         """
-        from bdops.components.hdfs.snapshots.planning import checked_name, of_directory
+        from bdops.components.hdfs.snapshots.planning import require_directory_snapshots, validate_snapshot_name
         from bdops.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
         occasion = snapshots.occasion()
-        id = checked_name(name or occasion.dated(snapshots.deployment.cluster))
-        snapshots.change("create", lambda repository: planning.create(of_directory(repository), id, occasion, "of"))
+        id = validate_snapshot_name(name or occasion.dated(snapshots.deployment.cluster))
+        snapshots.change(
+            "create", lambda repository: planning.create(require_directory_snapshots(repository), id, occasion, "of")
+        )
 
     @verbs.command(reads=True)
     def dirs(ctx: typer.Context, selector: SelectorArgument = None) -> None:
@@ -47,11 +49,11 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.client.connect import nameservice
         from bdops.components.hdfs.snapshots.calls import snapshot_roots
-        from bdops.components.hdfs.snapshots.lists import directories
+        from bdops.components.hdfs.snapshots.lists import directories_report
 
         session = get_session(ctx)
         with nameservice(session.deployment("hdfs", selector), timeout_s=session.timeout_s) as service:
-            session.show(directories(service.on_active(snapshot_roots)))
+            session.show(directories_report(service.on_active(snapshot_roots)))
 
     @verbs.command()
     def allow(ctx: typer.Context, directory: DirectoryArgument, selector: SelectorArgument = None) -> None:
@@ -61,9 +63,9 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot allow /data
         """
-        from bdops.components.hdfs.snapshots.planning import ALLOW, change_directory, checked_directory
+        from bdops.components.hdfs.snapshots.planning import ALLOW, change_directory, validate_directory
 
-        snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, validate_directory(directory))
         snapshots.change("allow", lambda repository: change_directory(repository, ALLOW))
 
     @verbs.command()
@@ -74,9 +76,9 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot disallow /data
         """
-        from bdops.components.hdfs.snapshots.planning import DISALLOW, change_directory, checked_directory
+        from bdops.components.hdfs.snapshots.planning import DISALLOW, change_directory, validate_directory
 
-        snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, validate_directory(directory))
         snapshots.change("disallow", lambda repository: change_directory(repository, DISALLOW))
 
     @verbs.command()
@@ -91,10 +93,10 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot rename prod-20261126-0400 before-migration
         """
-        from bdops.components.hdfs.snapshots.planning import renaming
+        from bdops.components.hdfs.snapshots.planning import plan_rename
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        snapshots.change("rename", lambda repository: renaming(repository, snapshot, to))
+        snapshots.change("rename", lambda repository: plan_rename(repository, snapshot, to))
 
     @verbs.command(reads=True)
     def diff(
@@ -112,11 +114,11 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot diff nightly-1 --to nightly-2 --destination /data
         """
-        from bdops.components.hdfs.snapshots.lists import difference
+        from bdops.components.hdfs.snapshots.lists import diff_report
         from bdops.components.hdfs.snapshots.planning import changes_since
 
         Snapshots(get_session(ctx), "hdfs", selector, destination).show(
-            lambda repository: difference(
+            lambda repository: diff_report(
                 changes_since(repository, snapshot, to, sized=not no_sizes), listed=not totals
             )
         )
@@ -175,7 +177,7 @@ def register(app: App) -> None:
         now = datetime.now(UTC)
         snapshots.change(
             "drill",
-            lambda repository: planning.drill(
+            lambda repository: planning.plan_restore_test(
                 repository, snapshot, now, files=files, size_bytes=size_bytes, server=server
             ),
         )
@@ -193,10 +195,10 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot verify nightly-2 --destination /data
         """
-        from bdops.components.hdfs.snapshots.planning import verified
+        from bdops.components.hdfs.snapshots.planning import verify_snapshot
 
         Snapshots(get_session(ctx), "hdfs", selector, destination).show(
-            lambda repository: verified(repository, snapshot)
+            lambda repository: verify_snapshot(repository, snapshot)
         )
 
     @verbs.command()
@@ -239,14 +241,16 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots import lists, planning
 
         session = get_session(ctx)
-        request = planning.Wish(inside=path.strip("/"), to=to, in_place=in_place, overwrite=overwrite or ())
+        request = planning.RestoreRequest(inside=path.strip("/"), to=to, in_place=in_place, overwrite=overwrite or ())
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.site() as site:
             driver: Any = site.drivers["hdfs"]
-            repository = planning.of_directory(snapshots.open_repository(driver))
+            repository = planning.require_directory_snapshots(snapshots.open_repository(driver))
             record = request.find(repository, snapshot)
             if compare:
-                session.show(planning.compared(repository, record, request.inside, request.target(record), files))
+                session.show(
+                    planning.compare_restored(repository, record, request.inside, request.target(record), files)
+                )
                 return
             plan = driver.restore_plan(record, request, snapshots.occasion(), checksums=files)
             if plan.targets:
@@ -254,7 +258,7 @@ def register(app: App) -> None:
                 return
             for note in plan.notes:
                 session.say(f"note: {note}")
-            session.show(lists.not_restored(plan, record.id))
+            session.show(lists.not_restored_report(plan, record.id))
             if plan.no_host is not None:
                 session.exit_code = ExitCode.CONFIG
 
@@ -275,10 +279,10 @@ def register(app: App) -> None:
         """
         if bool(by) == none:
             raise UsageError("give either --by TEXT or --none")
-        from bdops.components.hdfs.snapshots.planning import needing
+        from bdops.components.hdfs.snapshots.planning import plan_need
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        snapshots.change("need", lambda repository: needing(repository, snapshot, by))
+        snapshots.change("need", lambda repository: plan_need(repository, snapshot, by))
 
     @verbs.command(reads=True)
     def distcp(
@@ -307,18 +311,18 @@ def register(app: App) -> None:
         import shlex
 
         from bdops.components.hdfs.client.connect import nameservice
-        from bdops.components.hdfs.snapshots.distcp import LOOKED_AT, deployment_of, plan, report, side
-        from bdops.components.hdfs.snapshots.planning import of_directory
+        from bdops.components.hdfs.snapshots.distcp import COMPARED_SNAPSHOTS, find_deployment, plan, read_side, report
+        from bdops.components.hdfs.snapshots.planning import require_directory_snapshots
 
         session = get_session(ctx)
-        other, remote = deployment_of(session.inventory().clusters, target), None
+        other, remote = find_deployment(session.inventory().clusters, target), None
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.opened() as opened:
-            repository = of_directory(opened)
-            local = side(
+            repository = require_directory_snapshots(opened)
+            local = read_side(
                 repository.service, f"hdfs://{snapshots.deployment.settings.nameservice}{repository.destination}"
             )
         if other is not None:
             with nameservice(other, timeout_s=session.timeout_s) as service:
-                remote = side(service, target, looked_at=LOOKED_AT)
+                remote = read_side(service, target, compared=COMPARED_SNAPSHOTS)
         session.show(report(plan(local, remote, target, older=older, newer=newer, options=shlex.split(options))))

@@ -20,13 +20,13 @@ from bdops.errors import ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.hdfs.operations.usage.throttle import Gentle
+    from bdops.components.hdfs.operations.usage.throttle import ThrottledNameNode
     from bdops.components.hdfs.state import QuotaUse
 
-FOR_S = 300.0
-TELL_EVERY_S = 10.0
+DEFAULT_DURATION_S = 300.0
+PROGRESS_INTERVAL_S = 10.0
 
-For = Annotated[
+DurationOption = Annotated[
     float,
     typer.Option(
         "--for", metavar="TIME", parser=parse_time, help="Stop counting after this time, and show the partial result."
@@ -59,7 +59,7 @@ def quotas(
     over: Annotated[
         float, typer.Option("--over", metavar="PERCENT", min=0, help="Only directories with at least this usage.")
     ] = 0,
-    for_s: For = FOR_S,
+    for_s: DurationOption = DEFAULT_DURATION_S,
 ) -> None:
     """List the quota usage of directories.
 
@@ -77,7 +77,7 @@ def quotas(
             hint="Set quota_dirs of hdfs in the inventory, or name them: `bdops hdfs quotas '/user/*'`.",
         )
     counted: dict[str, QuotaUse | str] = {}
-    with _gently(session, for_s) as gentle:
+    with _throttled_namenode(session, for_s) as gentle:
         for pattern in paths or watched:
             matches = {p: use for p in gentle.directories(_absolute(pattern)) if (use := gentle.count(p)) is not None}
             counted |= matches or {pattern: "no such directory"}
@@ -92,7 +92,7 @@ def small_files(
     ] = "1MiB",
     depth: Annotated[int, typer.Option("--depth", min=0, help="Group by the directories this many levels below.")] = 2,
     top: Annotated[int, typer.Option("--top", min=1, help="How many directories to show.")] = 20,
-    for_s: For = FOR_S,
+    for_s: DurationOption = DEFAULT_DURATION_S,
 ) -> None:
     """Find the directories with the most small files.
 
@@ -107,17 +107,21 @@ def small_files(
 
     def report_progress(seen: int) -> None:
         nonlocal reported_at
-        if time.monotonic() - reported_at > TELL_EVERY_S:
+        if time.monotonic() - reported_at > PROGRESS_INTERVAL_S:
             reported_at = time.monotonic()
             session.say(f"{seen:,} files so far")
 
-    with _gently(session, for_s) as gentle:
+    with _throttled_namenode(session, for_s) as gentle:
         top_folder = _directory(gentle, path)
-        folders = counting.count_files(gentle, top_folder, depth=depth, small_bytes=small_bytes, tell=report_progress)
-    session.show(counting.small_files(folders, small_bytes=small_bytes, top=top))
+        folders = counting.count_files(
+            gentle, top_folder, depth=depth, small_bytes=small_bytes, on_progress=report_progress
+        )
+    session.show(counting.small_files_report(folders, small_bytes=small_bytes, top=top))
 
 
-def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for_s: For = FOR_S) -> None:
+def list_trash(
+    ctx: typer.Context, users: Users = None, zones: Zones = None, for_s: DurationOption = DEFAULT_DURATION_S
+) -> None:
     """List the size and age of each user's trash.
 
     Example: bdops hdfs trash list
@@ -126,9 +130,9 @@ def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for
 
     session = get_session(ctx)
     settings = trash.read_settings(session.deployment("hdfs", None), timeout_s=session.timeout_s)
-    with _gently(session, for_s) as gentle:
+    with _throttled_namenode(session, for_s) as gentle:
         trashes = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
-        trashes = [trash.counted(gentle, entry) for entry in trashes]
+        trashes = [trash.count_trash(gentle, entry) for entry in trashes]
     session.show(trash.trash_list(trashes, settings, datetime.now(UTC)))
 
 
@@ -145,7 +149,7 @@ def empty_trash(
     current: Annotated[
         bool, typer.Option("--current", help="Also delete Current, including files that were just deleted.")
     ] = False,
-    for_s: For = FOR_S,
+    for_s: DurationOption = DEFAULT_DURATION_S,
     detailed_exitcode: DetailedExitcode = False,
     accept_risk: AcceptRisk = None,
 ) -> None:
@@ -164,11 +168,11 @@ def empty_trash(
         raise UsageError("--checkpoint keeps Current, and --current deletes it", hint="Use only one of them.")
     deployment, now = session.deployment("hdfs", None), datetime.now(UTC)
     settings = trash.read_settings(deployment, timeout_s=session.timeout_s)
-    with _gently(session, for_s) as gentle:
+    with _throttled_namenode(session, for_s) as gentle:
         trashes = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
         earliest = min(trash.clock_readings(gentle))
-        due = (empty_trash.due(t, earliest, older_than_s=older_than_s, current=current) for t in trashes)
-        expiring = [trash.counted(gentle, t) for t in due]
+        due = (empty_trash.select_due(t, earliest, older_than_s=older_than_s, current=current) for t in trashes)
+        expiring = [trash.count_trash(gentle, t) for t in due]
     targets = empty_trash.targets(trashes, expiring, now, checkpoint=checkpoint)
     for line in empty_trash.notes(trashes, expiring, settings, leaves_current=not checkpoint and not current):
         session.say(line)
@@ -185,21 +189,21 @@ def empty_trash(
             detailed_exitcode=detailed_exitcode,
             ask=partial(confirm, session, "This cannot be undone. Continue?"),
         )
-    if any(t.unknown and not t.heaps for t in trashes):
+    if any(t.unknown and not t.checkpoints for t in trashes):
         session.exit_code = ExitCode.CONFIG  # Let cron report trash that could not be read.
 
 
 @contextmanager
-def _gently(session: Session, for_s: float) -> Iterator[Gentle]:
+def _throttled_namenode(session: Session, for_s: float) -> Iterator[ThrottledNameNode]:
     from bdops.components.hdfs.client.connect import nameservice
-    from bdops.components.hdfs.operations.usage.throttle import CALL_S, Gentle
+    from bdops.components.hdfs.operations.usage.throttle import CALL_S, ThrottledNameNode
 
     deployment = session.deployment("hdfs", None)
     # Find the active NameNode with the short timeout, so that a hung one does not cost the long one.
     with nameservice(deployment, timeout_s=session.timeout_s) as client:
         active = client.active()
     with nameservice(deployment, timeout_s=max(CALL_S, session.timeout_s)) as client:
-        yield Gentle(client.namenodes[active], until=time.monotonic() + for_s)
+        yield ThrottledNameNode(client.namenodes[active], until=time.monotonic() + for_s)
 
 
 def _absolute(path: str) -> str:
@@ -208,8 +212,8 @@ def _absolute(path: str) -> str:
     return "/" + path.strip("/")
 
 
-def _directory(gentle: Gentle, path: str) -> str:
-    entry = gentle.entry(_absolute(path))
+def _directory(throttled: ThrottledNameNode, path: str) -> str:
+    entry = throttled.entry(_absolute(path))
     if entry is None or entry.kind != "dir":
         raise ConfigError(f"there is no directory {path}", code="HDFS_NO_SUCH_PATH")
     return _absolute(path)

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 
 from bdops.checks.advice import Advice
 from bdops.components.hdfs.facts.nodes import active_namenodes
-from bdops.components.hdfs.facts.placement import half_reported
+from bdops.components.hdfs.facts.placement import partially_reported
 from bdops.components.hdfs.facts.status import HdfsView
-from bdops.components.hdfs.state import HdfsState, NameNodeState, unreported
+from bdops.components.hdfs.state import HdfsState, NameNodeState, without_block_report
 from bdops.core.units import format_list, plural
 
 _AUTOMATIC_END = " Safe mode will be turned off automatically"
@@ -31,7 +31,7 @@ class SafeMode:
     may_end_automatically: bool = False
 
 
-def safe_mode_of(view: HdfsView, node: NameNodeState) -> SafeMode | None:
+def diagnose_safe_mode(view: HdfsView, node: NameNodeState) -> SafeMode | None:
     """Return the diagnosis, or None unless the NameNode reports that it is in safe mode."""
     if not node.safe_mode:
         return None
@@ -44,8 +44,8 @@ def safe_mode_of(view: HdfsView, node: NameNodeState) -> SafeMode | None:
             return SafeMode(detail, Advice("hdfs.safe_mode.failed_name_dirs", paths=node.failed_name_dirs))
         return SafeMode(detail, Advice("hdfs.safe_mode.low_resources"))
     if "in future" in reason:  # BlockManagerSafeMode.checkBlocksWithFutureGS
-        if view.strange_datanodes:
-            return SafeMode(reason, Advice("hdfs.safe_mode.foreign_datanodes", nodes=view.strange_datanodes))
+        if view.unknown_datanodes:
+            return SafeMode(reason, Advice("hdfs.safe_mode.foreign_datanodes", nodes=view.unknown_datanodes))
         return SafeMode(reason, Advice("hdfs.safe_mode.future_blocks"))
     blocks = _NEEDED_BLOCKS.search(reason)
     if blocks or _NEEDED_DATANODES.search(reason):
@@ -62,18 +62,18 @@ def _transient(detail: str, advice: Advice, waits_for: tuple[str, ...] = ()) -> 
 
 def _diagnose_pending_reports(view: HdfsView, node: NameNodeState, reason: str) -> SafeMode | None:
     """Recognize a starting NameNode that may still receive block reports."""
-    datanodes, live, reported = view.of_role("datanode"), node.live_datanodes, node.reported_datanodes
+    datanodes, live, reported = view.names_by_role("datanode"), node.live_datanodes, node.reported_datanodes
     if view.state.datanodes is None or live is None or reported is None or not datanodes:
         return _transient(reason, Advice("hdfs.safe_mode.check_datanodes"))
-    if absent := tuple(sorted(n for n in datanodes if view.how(n) != "up" and n not in view.elsewhere)):
-        down = [n for n in absent if view.how(n) != "unheard"]
+    if absent := tuple(sorted(n for n in datanodes if view.availability(n) != "up" and n not in view.on_other_port)):
+        down = [n for n in absent if view.availability(n) != "unheard"]
         advice = (
             Advice("hdfs.safe_mode.datanodes_down", nodes=down)
             if down
             else Advice("hdfs.safe_mode.datanodes_unregistered")
         )
         return _transient(f"{reason} Absent: {format_list(absent)}", advice, absent)
-    if node.state == "active" and (late := unreported(view.state)):
+    if node.state == "active" and (late := without_block_report(view.state)):
         return _transient(reason, Advice("hdfs.safe_mode.block_reports_pending", nodes=late), late)
     if reported < live or live < len(datanodes):
         return _transient(reason, Advice("hdfs.safe_mode.reporting"))
@@ -94,7 +94,7 @@ def _diagnose_after_reports(view: HdfsView, node: NameNodeState, reason: str, la
             f"it waits for {blocks} that no DataNode has, possibly of files deleted in edits that it has not applied"
         )
         return SafeMode(detail, Advice("hdfs.safe_mode.standby_without_active"))
-    if node.state == "active" and (partial := half_reported(view.state)):
+    if node.state == "active" and (partial := partially_reported(view.state)):
         detail = f"{reason} The NameNode knows too few blocks for the data on {format_list(partial)}"
         return SafeMode(detail, Advice("hdfs.safe_mode.partial_block_report", nodes=partial), partial)
     detail = f"it cannot end automatically: all DataNodes have reported, and none has the {blocks} that it needs"
@@ -106,7 +106,7 @@ def _active_may_lack_blocks(view: HdfsView) -> bool:
     return any(view.namenodes[name].safe_mode or counts is None or counts.missing for name in view.active)
 
 
-def uncounted(state: HdfsState) -> str | None:
+def why_counts_invalid(state: HdfsState) -> str | None:
     """Explain why block counts of zero mean nothing, or return None if they are valid.
 
     A NameNode starts counting when it leaves its startup safe mode (BlockManager.initializeReplQueues).

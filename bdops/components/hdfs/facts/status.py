@@ -12,7 +12,7 @@ from functools import cached_property
 from typing import Literal
 
 from bdops.checks.model import Severity
-from bdops.components.hdfs.facts.placement import at_other_ports
+from bdops.components.hdfs.facts.placement import datanodes_on_other_ports
 from bdops.components.hdfs.settings import HdfsRules
 from bdops.components.hdfs.state import (
     DataNodeProbe,
@@ -30,7 +30,7 @@ from bdops.components.hdfs.state import (
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, plural
 
-Standing = Literal["up", "down", "silent", "unheard"]
+Availability = Literal["up", "down", "silent", "unheard"]
 """`down` is known not to run.
 
 `silent` does not respond, which may mean anything. `unheard` is a running DataNode whose heartbeats do not reach the
@@ -38,7 +38,7 @@ NameNode.
 """
 STALE_S = 30
 """The default of dfs.namenode.stale.datanode.interval."""
-DOUBTFUL_S = 4.0
+FRESH_HEARTBEAT_S = 4.0
 """A DataNode may be down if its last heartbeat is older. One is due every 3 s (dfs.heartbeat.interval)."""
 NEXT_EDITS = timedelta(minutes=5)
 """A standby has read edits of a newly active NameNode within this time (dfs.ha.log-roll.period is two minutes)."""
@@ -47,15 +47,15 @@ FAILOVER = timedelta(minutes=1)
 
 
 @dataclass(frozen=True, slots=True)
-class Stands:
+class InstanceStatus:
     """An instance's status, and the reason unless it is up. `passing` means that more may be known in a few seconds."""
 
-    how: Standing
+    availability: Availability
     why: str = ""
-    passing: bool = False
+    transient: bool = False
 
 
-UP = Stands("up")
+UP = InstanceStatus("up")
 
 
 class HdfsView:
@@ -78,7 +78,7 @@ class HdfsView:
     def by_name(self) -> Mapping[str, ExpectedInstance]:
         return {e.name: e for e in self.state.expected or ()}
 
-    def of_role(self, role: RoleName) -> tuple[str, ...]:
+    def names_by_role(self, role: RoleName) -> tuple[str, ...]:
         return tuple(e.name for e in self.state.expected or () if e.role == role)
 
     @cached_property
@@ -108,14 +108,14 @@ class HdfsView:
         return by_instance
 
     @cached_property
-    def strange_datanodes(self) -> tuple[str, ...]:
+    def unknown_datanodes(self) -> tuple[str, ...]:
         """Return the live DataNodes that are not in the inventory."""
         return tuple(d.name for d in self.state.datanodes or () if d.live and not instance_of(self.state, d))
 
     @cached_property
-    def strangers(self) -> tuple[str, ...]:
+    def unknown_servers(self) -> tuple[str, ...]:
         """Return the live DataNodes and the JournalNodes in use that are not in the inventory."""
-        return (*self.strange_datanodes, *(s.address for s in self.unknown_streams))
+        return (*self.unknown_datanodes, *(s.address for s in self.unknown_streams))
 
     @cached_property
     def streams(self) -> Mapping[str, JournalStream]:
@@ -128,11 +128,11 @@ class HdfsView:
         return by_instance
 
     @cached_property
-    def stands(self) -> Mapping[str, Stands]:
+    def statuses(self) -> Mapping[str, InstanceStatus]:
         """Return the status of every instance, except for roles that could not be collected at all."""
-        return dict(self._stands())
+        return dict(self._statuses())
 
-    def _stands(self) -> Iterator[tuple[str, Stands]]:
+    def _statuses(self) -> Iterator[tuple[str, InstanceStatus]]:
         roles: tuple[tuple[RoleName, object, Mapping[str, NameNodeState | ZkfcState | JournalNodeState]], ...] = (
             ("namenode", self.state.namenodes, self.namenodes),
             ("zkfc", self.state.zkfcs, self.zkfcs),
@@ -140,13 +140,13 @@ class HdfsView:
         )
         for role, collected, records in roles:
             if collected is not None:
-                for name in self.of_role(role):
-                    yield name, self._at_wrong_port(name) or _server_stands(records.get(name))
+                for name in self.names_by_role(role):
+                    yield name, self._at_wrong_port(name) or _server_status(records.get(name))
         if self.state.datanodes is not None:
-            for name in self.of_role("datanode"):
-                yield name, self._datanode_stands(name)
+            for name in self.names_by_role("datanode"):
+                yield name, self._datanode_status(name)
 
-    def _at_wrong_port(self, name: str) -> Stands | None:
+    def _at_wrong_port(self, name: str) -> InstanceStatus | None:
         """Recognize a JournalNode that refuses connections while edits go to another port of its host."""
         node, expected = self.journalnodes.get(name), self.by_name[name]
         if node is None or node.error_kind != "not_running":
@@ -155,45 +155,49 @@ class HdfsView:
         for stream in self.state.journal_streams or ():
             host = stream.address.rpartition(":")[0].lower()
             if stream not in known and own & {host, host.partition(".")[0]}:
-                return Stands(
+                return InstanceStatus(
                     "silent", f"{node.error}, but edits go to {stream.address}. Check `rpc_port` in the inventory"
                 )
         return None
 
     @cached_property
-    def elsewhere(self) -> Mapping[str, DataNodeState]:
-        return at_other_ports(self.state)
+    def on_other_port(self) -> Mapping[str, DataNodeState]:
+        return datanodes_on_other_ports(self.state)
 
-    def _refused(self, name: str, error: str) -> Stands:
+    def _refused(self, name: str, error: str) -> InstanceStatus:
         """Classify a DataNode whose RPC port is closed. If its heartbeats still arrive, the port may be wrong."""
-        seen = None if name in self.answered else self.datanodes.get(name) or self.elsewhere.get(name)
-        if seen is None or not seen.live or (seen.contact_age_s is not None and seen.contact_age_s > DOUBTFUL_S):
-            return Stands("down", error)
+        seen = None if name in self.answered else self.datanodes.get(name) or self.on_other_port.get(name)
+        if seen is None or not seen.live or (seen.contact_age_s is not None and seen.contact_age_s > FRESH_HEARTBEAT_S):
+            return InstanceStatus("down", error)
         why = "its heartbeat is recent, so it has just exited or `ipc_port` is wrong in the inventory"
-        return Stands("silent", f"{error}, but {why}", passing=True)
+        return InstanceStatus("silent", f"{error}, but {why}", transient=True)
 
-    def _datanode_stands(self, name: str) -> Stands:
+    def _datanode_status(self, name: str) -> InstanceStatus:
         record, probe = self.datanodes.get(name), self.probes.get(name)
         if probe is not None and probe.error:
             if probe.error_kind == "not_running":
                 return self._refused(name, probe.error)
             if probe.error_kind != "answered":
-                return Stands("silent", probe.error)
+                return InstanceStatus("silent", probe.error)
         runs = probe is not None
         if record is None:
             unknown = "the NameNode does not know it"
-            return Stands("unheard", f"it runs, but {unknown}") if runs else Stands("silent", unknown)
+            return InstanceStatus("unheard", f"it runs, but {unknown}") if runs else InstanceStatus("silent", unknown)
         if not record.live:
-            return Stands("unheard", "it runs, but the NameNode lists it as dead") if runs else Stands("down", "dead")
+            return (
+                InstanceStatus("unheard", "it runs, but the NameNode lists it as dead")
+                if runs
+                else InstanceStatus("down", "dead")
+            )
         if record.contact_age_s is None:
-            return Stands("silent", "the time of its last heartbeat is unknown")
+            return InstanceStatus("silent", "the time of its last heartbeat is unknown")
         if record.contact_age_s > self.rules.contact_age_s:
-            return Stands("unheard", f"last heartbeat {format_duration(record.contact_age_s)} ago")
+            return InstanceStatus("unheard", f"last heartbeat {format_duration(record.contact_age_s)} ago")
         return UP
 
     def why_unknown(self, datanode: str) -> str:
         """Describe a DataNode that the NameNode does not know, or knows on another port."""
-        if record := self.elsewhere.get(datanode):
+        if record := self.on_other_port.get(datanode):
             return f"registered on port {record.port}, but the inventory has {self.by_name[datanode].port}"
         unknown, probe = "the NameNode does not know it", self.probes.get(datanode)
         if probe is None or probe.error:
@@ -201,35 +205,35 @@ class HdfsView:
         since = f" (up for {format_duration(probe.uptime_s)})" if probe.uptime_s is not None else ""
         return f"it runs{since}, but {unknown}"
 
-    def how(self, name: str) -> Standing | None:
+    def availability(self, name: str) -> Availability | None:
         """Return an instance's status, or None if its role could not be collected."""
-        status = self.stands.get(name)
-        return status.how if status else None
+        status = self.statuses.get(name)
+        return status.availability if status else None
 
     @cached_property
     def down(self) -> frozenset[str]:
-        return frozenset(name for name, s in self.stands.items() if s.how == "down")
+        return frozenset(name for name, s in self.statuses.items() if s.availability == "down")
 
     @cached_property
-    def missed(self) -> frozenset[str]:
+    def needing_logs(self) -> frozenset[str]:
         """Return the servers whose logs may show why they are down: those that exited, and unregistered DataNodes.
 
         DataNodes that are out of service are meant to be down. The host of a silent server may be off, and waiting for
         SSH would delay every check.
         """
         left = {n for n, d in self.datanodes.items() if d.admin_state not in ("normal", "decommissioning")}
-        unknown = set() if self.state.datanodes is None else set(self.of_role("datanode")) - self.datanodes.keys()
+        unknown = set() if self.state.datanodes is None else set(self.names_by_role("datanode")) - self.datanodes.keys()
         silent = {n for n, p in self.probes.items() if p.error_kind == "silent"}
-        return (self.down - left) | (unknown - self.elsewhere.keys() - silent)
+        return (self.down - left) | (unknown - self.on_other_port.keys() - silent)
 
     @cached_property
     def active(self) -> tuple[str, ...]:
         return tuple(n.instance for n in self.state.namenodes or () if n.state == "active")
 
     @cached_property
-    def nobody_leads(self) -> bool:
+    def has_no_active(self) -> bool:
         """Return whether it is certain that no NameNode is active, and that no failover is in progress."""
-        nodes = [self.namenodes.get(name) for name in self.of_role("namenode")]
+        nodes = [self.namenodes.get(name) for name in self.names_by_role("namenode")]
         return bool(nodes) and all(n is not None and self._is_idle(n) for n in nodes)
 
     def _is_idle(self, node: NameNodeState) -> bool:
@@ -275,7 +279,7 @@ class HdfsView:
             return "its lag is unknown"
         if lag > self.rules.standby_lag_txns:
             return f"{plural(lag, 'transaction')} behind, of {self.rules.standby_lag_txns} allowed"
-        if stuck := self.why_reads_nothing(namenode):
+        if stuck := self.why_not_tailing(namenode):
             return stuck
         return self.why_not_reported(namenode)
 
@@ -287,7 +291,7 @@ class HdfsView:
             return None
         return f"it has another namespace ({own}) than the active NameNode, so all files would be gone after a failover"
 
-    def why_reads_nothing(self, namenode: str) -> str | None:
+    def why_not_tailing(self, namenode: str) -> str | None:
         """Recognize a standby that is behind and has read no edits for a long time."""
         age_s = self.namenodes[namenode].edits_age_s
         if not age_s or age_s <= self.rules.standby_edits_age_s or not self.lag_txns(namenode):
@@ -295,7 +299,7 @@ class HdfsView:
         return f"it has read no edits for {format_duration(age_s)}, and could not become active without them"
 
     @cached_property
-    def leads_since_just_now(self) -> bool:
+    def failed_over_recently(self) -> bool:
         """Return whether the last failover is so recent that standbys may have had no edits to read yet."""
         since = [self.namenodes[a].state_since for a in self.active]
         return any(s is not None and self.state.taken_at - s < NEXT_EDITS for s in since)
@@ -336,14 +340,14 @@ class HdfsView:
         return None
 
     @cached_property
-    def unwritten(self) -> frozenset[str]:
+    def unused_journalnodes(self) -> frozenset[str]:
         """Return the inventory's JournalNodes that are missing from the active NameNode's shared.edits.dir.
 
         An unknown address that receives edits may be one of them. Then only those count that lack these edits.
         """
         if not self.state.journal_streams:
             return frozenset()
-        others = frozenset(self.of_role("journalnode")) - self.streams.keys()
+        others = frozenset(self.names_by_role("journalnode")) - self.streams.keys()
         if not self.unknown_streams:
             return others
         written = min(s.written_txid for s in self.unknown_streams)
@@ -365,12 +369,12 @@ class HdfsView:
 
     @cached_property
     def journal_quorum(self) -> Quorum:
-        journals = self.of_role("journalnode")
+        journals = self.names_by_role("journalnode")
         return Quorum.of(journals, [j for j in journals if self.why_not_in_sync(j) is None])
 
     @cached_property
     def up_datanodes(self) -> frozenset[str]:
-        return frozenset(n for n in self.of_role("datanode") if self.how(n) == "up")
+        return frozenset(n for n in self.names_by_role("datanode") if self.availability(n) == "up")
 
     @cached_property
     def decommissioned(self) -> frozenset[str]:
@@ -389,12 +393,12 @@ class HdfsView:
         return len(self.counted_datanodes) == 3 and (copies is None or copies > 2)
 
     @cached_property
-    def gone_with_copies(self) -> frozenset[str]:
+    def down_but_counted(self) -> frozenset[str]:
         """Return the DataNodes that are not up, although the NameNode still counts their replicas."""
         return frozenset(
             name
-            for name in self.of_role("datanode")
-            if self.how(name) != "up" and (record := self.datanodes.get(name)) is not None and record.live
+            for name in self.names_by_role("datanode")
+            if self.availability(name) != "up" and (record := self.datanodes.get(name)) is not None and record.live
         ).difference(self.decommissioned)
 
 
@@ -403,12 +407,12 @@ def severity_of(server: NameNodeState | ZkfcState | JournalNodeState, when_down:
     return Severity.UNKNOWN if server.error_kind == "refused" else when_down
 
 
-def _server_stands(server: NameNodeState | ZkfcState | JournalNodeState | None) -> Stands:
+def _server_status(server: NameNodeState | ZkfcState | JournalNodeState | None) -> InstanceStatus:
     if server is None:
-        return Stands("silent", "its status is unknown")
+        return InstanceStatus("silent", "its status is unknown")
     if server.error is None or server.error_kind == "answered":
         return UP
-    return Stands("down" if server.error_kind == "not_running" else "silent", server.error)
+    return InstanceStatus("down" if server.error_kind == "not_running" else "silent", server.error)
 
 
 def unresponsive_datanodes(state: HdfsState) -> dict[str, str]:

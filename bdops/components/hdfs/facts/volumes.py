@@ -6,25 +6,25 @@ from dataclasses import replace
 
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 
-KINDS = {"DISK": False, "ARCHIVE": False, "SSD": True, "NVDIMM": True}
+STORAGE_TYPES = {"DISK": False, "ARCHIVE": False, "SSD": True, "NVDIMM": True}
 """This maps each storage type that holds files to whether new files fall back to another type when it is full."""
 
 
-def used_share(capacity_bytes: int, remaining_bytes: int) -> float:
+def used_percent(capacity_bytes: int, remaining_bytes: int) -> float:
     """Return the percentage of the capacity that is used by HDFS or by other programs."""
     return 100 * (1 - remaining_bytes / capacity_bytes) if capacity_bytes else 0.0
 
 
-def by_kind(datanode: DataNodeState) -> dict[str, list[VolumeState]]:
+def volumes_by_type(datanode: DataNodeState) -> dict[str, list[VolumeState]]:
     """Return the working volumes by storage type. Old versions report no type, which means DISK."""
     by_type: dict[str, list[VolumeState]] = {}
     for v in datanode.volumes:
-        if (kind := v.kind or "DISK") in KINDS and not v.failed and v.capacity_bytes:
+        if (kind := v.kind or "DISK") in STORAGE_TYPES and not v.failed and v.capacity_bytes:
             by_type.setdefault(kind, []).append(v)
     return by_type
 
 
-def with_volume(datanode: DataNodeState) -> DataNodeState:
+def ensure_volume(datanode: DataNodeState) -> DataNodeState:
     """Give a DataNode that reports only totals a single volume with those totals."""
     if datanode.volumes or not datanode.capacity_bytes:
         return datanode
@@ -37,11 +37,11 @@ def with_volume(datanode: DataNodeState) -> DataNodeState:
     return replace(datanode, volumes=(volume,))
 
 
-def spread(datanode: DataNodeState) -> str | None:
+def describe_usage_range(datanode: DataNodeState) -> str | None:
     """Describe the range of volume usage for each storage type, such as `2-78%`."""
     kinds = {}
-    for kind, volumes in sorted(by_kind(datanode).items()):
-        shares = [round(used_share(v.capacity_bytes, v.remaining_bytes)) for v in volumes]
+    for kind, volumes in sorted(volumes_by_type(datanode).items()):
+        shares = [round(used_percent(v.capacity_bytes, v.remaining_bytes)) for v in volumes]
         low, high = min(shares), max(shares)
         kinds[kind] = f"{low}%" if low == high else f"{low}-{high}%"
     if list(kinds) == ["DISK"]:
@@ -49,7 +49,7 @@ def spread(datanode: DataNodeState) -> str | None:
     return ", ".join(f"{kind} {share}" for kind, share in kinds.items()) or None
 
 
-def on_one_disk(datanode: DataNodeState) -> list[list[VolumeState]]:
+def shared_disk_groups(datanode: DataNodeState) -> list[list[VolumeState]]:
     """Return the groups of volumes that share a disk, whose capacity HDFS counts once for each.
 
     They have the same capacity and free space, and each one's non-DFS use is the others' data. Two identical disks may
@@ -79,9 +79,9 @@ def _holds_others(volume: VolumeState, used_by_all: int) -> bool:
     return siblings_used > volume.capacity_bytes / 8 and siblings_used / 2 <= foreign <= siblings_used * 2
 
 
-def counted_once(datanode: DataNodeState) -> DataNodeState:
+def deduplicate_disks(datanode: DataNodeState) -> DataNodeState:
     """Return the DataNode with its true capacity and free space, if some of its volumes share a disk."""
-    shared = on_one_disk(datanode)
+    shared = shared_disk_groups(datanode)
     if not shared:
         return datanode
     return replace(
@@ -91,6 +91,6 @@ def counted_once(datanode: DataNodeState) -> DataNodeState:
     )
 
 
-def miscounted(state: HdfsState) -> list[str]:
+def datanodes_with_shared_disks(state: HdfsState) -> list[str]:
     """Return the live DataNodes that have several data directories on one disk."""
-    return [name_of(state, d) for d in state.datanodes or () if d.live and on_one_disk(d)]
+    return [name_of(state, d) for d in state.datanodes or () if d.live and shared_disk_groups(d)]

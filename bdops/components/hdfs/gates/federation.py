@@ -11,16 +11,16 @@ from bdops.core.gate import GateFacts, Obstacle, Permission
 RULE = "HDFS_FEDERATION"
 
 
-def strange_pools(state: HdfsState) -> tuple[BlockPool, ...]:
+def unknown_block_pools(state: HdfsState) -> tuple[BlockPool, ...]:
     """Return the block pools that belong to no nameservice of the inventory. Return none if our own is unknown."""
     known = {n.block_pool for s in (state, *state.beside) for n in s.namenodes or () if n.block_pool}
     own = any(n.block_pool for n in state.namenodes or ())
     return tuple(p for p in state.block_pools or () if p.id not in known) if own else ()
 
 
-def unseen(state: HdfsState, datanodes: frozenset[str]) -> Iterator[Obstacle]:
+def unchecked_nameservices(state: HdfsState, datanodes: frozenset[str]) -> Iterator[Obstacle]:
     """Yield an obstacle for each nameservice whose blocks on the DataNodes were not examined."""
-    for pool in strange_pools(state):
+    for pool in unknown_block_pools(state):
         where = ", ".join(pool.namenodes) or "an unknown host"
         harm = (
             f"the DataNodes also serve a nameservice with a NameNode on {where}, which was not checked. Add it "
@@ -32,7 +32,7 @@ def unseen(state: HdfsState, datanodes: frozenset[str]) -> Iterator[Obstacle]:
         yield Obstacle(RULE, "block pools", harm, Permission.UNKNOWN, datanodes, acceptable=True)
 
 
-def with_neighbour(own: GateFacts, state: HdfsState, other: HdfsState, theirs: GateFacts) -> GateFacts:
+def merge_facts(own: GateFacts, state: HdfsState, other: HdfsState, theirs: GateFacts) -> GateFacts:
     """Add the facts of another nameservice about shared servers, translated to this nameservice's instance names."""
     names = {
         e.name: local.name

@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from bdops.components.hdfs.facts.nodes import failover_candidates
-from bdops.components.hdfs.facts.placement import finds_no_place, no_other_place, places
-from bdops.components.hdfs.facts.safe_mode import safe_mode_of
+from bdops.components.hdfs.facts.placement import count_targets, has_no_replacement_target, is_replication_stalled
+from bdops.components.hdfs.facts.safe_mode import diagnose_safe_mode
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates import federation
 from bdops.components.hdfs.settings import HdfsRules
@@ -57,7 +57,7 @@ NEEDED_OF_ACTIVE = (
 READINGS = frozenset({*NEEDED, *NEEDED_OF_ACTIVE, "corrupt_files", "open_blocks", "block_pools"})
 """`can-stop` collects these state fields."""
 MANY_SILENT = 50
-GONE = "(down) "
+DOWN_PREFIX = "(down) "
 """This prefix marks an instance that is already down, so that it occupies a domain but matches no candidate."""
 
 
@@ -73,7 +73,7 @@ def gate_facts(
     unexamined = Permission.UNKNOWN if baseline is None else Permission.WAIT
     facts = _own_facts(state, baseline or {}, rules, unexamined)
     for other in state.beside:
-        facts = federation.with_neighbour(facts, state, other, _own_facts(other, {}, rules, unexamined))
+        facts = federation.merge_facts(facts, state, other, _own_facts(other, {}, rules, unexamined))
     return facts
 
 
@@ -89,23 +89,23 @@ def _own_facts(
             *_journal(view),
             *_lost_blocks(view, up),
             *_degraded(view, before),
-            *_single_copies(view),
+            *_single_replicas(view),
             *_unexamined(view, unexamined),
-            *_whole_blocks(view),
+            *_healthy_blocks(view),
             *_writers(view),
         ),
         domains=(*_failover_pairs(view), *_racks(view)),
         obstacles=(
             *_unread(view, up),
-            *_silent(view, up, before),
-            *_strangers(view, up),
-            *_active(view, _but_idle_controllers(view, up, before)),
-            *in_safe_mode(view, _but_idle_controllers(view, up, before)),
+            *_unresponsive(view, up, before),
+            *_unknown_servers(view, up),
+            *_active(view, _except_idle_controllers(view, up, before)),
+            *safe_mode_obstacles(view, _except_idle_controllers(view, up, before)),
             *_upgrade(view, up),
             *_counts(view, up - view.decommissioned, before),
             *_drains(view),
-            *_unnamed(view),
-            *federation.unseen(state, up & frozenset(view.of_role("datanode"))),
+            *_unlocated_blocks(view),
+            *federation.unchecked_nameservices(state, up & frozenset(view.names_by_role("datanode"))),
         ),
     )
 
@@ -118,7 +118,7 @@ def _unread(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     for name in missing:
         why = state.unread.get(name, "not collected")
         # The survey concerns only blocks, and so only DataNodes.
-        affected = up & frozenset(view.of_role("datanode")) if name == "survey" else up
+        affected = up & frozenset(view.names_by_role("datanode")) if name == "survey" else up
         yield Obstacle(
             "HDFS_UNREAD", name, f"unknown: {why}", Permission.UNKNOWN, None if name == "expected" else affected
         )
@@ -131,27 +131,30 @@ def _unread(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
             yield Obstacle("HDFS_UNREAD", name, f"its lag is unknown: {why}", Permission.UNKNOWN, concerned)
 
 
-def _silent(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
+def _unresponsive(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
     old = frozenset(before.get("unheard", ()))
     # With many of them, each is held up by the others anyway. One shared set keeps the facts linear in size.
-    many = sum(s.how in ("silent", "unheard") for name, s in view.stands.items() if name not in old) > MANY_SILENT
+    many = (
+        sum(s.availability in ("silent", "unheard") for name, s in view.statuses.items() if name not in old)
+        > MANY_SILENT
+    )
 
     def others(name: str) -> frozenset[str]:
         return up if many else up - {name}
 
-    for name, status in view.stands.items():
-        if status.how == "silent":
-            verdict = Permission.WAIT if status.passing else Permission.UNKNOWN
+    for name, status in view.statuses.items():
+        if status.availability == "silent":
+            verdict = Permission.WAIT if status.transient else Permission.UNKNOWN
             yield Obstacle("HDFS_SILENT", name, status.why, verdict, others(name), acceptable=True, about=name)
-        elif status.how == "unheard" and name not in old:
+        elif status.availability == "unheard" and name not in old:
             affected = others(name)
             yield Obstacle(
                 "HDFS_DATANODE_UNHEARD", name, status.why, Permission.WAIT, affected, acceptable=True, about=name
             )
 
 
-def _strangers(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
-    for address in view.strangers:
+def _unknown_servers(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
+    for address in view.unknown_servers:
         harm = "HDFS uses it, but it is not in the inventory"
         yield Obstacle("HDFS_STRANGER", address, harm, Permission.REFUSE, up, acceptable=True)
 
@@ -164,15 +167,15 @@ def _active(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     yield Obstacle("HDFS_ACTIVE", view.state.nameservice, f"{len(view.active)} active: {roles}", verdict, up)
 
 
-def _but_idle_controllers(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> frozenset[str]:
+def _except_idle_controllers(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> frozenset[str]:
     """Exempt the failover controllers if no NameNode is active, because restarting one may trigger an election.
 
     If a NameNode was active when the job began, a failover is in progress and needs the controllers.
     """
-    return up - frozenset(view.of_role("zkfc")) if view.nobody_leads and "last_txid" not in before else up
+    return up - frozenset(view.names_by_role("zkfc")) if view.has_no_active and "last_txid" not in before else up
 
 
-def in_safe_mode(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
+def safe_mode_obstacles(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
     """Yield an obstacle for each NameNode in safe mode, in which it replicates no blocks."""
     for name, node in view.namenodes.items():
         if node.error or (node.state == "initializing" and node.safe_mode is None):
@@ -180,7 +183,7 @@ def in_safe_mode(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
         if node.safe_mode is None:
             harm = "its safe mode status is unknown"
             yield Obstacle("HDFS_SAFE_MODE", name, harm, Permission.UNKNOWN, up)
-        elif safe_mode := safe_mode_of(view, node):
+        elif safe_mode := diagnose_safe_mode(view, node):
             harm = f"{node.state}, in safe mode: {safe_mode.detail.rstrip('.')}. {safe_mode.advice.render()}"
             transient = safe_mode.may_end_automatically
             verdict = Permission.WAIT if transient else Permission.REFUSE
@@ -191,7 +194,7 @@ def _standby(view: HdfsView) -> Iterator[Budget]:
     """Keep one NameNode that is active or could take over at once."""
     if len(view.active) != 1:
         return
-    configured = view.of_role("namenode")
+    configured = view.names_by_role("namenode")
     ready = frozenset((*view.active, *view.ready_standbys))
     not_ready = {n: why for n in configured if n not in ready and (why := view.why_not_ready(n))}
     reasons = "; ".join(f"{n}: {why}" for n, why in not_ready.items())
@@ -200,7 +203,7 @@ def _standby(view: HdfsView) -> Iterator[Budget]:
     alone = len(configured) == 1
     yield Budget("HDFS_STANDBY", ready, len(ready) - 1, harm, (view.state.nameservice,), verdict, acceptable=alone)
     zkfc = view.partner(view.active[0], "zkfc")
-    if len(ready) == 1 and zkfc and view.how(zkfc) == "up":
+    if len(ready) == 1 and zkfc and view.availability(zkfc) == "up":
         harm = f"stopping its failover controller demotes the active NameNode, and {reasons or 'there is no standby'}"
         yield Budget("HDFS_STANDBY", frozenset({zkfc}), 0, harm, (view.state.nameservice,), verdict, acceptable=alone)
 
@@ -208,11 +211,11 @@ def _standby(view: HdfsView) -> Iterator[Budget]:
 def _may_get_ready(view: HdfsView, namenode: str) -> bool:
     """Return whether waiting may make a NameNode ready to take over."""
     node = view.namenodes.get(namenode)
-    if node is None or view.how(namenode) != "up" or node.state == "observer":
+    if node is None or view.availability(namenode) != "up" or node.state == "observer":
         return False
-    if view.why_foreign(namenode) or (view.why_reads_nothing(namenode) and not view.leads_since_just_now):
+    if view.why_foreign(namenode) or (view.why_not_tailing(namenode) and not view.failed_over_recently):
         return False
-    safe_mode = safe_mode_of(view, node)
+    safe_mode = diagnose_safe_mode(view, node)
     return safe_mode is None or safe_mode.may_end_automatically
 
 
@@ -223,24 +226,26 @@ def _failover_pairs(view: HdfsView) -> Iterator[OneDomain]:
     """
     others = {view.by_name[n].host for n in view.namenodes if n in view.by_name}
     others -= {view.by_name[n.instance].host for n in failover_candidates(view.state) if n.instance in view.by_name}
-    members = [n for role in ("namenode", "zkfc") for n in view.of_role(role) if view.by_name[n].host not in others]
+    members = [
+        n for role in ("namenode", "zkfc") for n in view.names_by_role(role) if view.by_name[n].host not in others
+    ]
     hosts = {n: view.by_name[n].host for n in members}
     if len(set(hosts.values())) < 2:
         return
-    gone = {f"{GONE}{n}": host for n, host in hosts.items() if view.how(n) != "up"}
+    gone = {f"{DOWN_PREFIX}{n}": host for n, host in hosts.items() if view.availability(n) != "up"}
     domain_of = {**{n: host for n, host in hosts.items() if n not in view.down}, **gone}
     yield OneDomain(
         rule="HDFS_FAILOVER_PAIR",
         domain_of=domain_of,
         down=frozenset(gone),
         harm="a failover needs both the NameNode and the failover controller of another host"
-        + (f"; not up: {', '.join(n.removeprefix(GONE) for n in sorted(gone))}" if gone else ""),
+        + (f"; not up: {', '.join(n.removeprefix(DOWN_PREFIX) for n in sorted(gone))}" if gone else ""),
     )
 
 
 def _journal(view: HdfsView) -> Iterator[Budget]:
     """Keep a majority of the configured JournalNodes, without which the active NameNode exits."""
-    if not view.of_role("journalnode") or view.state.journal_streams is None:
+    if not view.names_by_role("journalnode") or view.state.journal_streams is None:
         return
     quorum = view.journal_quorum
     behind = {j: why for j in sorted(quorum.configured - quorum.caught_up) if (why := view.why_not_in_sync(j))}
@@ -249,7 +254,10 @@ def _journal(view: HdfsView) -> Iterator[Budget]:
         f"{quorum.needed} must stay, and only one stops at a time"
     ) + "".join(f"; {j}: {why}" for j, why in behind.items())
     # Waiting does not help a JournalNode that returns an error: its directory is empty, or its disk is broken.
-    recovering = any(view.how(j) == "up" and not view.journalnodes[j].error for j in behind.keys() - view.unwritten)
+    recovering = any(
+        view.availability(j) == "up" and not view.journalnodes[j].error
+        for j in behind.keys() - view.unused_journalnodes
+    )
     yield Budget(
         "HDFS_JOURNAL_QUORUM",
         quorum.caught_up,
@@ -291,8 +299,8 @@ def _lost_blocks(view: HdfsView, up: frozenset[str]) -> Iterator[Budget]:
         )
     if (corrupt := replicated.corrupt + groups.corrupt) > _stale_at_most(view):
         harm = f"{plural(corrupt, 'block')} with a corrupt replica that the NameNode has yet to replace"
-        datanodes = places(view.state)
-        if any(no_other_place(b, datanodes) for b in blocks):
+        datanodes = count_targets(view.state)
+        if any(has_no_replacement_target(b, datanodes) for b in blocks):
             harm += ". If every DataNode already has a replica, add a DataNode or rewrite the file"
         yield Budget("HDFS_CORRUPT", up, 0, harm, files, Permission.WAIT, acceptable=True)
     yield from _only_in_maintenance(view, unreadable, missing)
@@ -312,7 +320,7 @@ def _only_in_maintenance(view: HdfsView, unreadable: Mapping[str, str], missing:
         )
 
 
-def _more_than_before(view: HdfsView, before: Mapping[str, Any]) -> Iterator[tuple[str, int, int]]:
+def _new_under_replication(view: HdfsView, before: Mapping[str, Any]) -> Iterator[tuple[str, int, int]]:
     """Yield the kind, current count and baseline count of blocks or groups whose under-replication has grown."""
     for what, now, key in (
         ("blocks", view.state.replicated_blocks, "low_redundancy"),
@@ -323,7 +331,7 @@ def _more_than_before(view: HdfsView, before: Mapping[str, Any]) -> Iterator[tup
 
 
 def _counts(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
-    for what, now, then in _more_than_before(view, before):
+    for what, now, then in _new_under_replication(view, before):
         harm = f"{now} are under-replicated, {then} at the start"
         yield Obstacle("HDFS_UNDER_REPLICATED", what, harm, Permission.WAIT, up, acceptable=True)
     pending = view.state.pending
@@ -362,14 +370,14 @@ def _not_done(view: HdfsView, name: str, datanode: DataNodeState) -> Obstacle:
     left = datanode.leaving.low_redundancy if datanode.leaving else None
     harm = f"{datanode.admin_state.replace('_', ' ')}, not finished"
     harm += f": {plural(left, 'block')} left to replicate" if left else ""
-    stuck = finds_no_place(view.state, datanode)
+    stuck = is_replication_stalled(view.state, datanode)
     if stuck:
         harm += ", and no replication is in progress. See `bdops hdfs check`"
     verdict = Permission.REFUSE if stuck else Permission.WAIT
     return Obstacle("HDFS_DRAIN", name, harm, verdict, frozenset({name}), acceptable=True)
 
 
-def _blocks_in_trouble(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
+def _degraded_blocks(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
     """Return the known under-replicated blocks, and whether they are all that the NameNode counts."""
     state = view.state
     replicated, groups = state.replicated_blocks, state.ec_groups
@@ -386,7 +394,7 @@ def _blocks_in_trouble(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
     if state.survey is not None and state.survey.datanodes is not None:
         return blocks, counted == 0 or complete  # The other blocks are not on the surveyed DataNodes.
     # A misplaced block counts as under-replicated although it has all its replicas.
-    misplaced = (_badly(view) or 0) + (groups.badly_distributed or 0)
+    misplaced = (_misplaced_count(view) or 0) + (groups.badly_distributed or 0)
     return blocks, counted == 0 or (complete and len(blocks) + misplaced >= counted)
 
 
@@ -402,7 +410,7 @@ def _degraded(view: HdfsView, before: Mapping[str, Any]) -> Iterator[Budget]:
     open_blocks = state.open_blocks.blocks if state.open_blocks else ()
     being_written = state.survey.being_written if state.survey else ()
     groups: dict[tuple[frozenset[str], int], list[str]] = {}
-    for block in (*_blocks_in_trouble(view)[0], *open_blocks, *being_written):
+    for block in (*_degraded_blocks(view)[0], *open_blocks, *being_written):
         if block.missing:
             continue
         members, spare = _holders_and_spare(view, block)
@@ -419,7 +427,7 @@ def _holders_and_spare(view: HdfsView, block: BlockState) -> tuple[frozenset[str
     """Return the running DataNodes that may hold a good replica, and how many of them may stop."""
     addresses = {address for address in block.locations if address not in block.corrupt_on}
     if not addresses:
-        return view.up_datanodes, block.live + block.leaving - block.needed - len(view.gone_with_copies)
+        return view.up_datanodes, block.live + block.leaving - block.needed - len(view.down_but_counted)
     holders = [datanode_at(view.state, address) for address in addresses]
     members = frozenset(name for name in holders if name and name in view.up_datanodes)
     return members, len(members) + holders.count(None) - block.needed
@@ -432,25 +440,25 @@ def _may_recover(view: HdfsView, before: Mapping[str, Any]) -> bool:
     """
     replicating = view.state.pending is not None and view.state.pending.reconstruction > 0
     outdated = view.state.survey is not None and view.state.survey.outdated
-    return replicating or outdated or any(True for _ in _more_than_before(view, before))
+    return replicating or outdated or any(True for _ in _new_under_replication(view, before))
 
 
-def _unnamed(view: HdfsView) -> Iterator[Obstacle]:
+def _unlocated_blocks(view: HdfsView) -> Iterator[Obstacle]:
     """Treat under-replicated blocks with unknown locations as if they could be on any DataNode."""
-    _, known = _blocks_in_trouble(view)
+    _, known = _degraded_blocks(view)
     replicated, groups = view.state.replicated_blocks, view.state.ec_groups
     if known or replicated is None or groups is None:
         return
     reported = (replicated.highest_priority, groups.highest_priority if groups.low_redundancy else 0)
     last = None if None in reported else sum(t or 0 for t in reported)
     low = replicated.low_redundancy + groups.low_redundancy
-    if last != 0 or view.gone_with_copies:
+    if last != 0 or view.down_but_counted:
         many = "an unknown number" if last is None else last
         harm = f"{low} blocks are under-replicated, {many} of them with no replica to spare, and not all are located"
         yield Obstacle("HDFS_BLOCKS_UNNAMED", "/", harm, Permission.UNKNOWN, view.up_datanodes, acceptable=True)
 
 
-def _single_copies(view: HdfsView) -> Iterator[Budget]:
+def _single_replicas(view: HdfsView) -> Iterator[Budget]:
     survey = view.state.survey
     if survey is None:
         return
@@ -484,7 +492,7 @@ def _unexamined(view: HdfsView, verdict: Permission) -> Iterator[Budget]:
         yield Budget("HDFS_SURVEY", others, 0, harm, ("blocks",), verdict)
 
 
-def _whole_blocks(view: HdfsView) -> Iterator[Budget]:
+def _healthy_blocks(view: HdfsView) -> Iterator[Budget]:
     """Limit concurrent stops so that fully replicated blocks stay readable, wherever their replicas are."""
     state = view.state
     if state.datanodes is None:
@@ -492,7 +500,7 @@ def _whole_blocks(view: HdfsView) -> Iterator[Budget]:
     survey = state.survey if state.survey and state.survey.complete else None
     yield from _replica_budget(view, survey)
     replicated, groups = state.replicated_blocks, state.ec_groups
-    if not _blocks_in_trouble(view)[1] and replicated and groups:
+    if not _degraded_blocks(view)[1] and replicated and groups:
         low = replicated.low_redundancy + groups.low_redundancy
         harm = f"not all of {low} under-replicated blocks are located, so only one DataNode stops at a time"
         yield Budget("HDFS_BLOCKS_UNNAMED", view.up_datanodes, 1, harm, ("/",))
@@ -500,10 +508,10 @@ def _whole_blocks(view: HdfsView) -> Iterator[Budget]:
 
 
 def _replica_budget(view: HdfsView, survey: BlockSurvey | None) -> Iterator[Budget]:
-    if _proved_racks(view) or (survey and survey.lowest_copies is None):
+    if _spans_two_racks(view) or (survey and survey.lowest_copies is None):
         return
     replicas = survey.lowest_copies if survey and survey.lowest_copies else 2
-    misplaced, down = _badly(view), len(view.gone_with_copies)
+    misplaced, down = _misplaced_count(view), len(view.down_but_counted)
     why = (
         "there is only one rack"
         if misplaced == 0
@@ -522,7 +530,7 @@ def _parity_budget(view: HdfsView, survey: BlockSurvey | None) -> Iterator[Budge
     if groups is None or groups.total == 0 or (groups.total is None and survey and survey.lowest_parity is None):
         return
     parity = survey.lowest_parity if survey and survey.lowest_parity is not None else 1
-    down = len(view.gone_with_copies)
+    down = len(view.down_but_counted)
     harm = (
         f"an erasure-coded group has {plural(parity, 'parity unit')} and may be on any DataNodes{_already_down(down)}"
     )
@@ -545,28 +553,28 @@ def _writers(view: HdfsView) -> Iterator[Budget]:
 
 
 def _racks(view: HdfsView) -> Iterator[OneDomain]:
-    if not _proved_racks(view):
+    if not _spans_two_racks(view):
         return
     rack_of = {n: view.datanodes[n].rack or "" for n in view.counted_datanodes}
-    gone = {f"{GONE}{n}": view.datanodes[n].rack or "" for n in view.gone_with_copies}
+    gone = {f"{DOWN_PREFIX}{n}": view.datanodes[n].rack or "" for n in view.down_but_counted}
     yield OneDomain(
         rule="HDFS_RACKS",
         domain_of={**rack_of, **gone},
         down=frozenset(gone),
         harm="these racks together may hold all replicas of a block"
-        + (f"; already down: {', '.join(sorted(view.gone_with_copies))}" if gone else ""),
+        + (f"; already down: {', '.join(sorted(view.down_but_counted))}" if gone else ""),
     )
 
 
-def _proved_racks(view: HdfsView) -> bool:
+def _spans_two_racks(view: HdfsView) -> bool:
     """Return whether every fully replicated block is known to span two racks."""
-    if _badly(view) != 0:
+    if _misplaced_count(view) != 0:
         return False
     racks = {d.rack for d in view.datanodes.values() if d.live}
     return len(racks) > 1 and None not in racks
 
 
-def _badly(view: HdfsView) -> int | None:
+def _misplaced_count(view: HdfsView) -> int | None:
     """Return how many fully replicated blocks are on too few racks, or None if that is unknown.
 
     Before Hadoop 3.4 the NameNode counts them only as under-replicated, so the number comes from the survey.

@@ -25,7 +25,7 @@ FOLDER = "/lab-faults"
 EVERYWHERE = f"{FOLDER}/everywhere"
 ONLY_COPY = f"{FOLDER}/only-copy"
 BLOCK = b"0123456789abcdef" * 16384
-SHOWN_S = 40
+DETECTED_S = 40
 HEALED_S = 60
 
 
@@ -60,7 +60,7 @@ def standby_host(lab: Lab) -> str:
     return next(host for host in hdfs.NAMENODES.values() if host != active_host(lab))
 
 
-def await_whole(lab: Lab) -> None:
+def await_healthy(lab: Lab) -> None:
     """Wait until all servers are up and no block is degraded."""
     lab.wait("HDFS to be healthy", lambda: hdfs.unhealthy(lab) is None, HEALED_S)
 
@@ -74,13 +74,13 @@ def start_all(lab: Lab, target: str | None) -> None:
     active(lab, lambda n: n.roll_edits())
     with suppress(BdopsError):
         hdfs_web.delete(lab, FOLDER)
-    await_whole(lab)
+    await_healthy(lab)
 
 
 def write_everywhere(lab: Lab) -> None:
     """Write a file with a replica on each DataNode, which stays under-replicated while any of them is down."""
     hdfs_web.write(lab, EVERYWHERE, BLOCK, replication=4)
-    lab.wait("a replica on every DataNode", lambda: len(holders(lab, EVERYWHERE)) == 4, SHOWN_S)
+    lab.wait("a replica on every DataNode", lambda: len(holders(lab, EVERYWHERE)) == 4, DETECTED_S)
 
 
 def holders(lab: Lab, path: str) -> dict[str, str]:
@@ -112,7 +112,7 @@ def heal_safe_mode(lab: Lab, target: str | None) -> None:
 def break_safe_mode(lab: Lab, target: str | None) -> None:
     """Put the active NameNode into safe mode."""
     active(lab, lambda n: n.enter_safe_mode())
-    lab.wait("safe mode", lambda: active(lab, lambda n: n.in_safe_mode()), SHOWN_S)
+    lab.wait("safe mode", lambda: active(lab, lambda n: n.in_safe_mode()), DETECTED_S)
 
 
 @FAULTS.add("hdfs-datanode-killed", shows=("HDFS_DATANODE_DEAD", "HDFS_UNDER_REPLICATED"), heal=start_all)
@@ -125,16 +125,16 @@ def break_datanode(lab: Lab, target: str | None) -> None:
     lab.wait(
         f"the DataNode of {host} to be dead",
         lambda: any(d.address == address for d in active(lab, lambda n: n.datanode_reports("dead"))),
-        SHOWN_S,
+        DETECTED_S,
     )
     lab.wait(
-        "under-replicated blocks", lambda: active(lab, lambda n: n.replicated_blocks()).low_redundancy > 0, SHOWN_S
+        "under-replicated blocks", lambda: active(lab, lambda n: n.replicated_blocks()).low_redundancy > 0, DETECTED_S
     )
 
 
 def heal_files(lab: Lab, target: str | None) -> None:
     hdfs_web.delete(lab, FOLDER)
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @FAULTS.add("hdfs-missing-block", shows=("HDFS_MISSING_BLOCKS",), heal=heal_files)
@@ -144,12 +144,12 @@ def break_only_copy(lab: Lab, target: str | None) -> None:
     The DataNode's directory scanner notices it and reports it to the NameNode.
     """
     hdfs_web.write(lab, ONLY_COPY, BLOCK, replication=1)
-    lab.wait("the block to be reported", lambda: bool(holders(lab, ONLY_COPY)), SHOWN_S)
+    lab.wait("the block to be reported", lambda: bool(holders(lab, ONLY_COPY)), DETECTED_S)
     ((host, block),) = holders(lab, ONLY_COPY).items()
     file = block_file(lab, host, block)
     for path in (file, *file.parent.glob(f"{block}_*.meta")):
         path.unlink()
-    lab.wait("the block to be missing", lambda: active(lab, lambda n: n.replicated_blocks()).missing > 0, SHOWN_S)
+    lab.wait("the block to be missing", lambda: active(lab, lambda n: n.replicated_blocks()).missing > 0, DETECTED_S)
 
 
 @FAULTS.add("hdfs-replica-corrupted", shows=("HDFS_CORRUPT_REPLICAS", "HDFS_UNDER_REPLICATED"), heal=heal_files)
@@ -169,7 +169,7 @@ def break_replica(lab: Lab, target: str | None) -> None:
         hdfs_web.read_at(lab, host, EVERYWHERE)
         return active(lab, lambda n: n.replicated_blocks()).corrupt > 0
 
-    lab.wait("the corrupt replica to be detected", is_detected, SHOWN_S)
+    lab.wait("the corrupt replica to be detected", is_detected, DETECTED_S)
 
 
 def heal_volume(lab: Lab, target: str | None) -> None:
@@ -201,7 +201,7 @@ def break_volume(lab: Lab, target: str | None) -> None:
             hdfs_web.write(lab, f"{FOLDER}/probe-{tries}", BLOCK, replication=4)
         return hdfs.failed_volumes(lab).get(address, 0) > 0
 
-    lab.wait(f"a failed volume on {host}", failed, SHOWN_S)
+    lab.wait(f"a failed volume on {host}", failed, DETECTED_S)
 
 
 def set_excluded(lab: Lab, addresses: list[str]) -> None:
@@ -214,7 +214,7 @@ def set_excluded(lab: Lab, addresses: list[str]) -> None:
 
 def heal_exclude(lab: Lab, target: str | None) -> None:
     set_excluded(lab, [])
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @FAULTS.add("hdfs-exclude-left", shows=("HDFS_DATANODE_LEAVING",), heal=heal_exclude)
@@ -227,7 +227,7 @@ def break_exclude(lab: Lab, target: str | None) -> None:
         lambda: any(
             d.address == address and d.admin_state != "normal" for d in active(lab, lambda n: n.datanode_reports())
         ),
-        SHOWN_S,
+        DETECTED_S,
     )
 
 
@@ -265,7 +265,7 @@ def break_journalnode(lab: Lab, target: str | None) -> None:
 
 def heal_full(lab: Lab, target: str | None) -> None:
     filler_file(lab).unlink(missing_ok=True)
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @FAULTS.add("hdfs-volume-full", shows=("HDFS_DATANODE_FULL",), heal=heal_full)
@@ -292,7 +292,7 @@ def break_full(lab: Lab, target: str | None) -> None:
             for v in d.volumes
         )
 
-    lab.wait("the full volume to be reported", full, SHOWN_S)
+    lab.wait("the full volume to be reported", full, DETECTED_S)
 
 
 def filler_file(lab: Lab) -> Path:

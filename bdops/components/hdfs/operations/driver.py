@@ -26,28 +26,28 @@ from bdops.components.hdfs.operations import losses, progress, restart
 from bdops.components.hdfs.operations.decommission import replication, stop, streams
 from bdops.components.hdfs.operations.decommission import steps as decommission_steps
 from bdops.components.hdfs.operations.decommission.agreement import restart_warnings
-from bdops.components.hdfs.operations.decommission.feasibility import staying
-from bdops.components.hdfs.operations.decommission.maintenance import with_hosts_files
+from bdops.components.hdfs.operations.decommission.feasibility import remaining_datanodes
+from bdops.components.hdfs.operations.decommission.maintenance import add_hosts_files
 from bdops.components.hdfs.operations.disks import balance, reconfigure
-from bdops.components.hdfs.operations.job_marker import directories
+from bdops.components.hdfs.operations.job_marker import open_notes
 from bdops.components.hdfs.operations.rebalance import balancer, bandwidth
 from bdops.components.hdfs.operations.usage import empty_trash
 from bdops.components.hdfs.operations.usage import rules as trash_rules
 from bdops.components.hdfs.settings import HdfsRules, Settings
 from bdops.components.hdfs.snapshots import copying, trash_root
 from bdops.components.hdfs.snapshots.calls import allow_snapshots, disallow_snapshots, snapshot_roots
-from bdops.components.hdfs.snapshots.image import SCHEME, ImageVault
+from bdops.components.hdfs.snapshots.image import SCHEME, ImageRepository
 from bdops.components.hdfs.snapshots.planning import (
     ALLOW,
     DISALLOW,
     RENAME,
-    OfDirectory,
-    Renaming,
+    DirectoryArgs,
+    RenameArgs,
     RestorePlan,
-    Wish,
+    RestoreRequest,
     plan_restore,
 )
-from bdops.components.hdfs.snapshots.repository import HdfsVault
+from bdops.components.hdfs.snapshots.repository import HdfsRepository
 from bdops.components.hdfs.state import BlockPool, BlockSurvey, HdfsState, datanode_at, name_of
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
@@ -107,11 +107,11 @@ UNHEALTHY = "is not currently healthy"
 """A controller that has just started returns this error (ZKFailoverController.checkEligibleForFailover)."""
 
 
-WAY_BACK: Mapping[str, str] = {
+UNDO_NOTES: Mapping[str, str] = {
     balancer.BALANCE: "Blocks that the balancer has moved stay where they are.",
-    balance.EVEN: "Blocks that were moved between disks stay where they are.",
-    **dict.fromkeys(decommission_steps.TAKEN_OUT, "The DataNodes are put back into service."),
-    **dict.fromkeys(reconfigure.ACTS, "A volume that was added is removed, and one that was removed is added."),
+    balance.BALANCE_VOLUMES: "Blocks that were moved between disks stay where they are.",
+    **dict.fromkeys(decommission_steps.REMOVALS, "The DataNodes are put back into service."),
+    **dict.fromkeys(reconfigure.ACTIONS, "A volume that was added is removed, and one that was removed is added."),
 }
 
 
@@ -143,17 +143,17 @@ def _degraded_counts(state: HdfsState) -> tuple[int, ...]:
     return tuple(c.low_redundancy + c.missing for c in (state.replicated_blocks, state.ec_groups) if c is not None)
 
 
-class HdfsActor(BaseDriver):
+class HdfsDriver(BaseDriver):
     """The driver of one nameservice in a job."""
 
     component = "hdfs"
-    way_back = WAY_BACK
+    way_back = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool) -> None:
         settings = deployment.settings
         assert isinstance(settings, Settings)
         self.rules: RestartRules = settings.restart
-        self._numbers: HdfsRules = settings.restart
+        self._limits: HdfsRules = settings.restart
         self._settings = settings
         self._deployment = deployment
         self._pool = pool
@@ -161,31 +161,31 @@ class HdfsActor(BaseDriver):
         # The first polls query the uptime of all DataNodes; later ones only those that a step concerns.
         first = time.monotonic() + WATCH_S
         self._watched_until = {i.name: first for i in deployment.instances if "datanode" in i.roles}
-        self._not_obeyed: set[str] = set()
+        self._shutdown_rejected: set[str] = set()
         self._lock = threading.Lock()
         self._walk: _CachedSurvey | None = None
         self._node_survey: _CachedSurvey | None = None
         self._focus: set[str] = set()
-        self._beside = [HdfsActor(other, pool) for other in deployment.beside]
+        self._beside = [HdfsDriver(other, pool) for other in deployment.beside]
         self._pools: tuple[BlockPool, ...] | None = None
         self._opened = ExitStack()
         self._service: Nameservice | None = None
-        self._namenodes_alone = False
+        self._namenodes_only = False
 
     def read(self, *, timeout_s: float) -> HdfsState:
         """Collect what gates and verifications need, including other nameservices on the same DataNodes."""
-        if self._namenodes_alone:
+        if self._namenodes_only:
             return read_exactly(
                 self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S))
             )
-        return self._read_all(timeout_s, HdfsActor._focused_survey)
+        return self._read_all(timeout_s, HdfsDriver._focused_survey)
 
     def _read_all(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
         if not self._beside:
             return self._read(timeout_s, survey)
         drivers = {a._deployment.name: a for a in (self, *self._beside)}
         # Each nameservice may also need a survey.
-        limit_s = timeout_s + request_timeout(self._numbers.survey_timeout_s)
+        limit_s = timeout_s + request_timeout(self._limits.survey_timeout_s)
         results = read_all({n: partial(a._read, timeout_s, survey) for n, a in drivers.items()}, timeout_s=limit_s)
         own, *beside = (
             results.values.get(n) or unread_state(a._deployment, results.unread[n]) for n, a in drivers.items()
@@ -194,7 +194,7 @@ class HdfsActor(BaseDriver):
 
     def limit_reads(self, acts: Collection[str]) -> None:
         """Collect only the NameNodes for a job that just empties the trash."""
-        self._namenodes_alone = set(acts) - {GATE} == {empty_trash.EMPTY_TRASH}
+        self._namenodes_only = set(acts) - {GATE} == {empty_trash.EMPTY_TRASH}
 
     def focus(self, instances: Collection[str]) -> None:
         with self._lock:
@@ -225,7 +225,7 @@ class HdfsActor(BaseDriver):
         """Return the last walk through all files, or a new one when that is due."""
         if self._walk and (survey := self._walk.reused(state)):
             return survey
-        limit_s = request_timeout(self._numbers.survey_timeout_s)
+        limit_s = request_timeout(self._limits.survey_timeout_s)
         walk = partial(read_survey, self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=limit_s)
         self._walk = _CachedSurvey.take(state, walk)
         return self._walk.survey
@@ -242,13 +242,13 @@ class HdfsActor(BaseDriver):
             return last
         if not stopping:
             return NOTHING_SURVEYED
-        until = time.monotonic() + request_timeout(self._numbers.survey_timeout_s)
+        until = time.monotonic() + request_timeout(self._limits.survey_timeout_s)
         with active_namenode(self._deployment, timeout_s=CALL_TIMEOUT_S) as active:
             self._node_survey = _CachedSurvey.take(state, partial(survey_datanodes, active, state, stopping, until))
         return self._node_survey.survey
 
     def view(self, state: HdfsState) -> HdfsView:
-        return HdfsView(state, self._numbers)
+        return HdfsView(state, self._limits)
 
     def identity(self, state: HdfsState) -> str | None:
         """Return the nameservice's name and the cluster IDs that its NameNodes report, normally one."""
@@ -259,10 +259,10 @@ class HdfsActor(BaseDriver):
         return progress.baseline(self.view(state))
 
     def gate(self, state: HdfsState, baseline: Mapping[str, Any]) -> GateFacts:
-        return gate_facts(state, baseline, self._numbers)
+        return gate_facts(state, baseline, self._limits)
 
     def emptied(self, state: HdfsState, instances: Collection[str]) -> HdfsState:
-        return stop.emptied(state, instances)
+        return stop.after_decommission(state, instances)
 
     def down(self, state: HdfsState) -> Mapping[str, str]:
         return restart.down(self.view(state))
@@ -271,14 +271,14 @@ class HdfsActor(BaseDriver):
         return check_startup(self._pool, [self._instances[name] for name in instances])
 
     def leads(self, state: HdfsState, instance: str) -> bool | None:
-        return restart.leads_now(self.view(state), instance)
+        return restart.is_active(self.view(state), instance)
 
     def targets(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         return restart.targets(self.view(state), instances, verb)
 
     def consequences(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         if verb != "start" and any(n.out_of_service and n.instance in instances for n in state.namenodes or ()):
-            state = with_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
+            state = add_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
         return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
 
     def verify_started(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
@@ -297,26 +297,26 @@ class HdfsActor(BaseDriver):
             "failover": lambda: Action(self._fail_over, lambda state, s, _: progress.failed_over(self.view(state), s)),
             "shutdown-upgrade": lambda: Action(self._shut_down, self._is_shut_down),
             "roll-edits": lambda: Action(self._roll_edits, self._takes_edits),
-            ALLOW: lambda: _of_directory(self._allow),
-            DISALLOW: lambda: _of_directory(self._disallow),
-            RENAME: lambda: _of_directory(self._rename),
-            empty_trash.EMPTY_TRASH: lambda: Action(partial(empty_trash.empty, self._deployment)),
+            ALLOW: lambda: _directory_action(self._allow),
+            DISALLOW: lambda: _directory_action(self._disallow),
+            RENAME: lambda: _directory_action(self._rename),
+            empty_trash.EMPTY_TRASH: lambda: Action(partial(empty_trash.delete_trash, self._deployment)),
             balancer.BALANCE: lambda: self.balancer().act(),
-            balance.EVEN: lambda: self.evener().act(),
-            **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().act()),
-            **{name: partial(self._leaving_action, name) for name in decommission_steps.ACTS},
-            **{name: partial(self._restore_action, step, name) for name in copying.ACTS},
+            balance.BALANCE_VOLUMES: lambda: self.disk_balancer().act(),
+            **dict.fromkeys(reconfigure.ACTIONS, lambda: self.volume_changer().act()),
+            **{name: partial(self._decommission_action, name) for name in decommission_steps.ACTIONS},
+            **{name: partial(self._restore_action, step, name) for name in copying.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return losses.effects(self._deployment, self.service, self.changer)
+        return losses.effects(self._deployment, self.service, self.volume_changer)
 
-    def _leaving_action(self, name: str) -> Action:
-        return self._leaver().act(name)
+    def _decommission_action(self, name: str) -> Action:
+        return self._decommissioner().act(name)
 
     def _restore_action(self, step: Step, name: str) -> Action:
-        return self._copying(step_arguments(step, copying.Copy)).act(name)
+        return self._copying(step_arguments(step, copying.CopyArgs)).act(name)
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
@@ -324,7 +324,7 @@ class HdfsActor(BaseDriver):
     def _is_shut_down(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
         self._watch(step.instance)
-        if step.instance in self._not_obeyed:
+        if step.instance in self._shutdown_rejected:
             return DONE
         return progress.shut_down(self.view(state), step.instance, baseline)
 
@@ -333,13 +333,13 @@ class HdfsActor(BaseDriver):
             client.on_active(lambda n: n.roll_edits())
 
     def _takes_edits(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-        return progress.takes_edits(self.view(state), step.instance or "", baseline)
+        return progress.journalnode_in_sync(self.view(state), step.instance or "", baseline)
 
     def job_marker(self) -> JobMarker | None:
         """Return a marker in HDFS if no host can hold the lease."""
         if any(not i.host.ssh.none for i in self._deployment.instances):
             return None
-        return NoteJobMarker(lambda: directories(self._deployment))
+        return NoteJobMarker(lambda: open_notes(self._deployment))
 
     def ticket(self) -> Ticket | None:
         return connections.kerberos_ticket(self._settings, timeout_s=CALL_TIMEOUT_S)
@@ -350,70 +350,74 @@ class HdfsActor(BaseDriver):
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
             balancer.BALANCE: lambda: self.balancer().obstacles(step),
-            balance.EVEN: lambda: self.evener().obstacles(step),
-            **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().obstacles(step)),
-            empty_trash.EMPTY_TRASH: lambda: self._against_emptying(step),
+            balance.BALANCE_VOLUMES: lambda: self.disk_balancer().obstacles(step),
+            **dict.fromkeys(reconfigure.ACTIONS, lambda: self.volume_changer().obstacles(step)),
+            empty_trash.EMPTY_TRASH: lambda: self._trash_obstacles(step),
             **dict.fromkeys(
-                decommission_steps.TAKEN_OUT,
-                lambda: self._leaver().obstacles(step_arguments(step, decommission_steps.Leaving)),
+                decommission_steps.REMOVALS,
+                lambda: self._decommissioner().obstacles(step_arguments(step, decommission_steps.DecommissionArgs)),
             ),
         }
         gate = find_gate(step, gates)
         return gate() if gate else ()
 
-    def _against_emptying(self, step: Step) -> tuple[Reason, ...]:
+    def _trash_obstacles(self, step: Step) -> tuple[Reason, ...]:
         namenodes = read_exactly(self._deployment, frozenset({"namenodes"}), timeout_s=request_timeout(READ_LIMIT_S))
         return trash_rules.obstacles(namenodes) or empty_trash.obstacles(self._deployment, step)
 
     def outdated(self, state: HdfsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
-        return empty_trash.changes(self._deployment, [s for s in steps if empty_trash.EMPTY_TRASH in s.acts])
+        return empty_trash.find_changes(self._deployment, [s for s in steps if empty_trash.EMPTY_TRASH in s.acts])
 
     def reversal(self, state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
-        return (*decommission_steps.way_back(state, steps), *reconfigure.way_back(steps))
+        return (*decommission_steps.undo_targets(state, steps), *reconfigure.undo_targets(steps))
 
     def restore(self, override: Override) -> str | None:
         if override.key == streams.KEY:
-            return self._leaver().streams.restore(override)
+            return self._decommissioner().streams.restore(override)
         if override.key == replication.KEY:
-            replication.set_copies(self._deployment, json.loads(override.previous or "{}"))
+            replication.set_replication(self._deployment, json.loads(override.previous or "{}"))
             return None
         if override.key == balance.KEY:
-            return self.evener().cancel(override)
+            return self.disk_balancer().cancel(override)
         if override.key == balancer.KEY:
             return self.balancer().end(override)
         if override.key == bandwidth.KEY:
             return bandwidth.Bandwidth(self._deployment).restore(override)
-        return self._leaver().files.restore(override)
+        return self._decommissioner().files.restore(override)
 
     def why_no_service(self, instance: str) -> str | None:
         """Explain why the service status of an instance cannot be read, or return None if it can."""
         return why_not_readable(self._pool, self._instances[instance])
 
-    def fewer(self, state: HdfsState, instances: Collection[str], copies: int) -> replication.Fewer | None:
+    def fewer(self, state: HdfsState, instances: Collection[str], copies: int) -> replication.ReplicationChange | None:
         """Return the files whose replication factor must be lowered to `copies` for these DataNodes to leave."""
-        stay = [d for d in staying(state, ()) if name_of(state, d) not in instances]
-        return None if state.datanodes is None else replication.read_fewer(self._deployment, len(stay), copies)
+        stay = [d for d in remaining_datanodes(state, ()) if name_of(state, d) not in instances]
+        return (
+            None
+            if state.datanodes is None
+            else replication.read_replication_change(self._deployment, len(stay), copies)
+        )
 
     def balancer(self) -> balancer.Balancer:
 
         return balancer.Balancer(self._pool, self._deployment, self._datanodes)
 
-    def evener(self) -> balance.Evener:
+    def disk_balancer(self) -> balance.DiskBalancer:
 
-        return balance.Evener(self._instances, self._datanodes)
+        return balance.DiskBalancer(self._instances, self._datanodes)
 
-    def changer(self) -> reconfigure.Changer:
+    def volume_changer(self) -> reconfigure.VolumeChanger:
 
         read_full = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
-        return reconfigure.Changer(self._pool, self._deployment, self._datanodes, read_full)
+        return reconfigure.VolumeChanger(self._pool, self._deployment, self._datanodes, read_full)
 
     def _datanodes(self) -> HdfsState:
         return read_exactly(self._deployment, balancer.READINGS, timeout_s=request_timeout(READ_LIMIT_S))
 
-    def _leaver(self) -> decommission_steps.Leaver:
+    def _decommissioner(self) -> decommission_steps.Decommissioner:
         # Only a walk shows the replication factors of all files.
-        read_full = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsActor._surveyed)
-        return decommission_steps.Leaver.of(self._deployment, self._pool, read_full)
+        read_full = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsDriver._surveyed)
+        return decommission_steps.Decommissioner.of(self._deployment, self._pool, read_full)
 
     def vault(self, destination: str | None) -> Repository:
         """Return the snapshots of the given directory, the inventory's first one, or the only snapshottable one.
@@ -421,14 +425,14 @@ class HdfsActor(BaseDriver):
         The destinations `image` and `file:DIRECTORY` select NameNode images on this machine.
         """
         if destination == "image":
-            return ImageVault.of(self._settings.image_dir, self._deployment)
+            return ImageRepository.of(self._settings.image_dir, self._deployment)
         if destination and destination.startswith(SCHEME):
-            return ImageVault.of(destination.removeprefix(SCHEME), self._deployment)
+            return ImageRepository.of(destination.removeprefix(SCHEME), self._deployment)
         return self._snapshots(destination or self._default_directory())
 
-    def _snapshots(self, directory: str) -> HdfsVault:
+    def _snapshots(self, directory: str) -> HdfsRepository:
         web = WebFiles.of(self._deployment)
-        return HdfsVault(directory, self.service(), web, self._settings.snapshot_catalogue)
+        return HdfsRepository(directory, self.service(), web, self._settings.snapshot_catalogue)
 
     def service(self) -> Nameservice:
         """Return a client of the active NameNode, which stays open."""
@@ -439,7 +443,7 @@ class HdfsActor(BaseDriver):
             return self._service
 
     def restore_plan(
-        self, record: SnapshotRecord, request: Wish, asked: RequestInfo, *, checksums: int | None
+        self, record: SnapshotRecord, request: RestoreRequest, asked: RequestInfo, *, checksums: int | None
     ) -> RestorePlan:
 
         return plan_restore(self.service(), self._deployment, self._pool, record, request, asked, checksums=checksums)
@@ -457,9 +461,9 @@ class HdfsActor(BaseDriver):
             "directory snapshottable.",
         )
 
-    def _copying(self, args: copying.Copy) -> copying.Copying:
+    def _copying(self, args: copying.CopyArgs) -> copying.RestoreStep:
         vault = self._snapshots(args.destination)
-        return copying.Copying(vault.service, vault.web, self._pool, self._deployment, args, vault.require_planned)
+        return copying.RestoreStep(vault.service, vault.web, self._pool, self._deployment, args, vault.require_planned)
 
     def _allow(self, directory: str, step: Step) -> None:
         self.service().on_active(lambda n: allow_snapshots(n, directory))
@@ -472,8 +476,8 @@ class HdfsActor(BaseDriver):
         self.service().on_active(lambda n: disallow_snapshots(n, directory))
 
     def _rename(self, directory: str, step: Step) -> None:
-        snapshot = step_arguments(step, Renaming)
-        self._snapshots(directory).renamed(snapshot.id, snapshot.to)
+        snapshot = step_arguments(step, RenameArgs)
+        self._snapshots(directory).rename(snapshot.id, snapshot.to)
 
     def _fail_over(self, step: Step, context: ActionContext) -> None:
         """Wait for a standby that is ready, then have its failover controller make it active."""
@@ -482,10 +486,10 @@ class HdfsActor(BaseDriver):
             view = self.view(state)
             if progress.failed_over(view, step).done:
                 return
-            target, why = restart.heir(view, step_arguments(step, progress.Failover).to)
+            target, why = restart.choose_standby(view, step_arguments(step, progress.Failover).to)
             if target is not None:
                 try:
-                    self._ask_controller(target, context)
+                    self._request_failover(target, context)
                     return
                 except RemoteError as e:
                     if UNHEALTHY not in e.text:
@@ -502,7 +506,7 @@ class HdfsActor(BaseDriver):
                 )
             time.sleep(self.rules.interval_s)
 
-    def _ask_controller(self, namenode: str, context: ActionContext) -> None:
+    def _request_failover(self, namenode: str, context: ActionContext) -> None:
         instances = {(i.host.name, r): i for i in self._deployment.instances for r in i.roles}
         zkfc = instances[self._instances[namenode].host.name, "zkfc"]
         timeout_s = max(1.0, min(context.timeout_s, FAILOVER_TIMEOUT_S))
@@ -527,7 +531,7 @@ class HdfsActor(BaseDriver):
             if isinstance(e, RemoteError) and "already in progress" in e.text:
                 return
             context.say(f"{step.instance} rejected the shutdown request, so its service manager stops it: {e.message}")
-            self._not_obeyed.add(step.instance)
+            self._shutdown_rejected.add(step.instance)
 
     def _await_heartbeat(self, datanode: str) -> None:
         """Wait for a heartbeat in a small cluster, where one wrong load value skews the average.
@@ -542,14 +546,14 @@ class HdfsActor(BaseDriver):
                 await_heartbeat(self._deployment, record.uuid, timeout_s=HEARTBEAT_WAIT_S)
 
 
-_Surveyor = Callable[[HdfsActor, HdfsState], BlockSurvey]
+_Surveyor = Callable[[HdfsDriver, HdfsState], BlockSurvey]
 
 
-def _of_directory(change: Callable[[str, Step], None]) -> Action:
+def _directory_action(change: Callable[[str, Step], None]) -> Action:
     """Return an action that applies an idempotent change to the step's snapshot directory."""
 
     def perform(step: Step, context: ActionContext) -> None:
-        directory = step_arguments(step, OfDirectory).destination
+        directory = step_arguments(step, DirectoryArgs).destination
         try:
             change(directory, step)
         except RemoteError as e:

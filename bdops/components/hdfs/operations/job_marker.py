@@ -19,7 +19,7 @@ CALL_S = 8.0
 
 
 @dataclass(frozen=True, slots=True)
-class Directories:
+class DirectoryNotes:
     """A note store in HDFS. Each note is an extended attribute of `FOLDER/N`, which only one client can create."""
 
     namenode: NameNode
@@ -30,12 +30,12 @@ class Directories:
         calls.make_directory(self.namenode, f"{self.folder}/clock", mode=PRIVATE)
         calls.delete_path(self.namenode, f"{self.folder}/clock")
         parent, _, name = self.folder.rpartition("/")
-        return next(e.modified_ms for n, e in calls.entries_of(self.namenode, parent) if n.decode() == name)
+        return next(e.modified_ms for n, e in calls.list_entries(self.namenode, parent) if n.decode() == name)
 
     def read(self) -> dict[int, str]:
         notes = {}
         for entry in self.namenode.listing(self.folder):
-            note = calls.attributes_of(self.namenode, f"{self.folder}/{entry.name}").get(ATTRIBUTE)
+            note = calls.get_attributes(self.namenode, f"{self.folder}/{entry.name}").get(ATTRIBUTE)
             if note and entry.name.isdecimal():
                 notes[int(entry.name)] = note.decode(errors="replace")
         return notes
@@ -53,7 +53,7 @@ class Directories:
 
 
 @contextmanager
-def directories(deployment: Deployment) -> Iterator[Directories]:
+def open_notes(deployment: Deployment) -> Iterator[DirectoryNotes]:
     """Open the note store on the active NameNode. Raises StateUnknown when none is active."""
     with nameservice(deployment, timeout_s=CALL_S) as service:
-        yield Directories(service.namenodes[service.active()], f"{deployment.settings.snapshot_catalogue}/lease")
+        yield DirectoryNotes(service.namenodes[service.active()], f"{deployment.settings.snapshot_catalogue}/lease")

@@ -24,7 +24,7 @@ UNDO = "`bdops jobs undo`"
 
 
 def effects(
-    deployment: Deployment, service: Callable[[], Nameservice], changer: Callable[[], reconfigure.Changer]
+    deployment: Deployment, service: Callable[[], Nameservice], volume_changer: Callable[[], reconfigure.VolumeChanger]
 ) -> Mapping[str, Effect]:
     """Return the effect of every action. `service` and `changer` are called only to measure a loss."""
     return {
@@ -36,9 +36,9 @@ def effects(
         RENAME: NoLoss("the snapshot keeps its content, and the NameNode rejects a name that is in use"),
         empty_trash.EMPTY_TRASH: Destroys("directories in the trash", partial(_emptied_trash, deployment)),
         BALANCE: NoLoss("the balancer copies a block before it removes the old replica"),
-        balance.EVEN: NoLoss("the disk balancer copies a block before it removes the old replica"),
+        balance.BALANCE_VOLUMES: NoLoss("the disk balancer copies a block before it removes the old replica"),
         reconfigure.ADD: NoLoss("a DataNode rejects a directory that has another cluster's blocks"),
-        reconfigure.REMOVE: Destroys("the replicas on a volume", lambda query: _last_replicas(changer(), query)),
+        reconfigure.REMOVE: Destroys("the replicas on a volume", lambda query: _last_replicas(volume_changer(), query)),
         steps.DECOMMISSION: Destroys("replication factors, with --set-replication", _lowered_replication),
         steps.MAINTENANCE: NoLoss("the DataNode keeps its blocks"),
         steps.RECOMMISSION: NoLoss("HDFS removes only the replicas above the replication factor"),
@@ -52,7 +52,7 @@ def effects(
 
 def _emptied_trash(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     """A checkpoint does not grow, so only `Current` is counted again."""
-    args = step_arguments(query.step, empty_trash.Emptying)
+    args = step_arguments(query.step, empty_trash.EmptyTrashArgs)
     amounts = {name: args.names.get(name) for name in args.delete if name != CURRENT}
     if CURRENT in args.delete and (current := empty_trash.count_current(deployment, args)):
         amounts[CURRENT] = current.names
@@ -66,9 +66,9 @@ def _emptied_trash(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
         )
 
 
-def _last_replicas(changer: reconfigure.Changer, query: LossQuery) -> Iterator[Loss]:
-    change = step_arguments(query.step, reconfigure.Change)
-    blocks = changer.count_last_replicas(change)
+def _last_replicas(volume_changer: reconfigure.VolumeChanger, query: LossQuery) -> Iterator[Loss]:
+    change = step_arguments(query.step, reconfigure.VolumeChange)
+    blocks = volume_changer.count_last_replicas(change)
     if blocks != 0:
         yield Loss(
             object=f"last replicas on volume {change.folder} of {change.datanode}",
@@ -81,7 +81,7 @@ def _last_replicas(changer: reconfigure.Changer, query: LossQuery) -> Iterator[L
 
 
 def _lowered_replication(query: LossQuery) -> Iterator[Loss]:
-    if fewer := step_arguments(query.step, steps.Leaving).fewer:
+    if fewer := step_arguments(query.step, steps.DecommissionArgs).fewer:
         yield Loss(
             object=f"replication factors above {fewer.copies}",
             kind="overwritten",
@@ -92,10 +92,10 @@ def _lowered_replication(query: LossQuery) -> Iterator[Loss]:
 
 
 def _replaced_files(service: Callable[[], Nameservice], query: LossQuery) -> Iterator[Loss]:
-    args = step_arguments(query.step, copying.Copy)
+    args = step_arguments(query.step, copying.CopyArgs)
     for item in (item for item in args.items if item.overwrite):
         path = args.target(item)
-        live = service().on_active(partial(calls.entry_of, path=path))
+        live = service().on_active(partial(calls.get_entry, path=path))
         # The action refuses to replace any other file than the planned one.
         if live is None or item.replaces not in (None, live.signature):
             continue
@@ -109,7 +109,7 @@ def _replaced_files(service: Callable[[], Nameservice], query: LossQuery) -> Ite
         )
 
 
-def _restore_command(args: copying.Copy, path: str) -> str | None:
+def _restore_command(args: copying.CopyArgs, path: str) -> str | None:
     if args.saved_in is None:
         return None
     options = ("--path", args.relative(path), "--destination", args.destination)

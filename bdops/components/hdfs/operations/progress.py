@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from bdops.components.hdfs.facts.safe_mode import uncounted
+from bdops.components.hdfs.facts.safe_mode import why_counts_invalid
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
@@ -33,7 +33,7 @@ def baseline(view: HdfsView) -> dict[str, Any]:
     """
     state = view.state
     values: dict[str, Any] = {
-        "unheard": sorted(n for n, s in view.stands.items() if s.how == "unheard"),
+        "unheard": sorted(n for n, s in view.statuses.items() if s.availability == "unheard"),
         "blocks": {n: d.blocks for n, d in view.datanodes.items() if d.live},
         "failed_volumes": {n: d.failed_volume_count for n, d in view.datanodes.items() if d.live},
         "started_at": {
@@ -62,7 +62,7 @@ def verify_started(view: HdfsView, name: str, before: Mapping[str, Any]) -> Prog
     if expected is None:
         return pending(f"{name}, which is not in the inventory")
     if expected.role == "datanode":
-        return datanode_is_whole(view, name, before)
+        return datanode_recovered(view, name, before)
     verifiers = {
         "journalnode": _journalnode,
         "zkfc": _zkfc,
@@ -89,17 +89,17 @@ def shut_down(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
     """Return done when the DataNode has exited, or has been restarted by its service manager and has recovered."""
     probe = view.probes.get(name)
     # After a shutdown request, a refused connection is enough, even if the last heartbeat is recent.
-    if view.how(name) == "down" or (probe is not None and probe.error_kind == "not_running"):
+    if view.availability(name) == "down" or (probe is not None and probe.error_kind == "not_running"):
         return DONE
     started_before = before.get("started_at", {}).get(name)
     if probe is not None and probe.uptime_s is not None and started_before is not None:
         started = view.state.taken_at.timestamp() - probe.uptime_s
         if started > started_before + RESTART_SLACK_S:
-            return datanode_is_whole(view, name, before)
+            return datanode_recovered(view, name, before)
     return pending("the DataNode to notify its writers and exit")
 
 
-def takes_edits(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
+def journalnode_in_sync(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
     """Return done when the JournalNode writes a new segment and has caught up with the baseline."""
     why = view.why_not_in_sync(name)
     if why:
@@ -138,18 +138,18 @@ def _namenode(view: HdfsView, name: str) -> str | None:
     return f"the NameNode to be ready: {why}" if why else None
 
 
-def datanode_is_whole(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
+def datanode_recovered(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
     """Return done when the DataNode is live, has reported its blocks and volumes, and no new block is degraded."""
-    why = _datanode(view, name, before) or _lacking(view, before)
+    why = _datanode(view, name, before) or _new_degradation(view, before)
     return pending(why) if why else DONE
 
 
 def _datanode(view: HdfsView, name: str, before: Mapping[str, Any]) -> str | None:
     record, probe = view.datanodes.get(name), view.probes.get(name)
-    status = view.stands.get(name)
+    status = view.statuses.get(name)
     if record is None or status is None or not record.live:
         return "the DataNode to register with the NameNode"
-    if status.how != "up":
+    if status.availability != "up":
         return f"the DataNode to serve: {status.why}"
     if probe is None or probe.uptime_s is None:
         return "the DataNode to report its uptime"
@@ -157,27 +157,27 @@ def _datanode(view: HdfsView, name: str, before: Mapping[str, Any]) -> str | Non
     if age_s is None or age_s > probe.uptime_s + CLOCK_SLACK_S:
         last = "none yet" if age_s is None else f"the last one is {format_duration(age_s)} old"
         return f"a full block report since its start {format_duration(probe.uptime_s)} ago ({last})"
-    wanted = _blocks_wanted(view, name, before)
-    if record.blocks < wanted and (_copying(view, before) or _lacking(view, before)):
+    wanted = _expected_blocks(view, name, before)
+    if record.blocks < wanted and (_is_replicating(view, before) or _new_degradation(view, before)):
         return f"{wanted} blocks to be reported; {record.blocks} are"
     failed = record.failed_volume_count - before.get("failed_volumes", {}).get(name, 0)
     return f"{plural(failed, 'volume')} that failed at startup to be repaired" if failed > 0 else None
 
 
-def _copying(view: HdfsView, before: Mapping[str, Any]) -> bool:
+def _is_replicating(view: HdfsView, before: Mapping[str, Any]) -> bool:
     """Return whether more blocks are pending replication than in the baseline, or whether that is unknown.
 
     If none is pending or under-replicated, the blocks that a DataNode no longer reports were excess replicas. While
     older under-replication is being repaired, the falling counts can hide new damage, so nothing may be pending at all.
     """
     state = view.state
-    if state.pending is None or uncounted(state):
+    if state.pending is None or why_counts_invalid(state):
         return True
     gaps = any(c.low_redundancy for c in (state.replicated_blocks, state.ec_groups) if c)
     return state.pending.reconstruction > (0 if gaps else before.get("pending", 0))
 
 
-def _blocks_wanted(view: HdfsView, name: str, before: Mapping[str, Any]) -> int:
+def _expected_blocks(view: HdfsView, name: str, before: Mapping[str, Any]) -> int:
     """Return how many blocks the DataNode must report, allowing for files that were deleted since the baseline."""
     had = int(before.get("blocks", {}).get(name, 0))
     then, pending_now = before.get("total_blocks"), view.state.pending
@@ -186,7 +186,7 @@ def _blocks_wanted(view: HdfsView, name: str, before: Mapping[str, Any]) -> int:
     return int(had * share * view.rules.blocks_share)
 
 
-def _lacking(view: HdfsView, before: Mapping[str, Any]) -> str | None:
+def _new_degradation(view: HdfsView, before: Mapping[str, Any]) -> str | None:
     for kind, now, prefix in (
         ("blocks", view.state.replicated_blocks, ""),
         ("erasure-coded groups", view.state.ec_groups, "ec_"),

@@ -16,7 +16,7 @@ from bdops.core.plan import Target
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused, UsageError
 
-ACTS: Mapping[tuple[RoleName, str], tuple[str, ...]] = {
+ACTIONS: Mapping[tuple[RoleName, str], tuple[str, ...]] = {
     ("journalnode", "restart"): ("restart", "roll-edits"),
     ("journalnode", "stop"): ("stop",),
     ("journalnode", "start"): ("start", "roll-edits"),
@@ -31,7 +31,7 @@ ACTS: Mapping[tuple[RoleName, str], tuple[str, ...]] = {
     ("datanode", "start"): ("start",),
 }
 """A restarted JournalNode rejoins only with the next edit log segment, hence `roll-edits`."""
-SYNCED = (
+NO_REPLACEMENT_WARNING = (
     "there are three DataNodes and no replacement, so writers that have synced (HBase WALs) fail, unless they "
     "set dfs.client.block.write.replace-datanode-on-failure.best-effort=true"
 )
@@ -39,14 +39,14 @@ SYNCED = (
 
 It waits for a restarting DataNode only on its own host (DataStreamer.shouldWaitForRestart).
 """
-SHUNNED = (
+EXCLUDED_NODES_WARNING = (
     "a writer excludes each DataNode that was down when it began a block. With so few DataNodes, a file that "
     "stays open (HBase WALs, Flume) may run out of them and fail. Pause such writers. With five or more "
     "DataNodes, you can instead restart them one command at a time, and let the writers open new files "
     "in between"
 )
 """See `failed` and `excludedNodes` in the client's DataStreamer."""
-ONE_SPARE = (
+ONE_REPLACEMENT_WARNING = (
     "with four DataNodes, there is only one replacement. If the NameNode considers it too busy, a writer that "
     "has synced (HBase WALs, Flume) can fail. Pause such writers if they cannot open a new file"
 )
@@ -59,11 +59,11 @@ DOWN_RANKS: Mapping[RoleName, int] = {"journalnode": 0, "namenode": 1, "zkfc": 2
 
 def down(view: HdfsView) -> dict[str, str]:
     """Return the reason for each instance that does not serve, or whose status is unknown."""
-    reasons = {name: s.why for name, s in view.stands.items() if s.how != "up"}
+    reasons = {name: s.why for name, s in view.statuses.items() if s.availability != "up"}
     for name, node in view.namenodes.items():
         if name not in reasons and node.state == "initializing":
             reasons[name] = "it is starting"
-    for name in view.names - view.stands.keys():
+    for name in view.names - view.statuses.keys():
         reasons[name] = "status unknown: " + view.state.unread.get("datanodes", "not collected")
     return reasons
 
@@ -71,11 +71,11 @@ def down(view: HdfsView) -> dict[str, str]:
 def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Target, ...]:
     """Return the ordered targets of `restart`, `stop` or `start`. Instances outside the inventory are ignored."""
     known = [view.by_name[name] for name in instances if name in view.by_name]
-    can_fail_over = len(view.of_role("namenode")) > 1
+    can_fail_over = len(view.names_by_role("namenode")) > 1
 
     def target(name: str, role: RoleName) -> Target:
-        acts = ACTS[role, verb]
-        leads = leads_now(view, name)
+        acts = ACTIONS[role, verb]
+        leads = is_active(view, name)
         return Target(
             name=name,
             instance=name,
@@ -97,24 +97,24 @@ def _without_active(view: HdfsView, ordered: tuple[Target, ...]) -> tuple[Target
 
     Restarting that controller should elect a NameNode, so later targets may need a failover again.
     """
-    first = next((t.name for t in ordered if t.role == "zkfc" and view.nobody_leads), None)
+    first = next((t.name for t in ordered if t.role == "zkfc" and view.has_no_active), None)
     return tuple(
         replace(t, acts=tuple(a for a in t.acts if a != "failover"))
-        if t.name == first or view.how(t.name) == "down"
+        if t.name == first or view.availability(t.name) == "down"
         else t
         for t in ordered
     )
 
 
 def _rank(view: HdfsView, name: str, role: RoleName, verb: str) -> int:
-    if verb == "start" or view.how(name) == "down":
+    if verb == "start" or view.availability(name) == "down":
         return DOWN_RANKS[role]
     if role == "journalnode":
         return 10 if view.why_not_in_sync(name) else 11
     if role == "zkfc":
-        return 40 if leads_now(view, name) else 20
+        return 40 if is_active(view, name) else 20
     if role == "namenode":
-        return 31 if leads_now(view, name) else 30
+        return 31 if is_active(view, name) else 30
     return 50
 
 
@@ -124,7 +124,7 @@ def rack_of(view: HdfsView, name: str) -> str | None:
     return record.rack if record and record.rack else view.by_name[name].rack
 
 
-def leads_now(view: HdfsView, name: str) -> bool | None:
+def is_active(view: HdfsView, name: str) -> bool | None:
     """Return whether the instance is the active NameNode or its controller, or None if that is unknown."""
     expected = view.by_name.get(name)
     if expected is None:
@@ -146,26 +146,26 @@ def consequences(view: HdfsView, instances: Collection[str], verb: str) -> tuple
         quorum = view.journal_quorum
         status = f"{len(quorum.caught_up)} of {len(quorum.configured)} accept edits now, and {quorum.needed} must"
         lines.append(f"{plural(len(journals), 'JournalNode')}, one at a time: {status}")
-    if any(leads_now(view, name) for name in roles):
+    if any(is_active(view, name) for name in roles):
         lines.append(f"one failover, away from {view.active[0]}: clients wait and retry for a few seconds")
     if datanodes := [name for name, role in roles.items() if role == "datanode" and name not in view.decommissioned]:
         lines += [
-            _datanode_words(view, datanodes, verb),
+            _describe_datanodes(view, datanodes, verb),
             *_writer_warnings(view, datanodes),
-            *_single_words(view, datanodes),
+            *_single_replica_warnings(view, datanodes),
         ]
     return tuple(lines)
 
 
 def _writer_warnings(view: HdfsView, datanodes: Collection[str]) -> list[str]:
     if view.no_datanode_to_spare:
-        return [SYNCED]
+        return [NO_REPLACEMENT_WARNING]
     if len(datanodes) > 1 and len(view.counted_datanodes) <= min(FEW_DATANODES, len(datanodes) + 2):
-        return [SHUNNED]
-    return [ONE_SPARE] if len(view.counted_datanodes) == 4 else []
+        return [EXCLUDED_NODES_WARNING]
+    return [ONE_REPLACEMENT_WARNING] if len(view.counted_datanodes) == 4 else []
 
 
-def _datanode_words(view: HdfsView, datanodes: Collection[str], verb: str) -> str:
+def _describe_datanodes(view: HdfsView, datanodes: Collection[str], verb: str) -> str:
     racks = {rack_of(view, n) for n in datanodes}
     blocks = sum(view.datanodes[n].blocks for n in datanodes if n in view.datanodes)
     effect = (
@@ -179,7 +179,7 @@ def _datanode_words(view: HdfsView, datanodes: Collection[str], verb: str) -> st
     return f"{plural(len(datanodes), 'DataNode')} on {plural(len(racks), 'rack')} with {blocks} replicas: {effect}"
 
 
-def _single_words(view: HdfsView, datanodes: Collection[str]) -> list[str]:
+def _single_replica_warnings(view: HdfsView, datanodes: Collection[str]) -> list[str]:
     survey = view.state.survey
     singles = [s for s in (survey.single if survey else ()) if datanode_at(view.state, s.address) in datanodes]
     if not singles:
@@ -189,7 +189,7 @@ def _single_words(view: HdfsView, datanodes: Collection[str]) -> list[str]:
     return [f"{plural(sum(s.blocks for s in singles), 'block')} with one replica cannot be read meanwhile: {shown}"]
 
 
-def heir(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
+def choose_standby(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
     """Return a standby that can take over now, which must be `wanted` if given.
 
     Otherwise return None and the reason.
@@ -197,13 +197,13 @@ def heir(view: HdfsView, wanted: str | None = None) -> tuple[str | None, str]:
     if len(view.active) != 1:
         return None, f"{len(view.active)} NameNodes are active"
     reasons = []
-    for name in [wanted] if wanted else [n for n in view.of_role("namenode") if n not in view.active]:
+    for name in [wanted] if wanted else [n for n in view.names_by_role("namenode") if n not in view.active]:
         zkfc = view.partner(name, "zkfc")
         why = view.why_not_ready(name)
         if why is None and zkfc is None:
             why = "the inventory has no failover controller on its host"
-        if why is None and zkfc is not None and view.how(zkfc) != "up":
-            why = f"its failover controller does not respond: {view.stands[zkfc].why}"
+        if why is None and zkfc is not None and view.availability(zkfc) != "up":
+            why = f"its failover controller does not respond: {view.statuses[zkfc].why}"
         if why is None:
             return name, ""
         reasons.append(f"{name}: {why}")
@@ -227,7 +227,7 @@ def failover_targets(view: HdfsView, to: str | None) -> tuple[Target, ...]:
         raise Refused(f"{len(view.active)} NameNodes are active: {roles}", hint="bdops hdfs status", code="HDFS_ACTIVE")
     if wanted == view.active[0]:
         return ()
-    name, why = heir(view, wanted)
+    name, why = choose_standby(view, wanted)
     if name is None:
         raise Refused(f"no NameNode can take over: {why}", hint="bdops hdfs status", code="HDFS_STANDBY")
     note = f"{view.active[0]} -> {name}"

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from xml.sax.saxutils import escape
 
-from bdops.components.hdfs.client.servers import Reconfiguration, Reconfigured
+from bdops.components.hdfs.client.servers import Reconfiguration, ReconfigurationStatus
 from bdops.components.hdfs.operations.decommission.feasibility import PENDING_RULE
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
@@ -23,7 +23,7 @@ from bdops.transport.remote_text import change_text, read_text
 from bdops.transport.ssh.pool import SshPool
 
 CALL_S = 20.0
-TAKE_S = 600.0
+RECONFIGURE_TIMEOUT_S = 600.0
 """A reconfiguration may take this long.
 
 A DataNode scans an added volume, and waits for the readers of a removed one.
@@ -33,7 +33,7 @@ _PROPERTY = re.compile(r"[ \t]*<property\b.*?</property>[ \t]*\n?", re.DOTALL)
 _VALUE = re.compile(r"<value\s*/>|<value\b[^>]*>.*?</value>", re.DOTALL)
 
 
-def with_values(text: str, values: Mapping[str, str | None]) -> str:
+def set_site_values(text: str, values: Mapping[str, str | None]) -> str:
     """Return the XML text with these values set; None removes a key. Comments and other content are preserved.
 
     Raises ValueError if the result would not have exactly these values.
@@ -41,13 +41,13 @@ def with_values(text: str, values: Mapping[str, str | None]) -> str:
     wanted = {key: value for key, value in {**parse_site_xml(text), **values}.items() if value is not None}
     for key, value in values.items():
         if parse_site_xml(text).get(key) != value:
-            text = _with_value(text, key, value)
+            text = _set_value(text, key, value)
     if parse_site_xml(text) != wanted:
         raise ValueError(f"{format_list(values)} cannot be changed automatically; a key may be in the file twice")
     return text
 
 
-def _with_value(text: str, key: str, value: str | None) -> str:
+def _set_value(text: str, key: str, value: str | None) -> str:
     uncommented = _COMMENT.sub(lambda comment: "#" * len(comment[0]), text)
     matches = [p for p in _PROPERTY.finditer(uncommented) if re.search(rf"<name>\s*{re.escape(key)}\s*</name>", p[0])]
     if value is None:
@@ -71,14 +71,18 @@ class SiteFile:
         return str(self.server.settings.site_file)
 
     def values(self) -> Mapping[str, str]:
-        with self._told():
+        with self._translated_errors():
             return parse_site_xml(read_text(self.pool, self.server, self.path, timeout_s=CALL_S))
 
     def change(self, change: Callable[[Mapping[str, str]], Mapping[str, str | None]]) -> None:
         """Write the values that `change` derives from the current ones. The server does not apply them yet."""
-        with self._told():
+        with self._translated_errors():
             change_text(
-                self.pool, self.server, self.path, lambda t: with_values(t, change(parse_site_xml(t))), timeout_s=CALL_S
+                self.pool,
+                self.server,
+                self.path,
+                lambda t: set_site_values(t, change(parse_site_xml(t))),
+                timeout_s=CALL_S,
             )
 
     def obstacles(self, keys: Collection[str]) -> Iterator[Reason]:
@@ -123,9 +127,9 @@ class SiteFile:
     def reconfigure(self, keys: Collection[str]) -> None:
         """Have the server apply the file, and wait. Raises OperationFailed when it rejects one of the keys."""
         with self._client() as client:
-            before = self._ended(client)
+            before = self._await_result(client)
             client.start()
-            errors = self._ended(client, after_ms=before.began_ms).errors
+            errors = self._await_result(client, after_ms=before.began_ms).errors
         if refused := [f"{key}: {why}" for key, why in errors.items() if key in keys]:
             raise OperationFailed(
                 f"the server rejected {'; '.join(refused)}",
@@ -134,11 +138,11 @@ class SiteFile:
                 code="HDFS_RECONFIG_FAILED",
             )
 
-    def _ended(self, client: Reconfiguration, after_ms: int = -1) -> Reconfigured:
-        until = time.monotonic() + TAKE_S
+    def _await_result(self, client: Reconfiguration, after_ms: int = -1) -> ReconfigurationStatus:
+        until = time.monotonic() + RECONFIGURE_TIMEOUT_S
         while not ((last := client.last()).ended and last.began_ms != after_ms):
             if time.monotonic() > until:
-                why = f"the reconfiguration has not finished after {format_duration(TAKE_S)}"
+                why = f"the reconfiguration has not finished after {format_duration(RECONFIGURE_TIMEOUT_S)}"
                 raise OperationFailed(
                     why, where=self.server.name, hint="Read the server's log.", code="HDFS_RECONFIG_FAILED"
                 )
@@ -152,7 +156,7 @@ class SiteFile:
         with connections.rpc(self.server, port, timeout_s=CALL_S) as connection:
             yield Reconfiguration(connection)
 
-    def not_its_file(self, evidence: str) -> Refused:
+    def wrong_file_error(self, evidence: str) -> Refused:
         """Return the error for a server that evidently reads another file."""
         return Refused(
             f"{self.path} is not the file that the server reads: {evidence}",
@@ -162,12 +166,12 @@ class SiteFile:
         )
 
     @contextmanager
-    def _told(self) -> Iterator[None]:
+    def _translated_errors(self) -> Iterator[None]:
         try:
             yield
         except ValueError as e:
             raise OperationFailed(f"{self.path}: {e}", where=self.server.host.name, code="HDFS_SITE_FILE") from None
         except OperationFailed as e:
             if "No such file" in e.message:
-                raise self.not_its_file("it does not exist") from None
+                raise self.wrong_file_error("it does not exist") from None
             raise

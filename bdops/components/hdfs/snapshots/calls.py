@@ -15,7 +15,7 @@ CREATE, CREATE_OR_REPLACE = 1, 3
 NO_SUCH_FILE = ".FileNotFoundException"
 SUMMARY_TIMEOUT_S = 60.0
 """A content summary of millions of files is slow, because the NameNode yields its lock meanwhile."""
-SLOW_S = 120.0
+SLOW_CALL_TIMEOUT_S = 120.0
 """Deleting a large snapshot takes longer than other calls."""
 
 
@@ -97,7 +97,7 @@ def snapshot_roots(namenode: NameNode) -> tuple[SnapshotRoot, ...]:
     )
 
 
-def snapshots_of(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
+def list_snapshots(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
     """Return a directory's snapshots, without those that are marked as deleted.
 
     Before Hadoop 3.4 they are listed as directories, and their creation times serve as IDs.
@@ -115,7 +115,7 @@ def snapshots_of(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
                 taken_at=datetime.fromtimestamp(directory.modified_ms / 1000, UTC),
                 numbered=False,
             )
-            for name, directory in entries_of(namenode, f"{root.rstrip('/')}/.snapshot")
+            for name, directory in list_entries(namenode, f"{root.rstrip('/')}/.snapshot")
         )
     return tuple(
         Snapshot(
@@ -148,7 +148,9 @@ def create_snapshot(namenode: NameNode, root: str, name: str) -> None:
 
 def delete_snapshot(namenode: NameNode, root: str, name: str) -> None:
     request = pb.DeleteSnapshotRequestProto(snapshotRoot=root, snapshotName=name)
-    namenode.connection.call(CLIENT, "deleteSnapshot", request, pb.DeleteSnapshotResponseProto, timeout_s=SLOW_S)
+    namenode.connection.call(
+        CLIENT, "deleteSnapshot", request, pb.DeleteSnapshotResponseProto, timeout_s=SLOW_CALL_TIMEOUT_S
+    )
 
 
 def rename_snapshot(namenode: NameNode, root: str, old: str, new: str) -> None:
@@ -171,7 +173,7 @@ def diff_pages(namenode: NameNode, root: str, older: str, newer: str) -> Iterato
             "getSnapshotDiffReportListing",
             request,
             pb.GetSnapshotDiffReportListingResponseProto,
-            timeout_s=SLOW_S,
+            timeout_s=SLOW_CALL_TIMEOUT_S,
         ).diffReport
         yield page
         if not page.HasField("cursor") or (not page.cursor.startPath and page.cursor.index == -1):
@@ -179,7 +181,7 @@ def diff_pages(namenode: NameNode, root: str, older: str, newer: str) -> Iterato
         cursor = page.cursor
 
 
-def summary_of(namenode: NameNode, path: str) -> Summary:
+def content_summary(namenode: NameNode, path: str) -> Summary:
     """Return the content summary of a path. Raises RemoteError if it does not exist."""
     response = namenode.connection.call(
         CLIENT,
@@ -191,15 +193,15 @@ def summary_of(namenode: NameNode, path: str) -> Summary:
     return Summary(response.length, response.fileCount, response.directoryCount)
 
 
-def entry_of(namenode: NameNode, path: str) -> Entry | None:
+def get_entry(namenode: NameNode, path: str) -> Entry | None:
     """Return the file or directory at a path, or None."""
     response = namenode.connection.call(
         CLIENT, "getFileInfo", pb.GetFileInfoRequestProto(src=path), pb.GetFileInfoResponseProto
     )
-    return entry(response.fs) if response.HasField("fs") else None
+    return _parse_entry(response.fs) if response.HasField("fs") else None
 
 
-def entry(status: pb.HdfsFileStatusProto) -> Entry:
+def _parse_entry(status: pb.HdfsFileStatusProto) -> Entry:
     return Entry(
         kind={1: "dir", 2: "file", 3: "symlink"}[status.fileType],
         inode=status.fileId,
@@ -210,12 +212,12 @@ def entry(status: pb.HdfsFileStatusProto) -> Entry:
     )
 
 
-def page_after(namenode: NameNode, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
+def list_page(namenode: NameNode, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
     """Return the page of a directory's entries that follow `after` in byte order, and whether there are more."""
     page = namenode.listing_page(folder, after)
     if page is None:
         return {}, False
-    entries = {e.path: entry(e) for e in page.partialListing}
+    entries = {e.path: _parse_entry(e) for e in page.partialListing}
     return entries, bool(page.remainingEntries and entries)
 
 
@@ -231,7 +233,9 @@ def delete_path(namenode: NameNode, path: str, *, recursive: bool = True) -> boo
     Without `recursive`, a directory that is not empty raises RemoteError.
     """
     request = pb.DeleteRequestProto(src=path, recursive=recursive)
-    return namenode.connection.call(CLIENT, "delete", request, pb.DeleteResponseProto, timeout_s=SLOW_S).result
+    return namenode.connection.call(
+        CLIENT, "delete", request, pb.DeleteResponseProto, timeout_s=SLOW_CALL_TIMEOUT_S
+    ).result
 
 
 def rename_path(namenode: NameNode, source: str, target: str, *, overwrite: bool = False) -> None:
@@ -240,11 +244,11 @@ def rename_path(namenode: NameNode, source: str, target: str, *, overwrite: bool
     namenode.connection.call(CLIENT, "rename2", request, pb.Rename2ResponseProto)
 
 
-def entries_of(namenode: NameNode, folder: str) -> Iterator[tuple[bytes, Entry]]:
+def list_entries(namenode: NameNode, folder: str) -> Iterator[tuple[bytes, Entry]]:
     """Yield a directory's entries in the byte order of their names, or nothing if it does not exist."""
     after, more = b"", True
     while more:
-        page, more = page_after(namenode, folder, after)
+        page, more = list_page(namenode, folder, after)
         yield from page.items()
         after = next(reversed(page), after)
 
@@ -256,7 +260,7 @@ def set_attribute(namenode: NameNode, path: str, name: str, value: bytes, *, new
     namenode.connection.call(CLIENT, "setXAttr", request, pb.SetXAttrResponseProto)
 
 
-def attributes_of(namenode: NameNode, path: str) -> Mapping[str, bytes]:
+def get_attributes(namenode: NameNode, path: str) -> Mapping[str, bytes]:
     """Return the extended attributes of the `user` namespace, or none if the path does not exist."""
     try:
         response = namenode.connection.call(

@@ -48,7 +48,7 @@ class Catalogue:
     def read(self, namenode: NameNode) -> dict[int, Notes]:
         """Return all notes by snapshot ID, with one call per snapshot that has any."""
         ids = [entry.name for entry in namenode.listing(self.folder) if entry.name.isdigit()]
-        return {int(id): decoded(calls.attributes_of(namenode, f"{self.folder}/{id}")) for id in ids}
+        return {int(id): decode_notes(calls.get_attributes(namenode, f"{self.folder}/{id}")) for id in ids}
 
     def name(self, namenode: NameNode, snapshot: Snapshot) -> str:
         """Record a snapshot's current name, and return the directory with its notes.
@@ -57,7 +57,7 @@ class Catalogue:
         """
         path = f"{self.folder}/{snapshot.id}"
         calls.make_directory(namenode, path, mode=PRIVATE)
-        noted = decoded(calls.attributes_of(namenode, path)).get(OF, {})
+        noted = decode_notes(calls.get_attributes(namenode, path)).get(OF, {})
         first = {"version": VERSION, "taken_at": snapshot.taken_at.isoformat()}
         identity = {**first, **noted, "dir": self.root.path, "name": snapshot.name}
         calls.set_attribute(namenode, path, OF, json.dumps(identity).encode())
@@ -74,7 +74,7 @@ class Catalogue:
         """Record a mark: see snapshots.record.with_mark."""
         note = dict(mark)
         if KINDS[mark["kind"]] in (PROVED, FAILED):
-            notes = decoded(calls.attributes_of(namenode, f"{self.folder}/{snapshot.id}"))
+            notes = decode_notes(calls.get_attributes(namenode, f"{self.folder}/{snapshot.id}"))
             record = _record(self.root, snapshot, notes)
             note = merge_test_marks(record, mark)
             if mark["kind"] == "proved" and covers_failure(restore_test_limits(mark), record):
@@ -92,7 +92,7 @@ class Catalogue:
         calls.delete_path(namenode, f"{self.folder}/{id}")
 
 
-def decoded(attributes: Mapping[str, bytes]) -> Notes:
+def decode_notes(attributes: Mapping[str, bytes]) -> Notes:
     """Decode the attributes that are notes. Those that cannot be decoded are listed under UNREADABLE."""
     notes: dict[str, Mapping[str, Any]] = {}
     for name, value in attributes.items():
@@ -109,7 +109,7 @@ def decoded(attributes: Mapping[str, bytes]) -> Notes:
     return notes
 
 
-def records(
+def build_records(
     root: SnapshotRoot, snapshots: Iterable[Snapshot], notes: Mapping[int, Notes]
 ) -> tuple[SnapshotRecord, ...]:
     """Return a record for every snapshot, and for every recorded snapshot that no longer exists."""
@@ -136,7 +136,7 @@ def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: st
         id=gone_as or snapshot.name,
         destination=root.path,
         what=(root.path,),
-        taken_at=_moment(notes.get(OF, {}).get("taken_at")) or snapshot.taken_at,
+        taken_at=_parse_time(notes.get(OF, {}).get("taken_at")) or snapshot.taken_at,
         sequence=snapshot.id if snapshot.numbered else None,
         status="failed" if gone_as else "unknown" if unreadable else "complete",
         size_bytes=made.get("size_bytes"),
@@ -148,17 +148,17 @@ def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: st
         # A deleted snapshot cannot be held.
         hold=None if gone_as else notes.get(HOLD, {}).get("reason"),
         needed=None if gone_as else notes.get(NEEDED, {}).get("why"),
-        proved_at=_moment(proved.get("at")),
+        proved_at=_parse_time(proved.get("at")),
         proof=proved.get("how"),
         failed_drill=failed.get("error"),
-        failed_drill_at=_moment(failed.get("at")),
+        failed_drill_at=_parse_time(failed.get("at")),
         proved_limits=restore_test_limits(proved),
         failed_limits=restore_test_limits(failed),
         released=tuple(notes.get(RELEASED, {}).get("released", "").split()),
     )
 
 
-def _moment(text: Any) -> datetime | None:
+def _parse_time(text: Any) -> datetime | None:
     try:
         return datetime.fromisoformat(text)
     except (TypeError, ValueError):

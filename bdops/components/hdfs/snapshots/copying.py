@@ -17,7 +17,7 @@ from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
-from bdops.components.hdfs.snapshots.hadoop_command import CALL_S, copy_argv, for_quota, for_ticket
+from bdops.components.hdfs.snapshots.hadoop_command import CALL_S, copy_argv, quota_hint, ticket_hint
 from bdops.components.hdfs.snapshots.metadata import supports_acls
 from bdops.components.hdfs.snapshots.parents import (
     copy_parent_quotas,
@@ -52,10 +52,10 @@ from bdops.transport.hadoop.rpc import RemoteError
 from bdops.transport.ssh.pool import CommandTimeout, SshPool
 
 COPY, COMPARE, PUBLISH = "restore-copy", "restore-compare", "restore-publish"
-ACTS = (COPY, COMPARE, PUBLISH)
+ACTIONS = (COPY, COMPARE, PUBLISH)
 CANCEL_S = 20.0
-LOOK_EVERY_S = 2.0
-SILENCE_S = 120.0
+POLL_INTERVAL_S = 2.0
+UNREACHABLE_LIMIT_S = 120.0
 """If the host does not respond for this long, the job pauses. The copy continues."""
 BATCH_ITEMS = 200
 BATCH_BYTES = 48 << 10
@@ -77,7 +77,7 @@ class Item:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Copy(DatedArgs):
+class CopyArgs(DatedArgs):
     """The stored arguments of a step: `program` on `host` copies `items` to `stage`, from where they move to `folder`.
 
     `checksums` is the number of files whose checksums are compared, or None for all. `made` is the topmost directory
@@ -116,7 +116,7 @@ class Batch:
     items: tuple[Item, ...]
 
 
-def batches(items: Iterable[tuple[str, Item]]) -> list[Batch]:
+def plan_batches(items: Iterable[tuple[str, Item]]) -> list[Batch]:
     """Group items by directory into as few commands as the length limits allow."""
     grouped: dict[str, list[list[Item]]] = {}
     for folder, item in items:
@@ -128,7 +128,7 @@ def batches(items: Iterable[tuple[str, Item]]) -> list[Batch]:
     return [Batch(folder=folder, items=tuple(group)) for folder, groups in grouped.items() for group in groups if group]
 
 
-def stage_of(folder: str, stamp: str, number: int) -> str:
+def staging_path(folder: str, stamp: str, number: int) -> str:
     """Return the staging directory of a batch."""
     return f"{folder.rstrip('/')}/bdops-restoring-{stamp}-{number}"
 
@@ -151,7 +151,7 @@ def copy_targets(
         first = batch.items[0]
         what = f"{first.source} -> {batch.folder.rstrip('/')}/{first.name}"
         more = f" and {len(batch.items) - 1} more" if len(batch.items) > 1 else ""
-        args = Copy(
+        args = CopyArgs(
             id=record.id,
             destination=record.destination,
             taken_at=record.taken_at.isoformat(),
@@ -160,7 +160,7 @@ def copy_targets(
             program=program,
             checksums=checksums,
             folder=batch.folder,
-            stage=stage_of(batch.folder, stamp, number),
+            stage=staging_path(batch.folder, stamp, number),
             items=batch.items,
             size_bytes=size,
             made=top,
@@ -170,7 +170,7 @@ def copy_targets(
         targets.append(
             Target(
                 name=f"{record.id} {number}" if len(planned) > 1 else record.id,
-                acts=ACTS,
+                acts=ACTIONS,
                 rank=number,
                 role="backup",
                 note=f"{what}{more}, {format_size(size)}, with {program} on {host}",
@@ -181,14 +181,14 @@ def copy_targets(
 
 
 @dataclass(frozen=True, slots=True)
-class Copying:
+class RestoreStep:
     """The actions of one restore step."""
 
     service: Nameservice
     web: WebFiles
     pool: SshPool
     deployment: Deployment
-    args: Copy
+    args: CopyArgs
     require_planned: Callable[[DatedArgs], None]
 
     @property
@@ -226,8 +226,8 @@ class Copying:
             forget_detached(self.pool, host, run_name, timeout_s=CALL_S)
             self.service.on_active(lambda n: self._make_stage(n, context))
             start_detached(self.pool, host, run_name, self._argv(), timeout_s=CALL_S)
-        while (state := self._followed(host, run_name, context)).state == "running":
-            context.waiting(f"the copy on {host.name}: {self._how_far()}")
+        while (state := self._poll(host, run_name, context)).state == "running":
+            context.waiting(f"the copy on {host.name}: {self._describe_progress()}")
             context.wait(0)
         if state.state == "ended" and state.exit_status == 0:
             return
@@ -237,23 +237,23 @@ class Copying:
         raise OperationFailed(
             f"{self.args.program} {ended}: {' | '.join(lines[-3:]) or 'no output'}",
             where=host.name,
-            hint=for_quota(lines, self.args.folder)
-            or for_ticket(lines, host.name, self.args.program)
+            hint=quota_hint(lines, self.args.folder)
+            or ticket_hint(lines, host.name, self.args.program)
             or "Copy again with `bdops jobs resume`. `bdops jobs abort` removes the partial copy.",
             code="RESTORE_COPY_FAILED",
         )
 
-    def _followed(self, host: Host, run_name: str, context: ActionContext) -> DetachedState:
+    def _poll(self, host: Host, run_name: str, context: ActionContext) -> DetachedState:
         """Poll the program's state, tolerating a host that is briefly unreachable."""
-        deadline = time.monotonic() + SILENCE_S
+        deadline = time.monotonic() + UNREACHABLE_LIMIT_S
         while True:
             try:
-                return wait_detached(self.pool, host, run_name, timeout_s=LOOK_EVERY_S)
+                return wait_detached(self.pool, host, run_name, timeout_s=POLL_INTERVAL_S)
             except (Unreachable, CommandTimeout) as e:
                 if time.monotonic() > deadline:
                     raise
                 context.waiting(f"{host.name} to respond: {e.message}")
-                context.wait(LOOK_EVERY_S)
+                context.wait(POLL_INTERVAL_S)
 
     def _make_stage(self, namenode: NameNode, context: ActionContext) -> None:
         args = self.args
@@ -277,9 +277,9 @@ class Copying:
             acls=self.service.on_active(supports_acls),
         )
 
-    def _how_far(self) -> str:
+    def _describe_progress(self) -> str:
         try:
-            staged = self.service.on_active(lambda n: calls.summary_of(n, self.args.stage))
+            staged = self.service.on_active(lambda n: calls.content_summary(n, self.args.stage))
         except BdopsError as e:
             return f"{e.message}: {e.hint}" if e.hint else e.message
         return f"{format_size(staged.size_bytes)} of {format_size(self.args.size_bytes)}"
@@ -324,7 +324,7 @@ class Copying:
             self._copy(context)
 
     def _is_published(self, namenode: NameNode, item: Item) -> bool:
-        live = calls.entry_of(namenode, self.args.target(item))
+        live = calls.get_entry(namenode, self.args.target(item))
         return live is not None and live.signature != item.replaces and not namenode.exists(self.args.staged(item))
 
     def _publish(self, context: ActionContext) -> None:
@@ -366,7 +366,7 @@ class Copying:
         """Refuse to replace a file that has changed during the copy, because a rename bypasses the trash."""
         if item.overwrite:
             self.service.on_active(lambda n: require_closed(n, target))
-        live = self.service.on_active(lambda n: calls.entry_of(n, target)) if item.replaces else None
+        live = self.service.on_active(lambda n: calls.get_entry(n, target)) if item.replaces else None
         if live and live.signature != item.replaces:
             raise OperationFailed(
                 f"{target} was written after the plan was made, so it is not replaced",
@@ -378,7 +378,7 @@ class Copying:
 
     def _require_saved(self, target: str, live: calls.Entry, snapshot: str) -> None:
         path = f"{calls.snapshot_path(self.args.destination, snapshot)}/{self.args.relative(target)}"
-        saved = self.service.on_active(lambda n: calls.entry_of(n, path))
+        saved = self.service.on_active(lambda n: calls.get_entry(n, path))
         if saved is None or saved.signature != live.signature:
             raise OperationFailed(
                 f"the snapshot {snapshot} does not have the current {target}, so the file is not replaced",

@@ -9,7 +9,7 @@ from itertools import pairwise
 from bdops.components.hdfs.client.blocks import Scanned, blocks_under
 from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.snapshots.diff import changes
+from bdops.components.hdfs.snapshots.diff import parse_changes
 from bdops.components.hdfs.state import BlockState
 from bdops.transport.hadoop.rpc import RemoteError
 
@@ -20,10 +20,10 @@ LOOKUPS = 200
 def all_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float = float("inf")) -> Iterator[BlockState]:
     """Yield the blocks of all files under a path, then those of files that exist only in snapshots."""
     yield from blocks_under(namenode, path, scanned)
-    yield from held_blocks(namenode, path, scanned, until)
+    yield from snapshot_only_blocks(namenode, path, scanned, until)
 
 
-def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -> Iterator[BlockState]:
+def snapshot_only_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -> Iterator[BlockState]:
     """Yield the blocks of deleted files under a path that a snapshot still holds.
 
     This follows the deletions from each snapshot to the next, so a file is seen once, in the last snapshot that has it.
@@ -48,11 +48,11 @@ def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -
 
 def _deleted(namenode: NameNode, root: str, inside: str) -> Iterator[str]:
     """Yield the snapshot paths of entries that the next snapshot, or the live directory, no longer has."""
-    snapshots = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id)
+    snapshots = sorted(calls.list_snapshots(namenode, root), key=lambda s: s.id)
     for older, newer in pairwise([*(s.name for s in snapshots), ""]):
         folder = calls.snapshot_path(root, older)
         try:
-            for change in changes(calls.diff_pages(namenode, root, older, newer)):
+            for change in parse_changes(calls.diff_pages(namenode, root, older, newer)):
                 if change.kind == "removed" and f"{change.path}/".startswith(inside):
                     yield f"{folder}/{change.path}"
         except RemoteError as e:
@@ -69,7 +69,7 @@ def _inside(path: str, root: str) -> str | None:
     return path.removeprefix(root) if path.startswith(root) else None
 
 
-def found_in_snapshots(namenode: NameNode, paths: list[str]) -> list[str]:
+def resolve_snapshot_paths(namenode: NameNode, paths: list[str]) -> list[str]:
     """Replace the path of each deleted file by its path in the newest snapshot that has it."""
     roots = [r.path for r in calls.snapshot_roots(namenode) if r.snapshots]
     left = LOOKUPS
@@ -78,7 +78,7 @@ def found_in_snapshots(namenode: NameNode, paths: list[str]) -> list[str]:
         root = max((r for r in roots if _inside(path, r)), key=len, default=None)
         candidates: list[str] = []
         if root is not None and left > 0 and not namenode.exists(path):
-            newest_first = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id, reverse=True)[:left]
+            newest_first = sorted(calls.list_snapshots(namenode, root), key=lambda s: s.id, reverse=True)[:left]
             file = (_inside(path, root) or "").rstrip("/")
             candidates = [f"{calls.snapshot_path(root, s.name)}/{file}" for s in newest_first]
             left -= len(candidates)

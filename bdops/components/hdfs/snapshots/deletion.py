@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-_MENDED: Mapping[tuple[int, ...], int] = {(2, 10): 1, (3, 2): 2, (3, 3): 1}
+_FIXED_IN: Mapping[tuple[int, ...], int] = {(2, 10): 1, (3, 2): 2, (3, 3): 1}
 """These are the first releases of their lines with HDFS-15313. All later lines have it."""
 _CDP_IN_ORDER = (7, 1, 5)
 """From this CDP version on (3.1.1.7.1.5), the NameNode itself deletes snapshots in order."""
 
 
-def why_oldest_alone(versions: Iterable[str]) -> str | None:
+def why_only_oldest(versions: Iterable[str]) -> str | None:
     """Explain why only the oldest snapshot may be deleted with these NameNode versions, or return None.
 
     Deleting a snapshot merges its record of moved directories into the next older one. Before HDFS-13101 that could
@@ -25,7 +25,7 @@ def why_oldest_alone(versions: Iterable[str]) -> str | None:
         )
     numbers, version = parsed[0]
     line, release = numbers[:2], numbers[2] if len(numbers) > 2 else 0
-    if numbers[3:6] >= _CDP_IN_ORDER or line >= (3, 4) or release >= _MENDED.get(line, 1 << 30):
+    if numbers[3:6] >= _CDP_IN_ORDER or line >= (3, 4) or release >= _FIXED_IN.get(line, 1 << 30):
         return None
     return f"an older snapshot stays, and Hadoop {version} may then delete live files, or damage its image (HDFS-15313)"
 

@@ -56,7 +56,7 @@ class Totals:
             self.unsized[change.kind] = self.unsized.get(change.kind, 0) + 1
 
 
-def changes(pages: Iterable[pb.SnapshotDiffReportListingProto]) -> Iterator[Change]:
+def parse_changes(pages: Iterable[pb.SnapshotDiffReportListingProto]) -> Iterator[Change]:
     """Convert the pages of a diff report to changes, in their order.
 
     A rename is reported twice: as a deletion with its target, and as a creation. An entry that was moved in from
@@ -92,7 +92,7 @@ class Sizes:
     older: str
     newer: str
     page: Page
-    alone: Callable[[str], Entry | None]
+    single_entry: Callable[[str], Entry | None]
     summary: Callable[[str], Summary | None]
     _pages: OrderedDict[str, tuple[bytes, bytes | None, dict[bytes, Entry]]] = field(default_factory=OrderedDict)
 
@@ -130,16 +130,16 @@ class Sizes:
         while len(self._pages) > PAGES:
             self._pages.popitem(last=False)
         if name not in entries and last is not None and name > last:
-            return self.alone(path)
+            return self.single_entry(path)
         return entries.get(name)
 
 
-def sizes(namenode: NameNode, root: str, older: str, newer: str) -> Sizes:
+def size_lookup(namenode: NameNode, root: str, older: str, newer: str) -> Sizes:
     """Return size lookups on a NameNode. An empty `newer` means the live directory."""
 
     def summary(path: str) -> Summary | None:
         try:
-            return calls.summary_of(namenode, path)
+            return calls.content_summary(namenode, path)
         except RemoteError as e:
             if e.exception.endswith(calls.NO_SUCH_FILE):
                 return None
@@ -148,8 +148,8 @@ def sizes(namenode: NameNode, root: str, older: str, newer: str) -> Sizes:
     return Sizes(
         older=calls.snapshot_path(root, older),
         newer=calls.snapshot_path(root, newer) if newer else root.rstrip("/"),
-        alone=lambda path: calls.entry_of(namenode, path),
-        page=lambda folder, after: calls.page_after(namenode, folder, after),
+        single_entry=lambda path: calls.get_entry(namenode, path),
+        page=lambda folder, after: calls.list_page(namenode, folder, after),
         summary=summary,
     )
 
@@ -160,14 +160,14 @@ def snapshot_changes(service: Nameservice, root: str, older: str, newer: str, *,
     Raises RemoteError if a snapshot is deleted or a failover happens meanwhile.
     """
     namenode = service.namenodes[service.active()]
-    stream = changes(calls.diff_pages(namenode, root, older, newer))
-    return map(sizes(namenode, root, older, newer).add_size, stream) if sized else stream
+    stream = parse_changes(calls.diff_pages(namenode, root, older, newer))
+    return map(size_lookup(namenode, root, older, newer).add_size, stream) if sized else stream
 
 
 def removed_files(namenode: NameNode, root: str, older: str, newer: str) -> Counter[str]:
     """Count the files that were deleted between two snapshots, by the first component of their path."""
-    lookup, removed = sizes(namenode, root, older, newer), Counter[str]()
-    for change in changes(calls.diff_pages(namenode, root, older, newer)):
+    lookup, removed = size_lookup(namenode, root, older, newer), Counter[str]()
+    for change in parse_changes(calls.diff_pages(namenode, root, older, newer)):
         if change.kind == "removed":
             removed[change.path.partition("/")[0]] += lookup.add_size(change).files or 0
     return removed

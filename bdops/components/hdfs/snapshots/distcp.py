@@ -27,7 +27,7 @@ Checksums depend on the block size.
 """
 ON_TARGET = "   # on the target's cluster"
 CHECK_MANUALLY = "the target is not in the inventory; check it manually"
-LOOKED_AT = 5
+COMPARED_SNAPSHOTS = 5
 """This many of the target's newest snapshots are compared with its live directory."""
 
 
@@ -76,7 +76,7 @@ class CopyPlan:
         return False if False in answers else None if None in answers else True
 
 
-def deployment_of(clusters: Iterable[Cluster], target_uri: str) -> Deployment | None:
+def find_deployment(clusters: Iterable[Cluster], target_uri: str) -> Deployment | None:
     """Return the deployment that a URI refers to, or None. Raises UsageError unless it names a directory."""
     parts = urlsplit(target_uri)
     if parts.scheme not in ("hdfs", "webhdfs", "swebhdfs") or not parts.netloc or not parts.path.strip("/"):
@@ -107,15 +107,27 @@ def plan(
     at_source, at_target = ("--destination", urlsplit(source.uri).path), ("--destination", urlsplit(target_uri).path)
     steps = [
         command("bdops hdfs snapshot need", new.name, "--by", f"the next copy to {target_uri}", *at_source),
-        *(_saving(f"before-{new.name}", at_target) if older is None and not (target and target.empty) else ()),
+        *(
+            _safety_snapshot_steps(f"before-{new.name}", at_target)
+            if older is None and not (target and target.empty)
+            else ()
+        ),
         command("", *argv),
         command("bdops hdfs snapshot create --name", new.name, *at_target) + ON_TARGET,
     ]
     if older is not None:
         steps.append(command("bdops hdfs snapshot need", older, "--none", *at_source))
-    conditions = _incremental(source, target, target_uri, older, old, new) if older is not None else _whole(target)
+    conditions = (
+        _incremental_conditions(source, target, target_uri, older, old, new)
+        if older is not None
+        else _full_copy_conditions(target)
+    )
     return CopyPlan(
-        older=older, newer=new.name, command=argv, steps=tuple(steps), conditions=(*conditions, *_after(target, new))
+        older=older,
+        newer=new.name,
+        command=argv,
+        steps=tuple(steps),
+        conditions=(*conditions, *_next_copy_conditions(target, new)),
     )
 
 
@@ -128,7 +140,7 @@ def _select_newer(uri: str, by_age: Sequence[Snapshot], name: str | None) -> Sna
     return snapshot
 
 
-def _saving(name: str, destination: Sequence[str]) -> tuple[str, ...]:
+def _safety_snapshot_steps(name: str, destination: Sequence[str]) -> tuple[str, ...]:
     """A full copy overwrites the target's files, and deletes some with `-delete`.
 
     An incremental copy needs no such snapshot: it requires the target to equal the older one.
@@ -139,7 +151,7 @@ def _saving(name: str, destination: Sequence[str]) -> tuple[str, ...]:
     )
 
 
-def _incremental(
+def _incremental_conditions(
     source: Side, target: Side | None, target_uri: str, older: str, old: Snapshot | None, new: Snapshot
 ) -> tuple[Condition, ...]:
     in_order = old is not None and (old.taken_at, old.id) < (new.taken_at, new.id)
@@ -156,14 +168,14 @@ def _incremental(
     )
 
 
-def _whole(target: Side | None) -> tuple[Condition, ...]:
+def _full_copy_conditions(target: Side | None) -> tuple[Condition, ...]:
     if target is None:
         text = "no common snapshot is known, so everything is copied"
         return (Condition(text, None, "the target is not in the inventory; name a common snapshot with --from"),)
     return (Condition("both sides have no snapshot in common, so everything is copied", True),)
 
 
-def _after(target: Side | None, new: Snapshot) -> tuple[Condition, ...]:
+def _next_copy_conditions(target: Side | None, new: Snapshot) -> tuple[Condition, ...]:
     """Return the conditions for the next incremental copy."""
     if target is None:
         return (Condition("the target is snapshottable", None, CHECK_MANUALLY),)
@@ -203,7 +215,7 @@ def report(copy_plan: CopyPlan) -> Report:
     )
 
 
-def side(service: Nameservice, uri: str, *, looked_at: int = 0) -> Side:
+def read_side(service: Nameservice, uri: str, *, compared: int = 0) -> Side:
     """Read a directory's snapshots, and compare the newest `looked_at` of them with the live directory."""
     path = urlsplit(uri).path.rstrip("/") or "/"
 
@@ -211,9 +223,9 @@ def side(service: Nameservice, uri: str, *, looked_at: int = 0) -> Side:
         acls, empty = supports_acls(namenode), next(namenode.listing(path), None) is None
         if path not in {r.path for r in calls.snapshot_roots(namenode)}:
             return Side(uri=uri, snapshots_allowed=False, acls=acls, empty=empty)
-        snapshots = calls.snapshots_of(namenode, path)
+        snapshots = calls.list_snapshots(namenode, path)
         changed = {}
-        for snapshot in sorted(snapshots, key=lambda s: (s.taken_at, s.id), reverse=True)[:looked_at]:
+        for snapshot in sorted(snapshots, key=lambda s: (s.taken_at, s.id), reverse=True)[:compared]:
             page = next(calls.diff_pages(namenode, path, snapshot.name, ""))
             changed[snapshot.name] = bool(page.modifiedEntries or page.createdEntries or page.deletedEntries)
         return Side(uri=uri, snapshots=snapshots, changed_since=changed, acls=acls, empty=empty)

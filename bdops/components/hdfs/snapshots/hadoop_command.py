@@ -31,7 +31,7 @@ def copy_argv(
     return ("env", f"HADOOP_USER_NAME={user}", program, *subcommand, *(f"hdfs://{nameservice}{path}" for path in paths))
 
 
-def for_quota(lines: Iterable[str], folder: str) -> str | None:
+def quota_hint(lines: Iterable[str], folder: str) -> str | None:
     """Return advice if the copy's output shows an exceeded quota.
 
     A started block counts in full, with all its replicas (HDFS Quotas Guide).
@@ -45,7 +45,7 @@ def for_quota(lines: Iterable[str], folder: str) -> str | None:
     )
 
 
-def for_ticket(lines: Iterable[str], host: str, program: str) -> str | None:
+def ticket_hint(lines: Iterable[str], host: str, program: str) -> str | None:
     """Return advice if the copy's output shows a missing Kerberos ticket."""
     if not any(mark in line for line in lines for mark in NO_TICKET):
         return None

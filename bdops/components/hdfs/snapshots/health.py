@@ -8,7 +8,7 @@ from dataclasses import replace
 from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.snapshots.catalogue import Catalogue, records
+from bdops.components.hdfs.snapshots.catalogue import Catalogue, build_records
 from bdops.components.hdfs.state import DirectorySnapshots, SnapshotsWanted
 from bdops.core.model import Deployment
 from bdops.errors import NotAuthorised
@@ -17,7 +17,7 @@ from bdops.snapshots.restore_tests import unresolved_failure
 from bdops.snapshots.status import SnapshotStatus, read_directory_status
 
 
-def policy_of(settings: Settings) -> SnapshotsWanted:
+def snapshot_policy(settings: Settings) -> SnapshotsWanted:
 
     return SnapshotsWanted(
         directories=settings.snapshot_dirs,
@@ -59,7 +59,7 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
 
 def _read(namenode: NameNode, settings: Settings, root: calls.SnapshotRoot) -> tuple[SnapshotRecord, ...]:
     notes = Catalogue(settings.snapshot_catalogue, root).read(namenode)
-    return records(root, calls.snapshots_of(namenode, root.path), notes)
+    return build_records(root, calls.list_snapshots(namenode, root.path), notes)
 
 
 def image_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatus:

@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 
 from bdops.components.hdfs.settings import SETTINGS
 from bdops.components.hdfs.snapshots import image_restore_test
-from bdops.components.hdfs.snapshots.restore_test import Patience
+from bdops.components.hdfs.snapshots.restore_test import WalkProgress
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
@@ -42,7 +42,7 @@ _NAME = re.compile(r"fsimage_(\d{19})")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Offer:
+class AvailableImage:
     """The newest image of one NameNode. `ahead_txns` transactions were written after its checkpoint."""
 
     instance: Instance
@@ -54,7 +54,7 @@ class Offer:
 
 
 @dataclass(frozen=True, slots=True)
-class ImageVault(FileRepository):
+class ImageRepository(FileRepository):
     """The images of one nameservice, in a directory on this machine."""
 
     @property
@@ -64,14 +64,14 @@ class ImageVault(FileRepository):
     def records(self) -> tuple[SnapshotRecord, ...]:
         return tuple(replace(r, destination=self.destination) for r in self.files.records())
 
-    def verify(self, record: SnapshotRecord, patience: Patience) -> str:
+    def verify(self, record: SnapshotRecord, patience: WalkProgress) -> str:
         """Read an image to its end, record the result, and describe it. Raises OperationFailed (BACKUP_DAMAGED)."""
         if not record.good:
             raise OperationFailed(f"{record.id}: {record.error}", where=self.destination, code="BACKUP_GONE")
         file = self.files.file_of(record)
         patience.waiting(f"{file} to be read")
         with self.files.noting(record):
-            ends = Ends()
+            ends = FileEnds()
             with self.files.opened(record) as source:
                 while part := source.read(CHUNK_BYTES):
                     ends.add(part)
@@ -81,15 +81,15 @@ class ImageVault(FileRepository):
     def act(self, step: Step, name: str) -> Action:
         actions: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
-            RESTORE_TEST: self.testing(Action(self._drill)),
+            RESTORE_TEST: self.testing(Action(self._restore_test)),
             COMPARE: self.testing(Action(self._compare)),
         }
         return actions.get(name) or FileRepository.act(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
-        self.files.create(step_arguments(step, CreateArgs), lambda requested: self._fetched(requested, context))
+        self.files.create(step_arguments(step, CreateArgs), lambda requested: self._download(requested, context))
 
-    def _drill(self, step: Step, context: ActionContext) -> None:
+    def _restore_test(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, TempServerArgs)
         record = self.files.existing(args.id)
         self.verify(record, context)
@@ -100,9 +100,9 @@ class ImageVault(FileRepository):
         record = self.files.existing(args.id)
         image_restore_test.compare(args, record, self.files.file_of(record), context)
 
-    def _fetched(self, requested: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
+    def _download(self, requested: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         """Download the newest image, falling back to the other NameNodes."""
-        images, problems = offers(self.deployment)
+        images, problems = available_images(self.deployment)
         if not images:
             raise Unreachable(f"no NameNode provides an image: {'; '.join(problems)}", where=self.deployment.name)
         for number, offer in enumerate(images, 1):
@@ -113,7 +113,7 @@ class ImageVault(FileRepository):
                 with connections.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as response:
                     md5 = response.expect().headers.get("X-MD5-Digest") or offer.md5
                     parts = at_minimum_rate(response.pieces(), grace_s=2 * TIMEOUT_S, where=server.where)
-                    watched = checked(parts, md5, offer.size_bytes, context.waiting)
+                    watched = verify_stream(parts, md5, offer.size_bytes, context.waiting)
                     size, sha256 = self.files.write_file(name, watched)
                 break
             except BdopsError as e:
@@ -142,7 +142,7 @@ class ImageVault(FileRepository):
         )
 
 
-def offers(deployment: Deployment) -> tuple[list[Offer], list[str]]:
+def available_images(deployment: Deployment) -> tuple[list[AvailableImage], list[str]]:
     """Return each NameNode's newest image, newest first, and the errors of the NameNodes that provided none."""
     images, problems = [], []
     for instance in deployment.instances:
@@ -152,13 +152,13 @@ def offers(deployment: Deployment) -> tuple[list[Offer], list[str]]:
             with connections.web(instance, timeout_s=TIMEOUT_S) as server:
                 bean, _ = server.bean(FSNAMESYSTEM)
                 with server.stream(LATEST) as response:
-                    images.append(offer_of(instance, response.expect().headers, bean))
+                    images.append(parse_image_headers(instance, response.expect().headers, bean))
         except BdopsError as e:
             problems.append(f"{instance.name}: {e.message}")
     return sorted(images, key=lambda o: (-o.txid, o.ahead_txns is None, o.instance.name)), problems
 
 
-def offer_of(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, object]) -> Offer:
+def parse_image_headers(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, object]) -> AvailableImage:
     """Parse a NameNode's description of its image. Raises Unreachable if the headers are missing."""
     name = _NAME.search(headers.get("X-Image-Edits-Name") or "")
     md5 = headers.get("X-MD5-Digest")
@@ -167,7 +167,7 @@ def offer_of(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, 
     txid, length = int(name[1]), headers.get("Content-Length")
     written = bean.get("LastWrittenTransactionId")
     checkpoint_ms = bean.get("LastCheckpointTime")
-    return Offer(
+    return AvailableImage(
         instance=instance,
         txid=txid,
         md5=md5,
@@ -177,12 +177,12 @@ def offer_of(instance: Instance, headers: Mapping[str, str], bean: Mapping[str, 
     )
 
 
-def checked(
+def verify_stream(
     parts: Iterable[bytes], md5: str, size_bytes: int | None, on_progress: Callable[[str], None]
 ) -> Iterator[bytes]:
     """Pass an image's bytes through, and raise OperationFailed at the end if their MD5 or format is wrong."""
     digest = hashlib.md5(usedforsecurity=False)
-    ends = Ends()
+    ends = FileEnds()
     for part in parts:
         digest.update(part)
         ends.add(part)
@@ -200,7 +200,7 @@ def checked(
 
 
 @dataclass(slots=True)
-class Ends:
+class FileEnds:
     """The first and last bytes of a file that arrives in parts."""
 
     first: bytes = b""

@@ -123,7 +123,7 @@ def start(args: TempServerArgs, record: SnapshotRecord, file: Path, user: str, c
     folder = Path(args.folder)
     if not temp_server.processes(folder):
         temp_server.remove(folder)
-        temp_server.launch(folder, _prepared(args, folder, record, file, user))
+        temp_server.launch(folder, _prepare(args, folder, record, file, user))
     temp_server.wait_until_serving(
         folder,
         lambda: serves(folder),
@@ -148,7 +148,7 @@ def serves(folder: Path) -> bool:
         namenode.close()
 
 
-def _prepared(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: Path, user: str) -> list[str]:
+def _prepare(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: Path, user: str) -> list[str]:
     """Create the NameNode's directory and configuration, and return its command line."""
     server = Server(rpc_port=temp_server.free_port(), http_port=temp_server.free_port(), user=user)
     heap_mb = SMALLEST_HEAP_MB + HEAP_PER_BYTE * (record.size_bytes or 0) // 2**20
@@ -259,7 +259,7 @@ def compare(args: TempServerArgs, record: SnapshotRecord, file: Path, context: A
         )
     namenode = server.namenode()
     try:
-        summary = calls.summary_of(namenode, "/")
+        summary = calls.content_summary(namenode, "/")
     finally:
         namenode.close()
     context.say(

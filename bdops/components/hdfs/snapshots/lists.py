@@ -28,7 +28,7 @@ _CHANGES = (
 _TOTALS = (Column("kind", "change"), Column("changes"), Column("size_bytes", "size", "bytes"), Column("unsized"))
 
 
-def difference(changes: Iterable[Change], *, listed: bool = True) -> Report:
+def diff_report(changes: Iterable[Change], *, listed: bool = True) -> Report:
     """List the changes, unless `listed` is false, and then their totals by kind."""
     totals = Totals()
 
@@ -58,7 +58,7 @@ def difference(changes: Iterable[Change], *, listed: bool = True) -> Report:
     return Report(tables=tuple(tables))
 
 
-def directories(roots: Iterable[SnapshotRoot]) -> Report:
+def directories_report(roots: Iterable[SnapshotRoot]) -> Report:
     """List the snapshottable directories."""
     rows = [
         {"directory": r.path, "snapshots": r.snapshots, "limit": r.limit, "used": r.snapshots / max(1, r.limit)}
@@ -70,7 +70,7 @@ def directories(roots: Iterable[SnapshotRoot]) -> Report:
     )
 
 
-def not_restored(plan: RestorePlan, snapshot: str) -> Report:
+def not_restored_report(plan: RestorePlan, snapshot: str) -> Report:
     """Explain why nothing was restored: nothing is missing, or the commands must be run manually."""
     if plan.no_host is None:
         return Report(summary="nothing is missing", facts={"differ": plan.differing})

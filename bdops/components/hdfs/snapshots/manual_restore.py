@@ -8,7 +8,7 @@ from posixpath import basename, join
 
 from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.settings import Settings
-from bdops.components.hdfs.snapshots.copying import Batch, stage_of
+from bdops.components.hdfs.snapshots.copying import Batch, staging_path
 from bdops.components.hdfs.snapshots.hadoop_command import copy_argv
 from bdops.components.hdfs.snapshots.metadata import Metadata, read_metadata, supports_acls
 from bdops.components.hdfs.snapshots.parents import missing_parents
@@ -28,7 +28,7 @@ class ManualRestore:
         """Yield the commands that copy each batch into a staging directory, and then move it into place."""
         settings, acls = self.settings, supports_acls(namenode)
         for number, (batch, size) in enumerate(zip(batches, sizes, strict=True), 1):
-            sources, stage = [item.source for item in batch.items], stage_of(batch.folder, self.stamp, number)
+            sources, stage = [item.source for item in batch.items], staging_path(batch.folder, self.stamp, number)
             for path, counterpart in missing_parents(namenode, batch.folder, sources[0], self.snapshot_root):
                 yield from self._create(path, read_metadata(namenode, counterpart), acls=acls)
             yield self._fs("-mkdir", paths=[stage])

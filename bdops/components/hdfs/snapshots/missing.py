@@ -29,7 +29,7 @@ class Missing:
     wanted: dict[str, Entry] = field(default_factory=dict)
 
 
-def missing(snapshot: Entries, live: Entries, wanted: frozenset[str] = frozenset()) -> Missing:
+def find_missing(snapshot: Entries, live: Entries, wanted: frozenset[str] = frozenset()) -> Missing:
     """Find what the snapshot has and the live directory lacks.
 
     `wanted` are relative paths of files to return even if a different live file exists. Raises UsageError when too much
@@ -39,7 +39,7 @@ def missing(snapshot: Entries, live: Entries, wanted: frozenset[str] = frozenset
     folders = [""]
     while folders:
         folder = folders.pop()
-        for name, saved, current in _both(snapshot(folder), live(folder)):
+        for name, saved, current in _pair_entries(snapshot(folder), live(folder)):
             path = f"{folder}/{name.decode('utf-8', 'replace')}".lstrip("/")
             if current is None:
                 result.lost.append((path, saved))
@@ -66,7 +66,7 @@ def is_same(snapshot: Entry, live: Entry) -> bool:
     return (snapshot.kind, snapshot.size_bytes, snapshot.modified_ms) == (live.kind, live.size_bytes, live.modified_ms)
 
 
-def _both(
+def _pair_entries(
     snapshot: Iterator[tuple[bytes, Entry]], live: Iterator[tuple[bytes, Entry]]
 ) -> Iterator[tuple[bytes, Entry, Entry | None]]:
     """Pair each snapshot entry with the live entry of the same name."""

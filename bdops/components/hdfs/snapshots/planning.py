@@ -10,14 +10,14 @@ from functools import partial
 from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls, trash_root
 from bdops.components.hdfs.snapshots.calls import Entry, snapshot_path
-from bdops.components.hdfs.snapshots.copying import Item, batches, copy_targets
+from bdops.components.hdfs.snapshots.copying import Item, copy_targets, plan_batches
 from bdops.components.hdfs.snapshots.diff import Change, snapshot_changes
 from bdops.components.hdfs.snapshots.hadoop_command import find_host
-from bdops.components.hdfs.snapshots.image import ImageVault
+from bdops.components.hdfs.snapshots.image import ImageRepository
 from bdops.components.hdfs.snapshots.manual_restore import ManualRestore
-from bdops.components.hdfs.snapshots.missing import is_same, missing
-from bdops.components.hdfs.snapshots.repository import HdfsVault
-from bdops.components.hdfs.snapshots.restore_test import UNHURRIED, FileDrill
+from bdops.components.hdfs.snapshots.missing import find_missing, is_same
+from bdops.components.hdfs.snapshots.repository import HdfsRepository
+from bdops.components.hdfs.snapshots.restore_test import NO_PROGRESS, RestoreTestArgs
 from bdops.components.hdfs.snapshots.verify import compare_paths, require_closed
 from bdops.core.model import Deployment
 from bdops.core.plan import Target
@@ -37,22 +37,22 @@ ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-renam
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfDirectory:
+class DirectoryArgs:
     """The stored arguments of a step that allows or disallows snapshots of `destination`."""
 
     destination: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Renaming(SnapshotArgs):
+class RenameArgs(SnapshotArgs):
     """The stored arguments of a step that renames a snapshot."""
 
     to: str
 
 
-def of_directory(repository: Repository) -> HdfsVault:
+def require_directory_snapshots(repository: Repository) -> HdfsRepository:
     """Return the repository if it holds directory snapshots. Raises UsageError for images."""
-    if not isinstance(repository, HdfsVault):
+    if not isinstance(repository, HdfsRepository):
         raise UsageError(
             f"{repository.destination} holds NameNode images, not directory snapshots",
             hint="Name an HDFS directory with --destination DIR.",
@@ -60,14 +60,14 @@ def of_directory(repository: Repository) -> HdfsVault:
     return repository
 
 
-def checked_name(name: str) -> str:
+def validate_snapshot_name(name: str) -> str:
     """Return the name if HDFS accepts it for a snapshot. Raises UsageError otherwise."""
     if not name or "/" in name or ":" in name or name in (".", "..", ".snapshot"):
         raise UsageError(f"{name!r} is not a valid snapshot name; it must not contain / or :")
     return name
 
 
-def checked_directory(directory: str) -> str:
+def validate_directory(directory: str) -> str:
     """Return the normalized path. Raises UsageError unless it is absolute."""
     if not directory.startswith("/"):
         raise UsageError(f"{directory} is not an absolute HDFS path", hint=f"Use /{directory}.")
@@ -76,35 +76,35 @@ def checked_directory(directory: str) -> str:
 
 def change_directory(repository: Repository, action: str) -> Proposal:
     """Plan to allow or disallow snapshots of a directory. Raises Refused if it does not exist."""
-    directory = of_directory(repository)
-    entry = directory.service.on_active(lambda n: calls.entry_of(n, directory.destination))
+    directory = require_directory_snapshots(repository)
+    entry = directory.service.on_active(lambda n: calls.get_entry(n, directory.destination))
     if entry is None or entry.kind != "dir":
         raise Refused(f"there is no directory {directory.destination} in HDFS", code="HDFS_NO_SUCH_PATH")
     if action == DISALLOW:
         directory.service.on_active(lambda n: trash_root.require_empty(n, directory.destination))
     note = "becomes snapshottable" if action == ALLOW else "is no longer snapshottable"
-    args = as_json(OfDirectory(destination=directory.destination))
+    args = as_json(DirectoryArgs(destination=directory.destination))
     return Proposal((Target(name=directory.destination, acts=(action,), role="backup", note=note, args=args),))
 
 
-def renaming(repository: Repository, snapshot: str, to: str) -> Proposal:
+def plan_rename(repository: Repository, snapshot: str, to: str) -> Proposal:
     """Plan to rename a snapshot. Raises Refused if the new name is in use."""
-    known = of_directory(repository).records()
+    known = require_directory_snapshots(repository).records()
     record = find_good(known, snapshot)
     require_new(known, to)
-    args = as_json(Renaming(id=record.id, to=checked_name(to), destination=repository.destination))
+    args = as_json(RenameArgs(id=record.id, to=validate_snapshot_name(to), destination=repository.destination))
     return Proposal((Target(name=record.id, acts=(RENAME,), role="backup", note=f"-> {to}", args=args),))
 
 
-def needing(repository: Repository, snapshot: str, by: str | None) -> Proposal:
+def plan_need(repository: Repository, snapshot: str, by: str | None) -> Proposal:
     """Plan to mark a snapshot as needed, or to remove the mark if `by` is None."""
-    record = find_record(of_directory(repository).records(), snapshot)
+    record = find_record(require_directory_snapshots(repository).records(), snapshot)
     mark = {"kind": "needed", **({"why": by} if by else {})}
     return Proposal((mark_target(record, mark, f"needed: {by}" if by else "no longer needed"),))
 
 
-def drill(
-    repository: HdfsVault | ImageVault,
+def plan_restore_test(
+    repository: HdfsRepository | ImageRepository,
     snapshot: str | None,
     at: datetime,
     *,
@@ -114,13 +114,13 @@ def drill(
 ) -> Proposal:
     """Plan a restore test: sample files for a directory snapshot, or a temporary NameNode (`server`) for an image."""
     record = find_good(repository.records(), snapshot)
-    if isinstance(repository, ImageVault):
+    if isinstance(repository, ImageRepository):
         note = "a temporary NameNode loads it, and is removed"
         return Proposal((restore_test_target(record, server(record), note, at, "loaded by a NameNode"),))
     stamp = f"{at:%Y%m%d%H%M%S}-{record.state['snapshot_id']}"
     folder = f"{repository.notes_path}/drills/{stamp}"
     seed = str(record.state["snapshot_id"])  # A repeated test reads the files that failed.
-    args = FileDrill(
+    args = RestoreTestArgs(
         id=record.id, destination=record.destination, files=files, size_bytes=size_bytes, seed=seed, folder=folder
     )
     reads_all = record.state.get("files", files + 1) <= files and (record.size_bytes or 0) <= size_bytes
@@ -134,7 +134,7 @@ def changes_since(repository: Repository, older: str, newer: str | None, *, size
 
     Raises UsageError if they are reversed.
     """
-    directory = of_directory(repository)
+    directory = require_directory_snapshots(repository)
     usable = [r for r in directory.records() if r.good]
     first, second = find_record(usable, older), find_record(usable, newer) if newer else None
     if second and second.taken_at < first.taken_at:
@@ -147,18 +147,18 @@ def changes_since(repository: Repository, older: str, newer: str | None, *, size
     )
 
 
-def verified(repository: HdfsVault | ImageVault, snapshot: str | None) -> Report:
+def verify_snapshot(repository: HdfsRepository | ImageRepository, snapshot: str | None) -> Report:
     """Verify a snapshot. Raises OperationFailed if it is damaged, or if none is named and any other one is."""
     known = repository.records()
     record = find_record(known, snapshot)
-    summary = repository.verify(record, UNHURRIED)
+    summary = repository.verify(record, NO_PROGRESS)
     if snapshot is None and (bad := [r for r in known if not r.good]):
         raise OperationFailed("; ".join(f"{r.id}: {r.error}" for r in bad), where=repository.destination)
     return Report(facts={"snapshot": record.id}, summary=summary)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wish:
+class RestoreRequest:
     """A request to restore the path `inside` a snapshot ("" for everything).
 
     The target is `to`, or by default a directory beside the original. With `in_place`, only missing paths and the files
@@ -178,7 +178,7 @@ class Wish:
         if self.to and not self.to.startswith("/"):
             raise UsageError(f"--to {self.to}: not an absolute HDFS path", hint=command("--to", f"/{self.to}"))
 
-    def find(self, repository: HdfsVault, snapshot: str | None) -> SnapshotRecord:
+    def find(self, repository: HdfsRepository, snapshot: str | None) -> SnapshotRecord:
         """Return the named snapshot, or else the newest good one that has the path. Raises UsageError."""
         return find_good(
             repository.records(), snapshot, having=self.inside or None, has=lambda r: repository.has(r, self.inside)
@@ -192,7 +192,9 @@ class Wish:
         return (self.to or f"{root}-restored/{record.id}/{self.inside}").rstrip("/")
 
 
-def compared(repository: HdfsVault, record: SnapshotRecord, inside: str, target: str, files: int | None) -> Report:
+def compare_restored(
+    repository: HdfsRepository, record: SnapshotRecord, inside: str, target: str, files: int | None
+) -> Report:
     """Compare a snapshot path with `target`: all lengths and metadata, and the checksums of `files` files (None for
     all).
 
@@ -200,11 +202,11 @@ def compared(repository: HdfsVault, record: SnapshotRecord, inside: str, target:
     """
     source = f"{snapshot_path(repository.destination, record.id)}/{inside}".rstrip("/")
     service = repository.service
-    if service.on_active(lambda n: calls.entry_of(n, source)) is None:
+    if service.on_active(lambda n: calls.get_entry(n, source)) is None:
         raise UsageError(f"there is no {inside or '/'} in {record.id}", code="HDFS_NO_SUCH_PATH")
-    if service.on_active(lambda n: calls.entry_of(n, target)) is None:
+    if service.on_active(lambda n: calls.get_entry(n, target)) is None:
         raise OperationFailed(f"{target} does not exist, so nothing was restored there", code="HDFS_NO_SUCH_PATH")
-    comparison = compare_paths(service, repository.web, source, target, files=files, patience=UNHURRIED)
+    comparison = compare_paths(service, repository.web, source, target, files=files, patience=NO_PROGRESS)
     if comparison.different:
         raise OperationFailed(f"{comparison}: {'; '.join(comparison.named)}", where=target, code="RESTORE_DIFFERS")
     return Report(facts={"snapshot": record.id, "from": source, "to": target}, summary=str(comparison))
@@ -255,7 +257,7 @@ def plan_restore(
     deployment: Deployment,
     pool: SshPool,
     record: SnapshotRecord,
-    request: Wish,
+    request: RestoreRequest,
     request_info: RequestInfo,
     *,
     checksums: int | None,
@@ -264,7 +266,7 @@ def plan_restore(
     inside, target = request.inside, request.target(record)
     stamp = f"{request_info.at:%Y%m%d-%H%M%S}"
     source = f"{snapshot_path(record.destination, record.id)}/{inside}".rstrip("/")
-    entry = service.on_active(lambda n: calls.entry_of(n, source))
+    entry = service.on_active(lambda n: calls.get_entry(n, source))
     if entry is None:
         raise UsageError(f"there is no {inside or '/'} in {record.id}", code="HDFS_NO_SUCH_PATH")
     differing, left = 0, tuple[str, ...]()
@@ -277,10 +279,10 @@ def plan_restore(
             )
         pieces = [(_parent(target), Item(source=source, name=_name(target)), entry)]
     else:
-        pieces, differing, left = _in_place(service, source, target, entry, _below(request.overwrite, inside))
+        pieces, differing, left = _in_place(service, source, target, entry, _relative_paths(request.overwrite, inside))
     for path in (f"{folder.rstrip('/')}/{item.name}" for folder, item, _ in pieces if item.overwrite):
         service.on_active(partial(require_closed, path=path))
-    grouped = batches((folder, item) for folder, item, _ in pieces)
+    grouped = plan_batches((folder, item) for folder, item, _ in pieces)
     by_source = {item.source: e for _, item, e in pieces}
     sizes = [sum(_size(service, i.source, by_source[i.source]) for i in batch.items) for batch in grouped]
     host, program = find_host(deployment, pool)
@@ -298,7 +300,7 @@ def plan_restore(
         commands = service.on_active(lambda n: tuple(manual.commands(n, grouped, sizes)))
         return replace(plan, commands=commands, no_host=program)
     made = [service.on_active(lambda n, f=b.folder: _topmost_absent(n, f)) for b in grouped]  # type: ignore[misc]
-    saving = _saving(record, request_info) if any(item.overwrite for _, item, _ in pieces) else None
+    saving = _safety_snapshot(record, request_info) if any(item.overwrite for _, item, _ in pieces) else None
     targets = copy_targets(
         record,
         grouped,
@@ -315,7 +317,7 @@ def plan_restore(
     return replace(plan, targets=targets)
 
 
-def _saving(record: SnapshotRecord, request_info: RequestInfo) -> CreateArgs:
+def _safety_snapshot(record: SnapshotRecord, request_info: RequestInfo) -> CreateArgs:
     reason = pre_restore_reason(record.id)
     name = request_info.dated("before-restore")
     return CreateArgs(id=name, destination=record.destination, by=request_info.by, reason=reason, hold=reason)
@@ -329,7 +331,7 @@ def _in_place(
 ) -> tuple[list[Piece], int, tuple[str, ...]]:
     """Return the pieces to restore in place, the number of differing paths, and the names of those that are kept."""
     namenode = service.namenodes[service.active()]
-    live = calls.entry_of(namenode, target)
+    live = calls.get_entry(namenode, target)
     if live is None:
         return [(_parent(target), Item(source=source, name=_name(target)), entry)], 0, ()
     if entry.kind != "dir" or live.kind != "dir":
@@ -339,9 +341,9 @@ def _in_place(
             item = Item(source=source, name=_name(target), overwrite=True, replaces=live.signature)
             return [(_parent(target), item, entry)], 1, ()
         return [], 1, (target,)
-    comparison = missing(
-        lambda folder: calls.entries_of(namenode, f"{source}/{folder}".rstrip("/")),
-        lambda folder: calls.entries_of(namenode, f"{target}/{folder}".rstrip("/")),
+    comparison = find_missing(
+        lambda folder: calls.list_entries(namenode, f"{source}/{folder}".rstrip("/")),
+        lambda folder: calls.list_entries(namenode, f"{target}/{folder}".rstrip("/")),
         overwrite,
     )
     if unknown := overwrite - comparison.wanted.keys():
@@ -353,7 +355,7 @@ def _in_place(
     def piece(path: str, saved: Entry, *, over: bool) -> Piece:
         full = f"{target}/{path}"
         item = Item(source=f"{source}/{path}", name=_name(path))
-        if over and (old := calls.entry_of(namenode, full)):
+        if over and (old := calls.get_entry(namenode, full)):
             item = replace(item, overwrite=True, replaces=old.signature)
         return _parent(full), item, saved
 
@@ -362,7 +364,7 @@ def _in_place(
     return pieces, comparison.differing, tuple(comparison.named)
 
 
-def _below(paths: Collection[str], inside: str) -> frozenset[str]:
+def _relative_paths(paths: Collection[str], inside: str) -> frozenset[str]:
     """Make paths relative to `inside`. Raises UsageError for a path outside it."""
     below = set()
     for path in paths:
@@ -376,7 +378,7 @@ def _below(paths: Collection[str], inside: str) -> frozenset[str]:
 def _size(service: Nameservice, path: str, entry: Entry) -> int:
     if entry.kind == "file":
         return entry.size_bytes
-    return service.on_active(lambda n: calls.summary_of(n, path)).size_bytes
+    return service.on_active(lambda n: calls.content_summary(n, path)).size_bytes
 
 
 def _topmost_absent(namenode: NameNode, folder: str) -> str | None:

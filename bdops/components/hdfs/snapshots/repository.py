@@ -13,10 +13,17 @@ from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hdfs.snapshots.catalogue import CONTENTS, MADE, REFILLED, Catalogue, Notes, records
-from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
+from bdops.components.hdfs.snapshots.catalogue import CONTENTS, MADE, REFILLED, Catalogue, Notes, build_records
+from bdops.components.hdfs.snapshots.deletion import why_only_oldest
 from bdops.components.hdfs.snapshots.diff import removed_files
-from bdops.components.hdfs.snapshots.restore_test import UNHURRIED, Drill, FileDrill, Patience, Sample, look_at
+from bdops.components.hdfs.snapshots.restore_test import (
+    NO_PROGRESS,
+    RestoreTest,
+    RestoreTestArgs,
+    Sample,
+    WalkProgress,
+    check_snapshot_blocks,
+)
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.step_arguments import step_arguments
@@ -54,7 +61,7 @@ OPEN_FILES = 1000
 
 
 @dataclass
-class HdfsVault:
+class HdfsRepository:
     """The snapshots of the directory `destination`. `notes_path` is the HDFS directory of the catalogue."""
 
     destination: str
@@ -93,7 +100,7 @@ class HdfsVault:
         if files is None:
             path = calls.snapshot_path(self.destination, record.id)
             try:
-                summary = self.service.on_active(lambda n: calls.summary_of(n, path))
+                summary = self.service.on_active(lambda n: calls.content_summary(n, path))
                 files, size, children = summary.files, summary.size_bytes, self._directories(path)
             except BdopsError as e:
                 return Measurements(error=f"its files cannot be counted: {e.message}")
@@ -124,7 +131,7 @@ class HdfsVault:
             names = [entry.name for entry in entries if entry.kind == "dir"]
             if len(entries) > MAX_ENTRIES or len(json.dumps(dict.fromkeys(names, 10**9))) > MAX_NOTE_BYTES:
                 return None
-            return {name: calls.summary_of(namenode, f"{path}/{name}").files for name in names}
+            return {name: calls.content_summary(namenode, f"{path}/{name}").files for name in names}
 
         return self.service.on_active(count)
 
@@ -134,7 +141,7 @@ class HdfsVault:
         if self.service.on_active(lambda n: n.exists(path) and next(n.corrupt_files(), None) is None):
             return
         try:
-            self.verify(record, UNHURRIED)
+            self.verify(record, NO_PROGRESS)
         except OperationFailed as e:
             if e.code != "SNAPSHOT_UNREADABLE":
                 raise
@@ -151,7 +158,7 @@ class HdfsVault:
         self.service.on_active(lambda n: self._catalogue(root).mark(n, snapshot, mark))
 
     def deletion_order_constraint(self) -> str | None:
-        return why_oldest_alone(self.web.versions())
+        return why_only_oldest(self.web.versions())
 
     def has(self, record: SnapshotRecord, inside: str) -> bool:
         """Return whether the snapshot contains the path."""
@@ -161,16 +168,16 @@ class HdfsVault:
     def _records(self, root: SnapshotRoot) -> tuple[SnapshotRecord, ...]:
         def read(namenode: NameNode) -> tuple[SnapshotRecord, ...]:
             notes = self._catalogue(root).read(namenode)
-            return records(root, calls.snapshots_of(namenode, root.path), notes)
+            return build_records(root, calls.list_snapshots(namenode, root.path), notes)
 
         return self.service.on_active(read)
 
-    def verify(self, record: SnapshotRecord, patience: Patience) -> str:
+    def verify(self, record: SnapshotRecord, patience: WalkProgress) -> str:
         """Check the blocks of every file, and describe the result. Raises OperationFailed if one is missing."""
         if not record.good:
             raise OperationFailed(f"{record.id}: {record.error}", where=self.destination, code="BACKUP_GONE")
         path = calls.snapshot_path(self.destination, record.id)
-        return str(look_at(self.service, path, Sample("", 0, 0), patience))
+        return str(check_snapshot_blocks(self.service, path, Sample("", 0, 0), patience))
 
     def act(self, step: Step, name: str) -> Action:
         """Return the named action.
@@ -183,12 +190,16 @@ class HdfsVault:
             MARK: snapshot_action(
                 self._mark, lambda s: mark_progress(self._record(s), step_arguments(s, MarkArgs).mark)
             ),
-            RESTORE_TEST: recording_failures(Action(lambda s, c: self._drill(s).restore(c)), self.mark, self._clean_up),
-            COMPARE: recording_failures(Action(lambda s, c: self._drill(s).compare(c)), self.mark, self._clean_up),
+            RESTORE_TEST: recording_failures(
+                Action(lambda s, c: self._restore_test(s).restore(c)), self.mark, self._clean_up
+            ),
+            COMPARE: recording_failures(
+                Action(lambda s, c: self._restore_test(s).compare(c)), self.mark, self._clean_up
+            ),
             CLEAN_UP: snapshot_action(
                 self._clean_up,
-                lambda s: self._drill(s).cleaned_up(),
-                lambda s: self._drill(s).clean_up(),
+                lambda s: self._restore_test(s).cleaned_up(),
+                lambda s: self._restore_test(s).clean_up(),
             ),
         }
         return actions[name]
@@ -208,11 +219,11 @@ class HdfsVault:
     def _deleted(self, step: Step) -> Progress:
         return DONE if self._record(step) is None else pending("the snapshot to be deleted")
 
-    def _drill(self, step: Step) -> Drill:
-        return Drill(self.service, self.web, step_arguments(step, FileDrill))
+    def _restore_test(self, step: Step) -> RestoreTest:
+        return RestoreTest(self.service, self.web, step_arguments(step, RestoreTestArgs))
 
     def _clean_up(self, step: Step, context: ActionContext) -> None:
-        self._drill(step).clean_up()
+        self._restore_test(step).clean_up()
 
     def _create(self, step: Step, context: ActionContext) -> None:
         """Create the snapshot, which is atomic, and then count and record its contents."""
@@ -245,7 +256,7 @@ class HdfsVault:
         if new.hold:
             self.mark(name, {"kind": "hold", "reason": new.hold})
         try:
-            summary = self.service.on_active(lambda n: calls.summary_of(n, path))
+            summary = self.service.on_active(lambda n: calls.content_summary(n, path))
             note |= {"size_bytes": summary.size_bytes, "files": summary.files}
             contents = {"directories": self._directories(path)}
             self.service.on_active(lambda n: catalogue.write(n, made, CONTENTS, contents))
@@ -305,7 +316,7 @@ class HdfsVault:
         self.require_planned(wanted)
         self.mark(wanted.id, wanted.mark)
 
-    def renamed(self, old: str, new: str) -> None:
+    def rename(self, old: str, new: str) -> None:
         """Rename a snapshot and its notes. A snapshot that is already renamed is left as it is."""
         root = self.root()
         if (before := self._find(root, old)) is not None:
@@ -319,7 +330,7 @@ class HdfsVault:
         self.service.on_active(lambda n: self._catalogue(root).name(n, snapshot))
 
     def _find(self, root: SnapshotRoot, name: str) -> Snapshot | None:
-        snapshots = self.service.on_active(lambda n: calls.snapshots_of(n, root.path))
+        snapshots = self.service.on_active(lambda n: calls.list_snapshots(n, root.path))
         return next((s for s in snapshots if s.name == name), None)
 
     def _catalogue(self, root: SnapshotRoot) -> Catalogue:

@@ -19,7 +19,7 @@ from bdops.components.hdfs.client.blocks import block_state, walk
 from bdops.components.hdfs.client.namenode import FileEntry, NameNode, Nameservice
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.snapshots.catalogue import PRIVATE, decoded
+from bdops.components.hdfs.snapshots.catalogue import PRIVATE, decode_notes
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
 from bdops.errors import OperationFailed
@@ -33,18 +33,18 @@ PAGE_FILES = 1000
 
 
 @dataclass
-class Looked:
+class BlockCheckResult:
     """The result of a walk through a snapshot."""
 
     files: int = 0
     size_bytes: int = 0
-    thin: int = 0
+    under_replicated: int = 0
     """This counts the under-replicated blocks."""
     unreadable: list[str] = field(default_factory=list)
     """These files have a missing block."""
 
     def __str__(self) -> str:
-        thin = f" ({plural(self.thin, 'block')} under-replicated)" if self.thin else ""
+        thin = f" ({plural(self.under_replicated, 'block')} under-replicated)" if self.under_replicated else ""
         return f"all blocks of {plural(self.files, 'file')}, {format_size(self.size_bytes)}, are present{thin}"
 
 
@@ -88,14 +88,14 @@ class Sample:
         return random.Random(self.seed).sample(self._chosen, len(self._chosen))
 
 
-class Patience(Protocol):
+class WalkProgress(Protocol):
     """The part of an action's context through which a walk reports progress and pauses."""
 
     def wait(self, seconds: float) -> None: ...
     def waiting(self, text: str) -> None: ...
 
 
-class _Unhurried:
+class _NoProgress:
     def wait(self, seconds: float) -> None:
         return None
 
@@ -103,16 +103,16 @@ class _Unhurried:
         return None
 
 
-UNHURRIED = _Unhurried()
+NO_PROGRESS = _NoProgress()
 """This is the context of a walk outside a job. It reports nothing."""
 
 
-def look_at(service: Nameservice, path: str, sample: Sample, patience: Patience) -> Looked:
+def check_snapshot_blocks(service: Nameservice, path: str, sample: Sample, patience: WalkProgress) -> BlockCheckResult:
     """Check all files of a snapshot. Raises OperationFailed if one has a missing block."""
     namenode = service.namenodes[service.active()]
-    if calls.entry_of(namenode, path) is None:
+    if calls.get_entry(namenode, path) is None:
         raise OperationFailed(f"{path} no longer exists", code="BACKUP_GONE")
-    result = look(path, walk(lambda f: namenode.listing(f, with_blocks=True), path), sample, patience)
+    result = check_files(path, walk(lambda f: namenode.listing(f, with_blocks=True), path), sample, patience)
     if result.unreadable:
         raise OperationFailed(
             f"{plural(len(result.unreadable), 'file')} of {result.files} can no longer be read: "
@@ -124,9 +124,11 @@ def look_at(service: Nameservice, path: str, sample: Sample, patience: Patience)
     return result
 
 
-def look(path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, context: Patience) -> Looked:
+def check_files(
+    path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, context: WalkProgress
+) -> BlockCheckResult:
     """Check the files under a path, and offer their relative paths to the sample."""
-    result = Looked()
+    result = BlockCheckResult()
     for full, entry in files:
         result.files += 1
         result.size_bytes += entry.length_bytes
@@ -137,7 +139,7 @@ def look(path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, cont
             result.unreadable.append(relative)
         else:
             sample.offer(relative, entry.length_bytes)
-            result.thin += sum(1 for s in states if s.under_replicated)
+            result.under_replicated += sum(1 for s in states if s.under_replicated)
         if result.files % PAGE_FILES == 0:
             context.waiting(f"the blocks of all files: {result.files:,} so far")
             context.wait(0)
@@ -145,7 +147,7 @@ def look(path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, cont
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FileDrill(SnapshotArgs):
+class RestoreTestArgs(SnapshotArgs):
     """The stored arguments of a restore test: up to `files` files and `size_bytes` bytes are copied to `folder`."""
 
     files: int
@@ -155,12 +157,12 @@ class FileDrill(SnapshotArgs):
 
 
 @dataclass(frozen=True, slots=True)
-class Drill:
+class RestoreTest:
     """The actions of one restore test."""
 
     service: Nameservice
     web: WebFiles
-    args: FileDrill
+    args: RestoreTestArgs
 
     @property
     def source(self) -> str:
@@ -173,7 +175,7 @@ class Drill:
     def restore(self, context: ActionContext) -> None:
         """Check all files, and copy the sample. Raises OperationFailed if a file is missing or unreadable."""
         sample = Sample(self.args.seed, self.args.files, self.args.size_bytes)
-        checked = look_at(self.service, self.source, sample, context)
+        checked = check_snapshot_blocks(self.service, self.source, sample, context)
         chosen = sample.chosen()
         context.say(str(checked))
         self.service.on_active(lambda n: calls.make_directory(n, self.folder, mode=PRIVATE))
@@ -187,7 +189,7 @@ class Drill:
         self.service.on_active(lambda n: calls.set_attribute(n, self.folder, SAMPLE, note))
 
     def _copy(self, target: str, path: str, size_bytes: int) -> None:
-        original = self.service.on_active(lambda n: calls.entry_of(n, f"{self.source}/{path}"))
+        original = self.service.on_active(lambda n: calls.get_entry(n, f"{self.source}/{path}"))
         if original is None:
             raise OperationFailed(f"{path} is gone from the snapshot", where=self.source, code="BACKUP_GONE")
         self.web.write(
@@ -206,7 +208,9 @@ class Drill:
         Raises OperationFailed if any differs.
         """
         copies = self.service.on_active(self._copies)
-        sample_note = decoded(self.service.on_active(lambda n: calls.attributes_of(n, self.folder))).get(SAMPLE, {})
+        sample_note = decode_notes(self.service.on_active(lambda n: calls.get_attributes(n, self.folder))).get(
+            SAMPLE, {}
+        )
         if sample_note.get("files") != len(copies):
             raise OperationFailed(
                 f"{len(copies)} copies exist, but {sample_note.get('files')} were made",
@@ -262,7 +266,7 @@ class Drill:
         """Return the name and the source path of each finished copy."""
         copies = []
         for entry in namenode.listing(self.folder):
-            note = decoded(calls.attributes_of(namenode, f"{self.folder}/{entry.name}")).get(COPY, {})
+            note = decode_notes(calls.get_attributes(namenode, f"{self.folder}/{entry.name}")).get(COPY, {})
             if "path" in note:
                 copies.append((entry.name, str(note["path"])))
         return copies
@@ -278,7 +282,7 @@ class Drill:
 
 def _unchanged(namenode: NameNode, in_snapshot: str, live: str) -> bool:
     """Return whether the live file is the same inode, with the same length and time, as in the snapshot."""
-    a, b = calls.entry_of(namenode, in_snapshot), calls.entry_of(namenode, live)
+    a, b = calls.get_entry(namenode, in_snapshot), calls.get_entry(namenode, live)
     return a is not None and b is not None and (a.inode, a.size_bytes, a.modified_ms) == (
         b.inode, b.size_bytes, b.modified_ms,
     )  # fmt: skip

@@ -10,11 +10,11 @@ from typing import Literal
 from bdops.components.hdfs.client.blocks import walk
 from bdops.components.hdfs.client.namenode import FileEntry, NameNode, Nameservice
 from bdops.components.hdfs.client.webhdfs import Checksum, WebFiles
-from bdops.components.hdfs.snapshots.calls import entry_of, make_directory
+from bdops.components.hdfs.snapshots.calls import get_entry, make_directory
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.metadata import copy_metadata, differences, read_metadata
 from bdops.components.hdfs.snapshots.policies import copy_ec_policy, copy_quotas, ec_policy_of
-from bdops.components.hdfs.snapshots.restore_test import Patience, Sample
+from bdops.components.hdfs.snapshots.restore_test import Sample, WalkProgress
 from bdops.core.shell import command
 from bdops.core.units import format_size, plural
 from bdops.errors import Refused
@@ -28,7 +28,7 @@ Files = Iterable[tuple[str, FileEntry]]
 
 
 @dataclass
-class Compared:
+class Comparison:
     """The result of a comparison. `different` counts the differing paths, and `named` describes the first ones."""
 
     files: int = 0
@@ -74,10 +74,10 @@ def compare(
     target_files: Files,
     sample: Sample | None,
     checksums: Callable[[str], tuple[Checksum | None, Checksum | None]],
-    context: Patience,
-) -> Compared:
+    context: WalkProgress,
+) -> Comparison:
     """Compare the names and lengths of all files, and the checksums of the sample (of all if it is None)."""
-    result = Compared()
+    result = Comparison()
 
     def compare_checksums(path: str) -> None:
         expected, actual = checksums(path)
@@ -112,8 +112,8 @@ def compare(
 
 
 def compare_paths(
-    service: Nameservice, web: WebFiles, source: str, target: str, *, files: int | None, patience: Patience
-) -> Compared:
+    service: Nameservice, web: WebFiles, source: str, target: str, *, files: int | None, patience: WalkProgress
+) -> Comparison:
     """Compare a snapshot path with its restored copy, including the checksums of `files` files (None for all)."""
     namenode = service.namenodes[service.active()]
 
@@ -136,7 +136,7 @@ def compare_paths(
     return result
 
 
-def restore_metadata(service: Nameservice, source: str, target: str, patience: Patience) -> None:
+def restore_metadata(service: Nameservice, source: str, target: str, patience: WalkProgress) -> None:
     """Give every copied file and directory the metadata that it has in the snapshot.
 
     Hadoop's programs leave inherited ACL entries on a copy, and give it the client's replication factor.
@@ -160,7 +160,7 @@ def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: st
         if problem := copy_ec_policy(namenode, source, directory):
             context.say(problem)
 
-    directories = [path for path in sources if (entry := entry_of(namenode, path)) and entry.kind == "dir"]
+    directories = [path for path in sources if (entry := get_entry(namenode, path)) and entry.kind == "dir"]
     if not directories and len({ec_policy_of(namenode, path) for path in sources}) == 1:
         prepare(sources[0], stage)
     for source in directories:
@@ -174,7 +174,9 @@ def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: st
                 prepare(path, stage + path.removeprefix(dirname(source)))
 
 
-def _counterparts(namenode: NameNode, source: str, target: str, patience: Patience) -> Iterator[tuple[str, str, bool]]:
+def _counterparts(
+    namenode: NameNode, source: str, target: str, patience: WalkProgress
+) -> Iterator[tuple[str, str, bool]]:
     """Yield each path of the source (relative, with its leading slash), its kind, and whether the target has it."""
     for number, (path, source_files, target_files) in enumerate(
         pairs(_entries(namenode, source), _entries(namenode, target)), 1
@@ -188,7 +190,7 @@ def _counterparts(namenode: NameNode, source: str, target: str, patience: Patien
 
 def _entries(namenode: NameNode, root: str) -> Files:
     """Yield the root itself, then all files and directories below it."""
-    if entry := entry_of(namenode, root):
+    if entry := get_entry(namenode, root):
         kind: Literal["dir", "file"] = "dir" if entry.kind == "dir" else "file"
         yield "", FileEntry(name="", kind=kind, length_bytes=entry.size_bytes, replication=entry.replication)
         if kind == "dir":

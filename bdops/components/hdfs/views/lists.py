@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Any
 
 from bdops.components.hdfs.facts.nodes import active_namenodes, live_datanodes
-from bdops.components.hdfs.facts.safe_mode import one_line, safe_mode_of, uncounted
+from bdops.components.hdfs.facts.safe_mode import diagnose_safe_mode, one_line, why_counts_invalid
 from bdops.components.hdfs.facts.status import STALE_S, HdfsView, unresponsive_datanodes
-from bdops.components.hdfs.facts.volumes import spread
+from bdops.components.hdfs.facts.volumes import describe_usage_range
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, NameNodeState, instance_of
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.units import format_duration, plural
@@ -98,7 +98,7 @@ def status(state: HdfsState) -> Report:
 
 
 def _block_facts(state: HdfsState) -> dict[str, int | None]:
-    blocks, groups = (None, None) if uncounted(state) else (state.replicated_blocks, state.ec_groups)
+    blocks, groups = (None, None) if why_counts_invalid(state) else (state.replicated_blocks, state.ec_groups)
     return {
         "blocks": state.pending.total_blocks if state.pending else None,
         "under_replicated": blocks.low_redundancy if blocks else None,
@@ -122,19 +122,19 @@ def _status(state: HdfsState, active: list[str]) -> Status:
 def _summary(state: HdfsState, active: list[str], live: int) -> str:
     if not active:
         return "no NameNode is active" if any(n.state for n in state.namenodes or ()) else "no NameNode responds"
-    who = ", ".join(_short(a) for a in active)
+    who = ", ".join(_host(a) for a in active)
     if state.datanodes is None:
         return f"{who} active; the DataNodes are unknown: {state.unread.get('datanodes', 'not collected')}"
     return f"{who} active, {live} of {plural(len(state.datanodes), 'DataNode')} live"
 
 
-def _short(name: str) -> str:
+def _host(name: str) -> str:
     """Return the host of an instance name, such as `node1` of `prod/hdfs/node1/namenode`."""
     parts = name.split("/")
     return parts[2] if len(parts) > 2 else name
 
 
-def _unheard(error_kind: str | None) -> str:
+def _error_status(error_kind: str | None) -> str:
     """Return the status of a server with an error. A rejected login does not show whether it is down."""
     return "unknown" if error_kind == "refused" else "down"
 
@@ -144,21 +144,21 @@ def _namenode_row(view: HdfsView, node: NameNodeState) -> dict[str, Any]:
         return (view.state.taken_at - moment).total_seconds() if moment else None
 
     expected = view.by_name.get(node.instance)
-    safe_mode_reason = safe_mode.detail if (safe_mode := safe_mode_of(view, node)) else None
+    safe_mode_reason = safe_mode.detail if (safe_mode := diagnose_safe_mode(view, node)) else None
     since_checkpoint = None
     if node.last_txid is not None and node.checkpoint_txid is not None:
         since_checkpoint = max(0, node.last_txid - node.checkpoint_txid)
     return {
-        "namenode": _short(node.instance),
+        "namenode": _host(node.instance),
         "id": expected.nn_id if expected else None,
-        "state": node.state or _unheard(node.error_kind),
+        "state": node.state or _error_status(node.error_kind),
         "safe_mode": {None: "-", True: "on", False: "off"}[node.safe_mode],
         "last_txid": node.last_txid,
         "since_checkpoint": since_checkpoint,
         "checkpoint_age_s": age_s(node.checkpoint_at),
         "heap_used_bytes": node.heap_used_bytes,
         "heap_max_bytes": node.heap_max_bytes,
-        "zkfc": _zkfc_status(view.state, _short(node.instance)),
+        "zkfc": _zkfc_status(view.state, _host(node.instance)),
         "up_s": age_s(node.started_at),
         "version": node.version,
         "problem": node.error or node.http_error or safe_mode_reason or one_line(node.not_ready_reason) or None,
@@ -169,8 +169,8 @@ def _namenode_row(view: HdfsView, node: NameNodeState) -> dict[str, Any]:
 
 def _zkfc_status(state: HdfsState, host: str) -> str | None:
     for zkfc in state.zkfcs or ():
-        if _short(zkfc.instance) == host:
-            return _unheard(zkfc.error_kind) if zkfc.error else "up"
+        if _host(zkfc.instance) == host:
+            return _error_status(zkfc.error_kind) if zkfc.error else "up"
     return None
 
 
@@ -181,7 +181,7 @@ def _journal_rows(state: HdfsState) -> list[dict[str, Any]]:
         stream = view.streams.get(j.instance)
         rows.append(
             {
-                "journalnode": _short(j.instance),
+                "journalnode": _host(j.instance),
                 "last_txid": j.last_txid,
                 "written_txid": stream.written_txid if stream else None,
                 "behind_txns": stream.behind_txns if stream else None,
@@ -251,7 +251,7 @@ def _datanode_row(state: HdfsState, d: DataNodeState) -> dict[str, Any]:
         "failed_volumes": d.failed_volume_count,
         "version": d.version,
         "instance": expected.name if expected else None,
-        "volume_use": spread(d),
+        "volume_use": describe_usage_range(d),
         "failed_paths": ", ".join(d.failed_volumes) or None,
         "problem": d.probe or unknown or stale,
     }
@@ -265,7 +265,7 @@ class BlockFilter:
     missing: bool = False
     corrupt: bool = False
 
-    def takes(self, block: BlockState) -> bool:
+    def matches(self, block: BlockState) -> bool:
         return (
             not (self.under_replicated or self.missing or self.corrupt)
             or (self.under_replicated and block.under_replicated and not block.missing)
@@ -276,7 +276,7 @@ class BlockFilter:
 
 def blocks(source: Iterable[BlockState], only: BlockFilter) -> Report:
     """List the blocks lazily, so that the table streams."""
-    rows = (_block_row(b) for b in source if only.takes(b))
+    rows = (_block_row(b) for b in source if only.matches(b))
     return Report(tables=(Table(name="blocks", columns=_BLOCKS, rows=rows, empty="no blocks"),))
 
 
@@ -287,14 +287,14 @@ def _block_row(b: BlockState) -> dict[str, Any]:
         "length_bytes": b.length_bytes,
         "live": b.live,
         "wanted": b.wanted,
-        "state": block_word(b),
+        "state": block_status(b),
         "locations": " ".join(b.locations) or None,
         "leaving": b.leaving,
         "striped": b.striped,
     }
 
 
-def block_word(block: BlockState) -> str:
+def block_status(block: BlockState) -> str:
 
     if block.corrupt:
         return "corrupt"

@@ -11,7 +11,7 @@ from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, S
 from bdops.plugin.listing import Listing, Values
 
 
-def _bad_blocks(state: HdfsState) -> Report:
+def _degraded_blocks(state: HdfsState) -> Report:
     from bdops.components.hdfs.client.connect import saved_blocks
 
     return lists.blocks(saved_blocks(state, "/"), lists.BlockFilter())
@@ -24,11 +24,11 @@ def _namenode(state: HdfsState, row: Values) -> list[str]:
 LISTS: tuple[Listing[HdfsState], ...] = (
     Listing("namenodes", lists.status, servers=_namenode),
     Listing("datanodes", lists.datanodes, servers=lambda state, row: [row["instance"]]),
-    Listing("bad-blocks", _bad_blocks),
+    Listing("bad-blocks", _degraded_blocks),
 )
 
 
-def _traits(state: HdfsState) -> Iterator[Attributes]:
+def _attributes(state: HdfsState) -> Iterator[Attributes]:
     for namenode in state.namenodes or ():
         if namenode.state:
             yield Attributes("failover", namenode.instance, {"state": namenode.state})
@@ -39,12 +39,12 @@ def _traits(state: HdfsState) -> Iterator[Attributes]:
         yield Attributes(SETTING, quota.path, {name: str(limit) for name, limit in limits.items() if limit is not None})
 
 
-def _dated(state: HdfsState) -> Iterator[StartTime]:
+def _start_times(state: HdfsState) -> Iterator[StartTime]:
     return (StartTime(PROCESS, n.instance, n.started_at) for n in state.namenodes or () if n.started_at)
 
 
-TRACES: ChangeTracking[HdfsState] = ChangeTracking(
-    traits=_traits,
-    dated=_dated,
+CHANGE_TRACKING: ChangeTracking[HdfsState] = ChangeTracking(
+    traits=_attributes,
+    dated=_start_times,
     blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log shows who changed which file",
 )

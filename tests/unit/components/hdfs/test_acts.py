@@ -14,7 +14,7 @@ from google.protobuf.message import Message
 from bdops.components.hdfs.collect.collector import Server, read_exactly, read_journalnode, read_zkfc
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations import driver
-from bdops.components.hdfs.operations.driver import HdfsActor
+from bdops.components.hdfs.operations.driver import HdfsDriver
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.settings import HdfsRules, Settings
 from bdops.components.hdfs.state import BlockCounts, BlockSurvey, HdfsState
@@ -73,9 +73,9 @@ def instance(role: str, host: Host = HOST, **ports: int) -> Instance:
     )
 
 
-def actor_of(*instances: Instance) -> HdfsActor:
+def actor_of(*instances: Instance) -> HdfsDriver:
     rules = HdfsRules(interval_s=0.05)
-    return HdfsActor(
+    return HdfsDriver(
         Deployment(cluster="prod", component="hdfs", instances=instances, settings=Settings(restart=rules)), SshPool()
     )
 

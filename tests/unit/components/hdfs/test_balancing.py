@@ -12,9 +12,19 @@ from typing import Any
 import pytest
 
 from bdops.components.hdfs.operations.rebalance import balancer
-from bdops.components.hdfs.operations.rebalance.balancer import Balancer, Balancing, argv, require_possible
-from bdops.components.hdfs.operations.rebalance.bandwidth import Strain, adapted
-from bdops.components.hdfs.operations.rebalance.imbalance import Aim, arrived, obstacles, uneven
+from bdops.components.hdfs.operations.rebalance.balancer import (
+    Balancer,
+    BalancerArgs,
+    balancer_command,
+    require_possible,
+)
+from bdops.components.hdfs.operations.rebalance.bandwidth import Strain, adapt_bandwidth
+from bdops.components.hdfs.operations.rebalance.imbalance import (
+    BalanceGoal,
+    measure_imbalance,
+    obstacles,
+    without_blocks_in_transit,
+)
 from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import ExpectedInstance, HdfsState
 from bdops.core.plan import Step
@@ -24,7 +34,7 @@ from bdops.transport.detached import DetachedState
 from tests.unit.components.hdfs.test_states import state_of
 
 MB = 1 << 20
-FIVE = Aim(threshold=5)
+FIVE = BalanceGoal(threshold=5)
 FIRST, SECOND, THIRD, NEW = (f"prod/hdfs/node{n}/datanode" for n in (1, 2, 3, 4))
 
 
@@ -47,10 +57,10 @@ def of_version(state: HdfsState, version: str) -> HdfsState:
 
 def test_what_is_to_move_is_what_the_balancer_says(with_new_one: HdfsState) -> None:
     """31 % on three and nothing on one: 23.25 % on average, so that one lacks 18.25 % to be within five."""
-    found = uneven(with_new_one, FIVE)
+    found = measure_imbalance(with_new_one, FIVE)
     assert found.to_move_bytes == int(0.1825 * 400 * MB)
     assert (found.over, found.under) == ((FIRST, SECOND, THIRD), (NEW,))
-    assert uneven(with_new_one, Aim(threshold=25)).to_move_bytes == 0
+    assert measure_imbalance(with_new_one, BalanceGoal(threshold=25)).to_move_bytes == 0
 
 
 def test_the_files_of_other_programs_count_from_hadoop_3_4_on(with_new_one: HdfsState) -> None:
@@ -58,8 +68,8 @@ def test_the_files_of_other_programs_count_from_hadoop_3_4_on(with_new_one: Hdfs
         replace(d, volumes=(replace(d.volumes[0], remaining_bytes=MB),)) for d in with_new_one.datanodes or ()
     )
     state = replace(with_new_one, datanodes=nodes)
-    assert uneven(of_version(state, "3.3.6"), FIVE).under == (NEW,)
-    assert uneven(of_version(state, "3.4.0"), FIVE).under == ()
+    assert measure_imbalance(of_version(state, "3.3.6"), FIVE).under == (NEW,)
+    assert measure_imbalance(of_version(state, "3.4.0"), FIVE).under == ()
 
 
 def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(with_new_one: HdfsState) -> None:
@@ -67,12 +77,12 @@ def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(with_new_o
     *old, new = before.datanodes or ()
     taking = replace(new, volumes=(replace(new.volumes[0], used_bytes=4 * MB, remaining_bytes=280 * MB),))
     during = replace(before, datanodes=(*old, taking))
-    assert uneven(during, FIVE).to_move_bytes == 0
-    assert uneven(arrived(during, before), FIVE).to_move_bytes == 70 * MB
+    assert measure_imbalance(during, FIVE).to_move_bytes == 0
+    assert measure_imbalance(without_blocks_in_transit(during, before), FIVE).to_move_bytes == 70 * MB
 
 
 def test_it_takes_as_long_as_the_busiest_datanode_needs(with_new_one: HdfsState) -> None:
-    assert uneven(with_new_one, FIVE).seconds(MB) == pytest.approx(73 + 10)
+    assert measure_imbalance(with_new_one, FIVE).seconds(MB) == pytest.approx(73 + 10)
     report = plan_report(with_new_one, FIVE, MB, brief=True)
     assert report.summary == "at least 73.0 MiB to move; about 1 m 23 s at 1.0 MiB/s a DataNode"
     assert [row["datanode"] for row in report.tables[0].rows] == [NEW, FIRST, SECOND, THIRD]
@@ -84,10 +94,13 @@ def test_it_takes_as_long_as_the_busiest_datanode_needs(with_new_one: HdfsState)
 
 def test_only_those_that_are_named_must_come_within_the_threshold(with_new_one: HdfsState) -> None:
     source, target = replace(FIVE, sources=(FIRST,)), replace(FIVE, targets=(NEW,))
-    assert [b.datanode for b in uneven(with_new_one, source).beyond] == [FIRST]
-    assert [b.datanode for b in uneven(with_new_one, target).beyond] == [NEW]
-    assert uneven(with_new_one, replace(FIVE, sources=(NEW,))).beyond == ()
-    assert argv("hadoop", "hdfs", with_new_one, source, small_blocks=False)[-2:] == ("-source", "10.0.1.1:9866")
+    assert [b.datanode for b in measure_imbalance(with_new_one, source).beyond] == [FIRST]
+    assert [b.datanode for b in measure_imbalance(with_new_one, target).beyond] == [NEW]
+    assert measure_imbalance(with_new_one, replace(FIVE, sources=(NEW,))).beyond == ()
+    assert balancer_command("hadoop", "hdfs", with_new_one, source, small_blocks=False)[-2:] == (
+        "-source",
+        "10.0.1.1:9866",
+    )
     require_possible(of_version(with_new_one, "3.5.0"), target)
     with pytest.raises(Refused, match=r"--target needs Hadoop 3\.5, and this is 3\.4\.1"):
         require_possible(of_version(with_new_one, "3.4.1"), target)
@@ -96,10 +109,12 @@ def test_only_those_that_are_named_must_come_within_the_threshold(with_new_one: 
 
 
 def test_small_blocks_are_not_left_out_where_there_are_no_others(with_new_one: HdfsState) -> None:
-    assert uneven(with_new_one, FIVE).small_blocks
-    assert not uneven(with_large_blocks(with_new_one), FIVE).small_blocks
-    assert "dfs.balancer.getBlocks.min-block-size=1" in argv("hadoop", "hdfs", with_new_one, FIVE, small_blocks=True)
-    assert argv("hadoop", "hdfs", with_new_one, FIVE, small_blocks=False)[-2:] == ("-threshold", "5")
+    assert measure_imbalance(with_new_one, FIVE).small_blocks
+    assert not measure_imbalance(with_large_blocks(with_new_one), FIVE).small_blocks
+    assert "dfs.balancer.getBlocks.min-block-size=1" in balancer_command(
+        "hadoop", "hdfs", with_new_one, FIVE, small_blocks=True
+    )
+    assert balancer_command("hadoop", "hdfs", with_new_one, FIVE, small_blocks=False)[-2:] == ("-threshold", "5")
 
 
 def with_large_blocks(state: HdfsState) -> HdfsState:
@@ -108,7 +123,7 @@ def with_large_blocks(state: HdfsState) -> HdfsState:
 
 def test_what_is_not_known_is_not_even(with_new_one: HdfsState) -> None:
     with pytest.raises(StateUnknown):
-        uneven(replace(with_new_one, datanodes=None), FIVE)
+        measure_imbalance(replace(with_new_one, datanodes=None), FIVE)
     assert [r.rule for r in obstacles(replace(with_new_one, datanodes=None), FIVE)] == ["HDFS_BALANCE_READING"]
     assert [r.rule for r in obstacles(with_new_one, FIVE, locked=True)] == ["HDFS_BALANCE_FOREIGN"]
     assert list(obstacles(with_new_one, FIVE)) == []
@@ -130,7 +145,7 @@ def test_five_thousand_datanodes_are_planned_in_a_second(with_new_one: HdfsState
 def test_the_bandwidth_is_halved_when_the_cluster_suffers() -> None:
     def after(rate: int, last: tuple[int, int], now: tuple[int, int]) -> int:
         before, then = (Strain(late=late, lacking=lacking) for late, lacking in (last, now))
-        return adapted(rate * MB, 100 * MB, first=Strain(late=1, lacking=7), last=before, now=then)[0] // MB
+        return adapt_bandwidth(rate * MB, 100 * MB, first=Strain(late=1, lacking=7), last=before, now=then)[0] // MB
 
     assert after(40, (1, 7), (1, 7)) == 45, "old wounds are no reason"
     assert after(99, (1, 7), (0, 0)) == 100
@@ -156,7 +171,7 @@ def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[
 
     monkeypatch.setattr(Balancer, "_run", run)
     monkeypatch.setattr(balancer, "SETTLE_S", 0.0)
-    step = Step(id="1", component="hdfs", name="x", acts=("balance",), args=as_json(Balancing(aim=FIVE, act="x")))
+    step = Step(id="1", component="hdfs", name="x", acts=("balance",), args=as_json(BalancerArgs(aim=FIVE, act="x")))
     context: Any = SimpleNamespace(
         **dict.fromkeys(("say", "waiting", "wait", "give_back", "pause_if_due"), lambda *_: None)
     )

@@ -12,15 +12,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.facts.placement import late_reports
+from bdops.components.hdfs.facts.placement import unreported_since_failover
 from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.operations.decommission import replication, steps
-from bdops.components.hdfs.operations.decommission.feasibility import obstacles, spellings
+from bdops.components.hdfs.operations.decommission.feasibility import hosts_file_names, obstacles
 from bdops.components.hdfs.operations.decommission.hosts_files import COMBINED_CLASS, PROVIDER, hosts_file
-from bdops.components.hdfs.operations.decommission.replication import Fewer, fewer_of, lowered
-from bdops.components.hdfs.operations.decommission.steps import Leaver, Leaving, still, targets
-from bdops.components.hdfs.operations.decommission.stop import emptied
-from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
+from bdops.components.hdfs.operations.decommission.replication import (
+    ReplicationChange,
+    after_replication_change,
+    plan_replication_change,
+)
+from bdops.components.hdfs.operations.decommission.steps import DecommissionArgs, Decommissioner, describe_wait, targets
+from bdops.components.hdfs.operations.decommission.stop import after_decommission, targets_with_stop
 from bdops.components.hdfs.state import (
     BlockCounts,
     BlockState,
@@ -155,10 +158,10 @@ def test_what_is_not_known_is_no_yes(healthy: HdfsState) -> None:
 
 
 def test_who_has_not_reported_since_a_failover_is_named(healthy: HdfsState) -> None:
-    assert late_reports(healthy) == ()
+    assert unreported_since_failover(healthy) == ()
     nodes = tuple(replace(n, state_since=healthy.taken_at - timedelta(hours=1)) for n in healthy.namenodes or ())
     late = with_datanode(replace(healthy, namenodes=nodes), 4, block_report_age_s=60.0)
-    assert late_reports(late) == ("node1.example:9866", "node2.example:9866", "node3.example:9866")
+    assert unreported_since_failover(late) == ("node1.example:9866", "node2.example:9866", "node3.example:9866")
 
 
 # The hosts files
@@ -217,7 +220,7 @@ def test_the_file_is_the_one_that_the_namenode_reads() -> None:
 
 
 def test_a_datanode_is_found_by_all_its_names(healthy: HdfsState) -> None:
-    names = spellings(healthy, [NODES[3]])
+    names = hosts_file_names(healthy, [NODES[3]])
     assert {"10.0.3.1", "node3", "node3.example", "node3.example:9866"} <= names
     assert not any("node4" in name for name in names)
 
@@ -227,7 +230,7 @@ def test_a_datanode_is_found_by_all_its_names(healthy: HdfsState) -> None:
 
 def test_the_datanodes_of_a_host_leave_and_nothing_else(healthy: HdfsState) -> None:
     (target,) = targets(healthy, ["prod/hdfs/node1/namenode", "prod/hdfs/node1/datanode"], "decommission")
-    assert step_arguments(target, Leaving) == Leaving(datanodes=(NODES[1],))
+    assert step_arguments(target, DecommissionArgs) == DecommissionArgs(datanodes=(NODES[1],))
     with pytest.raises(UsageError):
         targets(healthy, ["prod/hdfs/node1/namenode"], "decommission")
     without = replace(healthy, datanodes=())
@@ -258,8 +261,8 @@ def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) 
     for state in (dead, forgotten):
         (drain,) = targets_with_stop(state, [FOURTH], lambda _: "its host is away")
         assert "left as it is: its host is away" in drain.note
-    wish = step_arguments(drain, Leaving)
-    assert still(forgotten, wish.datanodes, forgotten=wish.forgotten) is None
+    wish = step_arguments(drain, DecommissionArgs)
+    assert describe_wait(forgotten, wish.datanodes, forgotten=wish.forgotten) is None
 
 
 def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(healthy: HdfsState) -> None:
@@ -285,7 +288,7 @@ def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(
     survey = replace(healthy.survey, single=single, being_written=(log,), complete=False)
     state = replace(with_datanode(healthy, 3, admin_state="decommissioning"), survey=survey)
     assert rules(state) == {"HDFS_SINGLE_COPY", "HDFS_BLOCK", "HDFS_DRAIN", "HDFS_SURVEY"}
-    assert rules(emptied(state, [FOURTH])) == {"HDFS_SURVEY"}
+    assert rules(after_decommission(state, [FOURTH])) == {"HDFS_SURVEY"}
 
 
 def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -293,9 +296,11 @@ def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.Mo
         found: list[str] = []
         left = iter(readings)
         context: Any = SimpleNamespace(waiting=found.append, wait=lambda _: None, pause_if_due=lambda: None)
-        step = Step(id="1", component="hdfs", name="x", acts=("empty",), args=as_json(Leaving(datanodes=(NODES[4],))))
+        step = Step(
+            id="1", component="hdfs", name="x", acts=("empty",), args=as_json(DecommissionArgs(datanodes=(NODES[4],)))
+        )
         unused: Any = None
-        Leaver(unused, unused, unused, lambda: [next(left, readings[-1])]).act("empty").perform(step, context)
+        Decommissioner(unused, unused, unused, lambda: [next(left, readings[-1])]).act("empty").perform(step, context)
         return found
 
     assert waited([written(1, 2, 4)], [written(1, 2, 3)]) == ["writers to finish 1 block there: /log"]
@@ -307,15 +312,15 @@ def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.Mo
 def test_it_is_not_over_before_the_active_namenode_says_so(healthy: HdfsState) -> None:
     left = HowFar(low_redundancy=45000)
     leaves = with_datanode(healthy, 4, admin_state="decommissioning", leaving=left)
-    assert "45000 blocks to be copied, about 2.5 TiB" in (still(leaves, [NODES[4]]) or "")
-    assert still(with_datanode(leaves, 4, blocks=0), [NODES[4]]) == "45000 blocks to be copied"
-    assert "to be back" in (still(with_datanode(leaves, 4, live=False), [NODES[4]]) or "")
-    assert "to look at" in (still(with_datanode(leaves, 4, leaving=HowFar(low_redundancy=0)), [NODES[4]]) or "")
-    assert "serves again" in (still(healthy, [NODES[4]]) or "")
-    assert "to be known" in (still(replace(healthy, datanodes=()), [NODES[4]]) or "")
+    assert "45000 blocks to be copied, about 2.5 TiB" in (describe_wait(leaves, [NODES[4]]) or "")
+    assert describe_wait(with_datanode(leaves, 4, blocks=0), [NODES[4]]) == "45000 blocks to be copied"
+    assert "to be back" in (describe_wait(with_datanode(leaves, 4, live=False), [NODES[4]]) or "")
+    assert "to look at" in (describe_wait(with_datanode(leaves, 4, leaving=HowFar(low_redundancy=0)), [NODES[4]]) or "")
+    assert "serves again" in (describe_wait(healthy, [NODES[4]]) or "")
+    assert "to be known" in (describe_wait(replace(healthy, datanodes=()), [NODES[4]]) or "")
     done = with_datanode(healthy, 4, admin_state="decommissioned")
-    assert still(done, [NODES[4]]) is None
-    assert "active NameNode" in (still(replace(done, namenodes=()), [NODES[4]]) or "")
+    assert describe_wait(done, [NODES[4]]) is None
+    assert "active NameNode" in (describe_wait(replace(done, namenodes=()), [NODES[4]]) or "")
 
 
 def carried_out(
@@ -344,10 +349,10 @@ def carried_out(
         waiting=waited.append, say=waited.append, keep=lambda *_: None, wait=lambda _: None, pause_if_due=lambda: None
     )
     context.accepts = lambda rule: False
-    args = as_json(Leaving(datanodes=(NODES[4],), for_s=for_s))
+    args = as_json(DecommissionArgs(datanodes=(NODES[4],), for_s=for_s))
     step = Step(id="1", component="hdfs", name="x", acts=("decommission",), args=args)
     files: Any = SimpleNamespace(found=lambda **_: (), refresh=lambda *_, **__: refreshed.append(None))
-    Leaver(files, lambda: readings[-1], each, being_written).act("decommission").perform(step, context)
+    Decommissioner(files, lambda: readings[-1], each, being_written).act("decommission").perform(step, context)
     return waited
 
 
@@ -360,7 +365,9 @@ def test_a_writer_that_could_not_close_its_file_ends_it(healthy: HdfsState) -> N
 
 def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "STALLED_S", 0.0)
-    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(self.whole(), wish.datanodes, copies=3))
+    monkeypatch.setattr(
+        Decommissioner, "obstacles", lambda self, wish: obstacles(self.whole(), wish.datanodes, copies=3)
+    )
     stuck = with_datanode(healthy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
     gone = with_datanode(with_datanode(stuck, 3, live=False), 2, live=False)
     with pytest.raises(OperationFailed, match=r"7 blocks to be copied.*HDFS_LEAVE_COPIES"):
@@ -368,20 +375,20 @@ def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPat
 
 
 def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(steps, "PATIENT_S", 0.0)
+    monkeypatch.setattr(steps, "LONG_WAIT_S", 0.0)
     busy = replace(healthy, pending=Pending(reconstruction=3))
     stuck = with_datanode(busy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
     readings = [*[stuck] * 5, with_datanode(healthy, 4, admin_state="decommissioned")]
-    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(stuck, wish.datanodes, copies=3))
+    monkeypatch.setattr(Decommissioner, "obstacles", lambda self, wish: obstacles(stuck, wish.datanodes, copies=3))
     assert any("It waits on" in said for said in carried_out(readings, []))
     too_few = with_datanode(stuck, 3, live=False)
-    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(too_few, wish.datanodes, copies=3))
+    monkeypatch.setattr(Decommissioner, "obstacles", lambda self, wish: obstacles(too_few, wish.datanodes, copies=3))
     with pytest.raises(OperationFailed, match="HDFS_LEAVE_COPIES"):
         carried_out(readings, [])
 
 
 def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(steps, "PATIENT_S", 0.0)
+    monkeypatch.setattr(steps, "LONG_WAIT_S", 0.0)
     blind = replace(healthy, datanodes=None, unread={"datanodes": "refused"})
     done = with_datanode(healthy, 4, admin_state="decommissioned")
     with pytest.raises(StateUnknown, match="refused"):
@@ -404,21 +411,25 @@ def of(path: str, wanted: int, *, striped: bool = False) -> BlockState:
 
 def test_only_files_that_want_too_many_copies_get_fewer(monkeypatch: pytest.MonkeyPatch) -> None:
     blocks = [of("/one", 1), of("/usual", 3), of("/everywhere", 4), of("/ec", 9, striped=True)]
-    assert fewer_of(blocks, ["/every"], 3, 2) == Fewer(copies=2, files={"/everywhere": 4})
-    assert fewer_of(blocks, [], 4, 2) is None
+    assert plan_replication_change(blocks, ["/every"], 3, 2) == ReplicationChange(copies=2, files={"/everywhere": 4})
+    assert plan_replication_change(blocks, [], 4, 2) is None
     with pytest.raises(Refused, match="too few for 4 copies"):
-        fewer_of(blocks, [], 3, 4)
+        plan_replication_change(blocks, [], 3, 4)
     with pytest.raises(Refused, match="/everywhere: in a folder with snapshots"):
-        fewer_of(blocks, ["/"], 3, 3)
-    monkeypatch.setattr(replication, "MOST_FILES", 1)
+        plan_replication_change(blocks, ["/"], 3, 3)
+    monkeypatch.setattr(replication, "MAX_FILES", 1)
     with pytest.raises(Refused, match="too many to take back"):
-        fewer_of(blocks, [], 2, 2)
+        plan_replication_change(blocks, [], 2, 2)
 
 
 def test_the_proof_counts_on_the_lowered_files_alone(healthy: HdfsState) -> None:
     def named(state: HdfsState) -> set[str]:
-        fewer = Fewer(copies=3, files={"/everywhere": 4})
-        return {o for r in obstacles(lowered(state, [NODES[4]], fewer), [NODES[4]], copies=3) for o in r.objects}
+        fewer = ReplicationChange(copies=3, files={"/everywhere": 4})
+        return {
+            o
+            for r in obstacles(after_replication_change(state, [NODES[4]], fewer), [NODES[4]], copies=3)
+            for o in r.objects
+        }
 
     assert named(wanting(healthy, THREE, FOUR)) == set()
     assert named(wanting(healthy, THREE, replace(FOUR, files=("/everywhere", "/new")), GROUP)) == {"/new", "/ec"}

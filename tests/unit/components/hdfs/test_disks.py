@@ -11,13 +11,19 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.hdfs.client.disk_balancer import Work
+from bdops.components.hdfs.client.disk_balancer import PlanStatus
 from bdops.components.hdfs.facts.status import HdfsView
-from bdops.components.hdfs.operations.decommission.streams import KEYS, put_back
-from bdops.components.hdfs.operations.disks.balance import Course, Evening
-from bdops.components.hdfs.operations.disks.moves import VolumeMove, moves, volumes_report
-from bdops.components.hdfs.operations.disks.rules import badly_mounted, folder_of, last_copies, too_few, with_entry
-from bdops.components.hdfs.operations.site_config import with_values
+from bdops.components.hdfs.operations.decommission.streams import KEYS, values_to_restore
+from bdops.components.hdfs.operations.disks.balance import DiskBalanceArgs, NodeProgress
+from bdops.components.hdfs.operations.disks.moves import VolumeMove, plan_moves, volumes_report
+from bdops.components.hdfs.operations.disks.rules import (
+    entry_directory,
+    last_replica_obstacles,
+    mount_obstacles,
+    tolerated_volume_obstacles,
+    with_entry,
+)
+from bdops.components.hdfs.operations.site_config import set_site_values
 from bdops.components.hdfs.state import BlockState, DataNodeProbe, DataNodeState, VolumeState
 from bdops.plugin.driver import Override
 from bdops.transport.hadoop.site_xml import parse_site_xml
@@ -38,27 +44,27 @@ def datanode(*volumes: VolumeState) -> DataNodeState:
 
 def test_a_new_volume_is_filled_from_the_old_ones() -> None:
     node = datanode(volume("a", 90), volume("b", 60), volume("new", 0))
-    assert moves(node, 5) == (
+    assert plan_moves(node, 5) == (
         VolumeMove(source="a", target="new", bytes=40 * GB),
         VolumeMove(source="b", target="new", bytes=10 * GB),
     )
-    assert moves(node, 10) == (VolumeMove(source="a", target="new", bytes=40 * GB),)
-    assert moves(node, 50) == ()
+    assert plan_moves(node, 10) == (VolumeMove(source="a", target="new", bytes=40 * GB),)
+    assert plan_moves(node, 50) == ()
     report = volumes_report({"dn": node}, {"a": "/data/1"}, 10, 10 << 20)
     assert report.summary == "40.0 GiB to move on 1 DataNode; about 1 h 8 m at 10.0 MiB/s a DataNode"
     assert [row["volume"] for row in report.tables[0].rows] == ["/data/1", "b", "new"]
 
 
 def test_nothing_moves_to_another_storage_type_a_failed_volume_or_the_same_disk() -> None:
-    assert moves(datanode(volume("a", 90), volume("b", 0, kind="SSD"), volume("c", 0, failed=True)), 5) == ()
-    assert moves(datanode(volume("a", 40, others=40), volume("b", 40, others=40), volume("c", 0)), 5) == ()
+    assert plan_moves(datanode(volume("a", 90), volume("b", 0, kind="SSD"), volume("c", 0, failed=True)), 5) == ()
+    assert plan_moves(datanode(volume("a", 40, others=40), volume("b", 40, others=40), volume("c", 0)), 5) == ()
 
 
 def test_what_other_programs_have_stays() -> None:
-    assert moves(datanode(volume("a", 5, others=85), volume("b", 10)), 5) == (
+    assert plan_moves(datanode(volume("a", 5, others=85), volume("b", 10)), 5) == (
         VolumeMove(source="a", target="b", bytes=5 * GB),
     )
-    assert moves(datanode(volume("a", 0, others=85), volume("b", 15)), 5) == ()
+    assert plan_moves(datanode(volume("a", 0, others=85), volume("b", 15)), 5) == ()
 
 
 @given(st.lists(st.tuples(st.integers(0, 100), st.integers(1, 8)), min_size=1, max_size=12), st.integers(2, 30))
@@ -66,19 +72,19 @@ def test_after_the_moves_all_is_within_the_threshold_and_a_second_plan_is_empty(
     disks: list[tuple[int, int]], threshold: int
 ) -> None:
     volumes = {str(n): volume(str(n), share * size, 100 * size) for n, (share, size) in enumerate(disks)}
-    for move in moves(datanode(*volumes.values()), threshold):
+    for move in plan_moves(datanode(*volumes.values()), threshold):
         for name, change in ((move.source, -move.bytes), (move.target, move.bytes)):
             v = volumes[name]
             volumes[name] = replace(v, used_bytes=v.used_bytes + change, remaining_bytes=v.remaining_bytes - change)
     average = sum(v.used_bytes for v in volumes.values()) / sum(v.capacity_bytes for v in volumes.values())
     assert all(abs(v.used_bytes / v.capacity_bytes - average) <= threshold / 100 + 1e-6 for v in volumes.values())
-    assert moves(datanode(*volumes.values()), threshold + 1e-4) == ()
+    assert plan_moves(datanode(*volumes.values()), threshold + 1e-4) == ()
 
 
 def test_a_move_is_planned_from_numbers_that_came_after_the_last_one() -> None:
-    args = Evening(datanodes=("dn",), threshold=5, bytes_per_s=1, name="ours")
-    uneven, course = datanode(volume("a", 90), volume("b", 0)), Course()
-    idle = Work(id="1", name="ours", running=False)
+    args = DiskBalanceArgs(datanodes=("dn",), threshold=5, bytes_per_s=1, name="ours")
+    uneven, course = datanode(volume("a", 90), volume("b", 0)), NodeProgress()
+    idle = PlanStatus(id="1", name="ours", running=False)
     assert [course.next_step(args, uneven, idle, at) for at in (100, 101, 103)] == ["wait", "wait", "start"]
     assert course.next_step(args, uneven, replace(idle, running=True), 105) == "wait"
     assert course.next_step(args, uneven, idle, 200) == "wait"
@@ -93,20 +99,22 @@ def test_a_move_is_planned_from_numbers_that_came_after_the_last_one() -> None:
 
 
 def test_a_volume_is_found_however_it_is_written() -> None:
-    assert {folder_of(e) for e in ("/d/1/", "file:///d/1", "[SSD]file:/d/1", " [disk] /d/1")} == {"/d/1"}
-    assert with_entry("file:///d/1,\n [SSD]/d/2", "/d/2", there=False) == "file:///d/1"
-    assert with_entry("file:///d/1, /d/2", "/d/1", there=True) == "file:///d/1, /d/2"
-    assert with_entry("/d/1", "[SSD]/d/10", there=True) == "/d/1,[SSD]/d/10"
+    assert {entry_directory(e) for e in ("/d/1/", "file:///d/1", "[SSD]file:/d/1", " [disk] /d/1")} == {"/d/1"}
+    assert with_entry("file:///d/1,\n [SSD]/d/2", "/d/2", present=False) == "file:///d/1"
+    assert with_entry("file:///d/1, /d/2", "/d/1", present=True) == "file:///d/1, /d/2"
+    assert with_entry("/d/1", "[SSD]/d/10", present=True) == "/d/1,[SSD]/d/10"
 
 
 def test_a_new_folder_needs_a_disk_of_its_own() -> None:
-    assert not list(badly_mounted("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/d/2"}))
-    assert list(badly_mounted("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/"}))
-    assert list(badly_mounted("/d/2/h", {"/d/1/h": "/d", "/d/2/h": "/d"}))
+    assert not list(mount_obstacles("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/d/2"}))
+    assert list(mount_obstacles("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/"}))
+    assert list(mount_obstacles("/d/2/h", {"/d/1/h": "/d", "/d/2/h": "/d"}))
 
 
 def test_enough_volumes_stay_for_the_next_start() -> None:
-    assert [len(list(too_few("dn", left, may))) for left, may in ((2, 1), (1, 1), (1, -1), (0, -1))] == [0, 1, 0, 1]
+    assert [
+        len(list(tolerated_volume_obstacles("dn", left, may))) for left, may in ((2, 1), (1, 1), (1, -1), (0, -1))
+    ] == [0, 1, 0, 1]
 
 
 def test_a_volume_with_a_last_copy_stays(tmp_path: Path) -> None:
@@ -116,7 +124,7 @@ def test_a_volume_with_a_last_copy_stays(tmp_path: Path) -> None:
         where = tuple(f"10.0.{v[0]}.1:9866" for v in on)
         facts = {"wanted": len(on), "live": len(on), **more}
         block = BlockState(file="/f", block="b", length_bytes=1, locations=where, volumes=on, **facts)
-        return next((r.verdict.value for r in last_copies(HdfsView(state), [block], FOURTH, volumes)), None)
+        return next((r.verdict.value for r in last_replica_obstacles(HdfsView(state), [block], FOURTH, volumes)), None)
 
     assert verdict("4a") == "refuse"
     assert verdict("4b") is None
@@ -146,20 +154,20 @@ SITE = """<?xml version="1.0" encoding="UTF-8"?>
 
 
 def test_a_value_is_changed_and_nothing_else() -> None:
-    assert with_values(SITE, {"a": "x&y"}) == SITE.replace(">1<", ">x&amp;y<")
-    added = with_values(SITE, {"b": "2", "empty": "3"})
+    assert set_site_values(SITE, {"a": "x&y"}) == SITE.replace(">1<", ">x&amp;y<")
+    added = set_site_values(SITE, {"b": "2", "empty": "3"})
     assert parse_site_xml(added) == {"a": "1", "empty": "3", "b": "2"}
-    assert with_values(with_values(SITE, {"b": "2"}), {"b": None}) == SITE
+    assert set_site_values(set_site_values(SITE, {"b": "2"}), {"b": None}) == SITE
 
 
 def test_a_file_that_is_not_understood_is_left_alone() -> None:
     twice = SITE.replace("<name>empty", "<name>a")
     for text in ("<configuration>", "<configuration/>", twice):
         with pytest.raises(ValueError):
-            with_values(text, {"a": None, "b": "1"})
+            set_site_values(text, {"a": None, "b": "1"})
 
 
 def test_streams_that_somebody_has_changed_since_stay() -> None:
     previous, ours = json.dumps([None, "6", "2"]), json.dumps(["8", "16", "8"])
     loan = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
-    assert put_back(dict(zip(KEYS, ("8", "16", "50"), strict=True)), loan) == {KEYS[0]: None, KEYS[1]: "6"}
+    assert values_to_restore(dict(zip(KEYS, ("8", "16", "50"), strict=True)), loan) == {KEYS[0]: None, KEYS[1]: "6"}

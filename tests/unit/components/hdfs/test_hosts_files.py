@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hdfs.operations.decommission.hosts_files import HostsFile, HostsFiles
-from bdops.components.hdfs.operations.decommission.steps import Leaver, Leaving
+from bdops.components.hdfs.operations.decommission.steps import DecommissionArgs, Decommissioner
 from bdops.core.plan import Step
 from bdops.core.step_arguments import as_json
 from bdops.plugin.driver import Override
@@ -46,7 +46,7 @@ class Files(HostsFiles):
 
     there: tuple[HostsFile, ...] = ()
 
-    def found(self, *, for_a_while: bool = False) -> tuple[HostsFile, ...]:
+    def found(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
         return self.there
 
     def refresh(self, datanodes: Collection[str], *, out: bool) -> None: ...
@@ -75,10 +75,10 @@ def taken_out(file: Path, state: Any, for_s: float | None) -> Ledger:
         raise InterruptedError
 
     act = "decommission" if for_s is None else "maintenance"
-    args = as_json(Leaving(datanodes=(HERE,), for_s=for_s))
+    args = as_json(DecommissionArgs(datanodes=(HERE,), for_s=for_s))
     step = Step(id="1", component="hdfs", name="x", acts=(act,), args=args)
     with pytest.raises(InterruptedError):
-        Leaver(files, lambda: state, killed, list).act(act).perform(step, ledger)  # type: ignore[arg-type]
+        Decommissioner(files, lambda: state, killed, list).act(act).perform(step, ledger)  # type: ignore[arg-type]
     return ledger
 
 

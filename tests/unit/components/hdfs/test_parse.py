@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.hdfs.client.fsck import corrupt_copies, fsck, fsck_problem
+from bdops.components.hdfs.client.fsck import corrupt_replicas, fsck, fsck_problem
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.state import JournalStream
 from bdops.core.model import Tls
@@ -78,8 +78,8 @@ class TestFsck:
 
     def test_corrupt_copies_are_found_with_their_datanodes(self) -> None:
         lines = (DATA / "fsck_corrupt.txt").read_text().splitlines()
-        assert corrupt_copies(lines) == {"blk_1073742073_1267": ("127.161.3.1:9866",)}
-        assert corrupt_copies((DATA / "fsck_healthy.txt").read_text().splitlines()) == {}
+        assert corrupt_replicas(lines) == {"blk_1073742073_1267": ("127.161.3.1:9866",)}
+        assert corrupt_replicas((DATA / "fsck_healthy.txt").read_text().splitlines()) == {}
 
     def test_a_path_that_is_not_there(self) -> None:
         assert fsck_problem("Path '/nope' does not exist") == "Path '/nope' does not exist"

@@ -10,8 +10,14 @@ import pytest
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.operations import restart as order
-from bdops.components.hdfs.operations.driver import HdfsActor
-from bdops.components.hdfs.operations.progress import baseline, failed_over, shut_down, takes_edits, verify_started
+from bdops.components.hdfs.operations.driver import HdfsDriver
+from bdops.components.hdfs.operations.progress import (
+    baseline,
+    failed_over,
+    journalnode_in_sync,
+    shut_down,
+    verify_started,
+)
 from bdops.components.hdfs.settings import HdfsRules, Settings
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, steps_in_waves
@@ -42,7 +48,7 @@ def step_of(view: HdfsView, name: str, verb: str = "restart") -> Step:
 def waiting(view: HdfsView, name: str, act: str, before: dict[str, Any] | None = None) -> str:
     """What is waited for; nothing when the act has had its effect."""
     step, before = step_of(view, name), before or {}
-    acts = {"shutdown-upgrade": shut_down, "roll-edits": takes_edits}
+    acts = {"shutdown-upgrade": shut_down, "roll-edits": journalnode_in_sync}
     if act == "failover":
         found = failed_over(view, step)
     else:
@@ -108,12 +114,14 @@ class TestOrder:
 
     def test_who_leads(self, tmp_path: Path) -> None:
         view = view_of({"namenodes.1": {"instance": name_of("node2/namenode"), **GONE}}, tmp_path)
-        found = {n: order.leads_now(view, name_of(n)) for n in ("node1/namenode", "node1/zkfc", "node1/datanode")}
+        found = {n: order.is_active(view, name_of(n)) for n in ("node1/namenode", "node1/zkfc", "node1/datanode")}
         assert found == {"node1/namenode": True, "node1/zkfc": True, "node1/datanode": False}
-        assert order.leads_now(view, name_of("node2/namenode")) is None
+        assert order.is_active(view, name_of("node2/namenode")) is None
 
     def test_the_only_spare_datanode_may_be_too_busy(self, tmp_path: Path) -> None:
-        assert order.ONE_SPARE in order.consequences(view_of({}, tmp_path), ["prod/hdfs/node1/datanode"], "restart")
+        assert order.ONE_REPLACEMENT_WARNING in order.consequences(
+            view_of({}, tmp_path), ["prod/hdfs/node1/datanode"], "restart"
+        )
 
     def test_what_clients_notice_is_told_with_numbers(self, tmp_path: Path) -> None:
         single = [{"address": "10.0.4.1:9866", "blocks": 2, "files": ["/tmp/x", "/tmp/y"]}]
@@ -123,9 +131,9 @@ class TestOrder:
         assert "3 of 3 take edits now, 2 must" in lines[0]
         assert "one failover, away from prod/hdfs/node1/namenode" in lines[1]
         assert "4 DataNodes on 2 racks with 360000 copies" in lines[2]
-        assert lines[3] == order.SHUNNED
+        assert lines[3] == order.EXCLUDED_NODES_WARNING
         assert "2 blocks of one copy cannot be read meanwhile: /tmp/x, /tmp/y" in lines[4]
-        assert order.SHUNNED not in order.consequences(view, [name_of("node3/datanode")], "restart")
+        assert order.EXCLUDED_NODES_WARNING not in order.consequences(view, [name_of("node3/datanode")], "restart")
         assert order.consequences(view, [name_of("node2/namenode")], "restart") == ()
 
 
@@ -139,8 +147,8 @@ class TestFailover:
         assert waiting(nobody, "node1/namenode", "failover") == "one active NameNode (0 are)"
 
     def test_the_heir_is_a_standby_that_is_ready_with_its_controller(self, tmp_path: Path) -> None:
-        assert order.heir(view_of({}, tmp_path)) == (name_of("node2/namenode"), "")
-        name, why = order.heir(view_of({"zkfcs.1": {"instance": name_of("node2/zkfc"), **GONE}}, tmp_path))
+        assert order.choose_standby(view_of({}, tmp_path)) == (name_of("node2/namenode"), "")
+        name, why = order.choose_standby(view_of({"zkfcs.1": {"instance": name_of("node2/zkfc"), **GONE}}, tmp_path))
         assert name is None
         assert "its failover controller does not answer" in why
 
@@ -277,9 +285,9 @@ class TestDataNode:
 
 
 class TestActor:
-    def actor(self) -> HdfsActor:
+    def actor(self) -> HdfsDriver:
         settings = Settings(restart=HdfsRules(standby_lag_txns=5))
-        return HdfsActor(Deployment(cluster="prod", component="hdfs", instances=(), settings=settings), SshPool())
+        return HdfsDriver(Deployment(cluster="prod", component="hdfs", instances=(), settings=settings), SshPool())
 
     def test_the_numbers_of_the_inventory_count(self, tmp_path: Path) -> None:
         state = state_of({"namenodes.1.last_txid": 81000}, tmp_path)

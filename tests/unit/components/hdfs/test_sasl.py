@@ -9,7 +9,7 @@ from typing import Any, cast
 import pytest
 
 from bdops.components.hdfs.client.servers import DataNodeServer
-from bdops.components.hdfs.client.webhdfs import is_open
+from bdops.components.hdfs.client.webhdfs import allows_anonymous
 from bdops.components.hdfs.collect.collector import Server, read_journalnode, read_router
 from bdops.components.hdfs.settings import Settings
 from bdops.core.model import Host, Instance
@@ -17,7 +17,7 @@ from bdops.errors import BdopsError, ConfigError, Unreachable
 from bdops.transport.hadoop import rpc
 from bdops.transport.hadoop.proto import ipc_pb2 as ipc
 from bdops.transport.hadoop.rpc import Channel, Connection
-from bdops.transport.hadoop.sasl import PREAMBLE, logged_in
+from bdops.transport.hadoop.sasl import PREAMBLE, authenticate
 from bdops.transport.hadoop.wire import frame
 from bdops.transport.kerberos.gssapi import Context, GssError
 from bdops.transport.kerberos.login import KerberosLogin
@@ -54,7 +54,7 @@ class Played:
 
 
 def login(channel: Channel, *about: Any) -> Channel:
-    return logged_in(channel, cast(KerberosLogin, Played()), lambda name: True, *about)
+    return authenticate(channel, cast(KerberosLogin, Played()), lambda name: True, *about)
 
 
 def says(*messages: ipc.RpcSaslProto | bytes) -> Handler:
@@ -175,5 +175,5 @@ def test_a_router_is_asked_with_a_ticket(monkeypatch: pytest.MonkeyPatch) -> Non
 def test_whether_web_hdfs_lets_anybody_in(server: Handler, is_it: bool | None) -> None:
     with serving(server) as port:
         began = time.monotonic()
-        assert is_open(instance(http_port=port), timeout_s=5, until=began + 0.5) is is_it
+        assert allows_anonymous(instance(http_port=port), timeout_s=5, until=began + 0.5) is is_it
         assert time.monotonic() - began < 2

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import Entry, Summary
-from bdops.components.hdfs.snapshots.diff import Change, Sizes, Totals, changes
+from bdops.components.hdfs.snapshots.diff import Change, Sizes, Totals, parse_changes
 
 
 def entry(path: str, inode: int = 0, target: str | None = None, *, reference: bool = False) -> Any:
@@ -34,7 +34,7 @@ def page(
 
 def test_each_kind_of_change() -> None:
     found = list(
-        changes(
+        parse_changes(
             [
                 page([entry("")], [entry("new", 5)], [entry("old", 6)]),
                 page([], [entry("b/moved", 7, reference=True)], [entry("a/was", 7, "b/moved")]),
@@ -50,7 +50,7 @@ def test_each_kind_of_change() -> None:
 
 
 def test_what_came_from_outside_is_added_though_it_is_a_reference() -> None:
-    assert list(changes([page(created=[entry("in", 9, reference=True)])])) == [Change(kind="added", path="in")]
+    assert list(parse_changes([page(created=[entry("in", 9, reference=True)])])) == [Change(kind="added", path="in")]
 
 
 @given(
@@ -68,7 +68,7 @@ def test_a_rename_is_one_change_in_whatever_order_its_ends_come(
             pages.append(page(created=[entry(f"to/{n}", n, reference=True)]))
         else:
             pages.append(page(deleted=[entry(f"from/{n}", n, f"to/{n}")]))
-    found = list(changes(pages))
+    found = list(parse_changes(pages))
     assert sorted(c.path for c in found if c.kind == "renamed") == sorted(f"from/{n}" for n in renames)
     assert sorted(c.path for c in found if c.kind == "added") == sorted(f"to/{n}" for n in arrivals)
     assert len(found) == len(renames) + len(arrivals)
@@ -91,7 +91,7 @@ class Tree:
         chosen = names[first : first + self.page_size]
         return {n: self.folders[folder][n] for n in chosen}, first + self.page_size < len(names)
 
-    def alone(self, path: str) -> Entry | None:
+    def single_entry(self, path: str) -> Entry | None:
         self.calls += 1
         folder, _, name = path.rpartition("/")
         return self.folders.get(folder, {}).get(name.encode())
@@ -101,7 +101,7 @@ class Tree:
             older="/r/.snapshot/a",
             newer="/r",
             page=self.page,
-            alone=self.alone,
+            single_entry=self.single_entry,
             summary=lambda path: Summary(1000, 3, 1) if path == "/r/folder" else None,
         )
 

@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 
 from bdops.components.hdfs.snapshots import missing as module
 from bdops.components.hdfs.snapshots.calls import Entry
-from bdops.components.hdfs.snapshots.copying import ACTS, BATCH_ITEMS, Item, batches, copy_targets
+from bdops.components.hdfs.snapshots.copying import ACTIONS, BATCH_ITEMS, Item, copy_targets, plan_batches
 from bdops.components.hdfs.snapshots.hadoop_command import copy_argv
-from bdops.components.hdfs.snapshots.missing import Entries, missing
+from bdops.components.hdfs.snapshots.missing import Entries, find_missing
 from bdops.errors import UsageError
 from bdops.snapshots.record import SnapshotRecord
 
@@ -61,7 +61,7 @@ def expected(ours: Tree, theirs: Tree, above: str = "") -> tuple[set[str], set[s
 
 @given(TREES, TREES)
 def test_what_is_missing_and_what_differs_is_as_by_recursion(ours: Tree, theirs: Tree) -> None:
-    found = missing(listing(ours), listing(theirs))
+    found = find_missing(listing(ours), listing(theirs))
     lost, differ = expected(ours, theirs)
     assert {p for p, _ in found.lost} == lost
     assert set(found.named) == differ
@@ -69,7 +69,7 @@ def test_what_is_missing_and_what_differs_is_as_by_recursion(ours: Tree, theirs:
 
 
 def test_a_file_that_differs_is_found_where_it_is_named_and_a_directory_is_not() -> None:
-    found = missing(listing({"a": 1, "b": 1, "d": {}}), listing({"a": 2, "b": 2, "d": 1}), frozenset({"a", "d"}))
+    found = find_missing(listing({"a": 1, "b": 1, "d": {}}), listing({"a": 2, "b": 2, "d": 1}), frozenset({"a", "d"}))
     assert set(found.wanted) == {"a"}
     assert found.named == ["b", "d"]
 
@@ -77,18 +77,18 @@ def test_a_file_that_differs_is_found_where_it_is_named_and_a_directory_is_not()
 def test_too_much_is_not_brought_back_piece_by_piece(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "MAX_MISSING", 3)
     with pytest.raises(UsageError, match="missing"):
-        missing(listing({str(n): 1 for n in range(4)}), listing({}))
-    assert len(missing(listing({str(n): 1 for n in range(3)}), listing({})).lost) == 3
+        find_missing(listing({str(n): 1 for n in range(4)}), listing({}))
+    assert len(find_missing(listing({str(n): 1 for n in range(3)}), listing({})).lost) == 3
 
 
 @given(st.lists(st.tuples(st.sampled_from(["/a", "/b"]), st.text("xyz", min_size=1, max_size=9)), max_size=500))
 def test_batches_lose_nothing_and_are_no_longer_than_a_command_line(wanted: list[tuple[str, str]]) -> None:
     items = [(folder, Item(source=f"/s{folder}/{name}", name=name)) for folder, name in wanted]
-    found = batches(items)
+    found = plan_batches(items)
     assert sorted((b.folder, i.name) for b in found for i in b.items) == sorted(wanted)
     assert all(1 <= len(b.items) <= BATCH_ITEMS for b in found)
     long = [("/a", Item(source="/" + "x" * 20_000, name=str(n))) for n in range(5)]
-    assert [len(b.items) for b in batches(long)] == [2, 2, 1]
+    assert [len(b.items) for b in plan_batches(long)] == [2, 2, 1]
 
 
 def test_the_command_has_paths_as_they_are_and_much_is_copied_by_many() -> None:
@@ -103,12 +103,12 @@ def test_the_command_has_paths_as_they_are_and_much_is_copied_by_many() -> None:
 
 
 def test_each_batch_is_a_step_with_a_folder_of_its_own() -> None:
-    found = batches([("/a", Item(source="/s/x", name="x")), ("/b", Item(source="/s/y", name="y", overwrite=True))])
+    found = plan_batches([("/a", Item(source="/s/x", name="x")), ("/b", Item(source="/s/y", name="y", overwrite=True))])
     record = SnapshotRecord(id="one", destination="/s", what=(), taken_at=datetime.now(UTC), status="complete")
     targets = copy_targets(
         record, found, [1, 2], [None, "/b"], stamp="T", host="node4", program="hadoop", checksums=None
     )
-    assert [t.acts for t in targets] == [ACTS, ACTS]
+    assert [t.acts for t in targets] == [ACTIONS, ACTIONS]
     assert len({t.name for t in targets}) == len({t.args["stage"] for t in targets}) == 2
     assert targets[1].args["items"] == [{"source": "/s/y", "name": "y", "overwrite": True, "replaces": None}]
     assert "/s/y -> /b/y" in targets[1].note

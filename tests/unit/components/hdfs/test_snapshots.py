@@ -22,7 +22,7 @@ from bdops.components.hdfs.proto import fsimage_pb2 as fs
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots import distcp, image, restore_test, verify
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hdfs.snapshots.catalogue import decoded, records
+from bdops.components.hdfs.snapshots.catalogue import build_records, decode_notes
 from bdops.components.hdfs.snapshots.image_restore_test import image_facts
 from bdops.components.hdfs.snapshots.verify import Files
 from bdops.errors import OperationFailed, Unreachable, UsageError
@@ -41,23 +41,25 @@ class TestRecords:
             1: {"bdops.of": {"name": "old-name", "dir": "/data"}, "bdops.hold": {"reason": "audit"}},
             2: {"bdops.made": {"by": "ops", "size_bytes": 5}, "bdops.proved": {"at": NOON.isoformat(), "how": "x"}},
         }
-        one, two = records(ROOT, [snapshot("new-name", 1), snapshot("b", 2)], notes)
+        one, two = build_records(ROOT, [snapshot("new-name", 1), snapshot("b", 2)], notes)
         assert (one.id, one.hold, one.status, one.proved_at) == ("new-name", "audit", "complete", None)
         assert (two.by, two.size_bytes, two.proved_at, two.hold) == ("ops", 5, NOON, None)
 
     def test_what_is_noted_and_gone_does_not_count_and_is_held_by_nobody(self) -> None:
         notes = {3: {"bdops.of": {"name": "b", "taken_at": NOON.isoformat()}, "bdops.hold": {"reason": "audit"}}}
-        there, gone = records(ROOT, [snapshot("b", 4)], notes)
+        there, gone = build_records(ROOT, [snapshot("b", 4)], notes)
         assert there.good
         assert (gone.id, gone.good, gone.hold, gone.taken_at) == ("b#3", False, None, NOON)
         assert "gone" in (gone.error or "")
 
     def test_a_note_that_is_taken_back_is_none(self) -> None:
-        (one,) = records(ROOT, [snapshot("a", 1)], {1: {"bdops.hold": {}, "bdops.needed": {}, "bdops.proved": {}}})
+        (one,) = build_records(
+            ROOT, [snapshot("a", 1)], {1: {"bdops.hold": {}, "bdops.needed": {}, "bdops.proved": {}}}
+        )
         assert (one.hold, one.needed, one.proved_at) == (None, None, None)
 
     def test_attributes_of_others_are_no_notes_and_garbage_is_named(self) -> None:
-        assert decoded(
+        assert decode_notes(
             {"bdops.hold": b"not json", "other": b"{}", "bdops.of": b"[]", "bdops.made": b'{"by": "x"}'}
         ) == {"bdops.made": {"by": "x"}, "unreadable": {"bdops.hold": True, "bdops.of": True}}
 
@@ -126,9 +128,9 @@ def test_a_file_without_any_good_copy_is_unreadable_and_never_in_the_sample() ->
         ("/data/.snapshot/s/d/bad", with_block(2, corrupt=True)),
     ]
     sample = restore_test.Sample("x", 10, 1000)
-    found = restore_test.look("/data/.snapshot/s", files, sample, Nobody())
+    found = restore_test.check_files("/data/.snapshot/s", files, sample, Nobody())
     assert found.unreadable == ["d/lost", "d/bad"]
-    assert (found.files, found.thin) == (4, 1)
+    assert (found.files, found.under_replicated) == (4, 1)
     assert [path for path, _ in sample.chosen()] == ["thin", "whole"]
 
 
@@ -137,7 +139,7 @@ class TestImage:
 
     def fetched(self, body: bytes, md5: str, parts: int = 7) -> bytes:
         pieces = [body[n : n + parts] for n in range(0, len(body), parts)]
-        return b"".join(image.checked(pieces, md5, len(body), lambda text: None))
+        return b"".join(image.verify_stream(pieces, md5, len(body), lambda text: None))
 
     def test_what_came_whole_is_taken(self) -> None:
         for parts in (1, 3, 1000):
@@ -158,13 +160,13 @@ class TestImage:
         )
         bean = {"LastCheckpointTime": int(NOON.timestamp() * 1000), "LastWrittenTransactionId": 50}
         instance: Any = None
-        offer = image.offer_of(instance, headers, bean)
+        offer = image.parse_image_headers(instance, headers, bean)
         assert (offer.txid, offer.size_bytes, offer.checkpoint_at, offer.ahead_txns) == (42, 9, NOON, 8)
 
     def test_an_answer_without_an_image_is_no_offer(self) -> None:
         instance: Any = type("I", (), {"name": "nn1"})
         with pytest.raises(Unreachable, match="no image"):
-            image.offer_of(instance, {"Content-Type": "text/html"}, {})
+            image.parse_image_headers(instance, {"Content-Type": "text/html"}, {})
 
 
 def an_image(codec: str = "", *, packed: bool = False) -> bytes:

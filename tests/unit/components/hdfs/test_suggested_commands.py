@@ -12,7 +12,7 @@ import pytest
 
 from bdops.components.hdfs.snapshots import distcp
 from bdops.components.hdfs.snapshots.calls import Snapshot
-from bdops.components.hdfs.snapshots.hadoop_command import for_quota
+from bdops.components.hdfs.snapshots.hadoop_command import quota_hint
 from bdops.components.yarn.checks.app_failures import advice_for
 from bdops.components.yarn.checks.app_running import noticed
 from tests.support.yarn.builders import HEALTHY
@@ -55,7 +55,7 @@ def test_a_target_with_content_is_saved_before_a_first_copy(empty: bool) -> None
 
 
 def test_the_quota_hint(tmp_path: Path) -> None:
-    hint = for_quota(["DSQuotaExceededException"], f"/{NAME}")
+    hint = quota_hint(["DSQuotaExceededException"], f"/{NAME}")
     assert arguments(first_command(hint), tmp_path)[-1] == f"/{PATTERN}"
 
 

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from bdops.components.hdfs.operations.usage import empty_trash
-from bdops.components.hdfs.operations.usage.small_files import count_files, small_files
-from bdops.components.hdfs.operations.usage.throttle import NO_TIME, REST, Gentle
-from bdops.components.hdfs.operations.usage.trash import Heap, Trash, made_at
+from bdops.components.hdfs.operations.usage.small_files import count_files, small_files_report
+from bdops.components.hdfs.operations.usage.throttle import NO_TIME, PAUSE_FACTOR, ThrottledNameNode
+from bdops.components.hdfs.operations.usage.trash import Checkpoint, Trash, checkpoint_time
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.core.step_arguments import step_arguments
 from bdops.core.times import java_zone
@@ -27,12 +27,12 @@ from bdops.core.times import java_zone
     ],
 )
 def test_a_checkpoint_is_dated_in_the_zone_of_the_namenode(name: str, zone: str, hour: int) -> None:
-    assert made_at(name, java_zone(zone)) == datetime(2026, 12, 24, hour, tzinfo=UTC)
+    assert checkpoint_time(name, java_zone(zone)) == datetime(2026, 12, 24, hour, tzinfo=UTC)
 
 
 @pytest.mark.parametrize("name", ["Current", "20261224", "261324100000", "261224100000.bak"])
 def test_other_names_are_no_checkpoints(name: str) -> None:
-    assert made_at(name, UTC) is None
+    assert checkpoint_time(name, UTC) is None
 
 
 def test_a_slow_answer_brings_a_long_rest_and_nothing_is_counted_after_the_time(
@@ -41,10 +41,10 @@ def test_a_slow_answer_brings_a_long_rest_and_nothing_is_counted_after_the_time(
     clock, rests = [100.0], list[float]()
     monkeypatch.setattr("time.monotonic", lambda: clock[0])
     nobody: Any = None
-    gentle = Gentle(nobody, until=109, wait=rests.append)
+    gentle = ThrottledNameNode(nobody, until=109, wait=rests.append)
     for _ in range(2):
         gentle.call(lambda _: clock.__setitem__(0, clock[0] + 2))
-    assert rests == [0, 2 * REST]
+    assert rests == [0, 2 * PAUSE_FACTOR]
     assert gentle.count("/") == NO_TIME
 
 
@@ -66,7 +66,9 @@ def test_a_folder_without_end_does_not_hide_those_behind_it() -> None:
             return {after + b"x": entry("file")}, folder == "/a"
 
     source: Any = TenPages()
-    report = small_files(count_files(source, "/", depth=1, small_bytes=5, tell=print), small_bytes=5, top=5)
+    report = small_files_report(
+        count_files(source, "/", depth=1, small_bytes=5, on_progress=print), small_bytes=5, top=5
+    )
     assert [(r["path"], r["small"], r["complete"]) for r in report.tables[0].rows] == [
         ("/a", 8, False),
         ("/z", 1, True),
@@ -76,20 +78,22 @@ def test_a_folder_without_end_does_not_hide_those_behind_it() -> None:
 
 def test_current_is_deleted_later_only_as_the_plan_found_it() -> None:
     seen, path = datetime(2026, 12, 24, tzinfo=UTC), "/user/a/.Trash"
-    then = Heap(path=f"{path}/Current", inode=7, names=5, space_bytes=900)
+    then = Checkpoint(path=f"{path}/Current", inode=7, names=5, space_bytes=900)
 
-    def planned(heap: Heap) -> empty_trash.Emptying:
-        target = empty_trash.target(Trash(user="a", path=path, heaps=(heap,)), seen, checkpoint=False)
-        return step_arguments(target, empty_trash.Emptying)
+    def planned(heap: Checkpoint) -> empty_trash.EmptyTrashArgs:
+        target = empty_trash.target(Trash(user="a", path=path, checkpoints=(heap,)), seen, checkpoint=False)
+        return step_arguments(target, empty_trash.EmptyTrashArgs)
 
     args, uncounted = planned(then), replace(then, names=None, space_bytes=None)
-    assert empty_trash.change(args, then) is None
-    assert "5 names, and has" in str(empty_trash.change(args, replace(then, names=6)))
-    assert empty_trash.change(args, replace(then, space_bytes=901))
-    assert empty_trash.change(args, uncounted)
-    assert empty_trash.change(planned(uncounted), uncounted)
-    assert empty_trash.change(args, None) is empty_trash.change(args, replace(then, inode=8, names=6)) is None, (
-        "it stays"
-    )
+    assert empty_trash.describe_change(args, then) is None
+    assert "5 names, and has" in str(empty_trash.describe_change(args, replace(then, names=6)))
+    assert empty_trash.describe_change(args, replace(then, space_bytes=901))
+    assert empty_trash.describe_change(args, uncounted)
+    assert empty_trash.describe_change(planned(uncounted), uncounted)
+    assert (
+        empty_trash.describe_change(args, None)
+        is empty_trash.describe_change(args, replace(then, inode=8, names=6))
+        is None
+    ), "it stays"
     assert [args.is_late(seen + timedelta(minutes=n)) for n in (5, 61)] == [False, True]
     assert not planned(replace(then, path=f"{path}/261201000000")).is_late(seen + timedelta(days=9))

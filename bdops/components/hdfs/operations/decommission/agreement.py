@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from bdops.components.hdfs.operations.decommission.feasibility import spellings
+from bdops.components.hdfs.operations.decommission.feasibility import hosts_file_names
 from bdops.components.hdfs.state import HdfsState, NameNodeState, datanode_at
 from bdops.core.units import format_list
 
@@ -41,7 +41,7 @@ def restart_warnings(state: HdfsState, instances: Collection[str]) -> Iterator[s
 
 def is_excluded(state: HdfsState, address: str) -> bool:
     """Return whether the active NameNode's hosts file lists the DataNode (`host:port`) as decommissioned."""
-    names = spellings(state, [address])
+    names = hosts_file_names(state, [address])
     files = (n.hosts_file or {} for n in state.namenodes or () if n.state == "active")
     return any(file.get(name) == "DECOMMISSIONED" for file in files for name in names)
 
@@ -49,4 +49,4 @@ def is_excluded(state: HdfsState, address: str) -> bool:
 def _unlisted(state: HdfsState, namenode: NameNodeState) -> list[str]:
     if namenode.hosts_file is None:
         return []
-    return [a for a in namenode.out_of_service or () if spellings(state, [a]).isdisjoint(namenode.hosts_file)]
+    return [a for a in namenode.out_of_service or () if hosts_file_names(state, [a]).isdisjoint(namenode.hosts_file)]

@@ -12,9 +12,9 @@ from math import ceil
 
 from bdops.checks.advice import Advice
 from bdops.components.hdfs.facts.status import HdfsView
-from bdops.components.hdfs.facts.volumes import KINDS, on_one_disk, with_volume
-from bdops.components.hdfs.gates.federation import unseen
-from bdops.components.hdfs.gates.stop import in_safe_mode
+from bdops.components.hdfs.facts.volumes import STORAGE_TYPES, ensure_volume, shared_disk_groups
+from bdops.components.hdfs.gates.federation import unchecked_nameservices
+from bdops.components.hdfs.gates.stop import safe_mode_obstacles
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at, records_at
 from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.shell import command
@@ -32,15 +32,15 @@ RULES: Mapping[str, str] = {
     "HDFS_LEAVE_WRITTEN": "a file is being written only to leaving DataNodes, so its writer could not close it",
     PENDING_RULE: "hdfs-site.xml has other pending changes, which the server would apply too",
 }
-FULL = 90
+FULL_PERCENT = 90
 """HDFS_CAPACITY is critical from this percentage on."""
-WIDEST = 14
+MAX_EC_UNITS = 14
 """RS-10-4, the widest built-in policy, has this many units."""
 FALLBACKS = ("NVDIMM", "SSD", "DISK", "ARCHIVE")
 """Replicas that do not fit their storage type fall back to the next one (BlockStoragePolicySuite)."""
 
 
-def staying(state: HdfsState, datanodes: Collection[str]) -> list[DataNodeState]:
+def remaining_datanodes(state: HdfsState, datanodes: Collection[str]) -> list[DataNodeState]:
     """Return the DataNodes that can receive the blocks of the given ones (host:port)."""
     return [d for d in state.datanodes or () if d.live and d.admin_state == "normal" and address(d) not in datanodes]
 
@@ -50,13 +50,13 @@ def address(datanode: DataNodeState) -> str:
     return f"{datanode.address}:{datanode.port}"
 
 
-def known(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
+def known_addresses(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
     """Return the addresses that belong to this nameservice, according to the inventory or the NameNode."""
     records = {address(d) for d in state.datanodes or ()}
     return frozenset(d for d in datanodes if d in records or datanode_at(state, d))
 
 
-def dead(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
+def dead_addresses(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
     """Return the addresses that the NameNode does not list as live."""
     return frozenset(datanodes) - {address(d) for d in state.datanodes or () if d.live}
 
@@ -71,54 +71,56 @@ def obstacles(
     """
     if missing := unknown_reason(state, NEEDED, "HDFS_LEAVE_READING"):
         return (missing,)
-    datanodes = known(state, datanodes)
+    datanodes = known_addresses(state, datanodes)
     permanent = () if copies is None else (
         *_down(state, datanodes),
-        *_copies(state, datanodes, copies),
+        *_replication(state, datanodes, copies),
         *_space(state, datanodes, copies),
         *_racks(state, datanodes),
     )  # fmt: skip
     other = "maintenance" if copies is not None else "decommission"
     return (
-        *_otherwise(state, datanodes, other),
+        *_conflicting_state(state, datanodes, other),
         *permanent,
-        *(_nobody_stays(state, datanodes) if copies is None else ()),
+        *(_none_in_service(state, datanodes) if copies is None else ()),
         *_written(state, datanodes, written),
-        *_of_the_whole(state, datanodes),
+        *_cluster_obstacles(state, datanodes),
     )
 
 
-def _otherwise(state: HdfsState, datanodes: Collection[str], other: str) -> Iterator[Reason]:
+def _conflicting_state(state: HdfsState, datanodes: Collection[str], other: str) -> Iterator[Reason]:
     for d in state.datanodes or ():
         if address(d) in datanodes and other in d.admin_state:
             harm = f"{d.admin_state.replace('_', ' ')}. Run `bdops hdfs recommission` first"
-            yield _against("HDFS_LEAVE_OTHERWISE", [_name(state, address(d))], harm)
+            yield _reason("HDFS_LEAVE_OTHERWISE", [_name(state, address(d))], harm)
 
 
-def _nobody_stays(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
+def _none_in_service(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
     """Require one DataNode in service, because maintenance needs a replica of each block in service."""
-    if datanodes and not staying(state, datanodes):
+    if datanodes and not remaining_datanodes(state, datanodes):
         harm = "no DataNode would be in service, but each block needs a replica on one. Do them one at a time"
-        yield _against("HDFS_LEAVE_COPIES", [_name(state, d) for d in sorted(datanodes)], harm, acceptable=True)
+        yield _reason("HDFS_LEAVE_COPIES", [_name(state, d) for d in sorted(datanodes)], harm, acceptable=True)
 
 
 def _down(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
     """Refuse to remove a dead DataNode while blocks are missing. Otherwise no block needs its disks."""
     missing = sum(counts.missing for counts in (state.replicated_blocks, state.ec_groups) if counts)
-    if missing and (gone := [_name(state, d) for d in sorted(dead(state, datanodes))]):
+    if missing and (gone := [_name(state, d) for d in sorted(dead_addresses(state, datanodes))]):
         harm = (
             f"it is not live, and its disks may have the last replicas of {plural(missing, 'missing block')}. Start it "
             "first. `bdops hdfs blocks --missing` lists the files. If it is gone permanently, accept this risk"
         )
-        yield _against("HDFS_LEAVE_DOWN", gone, harm, acceptable=True)
+        yield _reason("HDFS_LEAVE_DOWN", gone, harm, acceptable=True)
 
 
-def _copies(state: HdfsState, datanodes: Collection[str], default_replication: int) -> Iterator[Reason]:
+def _replication(state: HdfsState, datanodes: Collection[str], default_replication: int) -> Iterator[Reason]:
     """Find files whose replication factor exceeds the remaining DataNodes."""
     survey, groups = state.survey, state.ec_groups
-    if survey is None or groups is None or dead(state, datanodes) == set(datanodes):  # Dead ones leave at once.
+    if (
+        survey is None or groups is None or dead_addresses(state, datanodes) == set(datanodes)
+    ):  # Dead ones leave at once.
         return
-    stay, now = len(staying(state, datanodes)), len(staying(state, ()))
+    stay, now = len(remaining_datanodes(state, datanodes)), len(remaining_datanodes(state, ()))
     would = f"{plural(stay, 'DataNode')} would stay"
     for wanted in survey.wanted or ():
         finishes = not wanted.striped and default_replication <= stay
@@ -134,21 +136,21 @@ def _copies(state: HdfsState, datanodes: Collection[str], default_replication: i
             if stay > 1 and not wanted.striped
             else ""
         )
-        yield _against("HDFS_LEAVE_COPIES", wanted.files, f"{harm}Add a DataNode first{fewer}", acceptable=finishes)
+        yield _reason("HDFS_LEAVE_COPIES", wanted.files, f"{harm}Add a DataNode first{fewer}", acceptable=finishes)
     examined = survey.complete and survey.wanted is not None
-    if not examined and stay < (default_replication if groups.total == 0 else max(default_replication, WIDEST)):
+    if not examined and stay < (default_replication if groups.total == 0 else max(default_replication, MAX_EC_UNITS)):
         harm = f"{would}, and not all files were examined, so some may need more replicas"
-        yield _against("HDFS_LEAVE_COPIES", ["/"], harm, Permission.UNKNOWN, acceptable=True)
+        yield _reason("HDFS_LEAVE_COPIES", ["/"], harm, Permission.UNKNOWN, acceptable=True)
 
 
 def _space(state: HdfsState, datanodes: Collection[str], replication: int) -> Iterator[Reason]:
     if advice := diagnose_space(state, datanodes, replication):
-        yield _against("HDFS_LEAVE_ROOM", [_name(state, d) for d in datanodes], str(advice.render()), acceptable=True)
+        yield _reason("HDFS_LEAVE_ROOM", [_name(state, d) for d in datanodes], str(advice.render()), acceptable=True)
 
 
 def diagnose_space(state: HdfsState, datanodes: Collection[str], replication: int) -> Advice | None:
     """Explain why the data of these DataNodes, and of those already leaving, does not fit on the others."""
-    incoming, remaining = _bytes_to_copy(state, datanodes), staying(state, datanodes)
+    incoming, remaining = _bytes_to_copy(state, datanodes), remaining_datanodes(state, datanodes)
     free_by_node = {address(d): _free_bytes(d) for d in remaining}
     free = sum(free_by_node.values(), Counter[str]())
     needed, lacking = incoming.total(), 0
@@ -170,18 +172,18 @@ def _bytes_to_copy(state: HdfsState, datanodes: Collection[str]) -> Counter[str]
         if d.live and (d.admin_state == "decommissioning" or (address(d) in datanodes and d.admin_state == "normal")):
             left = d.leaving.low_redundancy if d.leaving else None
             share = 1.0 if left is None or d.admin_state == "normal" else min(1.0, left / max(1, d.blocks))
-            for v in with_volume(d).volumes:
+            for v in ensure_volume(d).volumes:
                 incoming[v.kind or "DISK"] += int(share * v.used_bytes)
     return incoming
 
 
 def _free_bytes(datanode: DataNodeState) -> Counter[str]:
     """Return the bytes that a DataNode can accept before it is critically full, by storage type."""
-    duplicates = {v.uuid for group in on_one_disk(datanode) for v in group[1:]}
+    duplicates = {v.uuid for group in shared_disk_groups(datanode) for v in group[1:]}
     free: Counter[str] = Counter()
-    for v in with_volume(datanode).volumes:
-        if v.kind in (None, *KINDS) and not v.failed and v.uuid not in duplicates:
-            free[v.kind or "DISK"] += max(0, v.remaining_bytes - v.capacity_bytes * (100 - FULL) // 100)
+    for v in ensure_volume(datanode).volumes:
+        if v.kind in (None, *STORAGE_TYPES) and not v.failed and v.uuid not in duplicates:
+            free[v.kind or "DISK"] += max(0, v.remaining_bytes - v.capacity_bytes * (100 - FULL_PERCENT) // 100)
     return free
 
 
@@ -194,7 +196,7 @@ def _diagnose_placement(
     locations are unknown here, so this assumes the best case.
     """
     stored = {
-        address(d): sum(v.used_bytes for v in with_volume(d).volumes)
+        address(d): sum(v.used_bytes for v in ensure_volume(d).volumes)
         for d in state.datanodes or ()
         if d.live and d.admin_state != "decommissioned"
     }
@@ -244,13 +246,13 @@ def _placement_limits(
 
 
 def _racks(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
-    now, then = ({d.rack for d in staying(state, leave)} for leave in ((), datanodes))
+    now, then = ({d.rack for d in remaining_datanodes(state, leave)} for leave in ((), datanodes))
     if len(then) == 1 < len(now):
         harm = f"all replicas of all files would be on {then.pop()}. Add a DataNode on another rack first"
-        yield _against("HDFS_LEAVE_RACK", sorted(str(r) for r in now - then), harm, acceptable=True)
+        yield _reason("HDFS_LEAVE_RACK", sorted(str(r) for r in now - then), harm, acceptable=True)
 
 
-def written_there_alone(
+def open_blocks_only_on(
     state: HdfsState, datanodes: Collection[str], written: Collection[BlockState]
 ) -> list[BlockState]:
     """Return the open blocks that have replicas on these DataNodes, but none on a remaining one.
@@ -258,31 +260,31 @@ def written_there_alone(
     HDFS does not wait for them (HDFS-17658). Once their DataNodes are decommissioned, the writer cannot close the file,
     and stopping the DataNodes loses the data.
     """
-    stay = {address(d) for d in staying(state, datanodes)}
+    stay = {address(d) for d in remaining_datanodes(state, datanodes)}
     return [b for b in written if stay.isdisjoint(b.locations) and not set(datanodes).isdisjoint(b.locations)]
 
 
 def _written(state: HdfsState, datanodes: Collection[str], written: Collection[BlockState] | None) -> Iterator[Reason]:
     if written is None:
         harm = "this version does not list open files, and there are too many files to scan, so a writer may fail"
-        yield _against("HDFS_LEAVE_WRITTEN", ["/"], harm, Permission.UNKNOWN, acceptable=True)
-    elif blocks := written_there_alone(state, datanodes, written):
+        yield _reason("HDFS_LEAVE_WRITTEN", ["/"], harm, Permission.UNKNOWN, acceptable=True)
+    elif blocks := open_blocks_only_on(state, datanodes, written):
         harm = "being written only to these DataNodes, so its writer could not close it"
-        yield _against("HDFS_LEAVE_WRITTEN", [b.file for b in blocks], harm, Permission.WAIT)
+        yield _reason("HDFS_LEAVE_WRITTEN", [b.file for b in blocks], harm, Permission.WAIT)
 
 
-def _of_the_whole(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
+def _cluster_obstacles(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:
     """Report safe mode, in which nothing is replicated, and nameservices that would not decommission the DataNodes."""
     addresses = frozenset(datanodes)
-    for o in (*in_safe_mode(HdfsView(state), addresses), *unseen(state, addresses)):
-        yield _against(o.rule, [o.object], o.harm, o.verdict, acceptable=o.acceptable)
+    for o in (*safe_mode_obstacles(HdfsView(state), addresses), *unchecked_nameservices(state, addresses)):
+        yield _reason(o.rule, [o.object], o.harm, o.verdict, acceptable=o.acceptable)
 
 
 def _name(state: HdfsState, datanode: str) -> str:
     return datanode_at(state, datanode) or datanode
 
 
-def _against(
+def _reason(
     rule: str,
     objects: Collection[str],
     harm: str,
@@ -293,7 +295,7 @@ def _against(
     return Reason(rule=rule, verdict=verdict, objects=tuple(objects), harm=harm, acceptable=acceptable)
 
 
-def spellings(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
+def hosts_file_names(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
     """Return all lowercase names by which a hosts file may list these DataNodes (host:port)."""
     hosts = {(d.rpartition(":")[0], d.rpartition(":")[2]) for d in datanodes}
     hosts |= {(d.hostname, str(d.port)) for at in datanodes for d in records_at(state, at)}

@@ -70,13 +70,13 @@ class HostsFiles:
     pool: SshPool
     namenodes: Sequence[Instance]
 
-    def found(self, *, for_a_while: bool = False) -> tuple[HostsFile, ...]:
+    def found(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
         """Return the file of every NameNode. All must respond, because one that is down would later undo the change.
 
         Raises Refused if there is no file, or if maintenance is requested and a file is not JSON.
         """
         files = tuple(hosts_file(n, configuration(n)) for n in self.namenodes)
-        if for_a_while and (plain := next((f for f in files if not f.combined), None)):
+        if for_maintenance and (plain := next((f for f in files if not f.combined), None)):
             raise Refused(
                 "maintenance mode needs a JSON hosts file, but the NameNodes use plain ones",
                 where=plain.namenode.name,
@@ -89,12 +89,12 @@ class HostsFiles:
 
     def out_of_service(self, file: HostsFile) -> Mapping[str, str]:
         """Return the admin state of each name that the file takes out of service."""
-        with _told(file):
+        with _translated_errors(file):
             return parse_exclusions(read_text(self.pool, file.namenode, file.path, timeout_s=CALL_S), time.time())
 
     def change(self, file: HostsFile, change: Callable[[str], str]) -> None:
         """Edit the file. Raises OperationFailed if its content is not a valid hosts file."""
-        with _told(file):
+        with _translated_errors(file):
             change_text(self.pool, file.namenode, file.path, change, timeout_s=CALL_S)
 
     def readmit(self, datanodes: Sequence[Collection[str]]) -> None:
@@ -151,14 +151,14 @@ class HostsFiles:
 
 
 @contextmanager
-def _told(file: HostsFile) -> Iterator[None]:
+def _translated_errors(file: HostsFile) -> Iterator[None]:
     try:
         yield
     except ValueError as e:
         raise OperationFailed(f"{file.path}: {e}", where=file.namenode.host.name, code="HDFS_HOSTS_FILE") from None
 
 
-def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
+def access_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
     """Return each NameNode's include and exclude files, or the error that kept its configuration from being read."""
     namenodes = [i for i in deployment.instances if "namenode" in i.roles]
     configs = read_all({n.name: partial(configuration, n) for n in namenodes}, timeout_s=timeout_s)

@@ -7,7 +7,7 @@ from functools import partial
 
 from bdops.collect.parallel import read_all
 from bdops.components.hdfs.facts.nodes import active_namenodes
-from bdops.components.hdfs.operations.decommission.feasibility import address, spellings
+from bdops.components.hdfs.operations.decommission.feasibility import address, hosts_file_names
 from bdops.components.hdfs.operations.decommission.hosts_files import configuration, hosts_file
 from bdops.components.hdfs.state import DataNodeState, HdfsState
 from bdops.core.model import Deployment, Instance
@@ -16,7 +16,7 @@ from bdops.transport.remote_text import read_text
 from bdops.transport.ssh.pool import SshPool
 
 
-def with_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: float) -> HdfsState:
+def add_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: float) -> HdfsState:
     """Add `hosts_file` and `maintenance_left_s` from the files that can be read in time. This never raises."""
     running = {n.instance for n in state.namenodes or () if n.state}
     namenodes = [i for i in deployment.instances if i.name in running and not i.host.ssh.none]
@@ -41,5 +41,5 @@ def with_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: flo
 def _add_time_left(state: HdfsState, datanode: DataNodeState, expiry: dict[str, float]) -> DataNodeState:
     if not datanode.admin_state.endswith("maintenance"):
         return datanode
-    end = min((expiry[name] for name in spellings(state, [address(datanode)]) if name in expiry), default=None)
+    end = min((expiry[name] for name in hosts_file_names(state, [address(datanode)]) if name in expiry), default=None)
     return replace(datanode, maintenance_left_s=end and max(0.0, end - state.taken_at.timestamp()))

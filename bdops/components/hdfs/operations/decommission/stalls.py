@@ -9,11 +9,17 @@ from collections.abc import Collection, Iterator
 
 from bdops.checks.advice import Advice, Hint, render_all
 from bdops.components.hdfs.facts.nodes import active_namenodes, active_version
-from bdops.components.hdfs.facts.placement import COPIES, degraded_blocks, finds_no_place, kept_corrupt, late_reports
+from bdops.components.hdfs.facts.placement import (
+    DEFAULT_REPLICATION,
+    degraded_blocks,
+    irreplaceable_corrupt_files,
+    is_replication_stalled,
+    unreported_since_failover,
+)
 from bdops.components.hdfs.facts.status import STALE_S
-from bdops.components.hdfs.facts.versions import at_least, line_of
-from bdops.components.hdfs.operations.decommission.feasibility import address, diagnose_space, staying
-from bdops.components.hdfs.state import DataNodeState, HdfsState, unreported
+from bdops.components.hdfs.facts.versions import at_least, release_line
+from bdops.components.hdfs.operations.decommission.feasibility import address, diagnose_space, remaining_datanodes
+from bdops.components.hdfs.state import DataNodeState, HdfsState, without_block_report
 
 IN_PROGRESS = ("decommissioning", "entering_maintenance")
 MAX_TRACKED_NODES = 100
@@ -29,7 +35,7 @@ def diagnose_leaving(state: HdfsState, leaving: DataNodes) -> list[Advice]:
     in_progress = [d for d in leaving if d.admin_state in IN_PROGRESS]
     if blocker := next(_blockers(state, in_progress), None):
         return [blocker]
-    if stuck := [d for d in leaving if finds_no_place(state, d)]:
+    if stuck := [d for d in leaving if is_replication_stalled(state, d)]:
         return [next(_placement_failures(state, stuck), Advice("hdfs.leaving.no_target"))]
     if any(_is_replicating(state, d) for d in leaving):
         return _diagnose_replication(state, in_progress)
@@ -118,7 +124,7 @@ def _blocked_queue(state: HdfsState, nodes: DataNodes) -> Iterator[Advice]:
 
 def _empty_racks(state: HdfsState, nodes: DataNodes) -> Iterator[Advice]:
     """Find racks that would be empty. HDFS still counts them when it spreads erasure-coded units (HDFS-16456)."""
-    remaining = {d.rack for d in staying(state, {address(d) for d in nodes})}
+    remaining = {d.rack for d in remaining_datanodes(state, {address(d) for d in nodes})}
     if remaining and (empty := sorted({d.rack for d in nodes if d.rack} - remaining)):
         yield Advice("hdfs.leaving.empty_rack", racks=empty)
 
@@ -127,12 +133,14 @@ def _too_few_datanodes(state: HdfsState, nodes: DataNodes, *, certain: bool) -> 
     """Find files that need more DataNodes than stay. With `certain`, skip cases where HDFS settles for fewer."""
     if not any(d.admin_state == "decommissioning" for d in nodes):
         return
-    remaining = len(staying(state, ()))
+    remaining = len(remaining_datanodes(state, ()))
     if wide := [b for b in degraded_blocks(state, striped=True) if b.wanted > remaining]:
         wanted, files = max(b.wanted for b in wide), list(dict.fromkeys(b.file for b in wide))
         yield Advice("hdfs.leaving.too_few_for_erasure_coding", wanted=wanted, staying=remaining, files=files)
-    wanted = max((b.wanted for b in degraded_blocks(state, striped=False)), default=0 if certain else COPIES)
-    if remaining < (min(wanted, COPIES) if certain else wanted):
+    wanted = max(
+        (b.wanted for b in degraded_blocks(state, striped=False)), default=0 if certain else DEFAULT_REPLICATION
+    )
+    if remaining < (min(wanted, DEFAULT_REPLICATION) if certain else wanted):
         # Never suggest a replication factor of 1, with which the next disk failure loses data.
         cause = "hdfs.leaving.too_few_datanodes" if remaining > 1 else "hdfs.leaving.last_datanodes"
         yield Advice(cause, wanted=wanted, staying=remaining)
@@ -140,12 +148,12 @@ def _too_few_datanodes(state: HdfsState, nodes: DataNodes, *, certain: bool) -> 
 
 def _lack_of_space(state: HdfsState, nodes: DataNodes) -> Iterator[Advice]:
     addresses = {address(d) for d in nodes if d.admin_state == "decommissioning"}
-    if addresses and (advice := diagnose_space(state, addresses, COPIES)):
+    if addresses and (advice := diagnose_space(state, addresses, DEFAULT_REPLICATION)):
         yield advice
 
 
 def _corrupt_replicas(state: HdfsState) -> Iterator[Advice]:
-    if files := kept_corrupt(state):
+    if files := irreplaceable_corrupt_files(state):
         yield Advice("hdfs.leaving.corrupt_replicas", files=files)
 
 
@@ -156,12 +164,12 @@ def _unresponsive(state: HdfsState, nodes: DataNodes) -> Iterator[Advice]:
 
 
 def _missing_block_reports(state: HdfsState, nodes: DataNodes) -> Iterator[Advice]:
-    if unreported(state) and (names := [d.name for d in nodes if d.live and d.block_report_age_s is None]):
+    if without_block_report(state) and (names := [d.name for d in nodes if d.live and d.block_report_age_s is None]):
         yield Advice("hdfs.leaving.no_block_report", nodes=names)
 
 
 def _excess_replicas(state: HdfsState) -> Iterator[Advice]:
-    if late := late_reports(state):
+    if late := unreported_since_failover(state):
         yield Advice("hdfs.leaving.excess_replicas", nodes=late)
 
 
@@ -173,6 +181,6 @@ def _is_replicating(state: HdfsState, datanode: DataNodeState) -> bool:
 def _cannot_close_files(state: HdfsState, nodes: DataNodes) -> bool:
     """Detect a deadlock of Hadoop before 2.7.4 and 2.8.2, where a block needs a replica in service to be complete."""
     version = active_version(state)
-    if version is None or at_least(version, "2.8.2" if line_of(version) == "2.8" else "2.7.4"):
+    if version is None or at_least(version, "2.8.2" if release_line(version) == "2.8" else "2.7.4"):
         return False
     return any(is_blocked_by_open_files(d) and d.leaving and d.leaving.only_copies for d in nodes)

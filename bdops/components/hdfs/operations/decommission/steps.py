@@ -10,20 +10,20 @@ from datetime import UTC, datetime
 from functools import partial
 
 from bdops.checks.advice import render_all
-from bdops.components.hdfs.client.connect import written_in
+from bdops.components.hdfs.client.connect import read_open_blocks
 from bdops.components.hdfs.collect.collector import read_exactly
 from bdops.components.hdfs.facts.nodes import active_namenodes
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations.decommission import replication
 from bdops.components.hdfs.operations.decommission.feasibility import (
     address,
-    known,
+    hosts_file_names,
+    known_addresses,
     obstacles,
-    spellings,
-    written_there_alone,
+    open_blocks_only_on,
 )
 from bdops.components.hdfs.operations.decommission.hosts_files import KEY, OBJECT, HostsFile, HostsFiles
-from bdops.components.hdfs.operations.decommission.replication import Fewer
+from bdops.components.hdfs.operations.decommission.replication import ReplicationChange
 from bdops.components.hdfs.operations.decommission.stalls import diagnose_leaving
 from bdops.components.hdfs.operations.decommission.streams import Streams
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_of
@@ -41,8 +41,8 @@ from bdops.transport.hadoop.hosts_file import add_exclusions
 from bdops.transport.ssh.pool import SshPool
 
 DECOMMISSION, MAINTENANCE, RECOMMISSION = "decommission", "maintenance", "recommission"
-ACTS = (DECOMMISSION, MAINTENANCE, RECOMMISSION, EMPTY)
-TAKEN_OUT = frozenset({DECOMMISSION, MAINTENANCE})
+ACTIONS = (DECOMMISSION, MAINTENANCE, RECOMMISSION, EMPTY)
+REMOVALS = frozenset({DECOMMISSION, MAINTENANCE})
 WATCHED = frozenset({"datanodes", "pending"})
 READ_S = 6.0
 INTERVAL_S = 2.0
@@ -51,14 +51,14 @@ STALLED_S = 600.0
 
 The NameNode scans every 30 s (dfs.namenode.decommission.interval), and retries a failed replication after five minutes.
 """
-PATIENT_S = 3600.0
+LONG_WAIT_S = 3600.0
 """The job waits this long for a NameNode that restarts or is busy with other blocks, because a pause would undo the
 decommission.
 """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Leaving:
+class DecommissionArgs:
     """The stored arguments of a step. `datanodes` are the addresses (host:port) that leave or return.
 
     `for_s` is the duration of a maintenance, or None for a decommission. `forgotten` are stopped DataNodes that the
@@ -72,7 +72,7 @@ class Leaving:
     forgotten: tuple[str, ...] = ()
     taken_down: tuple[str, ...] = ()
     streams: int | None = None
-    fewer: Fewer | None = None
+    fewer: ReplicationChange | None = None
     already: tuple[str, ...] = ()
 
 
@@ -82,7 +82,7 @@ def targets(
     action: str,
     for_s: float | None = None,
     streams: int | None = None,
-    fewer: Fewer | None = None,
+    fewer: ReplicationChange | None = None,
 ) -> tuple[Target, ...]:
     """Return one target for all DataNodes among these instances. `for_s` applies to MAINTENANCE.
 
@@ -98,30 +98,30 @@ def targets(
     registered = {e.name: address(d) for d in state.datanodes if (e := instance_of(state, d)) and e.name in wanted}
     view, unknown = HdfsView(state), wanted.keys() - registered.keys()
     stopped = {p.instance for p in view.probes.values() if p.error_kind in ("not_running", "silent")}
-    forgotten = (unknown & stopped) - view.elsewhere.keys() if action == DECOMMISSION else set()
+    forgotten = (unknown & stopped) - view.on_other_port.keys() if action == DECOMMISSION else set()
     if action != RECOMMISSION and (doubtful := sorted(unknown - forgotten)):
         raise Refused(
             f"the NameNode does not know {format_list(doubtful)}", hint="bdops hdfs check", code="HDFS_DATANODE_MISSING"
         )
-    request = Leaving(
+    request = DecommissionArgs(
         datanodes=tuple(sorted({**wanted, **registered}.values())),
         for_s=for_s,
         streams=streams,
         fewer=fewer,
         forgotten=tuple(sorted(wanted[name] for name in forgotten)),
-        already=_leaving_for_good(state, registered.values()),
+        already=_decommissioning(state, registered.values()),
     )
     return (_target(state, request, action),)
 
 
-def way_back(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
+def undo_targets(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     """Return the targets that recommission the DataNodes which these steps took out of service."""
-    matching = [step for step in steps if TAKEN_OUT.intersection(step.acts)]
-    requests = [step_arguments(step, Leaving) for step in matching]
-    others = {d for request in requests for d in _not_ours(state, request)}
+    matching = [step for step in steps if REMOVALS.intersection(step.acts)]
+    requests = [step_arguments(step, DecommissionArgs) for step in matching]
+    others = {d for request in requests for d in _decommissioned_by_others(state, request)}
     gone = tuple(sorted({d for request in requests for d in request.datanodes} - others))
     fewer = next((request.fewer for request in requests if request.fewer), None)
-    back = (_target(state, Leaving(datanodes=gone, fewer=fewer), RECOMMISSION),) if gone else ()
+    back = (_target(state, DecommissionArgs(datanodes=gone, fewer=fewer), RECOMMISSION),) if gone else ()
     names = [datanode_at(state, d) or d for d in others]
     return (
         *back,
@@ -130,20 +130,20 @@ def way_back(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     )
 
 
-def _not_ours(state: HdfsState, request: Leaving) -> Collection[str]:
+def _decommissioned_by_others(state: HdfsState, request: DecommissionArgs) -> Collection[str]:
     """Return the DataNodes that somebody else decommissioned, before the plan or after our maintenance."""
     if request.for_s is not None:
-        return _leaving_for_good(state, request.datanodes)
+        return _decommissioning(state, request.datanodes)
     return [datanode for datanode in request.already if not in_service(state, [datanode])]
 
 
-def _leaving_for_good(state: HdfsState, datanodes: Collection[str]) -> tuple[str, ...]:
+def _decommissioning(state: HdfsState, datanodes: Collection[str]) -> tuple[str, ...]:
     return tuple(
         address(d) for d in _records(state, datanodes) if d.admin_state in ("decommissioning", "decommissioned")
     )
 
 
-def _target(state: HdfsState, request: Leaving, action: str) -> Target:
+def _target(state: HdfsState, request: DecommissionArgs, action: str) -> Target:
     datanodes = request.datanodes
     live = [d for d in _records(state, datanodes) if d.live]
     to_copy = sum(d.used_bytes for d in live if d.admin_state != "decommissioned")
@@ -174,7 +174,7 @@ def _target(state: HdfsState, request: Leaving, action: str) -> Target:
 
 
 @dataclass(frozen=True, slots=True)
-class Leaver:
+class Decommissioner:
     """Performs the actions in all nameservices that share the DataNodes.
 
     `whole` collects everything that the safety checks need. `each` collects the WATCHED fields of each nameservice, and
@@ -192,41 +192,41 @@ class Leaver:
         return Streams(self.files.pool, self.files.namenodes)
 
     @classmethod
-    def of(cls, deployment: Deployment, pool: SshPool, whole: Callable[[], HdfsState]) -> Leaver:
+    def of(cls, deployment: Deployment, pool: SshPool, whole: Callable[[], HdfsState]) -> Decommissioner:
 
         services = (deployment, *deployment.beside)
         return cls(
             files=HostsFiles(pool, [i for d in services for i in d.instances if "namenode" in i.roles]),
             whole=whole,
             each=lambda: [read_exactly(d, WATCHED, timeout_s=request_timeout(READ_S)) for d in services],
-            written=lambda: [written_in(d, timeout_s=READ_S) for d in services],
-            set_copies=partial(replication.set_copies, deployment),
+            written=lambda: [read_open_blocks(d, timeout_s=READ_S) for d in services],
+            set_copies=partial(replication.set_replication, deployment),
         )
 
-    def obstacles(self, request: Leaving) -> tuple[Reason, ...]:
+    def obstacles(self, request: DecommissionArgs) -> tuple[Reason, ...]:
         """Return the reasons why the DataNodes must not leave now.
 
         Raises Refused if the NameNodes have no hosts file.
         """
-        files = self.files.found(for_a_while=request.for_s is not None)
+        files = self.files.found(for_maintenance=request.for_s is not None)
         for file in files:
             self.files.out_of_service(file)
         copies = max(file.copies for file in files) if request.for_s is None else None
-        state = replication.lowered(self.whole(), request.datanodes, request.fewer)
+        state = replication.after_replication_change(self.whole(), request.datanodes, request.fewer)
         both = zip((state, *state.beside), self.written(), strict=True)
         reasons = (r for s, written in both for r in obstacles(s, request.datanodes, copies=copies, written=written))
         return (*reasons, *(self.streams.obstacles() if request.streams else ()))
 
     def act(self, name: str) -> Action:
 
-        return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._take_out))
+        return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._remove_from_service))
 
-    def _take_out(self, step: Step, context: ActionContext) -> None:
+    def _remove_from_service(self, step: Step, context: ActionContext) -> None:
         """Add the DataNodes to all hosts files, and wait until HDFS releases them.
 
         Until then a pause removes the entries.
         """
-        request = step_arguments(step, Leaving)
+        request = step_arguments(step, DecommissionArgs)
         until = None if request.for_s is None else time.time() + request.for_s
         if request.streams:
             self.streams.record_override(request.streams, context)
@@ -236,7 +236,7 @@ class Leaver:
                 replication.OBJECT, replication.KEY, previous=former, value=str(request.fewer.copies)
             )
             self.set_copies(dict.fromkeys(request.fewer.files, request.fewer.copies))
-        files = self.files.found(for_a_while=until is not None)
+        files = self.files.found(for_maintenance=until is not None)
         absent = [(f, sorted(set(request.datanodes) - self.files.out_of_service(f).keys())) for f in files]
         if ours := {f.namenode.name: (f.path, names) for f, names in absent if names}:
             context.record_override(OBJECT, KEY, previous=None, value=json.dumps(ours))
@@ -245,7 +245,7 @@ class Leaver:
             if new := names if until is None else request.datanodes:
                 self._write(file, new, until)
         self.files.refresh(request.datanodes, out=True)
-        until = self._await_gone(request, context, until)
+        until = self._await_release(request, context, until)
         context.keep(OBJECT, KEY)
         if request.fewer:
             context.keep(replication.OBJECT, replication.KEY)
@@ -259,7 +259,7 @@ class Leaver:
 
     def _write(self, file: HostsFile, datanodes: Collection[str], until: float | None) -> None:
         state = self.whole() if file.combined else None
-        aliases = {datanode: spellings(state, [datanode]) for datanode in datanodes} if state else {}
+        aliases = {datanode: hosts_file_names(state, [datanode]) for datanode in datanodes} if state else {}
         change = partial(add_exclusions, datanodes=datanodes, combined=file.combined, until=until, aliases=aliases)
         self.files.change(file, change)
 
@@ -268,7 +268,7 @@ class Leaver:
 
         Raises OperationFailed when a writer keeps its block open for too long.
         """
-        datanodes = frozenset(step_arguments(step, Leaving).datanodes)
+        datanodes = frozenset(step_arguments(step, DecommissionArgs).datanodes)
         progress = Rate(STALLED_S)
         while True:
             try:
@@ -295,12 +295,12 @@ class Leaver:
             context.wait(INTERVAL_S)
 
     def _recommission(self, step: Step, context: ActionContext) -> None:
-        request = step_arguments(step, Leaving)
+        request = step_arguments(step, DecommissionArgs)
         datanodes, states = request.datanodes, self.each()
         if request.fewer:
             self.set_copies(request.fewer.files)
         try:
-            self.files.readmit([frozenset[str]().union(*(spellings(s, [d]) for s in states)) for d in datanodes])
+            self.files.readmit([frozenset[str]().union(*(hosts_file_names(s, [d]) for s in states)) for d in datanodes])
         except Refused:  # There is no hosts file that bdops may change.
             if not all(in_service(state, datanodes) for state in states):
                 raise
@@ -308,18 +308,18 @@ class Leaver:
             return
         self.files.refresh(datanodes, out=False)
 
-    def _await_gone(self, request: Leaving, context: ActionContext, until: float | None) -> float | None:
+    def _await_release(self, request: DecommissionArgs, context: ActionContext, until: float | None) -> float | None:
         """Wait until HDFS releases the DataNodes, and return the end of a maintenance.
 
         Raises OperationFailed on a stall.
         """
         datanodes, wanted = request.datanodes, "decommissioned" if request.for_s is None else "in_maintenance"
-        progress, own_progress = Rate(STALLED_S), Rate(PATIENT_S)
-        timeout = ProgressTimeout("the state of the DataNodes", PATIENT_S)
+        progress, own_progress = Rate(STALLED_S), Rate(LONG_WAIT_S)
+        timeout = ProgressTimeout("the state of the DataNodes", LONG_WAIT_S)
         while True:
-            until = self._extended(request, until, used=0.5)
+            until = self._renew_maintenance(request, until, used=0.5)
             states = self.each()
-            waiting = [why for state in states if (why := still(state, datanodes, wanted, request.forgotten))]
+            waiting = [why for state in states if (why := describe_wait(state, datanodes, wanted, request.forgotten))]
             unread = next((s.unread.get("datanodes", "no response") for s in states if s.datanodes is None), None)
             left = sum(blocks_left(state, datanodes) for state in states)
             if not waiting:
@@ -328,28 +328,28 @@ class Leaver:
                 except (StateUnknown, Unreachable) as e:  # A failover is in progress.
                     waiting, unread = [f"the NameNodes to list the open files: {e.message}"], e.message
                 else:
-                    return self._extended(request, until, used=0.01)
-            elif progress.is_stalled(left, at_work=bool(unread) or any(map(_is_copying, states))):
+                    return self._renew_maintenance(request, until, used=0.01)
+            elif progress.is_stalled(left, at_work=bool(unread) or any(map(_is_replicating, states))):
                 raise self._stalled(request, waiting[0], self.obstacles(request), STALLED_S)
             elif own_progress.is_stalled(left, at_work=bool(unread)):
-                self._require_a_way(request, waiting[0], context)
-                own_progress = Rate(PATIENT_S)
+                self._require_feasible(request, waiting[0], context)
+                own_progress = Rate(LONG_WAIT_S)
             timeout.require(unread)
             context.waiting("; ".join(waiting) + progress.words)
             context.pause_if_due()
             context.wait(INTERVAL_S)
 
-    def _extended(self, request: Leaving, until: float | None, *, used: float) -> float | None:
+    def _renew_maintenance(self, request: DecommissionArgs, until: float | None, *, used: float) -> float | None:
         """Return the end of the maintenance, renewed if the fraction `used` of its duration has passed."""
         if until is None or request.for_s is None or until - time.time() > (1 - used) * request.for_s:
             return until
         until = time.time() + request.for_s
-        for file in self.files.found(for_a_while=True):
+        for file in self.files.found(for_maintenance=True):
             self._write(file, request.datanodes, until)
         self.files.refresh(request.datanodes, out=True)
         return until
 
-    def _require_a_way(self, request: Leaving, waiting: str, context: ActionContext) -> None:
+    def _require_feasible(self, request: DecommissionArgs, waiting: str, context: ActionContext) -> None:
         """Fail only if a safety check explains the lack of progress.
 
         On a busy cluster, our blocks may just be queued.
@@ -361,13 +361,15 @@ class Leaver:
         except BdopsError:  # This is retried in an hour, and must not abort a sound decommission.
             reasons = []
         if reasons:
-            raise self._stalled(request, waiting, reasons, PATIENT_S)
+            raise self._stalled(request, waiting, reasons, LONG_WAIT_S)
         context.say(
-            f"HDFS is replicating other blocks, but the job has waited {format_duration(PATIENT_S)} for "
+            f"HDFS is replicating other blocks, but the job has waited {format_duration(LONG_WAIT_S)} for "
             f"{waiting}. It keeps waiting; see `bdops hdfs check`"
         )
 
-    def _stalled(self, request: Leaving, waiting: str, reasons: Sequence[Reason], for_s: float) -> OperationFailed:
+    def _stalled(
+        self, request: DecommissionArgs, waiting: str, reasons: Sequence[Reason], for_s: float
+    ) -> OperationFailed:
         causes = "; ".join(map(describe, reasons)) or "no known cause"
         state = self.whole()
         return OperationFailed(
@@ -381,7 +383,7 @@ class Leaver:
         """Raise OperationFailed if a writer could not close its file. It can once the DataNodes are back in service."""
         both = zip(states, self.written(), strict=True)
         # If the open files are unknown, the user has accepted that risk.
-        files = [b.file for state, blocks in both for b in written_there_alone(state, datanodes, blocks or ())]
+        files = [b.file for state, blocks in both for b in open_blocks_only_on(state, datanodes, blocks or ())]
         if files:
             raise OperationFailed(
                 f"{format_list(files, 3)}: being written only to leaving DataNodes, so its writer could not close it",
@@ -390,7 +392,7 @@ class Leaver:
             )
 
 
-def _is_copying(state: HdfsState) -> bool:
+def _is_replicating(state: HdfsState) -> bool:
     return bool(state.pending and state.pending.reconstruction)
 
 
@@ -404,14 +406,14 @@ def blocks_left(state: HdfsState, datanodes: Collection[str]) -> int:
     return sum((d.leaving.low_redundancy or 0) for d in _records(state, datanodes) if d.leaving)
 
 
-def still(
+def describe_wait(
     state: HdfsState, datanodes: Collection[str], wanted: str = "decommissioned", forgotten: Collection[str] = ()
 ) -> str | None:
     """Describe what the job waits for, or return None if all but `forgotten` DataNodes are as `wanted`."""
     if state.datanodes is None or not active_namenodes(state):
         return f"an active NameNode of {state.nameservice} to report the progress"
     records = _records(state, datanodes)
-    if unknown := known(state, datanodes) - {*map(address, records), *forgotten}:
+    if unknown := known_addresses(state, datanodes) - {*map(address, records), *forgotten}:
         return f"{format_list(sorted(unknown))} to be known to its NameNode"
     leaving = [d for d in records if d.admin_state != wanted]
     return _describe_leaving(leaving, blocks_left(state, datanodes)) if leaving else None

@@ -9,7 +9,7 @@ from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations import restart
 from bdops.components.hdfs.operations.decommission import steps
 from bdops.components.hdfs.operations.decommission.feasibility import address
-from bdops.components.hdfs.operations.decommission.replication import Fewer
+from bdops.components.hdfs.operations.decommission.replication import ReplicationChange
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at
 from bdops.core.plan import EMPTY, Target
 from bdops.core.step_arguments import as_json, step_arguments
@@ -18,12 +18,12 @@ _ELSEWHERE = "elsewhere:0"
 """This stands for the location of a replica that HDFS has yet to create."""
 
 
-def targets(
+def targets_with_stop(
     state: HdfsState,
     instances: Collection[str],
     why_no_service: Callable[[str], str | None],
     streams: int | None = None,
-    fewer: Fewer | None = None,
+    fewer: ReplicationChange | None = None,
 ) -> tuple[Target, ...]:
     """Return targets that decommission the DataNodes, wait for their writers, and stop them.
 
@@ -32,10 +32,10 @@ def targets(
     """
     (drain,) = steps.targets(state, instances, steps.DECOMMISSION, streams=streams, fewer=fewer)
     view = HdfsView(state)
-    names = [name for name in view.of_role("datanode") if name in instances]
-    lost = {n: why for n in names if view.how(n) in ("down", "silent") and (why := why_no_service(n))}
+    names = [name for name in view.names_by_role("datanode") if name in instances]
+    lost = {n: why for n in names if view.availability(n) in ("down", "silent") and (why := why_no_service(n))}
     stopped = tuple(name for name in names if name not in lost)
-    request = step_arguments(drain, steps.Leaving)
+    request = step_arguments(drain, steps.DecommissionArgs)
     first = replace(
         drain,
         acts=(*drain.acts, EMPTY) if lost else drain.acts,
@@ -43,12 +43,12 @@ def targets(
         args=as_json(replace(request, taken_down=stopped)),
     )
     note = "permanently; remove it from the inventory afterwards"
-    args = as_json(steps.Leaving(datanodes=request.datanodes))
+    args = as_json(steps.DecommissionArgs(datanodes=request.datanodes))
     stops = restart.targets(view, stopped, "stop")
     return first, *(replace(t, acts=(EMPTY, *t.acts), note=note, args=args) for t in stops)
 
 
-def emptied(state: HdfsState, instances: Collection[str]) -> HdfsState:
+def after_decommission(state: HdfsState, instances: Collection[str]) -> HdfsState:
     """Return the state with these DataNodes decommissioned and their replicas moved, in all nameservices."""
     return _without(state, {a for a in map(address, state.datanodes or ()) if datanode_at(state, a) in instances})
 

@@ -30,7 +30,7 @@ def values_for(streams: int) -> tuple[str, ...]:
     return str(streams), str(2 * streams), str(streams)
 
 
-def put_back(now: Mapping[str, str], override: Override) -> dict[str, str | None]:
+def values_to_restore(now: Mapping[str, str], override: Override) -> dict[str, str | None]:
     """Return the previous values, except for keys that somebody else has changed since."""
     entries = zip(KEYS, json.loads(override.previous or ""), json.loads(override.value or ""), strict=True)
     return {key: previous for key, previous, ours in entries if now.get(key) == ours}
@@ -58,7 +58,7 @@ class Streams:
             file.change(lambda _: wanted)
             file.reconfigure(KEYS)
             if (running := file.running().get(KEYS[0])) != values[0]:
-                raise file.not_its_file(f"it still has {running} for {KEYS[0]}")
+                raise file.wrong_file_error(f"it still has {running} for {KEYS[0]}")
 
     def release_override(self, context: ActionContext) -> None:
         for namenode in self.namenodes:
@@ -69,7 +69,7 @@ class Streams:
         if namenode is None:
             return f"{override.object} is no longer in the inventory"
         file = SiteFile(self.pool, namenode)
-        file.change(partial(put_back, override=override))
+        file.change(partial(values_to_restore, override=override))
         with suppress(NotListening):  # It reads the file when it starts.
             file.reconfigure(KEYS)
         return None

@@ -22,31 +22,31 @@ RULES: Mapping[str, str] = {
     "HDFS_VOLUME_TOLERATED": "too few volumes would be left for the DataNode to start again",
 }
 DATA_DIR, TOLERATED = "dfs.datanode.data.dir", "dfs.datanode.failed.volumes.tolerated"
-NAMED = 100
+MAX_NAMED_FILES = 100
 _ENTRY = re.compile(r"(?:\[\w*\]\s*)?(file:(?://)?)?(.*)", re.DOTALL)
 
 
-def entries(value: str) -> list[str]:
+def split_entries(value: str) -> list[str]:
     """Split a DATA_DIR value into entries such as `[SSD]file:///data/1`."""
     return [entry.strip() for entry in value.split(",") if entry.strip()]
 
 
-def folder_of(entry: str) -> str:
+def entry_directory(entry: str) -> str:
     """Return the directory of an entry, such as `/data/1`."""
     match = _ENTRY.fullmatch(entry.strip())
     assert match is not None
     return posixpath.normpath(unquote(match[2]) if match[1] else match[2])
 
 
-def with_entry(value: str, entry: str, *, there: bool) -> str:
+def with_entry(value: str, entry: str, *, present: bool) -> str:
     """Return a DATA_DIR value with or without a volume. A value that needs no change is returned as it is."""
-    others = [e for e in entries(value) if folder_of(e) != folder_of(entry)]
-    if (len(others) < len(entries(value))) == there:
+    others = [e for e in split_entries(value) if entry_directory(e) != entry_directory(entry)]
+    if (len(others) < len(split_entries(value))) == present:
         return value
-    return ",".join([*others, entry] if there else others)
+    return ",".join([*others, entry] if present else others)
 
 
-def kept_for_rollback(state: HdfsState) -> Iterator[Reason]:
+def upgrade_obstacles(state: HdfsState) -> Iterator[Reason]:
     """Refuse moves after `-upgrade`, because hard links in `previous` keep the blocks on the source volume.
 
     A rolling upgrade is no obstacle, because a move deletes the old files (FsDatasetImpl.removeOldReplica).
@@ -72,7 +72,7 @@ def without_disk_balancer(datanodes: Mapping[str, DataNodeState]) -> Iterator[Re
         yield Reason(rule="HDFS_DISKS_OFF", verdict=Permission.REFUSE, objects=tuple(old), harm=harm)
 
 
-def badly_mounted(folder: str, mounts: Mapping[str, str]) -> Iterator[Reason]:
+def mount_obstacles(folder: str, mounts: Mapping[str, str]) -> Iterator[Reason]:
     """Refuse a directory on the system disk or on another volume's disk. `mounts` maps directories to mount points."""
     mount = mounts[folder]
     sharing = [other for other, other_mount in mounts.items() if other_mount == mount and other != folder]
@@ -82,7 +82,7 @@ def badly_mounted(folder: str, mounts: Mapping[str, str]) -> Iterator[Reason]:
         yield Reason(rule="HDFS_VOLUME_MOUNT", verdict=Permission.REFUSE, objects=(folder,), harm=harm, acceptable=True)
 
 
-def too_few(datanode: str, left: int, tolerated: int) -> Iterator[Reason]:
+def tolerated_volume_obstacles(datanode: str, left: int, tolerated: int) -> Iterator[Reason]:
     """Require more volumes than may fail, without which a DataNode does not start (DataNode.startDataNode)."""
     if left and left > tolerated:
         return
@@ -113,7 +113,7 @@ def last_replicas(
             yield block
 
 
-def last_copies(
+def last_replica_obstacles(
     view: HdfsView, blocks: Iterable[BlockState], datanode: str, volumes: Collection[str] | None
 ) -> Iterator[Reason]:
     """Yield a reason to keep the volumes if they have `last_replicas`."""
@@ -122,7 +122,7 @@ def last_copies(
     for block in last_replicas(view, blocks, datanode, volumes):
         count += 1
         recovering = recovering and (block.under_replicated or block.being_written) and not block.corrupt
-        if len(files) < NAMED:
+        if len(files) < MAX_NAMED_FILES:
             files[block.file] = None
     if count:
         harm = f"{plural(count, 'block')} would be unreadable without it. "

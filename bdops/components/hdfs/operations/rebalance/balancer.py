@@ -18,9 +18,16 @@ from bdops.components.hdfs.facts.nodes import active_version
 from bdops.components.hdfs.facts.versions import at_least
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.operations.rebalance import bandwidth
-from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth, Wanted
-from bdops.components.hdfs.operations.rebalance.imbalance import LOCK, Aim, arrived, obstacles, uneven, why_it_stays
-from bdops.components.hdfs.operations.rebalance.report import time_words, words
+from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth, RequestedBandwidth
+from bdops.components.hdfs.operations.rebalance.imbalance import (
+    LOCK,
+    BalanceGoal,
+    explain_no_progress,
+    measure_imbalance,
+    obstacles,
+    without_blocks_in_transit,
+)
+from bdops.components.hdfs.operations.rebalance.report import describe_duration, describe_imbalance
 from bdops.components.hdfs.snapshots.hadoop_command import find_host
 from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.core.gate import Reason
@@ -43,7 +50,7 @@ READINGS = frozenset({"datanodes", "pending", "replicated_blocks", "ec_groups", 
 MAIN = "org.apache.hadoop.hdfs.server.balancer.Balancer"
 NOTHING_MOVED = (253, 254)
 """These are the exit statuses NO_MOVE_PROGRESS (-3) and NO_MOVE_BLOCK (-2)."""
-ANOTHER = "Another Balancer is running"
+ANOTHER_BALANCER = "Another Balancer is running"
 OWN_LOCK = "hdfs.own_lock"
 """This log rule matches a balancer that locks itself out because two names refer to one NameNode."""
 RECOVERING = "RecoveryInProgressException"
@@ -53,30 +60,32 @@ KILLED = (None, 137)
 LOCKED_S = 120.0
 """The lease on /system/balancer.id expires a minute after a crash."""
 CALL_S = 20.0
-LOOK_EVERY_S = 2.0
-BLIND_S = 120.0
+POLL_INTERVAL_S = 2.0
+UNREADABLE_LIMIT_S = 120.0
 """The DataNode usage may be unreadable for this long, as during a failover."""
 SETTLE_S = 60.0
 """The job waits at most this long for the old replicas of moved blocks to be deleted."""
-DISAGREEMENTS = 3
+MAX_EARLY_EXITS = 3
 """The balancer may be killed, or exit too early because clients write meanwhile, this many times."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Balancing:
+class BalancerArgs:
     """The stored arguments of a step. `act` names the balancer's run on its host.
 
     `locked` means that another balancer held the lock at planning time. For `pauses`, see core.plan.PAUSES.
     """
 
-    aim: Aim
+    aim: BalanceGoal
     act: str
-    bandwidth: Wanted = None
+    bandwidth: RequestedBandwidth = None
     locked: bool = False
     pauses: bool = True
 
 
-def argv(program: str, user: str, state: HdfsState, aim: Aim, *, small_blocks: bool) -> tuple[str, ...]:
+def balancer_command(
+    program: str, user: str, state: HdfsState, aim: BalanceGoal, *, small_blocks: bool
+) -> tuple[str, ...]:
     """Return the balancer's command. Without `small_blocks`, it skips blocks below 10 MB, which are slow to move."""
 
     def only(option: str, names: Collection[str]) -> tuple[str, ...]:
@@ -88,7 +97,7 @@ def argv(program: str, user: str, state: HdfsState, aim: Aim, *, small_blocks: b
     return ("env", f"HADOOP_USER_NAME={user}", program, MAIN, *smallest, *options)
 
 
-def require_possible(state: HdfsState, aim: Aim) -> None:
+def require_possible(state: HdfsState, aim: BalanceGoal) -> None:
     """Raise Refused if a selected DataNode cannot take part, or if this balancer version lacks the option."""
     for option, names, since in (("--source", aim.sources, "2.8"), ("--target", aim.targets, "3.5")):
         if names and not at_least(version := active_version(state), since):
@@ -114,12 +123,14 @@ class Balancer:
     deployment: Deployment
     read: Callable[[], HdfsState]
 
-    def targets(self, state: HdfsState, aim: Aim, wanted: Wanted, bytes_per_s: int | None) -> tuple[Target, ...]:
+    def targets(
+        self, state: HdfsState, aim: BalanceGoal, wanted: RequestedBandwidth, bytes_per_s: int | None
+    ) -> tuple[Target, ...]:
         """Return one run, or none if the cluster is balanced. The duration is estimated for `bytes_per_s`.
 
         Raises ConfigError when no host has the `hadoop` program.
         """
-        imbalance = uneven(state, aim)
+        imbalance = measure_imbalance(state, aim)
         require_possible(state, aim)
         if not imbalance.beyond:
             return ()
@@ -130,8 +141,9 @@ class Balancer:
                 name=f"{state.cluster}/hdfs balance",
                 acts=(GATE, BALANCE),
                 role=BALANCE,
-                note=f"{words(imbalance)}; {time_words(imbalance, bytes_per_s)}; runs {program} on {host.name}",
-                args=as_json(Balancing(aim=aim, act=run_name, bandwidth=wanted, locked=self._is_locked())),
+                note=f"{describe_imbalance(imbalance)}; {describe_duration(imbalance, bytes_per_s)}; runs "
+                f"{program} on {host.name}",
+                args=as_json(BalancerArgs(aim=aim, act=run_name, bandwidth=wanted, locked=self._is_locked())),
             ),
         )
 
@@ -140,7 +152,7 @@ class Balancer:
 
         A lock that appeared after the plan may be ours, so it is left to the balancer.
         """
-        args = step_arguments(step, Balancing)
+        args = step_arguments(step, BalancerArgs)
         return tuple(obstacles(self.read(), args.aim, locked=args.locked and self._is_locked()))
 
     def act(self) -> Action:
@@ -182,38 +194,38 @@ class Balancer:
 
         Raises OperationFailed with the reason.
         """
-        args = step_arguments(step, Balancing)
+        args = step_arguments(step, BalancerArgs)
         rate = Bandwidth(self.deployment, args.bandwidth)
         state = self._state(context)
-        small_blocks = uneven(state, args.aim).small_blocks
+        small_blocks = measure_imbalance(state, args.aim).small_blocks
         locked_until, early_exits = None, 0
-        while uneven(state, args.aim).beyond:
+        while measure_imbalance(state, args.aim).beyond:
             result = self._run(args, state, context, rate, small_blocks=small_blocks)
             context.release_override(OBJECT, KEY)
-            if ANOTHER in result.output or RECOVERING in result.output:
+            if ANOTHER_BALANCER in result.output or RECOVERING in result.output:
                 locked_until = locked_until or time.monotonic() + LOCKED_S
                 if time.monotonic() > locked_until:
-                    raise failure(state, args.aim, result)
+                    raise balancer_error(state, args.aim, result)
                 context.waiting("another balancer to finish, or for its lock to expire a minute after a crash")
-                context.wait(5 * LOOK_EVERY_S)
+                context.wait(5 * POLL_INTERVAL_S)
                 state = self._state(context)
                 continue
             locked_until, state = None, self._settled(context)
-            if not uneven(state, args.aim).beyond or result.state == "running":
+            if not measure_imbalance(state, args.aim).beyond or result.state == "running":
                 continue
             early_exits += result.exit_status in (0, *KILLED)
             if result.exit_status in NOTHING_MOVED and not small_blocks:
                 small_blocks = True
                 context.say("no block of 10 MB or more can be moved, so smaller blocks are moved too")
-            elif result.exit_status in (0, *KILLED) and early_exits < DISAGREEMENTS:
+            elif result.exit_status in (0, *KILLED) and early_exits < MAX_EARLY_EXITS:
                 context.say("the balancer exited before the DataNodes were balanced; starting it again")
             else:
-                raise failure(state, args.aim, result)
+                raise balancer_error(state, args.aim, result)
         context.release_override(OBJECT, KEY)
         context.release_override(bandwidth.OBJECT, bandwidth.KEY)
 
     def _run(
-        self, args: Balancing, state: HdfsState, context: ActionContext, rate: Bandwidth, *, small_blocks: bool
+        self, args: BalancerArgs, state: HdfsState, context: ActionContext, rate: Bandwidth, *, small_blocks: bool
     ) -> DetachedState:
         """Start or adopt one run, and follow it until it exits, its host is lost, or the cluster is balanced.
 
@@ -224,7 +236,9 @@ class Balancer:
         if host is None:
             context.release_override(OBJECT, KEY)
             host, program = self._find_host()
-            command = argv(program, self.deployment.settings.user, state, args.aim, small_blocks=small_blocks)
+            command = balancer_command(
+                program, self.deployment.settings.user, state, args.aim, small_blocks=small_blocks
+            )
             context.record_override(OBJECT, KEY, previous=None, value=f"{host.name} {args.act}")
             # The bandwidth is overridden second, so it is restored only after the balancer has stopped.
             rate.keep(state, context)
@@ -232,26 +246,26 @@ class Balancer:
         progress, before = Rate(stalled_s=0), state
         while True:
             try:
-                now = wait_detached(self.pool, host, args.act, timeout_s=LOOK_EVERY_S, poll_s=LOOK_EVERY_S / 2)
+                now = wait_detached(self.pool, host, args.act, timeout_s=POLL_INTERVAL_S, poll_s=POLL_INTERVAL_S / 2)
             except Unreachable as e:
                 context.say(f"{host.name} does not respond: {e.message}")
                 return DetachedState(state="lost", started=True)
             began = time.monotonic()
             state = self._state(context)
             took_s = time.monotonic() - began
-            imbalance = uneven(arrived(state, before), args.aim)
+            imbalance = measure_imbalance(without_blocks_in_transit(state, before), args.aim)
             if now.state != "running" or not imbalance.beyond:
                 return now
             with suppress(StateUnknown, Unreachable):  # After a failover, the next poll sets it.
                 rate.keep(state, context)
             progress.is_stalled(imbalance.to_move_bytes)
-            context.waiting(f"the balancer on {host.name}: {words(imbalance)}{progress.words}")
+            context.waiting(f"the balancer on {host.name}: {describe_imbalance(imbalance)}{progress.words}")
             # A report of thousands of DataNodes is expensive for the NameNode.
-            context.wait(min(bandwidth.AGAIN_S, 5 * took_s))
+            context.wait(min(bandwidth.REAPPLY_S, 5 * took_s))
 
     def _state(self, context: ActionContext) -> HdfsState:
         """Return a state with the DataNodes. Raises StateUnknown if they stay unreadable. The job may pause here."""
-        timeout = ProgressTimeout("the DataNodes", BLIND_S)
+        timeout = ProgressTimeout("the DataNodes", UNREADABLE_LIMIT_S)
         while True:
             context.pause_if_due()
             state = self.read()
@@ -260,7 +274,7 @@ class Balancer:
             why = state.unread.get("datanodes", "no response")
             timeout.require(why)
             context.waiting(f"an active NameNode to report the DataNode usage: {why}")
-            context.wait(LOOK_EVERY_S)
+            context.wait(POLL_INTERVAL_S)
 
     def _settled(self, context: ActionContext) -> HdfsState:
         """Return a state in which the old replicas of moved blocks are deleted, so that the blocks count once."""
@@ -272,28 +286,28 @@ class Balancer:
                 deleted_at = now
             # One heartbeat delivers the delete command, and the next one reports the new usage.
             oldest_s = max((d.contact_age_s or 0.0 for d in state.datanodes or () if d.live), default=0.0)
-            if now > until or (deleted_at is not None and now - deleted_at > oldest_s + LOOK_EVERY_S):
+            if now > until or (deleted_at is not None and now - deleted_at > oldest_s + POLL_INTERVAL_S):
                 return state
             context.waiting("the DataNodes to delete the moved blocks and report their usage")
-            context.wait(LOOK_EVERY_S / 2)
+            context.wait(POLL_INTERVAL_S / 2)
 
 
-def failure(state: HdfsState, aim: Aim, result: DetachedState) -> OperationFailed:
+def balancer_error(state: HdfsState, aim: BalanceGoal, result: DetachedState) -> OperationFailed:
     """Return the error that explains why the balancer exited before the cluster was balanced."""
-    imbalance = uneven(state, aim)
+    imbalance = measure_imbalance(state, aim)
     lines = [line for line in result.output.splitlines() if line.strip() and not line.lstrip().startswith("at ")]
     why = next((line for line in reversed(lines) if "Exception" in line), " | ".join(lines[-3:])) or "no output"
     hint = None
     if own_lock := find_rule(lines, [t for t in LOG_RULES.nonfatal if t.id == OWN_LOCK]):
         why, hint = own_lock[0].meaning, own_lock[0].advice
-    elif ANOTHER in result.output:
+    elif ANOTHER_BALANCER in result.output:
         why = "another balancer or mover is running"
         hint = f"Let it finish. `hdfs dfs -cat {LOCK}` shows its host."
     elif result.exit_status in NOTHING_MOVED:
-        why = f"it can move nothing more, but there is still {words(imbalance)}"
-        hint = why_it_stays(state, imbalance.over)
+        why = f"it can move nothing more, but there is still {describe_imbalance(imbalance)}"
+        hint = explain_no_progress(state, imbalance.over)
     elif result.exit_status == 0:
-        why = f"it considers the cluster balanced, but the NameNode's figures show {words(imbalance)}"
+        why = f"it considers the cluster balanced, but the NameNode's figures show {describe_imbalance(imbalance)}"
         hint = "Check that its host has the NameNodes' Hadoop version and configuration. Otherwise raise --threshold."
     how = (
         "was killed, or lost with its host"

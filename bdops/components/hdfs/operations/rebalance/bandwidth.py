@@ -18,16 +18,16 @@ from bdops.errors import StateUnknown
 from bdops.plugin.driver import ActionContext, Override
 from bdops.transport.hadoop import connections
 
-Wanted = int | Literal["auto"] | None
+RequestedBandwidth = int | Literal["auto"] | None
 """The requested bytes per second per DataNode. None leaves the bandwidth unchanged."""
 OBJECT, KEY = "datanodes", "balancer bandwidth"
 CALL_S = 10.0
-ASKED = 40
+SAMPLE_SIZE = 40
 """The current bandwidth is sampled from this many DataNodes."""
-AGAIN_S = 20.0
+REAPPLY_S = 20.0
 """The bandwidth is reapplied this often, because a restarted DataNode returns to dfs.datanode.balance.bandwidthPerSec.
 """
-LEAST_PER_S, STEP_PER_S, MOST_PER_S = 1 << 20, 5 << 20, 100 << 20
+MIN_PER_S, STEP_PER_S, MAX_PER_S = 1 << 20, 5 << 20, 100 << 20
 """These are bytes per second. `auto` rises to Hadoop's default, or to the previous bandwidth if that is higher."""
 
 
@@ -46,13 +46,13 @@ class Strain:
         )
 
 
-def adapted(rate: int, maximum: int, *, first: Strain, last: Strain, now: Strain) -> tuple[int, str]:
+def adapt_bandwidth(rate: int, maximum: int, *, first: Strain, last: Strain, now: Strain) -> tuple[int, str]:
     """Return the next bandwidth and the reason.
 
     It is halved when the cluster is under more strain than at the `first` poll, and raised by a step otherwise. It is
     held during re-replication, which needs the network more.
     """
-    half = min(rate, max(LEAST_PER_S, rate // 2))
+    half = min(rate, max(MIN_PER_S, rate // 2))
     if now.late > first.late:
         return half, f"heartbeats of {plural(now.late, 'DataNode')} are late"
     if now.lacking > max(first.lacking, last.lacking):
@@ -67,7 +67,7 @@ class Bandwidth:
     """The balancer bandwidth of a nameservice's DataNodes during one run of a job."""
 
     deployment: Deployment
-    wanted: Wanted = None
+    wanted: RequestedBandwidth = None
     _rate: int | None = field(default=None, init=False)
     _strains: tuple[Strain, Strain] | None = field(default=None, init=False)
     """The strain at the first poll and at the last one."""
@@ -75,7 +75,7 @@ class Bandwidth:
 
     def keep(self, state: HdfsState, context: ActionContext) -> None:
         """Apply the bandwidth if that is due. Raises StateUnknown when no DataNode responds."""
-        if self.wanted is None or time.monotonic() - self._set_at < AGAIN_S:
+        if self.wanted is None or time.monotonic() - self._set_at < REAPPLY_S:
             return
         if recorded := context.override(OBJECT, KEY):
             previous = int(recorded.previous or 0)
@@ -90,7 +90,7 @@ class Bandwidth:
     def _adapt(self, previous: int, state: HdfsState, context: ActionContext) -> int:
         now = Strain.of(state, self.deployment.settings.restart.contact_age_s)
         before, (first, last) = self._rate or previous, self._strains or (now, now)
-        self._rate, why = adapted(before, max(previous, MOST_PER_S), first=first, last=last, now=now)
+        self._rate, why = adapt_bandwidth(before, max(previous, MAX_PER_S), first=first, last=last, now=now)
         self._strains = first, now
         if self._rate < before:
             context.say(f"the bandwidth is halved to {format_size(self._rate)}/s: {why}")
@@ -103,7 +103,7 @@ class Bandwidth:
         """
         if override.value != "auto":
             # Query all DataNodes, because a few restarted ones say nothing about the others.
-            results = read_all({i.name: partial(_ask, i) for i in self._datanodes}, timeout_s=CALL_S)
+            results = read_all({i.name: partial(_read_bandwidth, i) for i in self._datanodes}, timeout_s=CALL_S)
             rates = set(results.values.values())
             if not results.unread and len(rates) == 1 and str(min(rates)) not in (override.value, override.previous):
                 return f"all DataNodes have {format_size(min(rates))}/s now, which is kept"
@@ -123,7 +123,9 @@ class Bandwidth:
 
         Raises StateUnknown if none responds.
         """
-        results = read_all({i.name: partial(_ask, i) for i in self._datanodes[:ASKED]}, timeout_s=CALL_S)
+        results = read_all(
+            {i.name: partial(_read_bandwidth, i) for i in self._datanodes[:SAMPLE_SIZE]}, timeout_s=CALL_S
+        )
         if not results.values:
             why = next(iter(results.unread.values()), "there is none")
             raise StateUnknown(f"no DataNode reports its balancer bandwidth: {why}")
@@ -131,6 +133,6 @@ class Bandwidth:
         return counted.most_common(1)[0][0], len(counted) == 1
 
 
-def _ask(datanode: Instance) -> int:
+def _read_bandwidth(datanode: Instance) -> int:
     with connections.rpc(datanode, datanode.settings.ipc_port, timeout_s=CALL_S) as connection:
         return DataNodeServer(connection).balancer_bandwidth()

@@ -11,8 +11,8 @@ from bdops.checks.advice import Advice, render_all
 from bdops.components.hdfs.facts.nodes import active_version, live_datanodes
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.facts.versions import at_least
-from bdops.components.hdfs.facts.volumes import by_kind, miscounted, with_volume
-from bdops.components.hdfs.gates.stop import in_safe_mode
+from bdops.components.hdfs.facts.volumes import datanodes_with_shared_disks, ensure_volume, volumes_by_type
+from bdops.components.hdfs.gates.stop import safe_mode_obstacles
 from bdops.components.hdfs.operations.rebalance.pitfalls import (
     diagnose_balancer_limit,
     find_obstacles,
@@ -36,7 +36,7 @@ RULES: Mapping[str, str] = {
 }
 LOCK = "/system/balancer.id"
 """A balancer keeps this file open while it runs."""
-LEAST_BYTES = 10 << 20
+MIN_BLOCK_BYTES = 10 << 20
 """By default the balancer skips smaller blocks (dfs.balancer.getBlocks.min-block-size)."""
 ROUND_BYTES = 10 << 30
 """A DataNode gives or receives at most this much per iteration (dfs.balancer.max-size-to-move)."""
@@ -45,7 +45,7 @@ ROUND_S = 10.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Aim:
+class BalanceGoal:
     """The goal that each DataNode is within `threshold` percent of the average.
 
     If `sources` or `targets` name DataNodes, only these give or receive blocks, and only they must reach the threshold.
@@ -57,7 +57,7 @@ class Aim:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Beyond:
+class Deviation:
     """One storage type of a DataNode that is `bytes` beyond the threshold; negative if it is under-utilized.
 
     `share` and `average` are percentages of the capacity.
@@ -73,18 +73,18 @@ class Beyond:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Uneven:
+class Imbalance:
     """The storage beyond the threshold, largest deviation first.
 
     `givers` and `takers` count the possible sources and targets. `mean_block_bytes` is measured on the sources.
     `no_taker` means that the targets already hold too many of the blocks to receive what must move.
     """
 
-    beyond: tuple[Beyond, ...]
-    givers: int
-    takers: int
+    beyond: tuple[Deviation, ...]
+    source_count: int
+    target_count: int
     mean_block_bytes: int
-    no_taker: bool = False
+    lacks_targets: bool = False
 
     @property
     def to_move_bytes(self) -> int:
@@ -102,16 +102,16 @@ class Uneven:
     @property
     def small_blocks(self) -> bool:
         """Return whether the balancer would skip most blocks with its default settings."""
-        return self.mean_block_bytes < 2 * LEAST_BYTES
+        return self.mean_block_bytes < 2 * MIN_BLOCK_BYTES
 
     def seconds(self, bytes_per_s: int) -> float:
         """Estimate the duration from the busiest DataNode and the bandwidth per DataNode."""
         alone = max((abs(b.bytes) for b in self.beyond), default=0)
-        busiest = max(alone, self.to_move_bytes / max(1, min(self.givers, self.takers)))
+        busiest = max(alone, self.to_move_bytes / max(1, min(self.source_count, self.target_count)))
         return busiest / bytes_per_s + math.ceil(busiest / ROUND_BYTES) * ROUND_S
 
 
-def uneven(state: HdfsState, aim: Aim) -> Uneven:
+def measure_imbalance(state: HdfsState, aim: BalanceGoal) -> Imbalance:
     """Compare the utilization of each DataNode and storage type with the average, as Balancer.init does.
 
     Raises StateUnknown when the DataNodes were not read.
@@ -119,7 +119,7 @@ def uneven(state: HdfsState, aim: Aim) -> Uneven:
     if state.datanodes is None:
         reason = state.unread.get("datanodes", "no response")
         raise StateUnknown(f"the usage of the DataNodes is unknown: {reason}", hint="bdops hdfs status")
-    beyond: list[Beyond] = []
+    beyond: list[Deviation] = []
     sources: dict[str, DataNodeState] = {}
     targets: dict[str, DataNodeState] = {}
     for d, kind, share, average, capacity in _utilizations(state):
@@ -130,10 +130,10 @@ def uneven(state: HdfsState, aim: Aim) -> Uneven:
         (sources if is_source else targets)[name] = d
         excess = int((abs(share - average) - aim.threshold) * capacity / 100)
         if excess > 0 and (selected or not (aim.sources or aim.targets)):
-            remaining = sum(v.remaining_bytes for v in by_kind(d)[kind])
+            remaining = sum(v.remaining_bytes for v in volumes_by_type(d)[kind])
             signed = excess if is_source else -excess
             beyond.append(
-                Beyond(
+                Deviation(
                     datanode=name,
                     rack=d.rack,
                     kind=kind,
@@ -143,21 +143,21 @@ def uneven(state: HdfsState, aim: Aim) -> Uneven:
                     remaining_bytes=remaining,
                 )
             )
-    imbalance = Uneven(
+    imbalance = Imbalance(
         beyond=tuple(sorted(beyond, key=lambda b: (-abs(b.bytes), b.datanode))),
-        givers=len(sources),
-        takers=len(targets),
+        source_count=len(sources),
+        target_count=len(targets),
         mean_block_bytes=sum(d.used_bytes for d in sources.values()) // max(1, sum(d.blocks for d in sources.values())),
     )
-    return replace(imbalance, no_taker=_targets_hold_too_much(state, imbalance, list(targets.values())))
+    return replace(imbalance, lacks_targets=_targets_hold_too_much(state, imbalance, list(targets.values())))
 
 
 def _utilizations(state: HdfsState) -> Iterator[tuple[DataNodeState, str, float, float, int]]:
     """Yield each DataNode and storage type with its percentage used, the average percentage, and its capacity."""
     # Non-DFS use counts since Hadoop 3.4 (HDFS-17037).
     with_others = at_least(active_version(state), "3.4")
-    nodes = (with_volume(d) for d in live_datanodes(state) if d.admin_state == "normal")
-    storages = [(d, kind, *usage) for d in nodes for kind, usage in _kinds(d, with_others=with_others).items()]
+    nodes = (ensure_volume(d) for d in live_datanodes(state) if d.admin_state == "normal")
+    storages = [(d, kind, *usage) for d in nodes for kind, usage in _usage_by_type(d, with_others=with_others).items()]
     total_used: Counter[str] = Counter()
     total_capacity: Counter[str] = Counter()
     for _, kind, used, capacity in storages:
@@ -167,14 +167,14 @@ def _utilizations(state: HdfsState) -> Iterator[tuple[DataNodeState, str, float,
         yield d, kind, 100 * used / capacity, 100 * total_used[kind] / total_capacity[kind], capacity
 
 
-def _targets_hold_too_much(state: HdfsState, imbalance: Uneven, targets: list[DataNodeState]) -> bool:
+def _targets_hold_too_much(state: HdfsState, imbalance: Imbalance, targets: list[DataNodeState]) -> bool:
     if not (state.pending and hold_every_block(state, targets)):
         return False
     acceptable_blocks = sum(max(0, (state.pending.total_blocks or 0) - d.blocks) for d in targets)
     return acceptable_blocks * imbalance.mean_block_bytes < imbalance.to_move_bytes
 
 
-def arrived(state: HdfsState, before: HdfsState) -> HdfsState:
+def without_blocks_in_transit(state: HdfsState, before: HdfsState) -> HdfsState:
     """Return the state without the blocks that have been in transit since `before`.
 
     A DataNode reserves the space of a block from its first byte, which looks like non-DFS use.
@@ -192,18 +192,20 @@ def arrived(state: HdfsState, before: HdfsState) -> HdfsState:
     )
 
 
-def _kinds(datanode: DataNodeState, *, with_others: bool) -> dict[str, tuple[int, int]]:
+def _usage_by_type(datanode: DataNodeState, *, with_others: bool) -> dict[str, tuple[int, int]]:
     """Return the used bytes and the capacity of a DataNode, by storage type."""
     return {
         kind: (
             sum(v.capacity_bytes - v.remaining_bytes if with_others else v.used_bytes for v in volumes),
             sum(v.capacity_bytes for v in volumes),
         )
-        for kind, volumes in by_kind(datanode).items()
+        for kind, volumes in volumes_by_type(datanode).items()
     }
 
 
-def obstacles(state: HdfsState, aim: Aim, *, locked: bool = False, found: Uneven | None = None) -> Iterator[Reason]:
+def obstacles(
+    state: HdfsState, aim: BalanceGoal, *, locked: bool = False, imbalance: Imbalance | None = None
+) -> Iterator[Reason]:
     """Yield the reasons why the balancer must not run now.
 
     `locked` means that another balancer holds the lock. `found` is the imbalance, if the caller has it.
@@ -219,13 +221,13 @@ def obstacles(state: HdfsState, aim: Aim, *, locked: bool = False, found: Uneven
     if missing := unknown_reason(state, ("datanodes",), "HDFS_BALANCE_READING"):
         yield missing
         return
-    for o in in_safe_mode(HdfsView(state), frozenset()):
+    for o in safe_mode_obstacles(HdfsView(state), frozenset()):
         yield Reason(rule=o.rule, verdict=o.verdict, objects=(o.object,), harm=o.harm, acceptable=o.acceptable)
-    found = found or uneven(state, aim)
-    if wrong := miscounted(state):
+    imbalance = imbalance or measure_imbalance(state, aim)
+    if wrong := datanodes_with_shared_disks(state):
         harm = "several data directories share one disk. See HDFS_VOLUME_FAILED"
         yield Reason(rule="HDFS_BALANCE_DISKS", verdict=Permission.REFUSE, objects=tuple(wrong), harm=harm)
-    elif short := [b for b in found.beyond if -b.bytes > b.remaining_bytes]:
+    elif short := [b for b in imbalance.beyond if -b.bytes > b.remaining_bytes]:
         harm = (
             f"{short[0].datanode} would receive {format_size(-short[0].bytes)} but has only "
             f"{format_size(short[0].remaining_bytes)} free. Before Hadoop 3.4 the balancer ignores non-DFS use, so it "
@@ -233,8 +235,8 @@ def obstacles(state: HdfsState, aim: Aim, *, locked: bool = False, found: Uneven
         )
         names = tuple(dict.fromkeys(b.datanode for b in short))
         yield Reason(rule="HDFS_BALANCE_ROOM", verdict=Permission.REFUSE, objects=names, harm=harm, acceptable=True)
-    elif found.no_taker:
-        names = found.over or found.under
+    elif imbalance.lacks_targets:
+        names = imbalance.over or imbalance.under
         yield Reason(
             rule="HDFS_BALANCE_COPIES",
             verdict=Permission.REFUSE,
@@ -260,7 +262,7 @@ def obstacles(state: HdfsState, aim: Aim, *, locked: bool = False, found: Uneven
         yield Reason(rule="HDFS_BALANCE_UPGRADE", verdict=Permission.REFUSE, objects=(state.cluster,), harm=harm)
 
 
-def why_it_stays(state: HdfsState, over: Collection[str]) -> str:
+def explain_no_progress(state: HdfsState, over: Collection[str]) -> str:
     """Return advice for a balancer that moves nothing off the `over` DataNodes and gives no reason."""
     full = [d for d in state.datanodes or () if name_of(state, d) in over]
     causes = [

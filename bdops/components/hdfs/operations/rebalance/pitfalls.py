@@ -9,10 +9,15 @@ from collections.abc import Collection, Iterable, Sequence
 
 from bdops.checks.advice import Advice
 from bdops.components.hdfs.facts.nodes import active_version, live_datanodes, serving_datanodes
-from bdops.components.hdfs.facts.placement import COPIES, late_reports
+from bdops.components.hdfs.facts.placement import DEFAULT_REPLICATION, unreported_since_failover
 from bdops.components.hdfs.facts.status import STALE_S
-from bdops.components.hdfs.facts.versions import at_least, line_of
-from bdops.components.hdfs.facts.volumes import by_kind, counted_once, miscounted, with_volume
+from bdops.components.hdfs.facts.versions import at_least, release_line
+from bdops.components.hdfs.facts.volumes import (
+    datanodes_with_shared_disks,
+    deduplicate_disks,
+    ensure_volume,
+    volumes_by_type,
+)
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState
 from bdops.core.units import format_list
 
@@ -31,9 +36,9 @@ def diagnose_balancer_limit(state: HdfsState, full: Iterable[DataNodeState]) -> 
 
     It moves a replica only to a DataNode without one, and keeps a block on as many racks as before.
     """
-    if shared := miscounted(state):
+    if shared := datanodes_with_shared_disks(state):
         return Advice("hdfs.balancer.shared_disk", nodes=shared)
-    nodes = [counted_once(d) for d in serving_datanodes(state)]
+    nodes = [deduplicate_disks(d) for d in serving_datanodes(state)]
     sources = [d for d in full if d.admin_state == "normal"]
     if not sources or len(nodes) < 2:
         return None
@@ -61,7 +66,7 @@ def _is_smaller_of_two_racks(nodes: Sequence[DataNodeState], sources: Sequence[D
     if len({d.rack for d in nodes}) != 2 or len({d.rack for d in sources}) != 1:
         return False
     rack_capacity = sum(d.capacity_bytes for d in nodes if d.rack == sources[0].rack)
-    return sum(d.used_bytes for d in nodes) / COPIES > (average + BALANCER_THRESHOLD) * rack_capacity
+    return sum(d.used_bytes for d in nodes) / DEFAULT_REPLICATION > (average + BALANCER_THRESHOLD) * rack_capacity
 
 
 def find_obstacles(state: HdfsState) -> dict[str, Advice]:
@@ -86,7 +91,7 @@ def _after_failover(state: HdfsState) -> Advice | None:
 
 def _erasure_coding_bug(state: HdfsState) -> Advice | None:
     version = active_version(state)
-    fixed_in = "3.2.4" if version and line_of(version) == "3.2" else "3.3.2"
+    fixed_in = "3.2.4" if version and release_line(version) == "3.2" else "3.3.2"
     leaving = [d.name for d in live_datanodes(state) if d.admin_state != "normal"]
     if not leaving or not _may_have_ec_groups(state) or at_least(version, fixed_in):
         return None
@@ -114,7 +119,7 @@ def _small_rack(state: HdfsState) -> Advice | None:
     blocks = state.replicated_blocks and state.replicated_blocks.total
     racks: dict[str | None, list[VolumeState]] = {}
     for d in serving_datanodes(state):
-        racks.setdefault(d.rack, []).extend(with_volume(d).volumes)
+        racks.setdefault(d.rack, []).extend(ensure_volume(d).volumes)
     if not groups or groups < (blocks or 0) or len(racks) < 2:
         return None
     capacity = {rack: sum(v.capacity_bytes for v in volumes) for rack, volumes in racks.items()}
@@ -144,8 +149,8 @@ def find_version_pitfalls(state: HdfsState) -> dict[str, Advice]:
     if version is None:
         return {}
     pitfalls = {}
-    kinds = [by_kind(d).keys() for d in state.datanodes or ()]
-    fixed_in = "2.8.2" if line_of(version) == "2.8" else "2.7.4"
+    kinds = [volumes_by_type(d).keys() for d in state.datanodes or ()]
+    fixed_in = "2.8.2" if release_line(version) == "2.8" else "2.7.4"
     if not at_least(version, fixed_in):
         pitfalls["threads"] = Advice("hdfs.balancer.mover_threads", fixed_in=fixed_in)
     if not at_least(version, "2.8"):
@@ -160,7 +165,7 @@ def find_version_pitfalls(state: HdfsState) -> dict[str, Advice]:
 
 def explain_apparent_imbalance(state: HdfsState, threshold: float) -> dict[str, str]:
     """Explain why DataNodes may look unbalanced although the balancer has nothing to do."""
-    nodes = [with_volume(d) for d in serving_datanodes(state)]
+    nodes = [ensure_volume(d) for d in serving_datanodes(state)]
     reasons = _explain_usage_spread(nodes, threshold)
     non_dfs = {d.hostname: 100 * d.other_bytes / d.capacity_bytes for d in nodes}
     lowest = min(non_dfs.values(), default=0)
@@ -183,7 +188,7 @@ def explain_apparent_imbalance(state: HdfsState, threshold: float) -> dict[str, 
 def _explain_usage_spread(nodes: Sequence[DataNodeState], threshold: float) -> dict[str, str]:
     volumes_by_kind: dict[str, list[VolumeState]] = {}
     for d in nodes:
-        for kind, volumes in by_kind(d).items():
+        for kind, volumes in volumes_by_type(d).items():
             volumes_by_kind.setdefault(kind, []).extend(volumes)
     by_type = {kind: _dfs_used_percent(volumes) for kind, volumes in sorted(volumes_by_kind.items())}
     by_node = [_dfs_used_percent(d.volumes) for d in nodes]
@@ -206,7 +211,9 @@ def _dfs_used_percent(volumes: Collection[VolumeState]) -> float:
 
 def _unreported_since_failover(state: HdfsState) -> tuple[str, ...]:
     # Old NameNodes report no block report times at all, which does not mean that the reports are late.
-    return late_reports(state) if any(d.block_report_age_s is not None for d in state.datanodes or ()) else ()
+    return (
+        unreported_since_failover(state) if any(d.block_report_age_s is not None for d in state.datanodes or ()) else ()
+    )
 
 
 def _may_have_ec_groups(state: HdfsState) -> bool:

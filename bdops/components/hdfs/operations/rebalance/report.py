@@ -7,8 +7,14 @@ from dataclasses import asdict
 from typing import Any
 
 from bdops.components.hdfs.facts.nodes import live_datanodes
-from bdops.components.hdfs.operations.disks.moves import moves
-from bdops.components.hdfs.operations.rebalance.imbalance import Aim, Beyond, Uneven, obstacles, uneven
+from bdops.components.hdfs.operations.disks.moves import plan_moves
+from bdops.components.hdfs.operations.rebalance.imbalance import (
+    BalanceGoal,
+    Deviation,
+    Imbalance,
+    measure_imbalance,
+    obstacles,
+)
 from bdops.components.hdfs.operations.rebalance.pitfalls import (
     diagnose_balancer_limit,
     explain_apparent_imbalance,
@@ -19,7 +25,7 @@ from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_list, format_size, plural
 
-SHOWN = 20
+BRIEF_ROWS = 20
 """A brief table has at most this many rows. JSON output has all of them."""
 _DATANODES = (
     Column("datanode"),
@@ -34,22 +40,22 @@ _USED = (Column("used_before", "used space", "%", wide=True), Column("used_after
 _RACKS = (Column("rack"), Column("kind", "storage"), *_DATANODES[-2:])
 
 
-def words(imbalance: Uneven) -> str:
+def describe_imbalance(imbalance: Imbalance) -> str:
     """Describe an imbalance, as in `at least 12 GiB to move; 2 over-utilized DataNodes: node1, node2`."""
     sides = (("over-utilized DataNode", imbalance.over), ("under-utilized DataNode", imbalance.under))
     parts = [f"{plural(len(names), noun)}: {format_list(names, 3)}" for noun, names in sides if names]
     return "; ".join([f"at least {format_size(imbalance.to_move_bytes)} to move", *parts])
 
 
-def time_words(imbalance: Uneven, bytes_per_s: int | None) -> str:
+def describe_duration(imbalance: Imbalance, bytes_per_s: int | None) -> str:
     if not bytes_per_s:
         return "the duration is unknown without --bandwidth RATE"
     return f"about {format_duration(imbalance.seconds(bytes_per_s))} at {format_size(bytes_per_s)}/s per DataNode"
 
 
-def plan_report(state: HdfsState, aim: Aim, bytes_per_s: int | None, *, brief: bool) -> Report:
+def plan_report(state: HdfsState, aim: BalanceGoal, bytes_per_s: int | None, *, brief: bool) -> Report:
     """Return the plan. With `brief`, list only the largest deviations. Raises StateUnknown without DataNode data."""
-    imbalance = uneven(state, aim)
+    imbalance = measure_imbalance(state, aim)
     facts: dict[str, Any] = {
         "_to_move_bytes": imbalance.to_move_bytes,
         "_seconds": round(imbalance.seconds(bytes_per_s)) if bytes_per_s else None,
@@ -63,7 +69,7 @@ def plan_report(state: HdfsState, aim: Aim, bytes_per_s: int | None, *, brief: b
         )
     rows = [_datanode_row(deviation, aim.threshold) for deviation in imbalance.beyond]
     return Report(
-        summary=f"at least {format_size(imbalance.to_move_bytes)} to move; {time_words(imbalance, bytes_per_s)}",
+        summary=f"at least {format_size(imbalance.to_move_bytes)} to move; {describe_duration(imbalance, bytes_per_s)}",
         facts=facts | _caveats(state, aim, imbalance),
         tables=(
             _table("datanodes", (*_DATANODES, *_USED), rows, brief=brief),
@@ -72,8 +78,8 @@ def plan_report(state: HdfsState, aim: Aim, bytes_per_s: int | None, *, brief: b
     )
 
 
-def _uneven_volumes_note(state: HdfsState, aim: Aim) -> str:
-    nodes = [d for d in live_datanodes(state) if d.admin_state == "normal" and moves(d, aim.threshold)]
+def _uneven_volumes_note(state: HdfsState, aim: BalanceGoal) -> str:
+    nodes = [d for d in live_datanodes(state) if d.admin_state == "normal" and plan_moves(d, aim.threshold)]
     if not nodes:
         return ""
     hadoop2 = all((d.version or "").startswith("2.") for d in nodes)
@@ -84,8 +90,8 @@ def _uneven_volumes_note(state: HdfsState, aim: Aim) -> str:
     )
 
 
-def _caveats(state: HdfsState, aim: Aim, imbalance: Uneven) -> dict[str, str]:
-    caveats = {reason.rule: reason.harm for reason in obstacles(state, aim, found=imbalance)}
+def _caveats(state: HdfsState, aim: BalanceGoal, imbalance: Imbalance) -> dict[str, str]:
+    caveats = {reason.rule: reason.harm for reason in obstacles(state, aim, imbalance=imbalance)}
     sources = frozenset(() if caveats else imbalance.over)
     caveats |= {
         key: advice.render().text for key, advice in (find_obstacles(state) | find_version_pitfalls(state)).items()
@@ -102,7 +108,7 @@ def _caveats(state: HdfsState, aim: Aim, imbalance: Uneven) -> dict[str, str]:
     return caveats
 
 
-def _datanode_row(deviation: Beyond, threshold: float) -> dict[str, Any]:
+def _datanode_row(deviation: Deviation, threshold: float) -> dict[str, Any]:
     # The balancer chooses the blocks, so all that is known is that it stops at the threshold.
     used_after = deviation.average + (threshold if deviation.bytes > 0 else -threshold)
     return asdict(deviation) | {
@@ -113,7 +119,7 @@ def _datanode_row(deviation: Beyond, threshold: float) -> dict[str, Any]:
     }
 
 
-def _rack_rows(imbalance: Uneven) -> list[dict[str, Any]]:
+def _rack_rows(imbalance: Imbalance) -> list[dict[str, Any]]:
     racks: dict[tuple[str | None, str], Counter[str]] = {}
     for b in imbalance.beyond:
         racks.setdefault((b.rack, b.kind), Counter())["over" if b.bytes > 0 else "under"] += abs(b.bytes)
@@ -124,6 +130,8 @@ def _rack_rows(imbalance: Uneven) -> list[dict[str, Any]]:
 
 
 def _table(name: str, columns: tuple[Column, ...], rows: list[dict[str, Any]], *, brief: bool) -> Table:
-    if brief and len(rows) > SHOWN:
-        return Table(name=name, columns=columns, rows=rows[:SHOWN], title=f"the first {SHOWN} of {len(rows)} {name}")
+    if brief and len(rows) > BRIEF_ROWS:
+        return Table(
+            name=name, columns=columns, rows=rows[:BRIEF_ROWS], title=f"the first {BRIEF_ROWS} of {len(rows)} {name}"
+        )
     return Table(name=name, columns=columns, rows=rows)

@@ -9,17 +9,17 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 
 from bdops.components.hdfs.client.connect import nameservice
-from bdops.components.hdfs.operations.usage.throttle import CALL_S, Gentle
+from bdops.components.hdfs.operations.usage.throttle import CALL_S, ThrottledNameNode
 from bdops.components.hdfs.operations.usage.trash import (
     CURRENT,
     NAME_FORMAT,
     TRASH,
-    Heap,
+    Checkpoint,
     Trash,
     TrashSettings,
-    amount,
     clock_readings,
-    counted,
+    count_trash,
+    describe_amount,
     read_settings,
     remarks,
 )
@@ -35,14 +35,14 @@ from bdops.plugin.driver import ActionContext
 from bdops.transport.hadoop.rpc import RemoteError
 
 EMPTY_TRASH = "empty-trash"
-PIECE = 20_000
+BATCH_NAMES = 20_000
 """One call deletes at most this many names, because all clients wait meanwhile (HDFS-13671)."""
 LATE_AFTER = timedelta(hours=1)
 """After this time any change of `Current` stops the step. The job engine stops it for growth at any time."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Emptying:
+class EmptyTrashArgs:
     """The stored arguments of a step. `delete` maps each directory to delete, in the trash at `path`, to its inode.
 
     `checkpoint` renames `Current` to a checkpoint. `current` is what the plan counted in `Current` at `seen_at`, if
@@ -52,7 +52,7 @@ class Emptying:
     path: str
     delete: Mapping[str, int] = field(default_factory=dict)
     checkpoint: bool = False
-    current: Heap | None = None
+    current: Checkpoint | None = None
     seen_at: datetime | None = None
     names: Mapping[str, int | None] = field(default_factory=dict)
 
@@ -61,16 +61,18 @@ class Emptying:
         return CURRENT in self.delete and (self.seen_at is None or now - self.seen_at > LATE_AFTER)
 
 
-def due(trash: Trash, now: datetime, *, older_than_s: float, current: bool) -> Trash:
+def select_due(trash: Trash, now: datetime, *, older_than_s: float, current: bool) -> Trash:
     """Return the trash with only the directories that are due for deletion."""
     before = now - timedelta(seconds=older_than_s)
-    return replace(trash, heaps=tuple(h for h in trash.heaps if (h.made_at <= before if h.made_at else current)))
+    return replace(
+        trash, checkpoints=tuple(h for h in trash.checkpoints if (h.made_at <= before if h.made_at else current))
+    )
 
 
 def targets(trashes: Sequence[Trash], expiring: Sequence[Trash], now: datetime, *, checkpoint: bool) -> list[Target]:
     """Return a step for each trash with something to delete, or whose `Current` becomes a checkpoint."""
-    renamed = _undated(trashes) if checkpoint else set()
-    return [target(t, now, checkpoint=t.path in renamed) for t in expiring if t.heaps or t.path in renamed]
+    renamed = _with_current(trashes) if checkpoint else set()
+    return [target(t, now, checkpoint=t.path in renamed) for t in expiring if t.checkpoints or t.path in renamed]
 
 
 def notes(
@@ -78,34 +80,34 @@ def notes(
 ) -> Iterator[str]:
     """Yield the notes before the plan: what stays and why, and how much is deleted."""
     yield from (f"{title}: {text}" for title, text in remarks(expiring))
-    if leaves_current and (undated := _undated(trashes)):
+    if leaves_current and (undated := _with_current(trashes)):
         yield f"Current stays in {len(undated)} of them, because its age is unknown. See --checkpoint and --current"
     if settings.zone is None:
         yield "the NameNode's time zone is unknown, so checkpoints count as up to a day younger than they are"
-    yield f"to delete: {amount([heap for t in expiring for heap in t.heaps])}"
+    yield f"to delete: {describe_amount([heap for t in expiring for heap in t.checkpoints])}"
 
 
-def _undated(trashes: Sequence[Trash]) -> set[str]:
-    return {t.path for t in trashes if any(heap.made_at is None for heap in t.heaps)}
+def _with_current(trashes: Sequence[Trash]) -> set[str]:
+    return {t.path for t in trashes if any(heap.made_at is None for heap in t.checkpoints)}
 
 
 def target(expiring: Trash, now: datetime, *, checkpoint: bool) -> Target:
     """Return the step for one trash, which `due` has reduced to the directories to delete."""
-    names = {heap.path.rpartition("/")[2]: heap.inode for heap in expiring.heaps}
+    names = {heap.path.rpartition("/")[2]: heap.inode for heap in expiring.checkpoints}
     old = len(names.keys() - {CURRENT})
     what = " and ".join([*([plural(old, "checkpoint")] if old else []), *(names.keys() & {CURRENT})])
-    note = [f"deletes {what} permanently: {amount(expiring.heaps)}"] if names else []
+    note = [f"deletes {what} permanently: {describe_amount(expiring.checkpoints)}"] if names else []
     note += [f"{CURRENT} becomes a checkpoint"] if checkpoint else []
-    current = next((heap for heap in expiring.heaps if heap.path == f"{expiring.path}/{CURRENT}"), None)
-    counts = {heap.path.rpartition("/")[2]: heap.names for heap in expiring.heaps}
-    emptying = Emptying(
+    current = next((heap for heap in expiring.checkpoints if heap.path == f"{expiring.path}/{CURRENT}"), None)
+    counts = {heap.path.rpartition("/")[2]: heap.names for heap in expiring.checkpoints}
+    emptying = EmptyTrashArgs(
         path=expiring.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now, names=counts
     )
     args = {**as_json(emptying), PAUSES: True, INDEPENDENT: expiring.path}
     return Target(name=expiring.path, acts=(GATE, EMPTY_TRASH), role="trash", note="; ".join(note), args=args)
 
 
-def change(args: Emptying, now: Heap | None) -> str | None:
+def describe_change(args: EmptyTrashArgs, now: Checkpoint | None) -> str | None:
     """Describe how `Current` differs from the plan.
 
     Return None if it is unchanged, or is a new directory, which stays.
@@ -116,45 +118,48 @@ def change(args: Emptying, now: Heap | None) -> str | None:
     if planned is None or planned.names is None or now.names is None:
         return f"{now.path} could not be counted, and may contain more than the plan counted"
     if (now.names, now.space_bytes) != (planned.names, planned.space_bytes):
-        return f"{now.path} had {amount([planned])}, and has {amount([now])}"
+        return f"{now.path} had {describe_amount([planned])}, and has {describe_amount([now])}"
     return None
 
 
-def changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
+def find_changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """Return the changes of the `Current` that each step deletes, by step ID."""
-    expiring = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, Emptying)).delete}
-    return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in expiring.items()}
+    expiring = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, EmptyTrashArgs)).delete}
+    return {
+        id: list(filter(None, [describe_change(args, count_current(deployment, args))]))
+        for id, args in expiring.items()
+    }
 
 
-def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
+def count_current(deployment: Deployment, args: EmptyTrashArgs) -> Checkpoint | None:
     """Count the `Current` that a step deletes. Return None if it is gone, or is another directory than planned."""
     path = f"{args.path}/{CURRENT}"
     with nameservice(deployment, timeout_s=CALL_S) as client:
-        gentle = Gentle(client.namenodes[client.active()])
+        gentle = ThrottledNameNode(client.namenodes[client.active()])
         entry = gentle.entry(path)
         if entry is None or entry.inode != args.delete[CURRENT]:
             return None
-        trash = Trash(user="", path=args.path, heaps=(Heap(path=path, inode=entry.inode),))
-        return next(iter(counted(gentle, trash).heaps), None)
+        trash = Trash(user="", path=args.path, checkpoints=(Checkpoint(path=path, inode=entry.inode),))
+        return next(iter(count_trash(gentle, trash).checkpoints), None)
 
 
 def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
     """Stop a late or resumed job from permanently deleting files that entered the trash after the plan."""
-    if not step_arguments(step, Emptying).is_late(datetime.now(UTC)):
+    if not step_arguments(step, EmptyTrashArgs).is_late(datetime.now(UTC)):
         return ()
     return tuple(
         Reason(rule="HDFS_TRASH_CHANGED", verdict=Permission.REFUSE, objects=(step.name,), harm=text, acceptable=True)
-        for text in changes(deployment, [step])[step.id]
+        for text in find_changes(deployment, [step])[step.id]
     )
 
 
-def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
+def delete_trash(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Delete the planned directories. One that was replaced since the plan stays."""
-    args = step_arguments(step, Emptying)
+    args = step_arguments(step, EmptyTrashArgs)
     assert TRASH in args.path.split("/"), args.path
     denied: dict[str, BdopsError] = {}
     with nameservice(deployment, timeout_s=CALL_S) as client:
-        gentle = Gentle(client.namenodes[client.active()], wait=context.wait)
+        gentle = ThrottledNameNode(client.namenodes[client.active()], wait=context.wait)
         for name, inode in args.delete.items():
             path = f"{args.path}/{name}"
             entry = gentle.entry(path)
@@ -162,7 +167,7 @@ def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
                 context.say(f"{path} is already gone" + ("; the new directory of that name stays" if entry else ""))
             else:
                 with _unless_denied(path, denied):
-                    delete_in_pieces(gentle, path, entry, context)
+                    delete_in_batches(gentle, path, entry, context)
         if args.checkpoint and gentle.entry(f"{args.path}/{CURRENT}"):
             zone = read_settings(deployment, timeout_s=CALL_S).zone
             # Without the time zone, use the latest possible name, so that the NameNode does not expire it early.
@@ -188,7 +193,9 @@ def _unless_denied(path: str, denied: dict[str, BdopsError]) -> Iterator[None]:
         denied[path] = e
 
 
-def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionContext, piece: int = PIECE) -> int:
+def delete_in_batches(
+    throttled: ThrottledNameNode, path: str, entry: Entry, context: ActionContext, piece: int = BATCH_NAMES
+) -> int:
     """Delete a file or directory, and return a lower bound of its names.
 
     The contents of a large directory are deleted first, until `piece` names are left. A directory that the NameNode
@@ -197,18 +204,18 @@ def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionCon
     context.pause_if_due()
     names = 1
     if entry.kind == "dir":
-        use = gentle.count(path)
-        gentle.until = math.inf
+        use = throttled.count(path)
+        throttled.until = math.inf
         if use is None:
             return 0
         names = use.names if isinstance(use, QuotaUse) else 1
         left = names if isinstance(use, QuotaUse) else math.inf
         if left > piece:
             context.waiting(f"{path} to be deleted in batches")
-            for child_path, child in gentle.entries(path):
-                left -= delete_in_pieces(gentle, child_path, child, context, piece)
+            for child_path, child in throttled.entries(path):
+                left -= delete_in_batches(throttled, child_path, child, context, piece)
                 if left <= piece:
                     break
-    if not gentle.call(lambda n: delete_path(n, path)) and gentle.entry(path):
+    if not throttled.call(lambda n: delete_path(n, path)) and throttled.entry(path):
         raise OperationFailed(f"the NameNode did not delete {path}", code="HDFS_TRASH_KEPT")
     return names

@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
-from bdops.components.hdfs.operations.usage.throttle import Gentle, below
+from bdops.components.hdfs.operations.usage.throttle import ThrottledNameNode, child_path
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_list, format_size, plural
 from bdops.errors import NotAuthorised
@@ -24,7 +24,7 @@ _COLUMNS = (
 
 
 @dataclass
-class Folder:
+class DirectoryCounts:
     """The counts of one directory so far, without the subdirectories that have their own row.
 
     `left` has the directories still to be listed, each with the name after which to continue. An empty directory has no
@@ -33,7 +33,7 @@ class Folder:
 
     path: str
     depth: int
-    above: Folder | None = None
+    parent: DirectoryCounts | None = None
     empty_directories: int = 0
     small: int = 0
     files: int = 0
@@ -44,27 +44,27 @@ class Folder:
 
 
 def count_files(
-    gentle: Gentle, path: str, *, depth: int, small_bytes: int, tell: Callable[[int], None]
-) -> list[Folder]:
+    throttled: ThrottledNameNode, path: str, *, depth: int, small_bytes: int, on_progress: Callable[[int], None]
+) -> list[DirectoryCounts]:
     """Count the directories down to `depth` below a path, until the time is up. `tell` receives the number of files
     seen.
 
     The directories take turns, one page each. Small ones thus finish early, and those left unfinished are the largest.
     An alphabetical walk would never reach the last ones.
     """
-    folders = [Folder(path, 0, left=[(path, b"")])]
+    folders = [DirectoryCounts(path, 0, left=[(path, b"")])]
     turns, seen = deque(folders), 0
-    while turns and not gentle.is_over:
+    while turns and not throttled.is_over:
         folder = turns.popleft()
         directory, after = folder.left.pop()
         try:
-            page, more = gentle.page(directory, after)
+            page, more = throttled.page(directory, after)
         except NotAuthorised:
             folder.forbidden.append(directory)
             page, more = {}, False
         else:
             if not page and not after and directory != path:
-                (folder.above if folder.above and directory == folder.path else folder).empty_directories += 1
+                (folder.parent if folder.parent and directory == folder.path else folder).empty_directories += 1
         if more:
             folder.left.append((directory, next(reversed(page))))
         for name, entry in page.items():
@@ -74,19 +74,19 @@ def count_files(
                 folder.small += entry.size_bytes < small_bytes
                 folder.size_bytes += entry.size_bytes
             elif entry.kind == "dir" and folder.depth < depth:
-                inner = below(directory, name)
-                folders.append(Folder(inner, folder.depth + 1, above=folder, left=[(inner, b"")]))
+                inner = child_path(directory, name)
+                folders.append(DirectoryCounts(inner, folder.depth + 1, parent=folder, left=[(inner, b"")]))
                 turns.append(folders[-1])
             elif entry.kind == "dir":
                 folder.directories += 1
-                folder.left.append((below(directory, name), b""))
+                folder.left.append((child_path(directory, name), b""))
         if folder.left:
             turns.append(folder)
-        tell(seen)
+        on_progress(seen)
     return folders
 
 
-def small_files(folders: Sequence[Folder], *, small_bytes: int, top: int) -> Report:
+def small_files_report(folders: Sequence[DirectoryCounts], *, small_bytes: int, top: int) -> Report:
     """Report the directories with the most small files and empty directories, which cost the NameNode the same."""
     rows = [
         {
