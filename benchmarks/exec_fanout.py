@@ -3,7 +3,7 @@
     python -m benchmarks.exec_fanout [--hosts 1000]
 
 Of more than 100 hosts Ansible is left out, and `bdops check` of all of them has a bar of 20 s, as `bdops exec` has. The
-CPU of the sshd, with their children, is told apart: it is nobody's merit.
+CPU of the sshd, with their children, is reported separately.
 
 Real hosts have their own processors; these share the client's. `--light-hosts` (as root) makes them cheaper for all
 clients: each sshd sees only its own processes, and forks for a connection without loading its program again.
@@ -205,14 +205,14 @@ def commands_of(folder: Path, bin_: Path, hosts: int) -> Mapping[str, tuple[Sequ
 def measured(argv: Sequence[str], env: Mapping[str, str], hosts: int, servers: Sequence[int]) -> Cost:
     """One run, which must have reached every host."""
     before_s = cpu_of(servers)
-    with tempfile.TemporaryFile("w+") as said:
+    with tempfile.TemporaryFile("w+") as output:
         started = time.perf_counter()
-        process = subprocess.Popen(argv, env=env, stdout=said, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
+        process = subprocess.Popen(argv, env=env, stdout=output, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
         _, status, used = os.wait4(process.pid, 0)
         wall_s = time.perf_counter() - started
         process.returncode = os.waitstatus_to_exitcode(status)
-        said.seek(0)
-        text = said.read()
+        output.seek(0)
+        text = output.read()
     if "check" in argv:
         reached = f"{hosts} of {hosts} hosts reached by SSH" in text
     else:

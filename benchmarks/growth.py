@@ -62,8 +62,8 @@ def command_lines(system: str) -> list[str]:
     """Return each command that can read a saved state, alone and with each of its flags."""
     root = root_command()
     context = typer.Context(root)
-    found = _reading_commands(root.get_command(context, system), context, "")
-    lines = ["can-stop INSTANCE" if line == "can-stop" else line for line in found]
+    commands = _reading_commands(root.get_command(context, system), context, "")
+    lines = ["can-stop INSTANCE" if line == "can-stop" else line for line in commands]
     return [*lines, *getattr(states.generator(system), "COMMANDS", ()), "bdops why", "bdops watch --count 1"]
 
 

@@ -26,14 +26,14 @@ def main() -> int:
     theirs = [java.require(), bound, "-cp", conf, "org.apache.hadoop.hdfs.tools.DFSAdmin", "-report"]
     ours = [BDOPS, "hdfs", "check", "-i", str(lab.inventory)]
     env = {**os.environ, **hdfs.ENV}
-    found = medians(
+    timings = medians(
         {
             "dfsadmin -report": lambda: wall_s(theirs, env=env),
             "bdops hdfs check": lambda: wall_s(ours, env=env),
         },
         asked.runs,
     )
-    return against(found, ours=["bdops hdfs check"], theirs="dfsadmin -report", bar=0.4)
+    return against(timings, ours=["bdops hdfs check"], theirs="dfsadmin -report", bar=0.4)
 
 
 if __name__ == "__main__":

@@ -75,9 +75,9 @@ def inventory_figures(folder: Path, runs: int) -> bool:
     known = {name: settings(name) for name in COMPONENTS}
     loaded = load_inventory(file, known)
 
-    def cpu_s(act: Callable[[], Any]) -> float:
+    def cpu_s(action: Callable[[], Any]) -> float:
         began = time.process_time()
-        act()
+        action()
         return time.process_time() - began
 
     load_s = medians({"load": lambda: cpu_s(lambda: load_inventory(file, known))}, runs)["load"]

@@ -20,7 +20,7 @@ def main() -> int:
     completion = plain | {"_BDOPS_COMPLETE": "complete_bash", "COMP_WORDS": "bdops kafka ", "COMP_CWORD": "2"}
     if "check" not in finished([BDOPS], completion, (0,)).split():
         raise SystemExit("the completion completes nothing")
-    found = medians(
+    timings = medians(
         {
             "python -c 'import typer'": lambda: 1000 * cpu_s([sys.executable, "-c", "import typer"], env=plain),
             "bdops --help": lambda: 1000 * cpu_s([BDOPS, "--help"], env=plain),
@@ -29,7 +29,7 @@ def main() -> int:
         asked.runs,
     )
     ours = ["bdops --help", "completion of `bdops kafka `"]
-    return against(found, ours=ours, theirs="python -c 'import typer'", bar=1.6, unit="ms CPU")
+    return against(timings, ours=ours, theirs="python -c 'import typer'", bar=1.6, unit="ms CPU")
 
 
 if __name__ == "__main__":

@@ -88,11 +88,11 @@ def medians(measures: Mapping[str, Callable[[], float]], runs: int) -> dict[str,
     return {name: statistics.median(times[1:]) for name, times in taken.items()}
 
 
-def against(found: Mapping[str, float], *, ours: Sequence[str], theirs: str, bar: float, unit: str = "s") -> int:
+def against(timings: Mapping[str, float], *, ours: Sequence[str], theirs: str, bar: float, unit: str = "s") -> int:
     """Print all figures and the ratios to `theirs`; 0 when every one of `ours` is within the bar, else 1."""
-    met = all(found[name] <= bar * found[theirs] for name in ours)
-    for name, value in found.items():
-        ratio = f"   ratio {value / found[theirs]:.2f}" if name in ours else ""
+    met = all(timings[name] <= bar * timings[theirs] for name in ours)
+    for name, value in timings.items():
+        ratio = f"   ratio {value / timings[theirs]:.2f}" if name in ours else ""
         print(f"{name:44} {value:8.3f} {unit}{ratio}")
     load = os.getloadavg()[0]
     print(f"at most {bar}: {'met' if met else 'NOT met'} (medians; load average {load:.1f} on {os.cpu_count()} cores)")

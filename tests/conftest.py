@@ -62,10 +62,10 @@ def needed(item: pytest.Item) -> set[str]:
     named = {component for mark in marks for component in mark.args}
     if named or not marks:
         return named
-    return of_folder(item)
+    return components_of_directory(item)
 
 
-def of_folder(item: pytest.Item) -> set[str]:
+def components_of_directory(item: pytest.Item) -> set[str]:
     return set(item.path.parts) & set(COMPONENTS) or set(recipes.default_components())
 
 
@@ -80,13 +80,13 @@ def group(item: pytest.Item) -> str:
     """
     if not on_shared_lab(item):
         return item.path.relative_to(TESTS).as_posix()
-    return "kafka and zk" if (needed(item) or of_folder(item)) <= {"kafka", "zk"} else "all"
+    return "kafka and zk" if (needed(item) or components_of_directory(item)) <= {"kafka", "zk"} else "all"
 
 
 def on_this_lab(request: pytest.FixtureRequest) -> list[pytest.Item]:
     """The tests on the shared lab of this process of pytest."""
-    mine = request.config.stash.get(GROUP, None)
-    return [item for item in request.session.items if on_shared_lab(item) and mine in (None, group(item))]
+    own = request.config.stash.get(GROUP, None)
+    return [item for item in request.session.items if on_shared_lab(item) and own in (None, group(item))]
 
 
 def pytest_xdist_auto_num_workers() -> int:
@@ -136,7 +136,7 @@ def forget_secrets() -> None:
 
 @pytest.fixture
 def no_aws(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """Nobody is logged in to AWS, as far as its own library can see."""
+    """Hide all AWS credentials from botocore."""
     for name in [name for name in os.environ if name.startswith("AWS_")]:
         monkeypatch.delenv(name)
     monkeypatch.setenv("HOME", str(tmp_path))
@@ -166,8 +166,8 @@ def lab(request: pytest.FixtureRequest, home: Path, new_state_dir: Callable[[], 
         return
     components = sorted(set().union(*(needed(item) for item in on_this_lab(request))))
     assert set(components) <= set(recipes.default_components()), "a test of an optional component takes `optional_lab`"
-    with own_lab("test", components, components, home=home, state_dir=new_state_dir()) as one:
-        yield one
+    with own_lab("test", components, components, home=home, state_dir=new_state_dir()) as running:
+        yield running
 
 
 @pytest.fixture(scope="session")
@@ -182,9 +182,9 @@ def optional_lab(request: pytest.FixtureRequest, home: Path, new_state_dir: Call
     if attach := os.environ.get("BDOPS_TEST_LAB"):
         yield Lab.open(attach)
         return
-    components = sorted(needed(request.node) or of_folder(request.node))
-    with own_lab("optional", components, components, home=home, state_dir=new_state_dir()) as one:
-        yield one
+    components = sorted(needed(request.node) or components_of_directory(request.node))
+    with own_lab("optional", components, components, home=home, state_dir=new_state_dir()) as running:
+        yield running
 
 
 @pytest.fixture(scope="module")
@@ -221,21 +221,21 @@ def eventually() -> Callable[..., Any]:
 def lab_is_whole_after_the_module(request: pytest.FixtureRequest) -> Iterator[None]:
     """A fault that a module leaves behind fails that module, and does not poison the next one."""
     yield
-    mine = any(item.path == request.path for item in on_this_lab(request))
-    if not mine or request.session.shouldstop:
+    own = any(item.path == request.path for item in on_this_lab(request))
+    if not own or request.session.shouldstop:
         return
-    one: Lab = request.getfixturevalue("lab")
+    running: Lab = request.getfixturevalue("lab")
     deadline = time.monotonic() + HEALTHY_TIMEOUT_S
-    wrong = status.health_problem(one)
+    wrong = status.health_problem(running)
     while wrong and time.monotonic() < deadline:
         time.sleep(0.5)
-        wrong = status.health_problem(one)
-    if not wrong and "zk" in one.components:
+        wrong = status.health_problem(running)
+    if not wrong and "zk" in running.components:
         # Its latencies count since its start: a slow minute of this module would be a warning in the next.
         for host in zk.HOSTS:
-            zk.ask(one, host, "srst", timeout_s=30)
+            zk.ask(running, host, "srst", timeout_s=30)
     if wrong:
         run: Bdops = request.getfixturevalue("bdops")
-        run("lab", "fault", "--heal", "--name", one.name)
-        run("lab", "up", *one.components, "--name", one.name)
+        run("lab", "fault", "--heal", "--name", running.name)
+        run("lab", "up", *running.components, "--name", running.name)
         pytest.fail(f"{request.path.name} left the lab broken: {wrong}", pytrace=False)

@@ -57,20 +57,20 @@ def try_program(program: Path, home: Path, *, path: Path) -> None:
     """Run a bdops that has no sources beside it, no index, and only the Python in `path`."""
     env = {"HOME": str(home), "PATH": str(path)}
 
-    def said(*argv: str | Path, expect: str) -> str:
+    def run_bdops(*argv: str | Path, expect: str) -> str:
         done = subprocess.run([program, *argv], env=env, cwd=home, capture_output=True, text=True)
         require(expect in done.stdout + done.stderr, f"{program.name} {argv}:\n{done.stdout}{done.stderr}")
         return done.stdout
 
-    said("--version", expect=f"bdops {__version__}")
-    said("docs", "recipes", expect="# Recipes")
-    said("docs", "monitoring/prometheus-rules.yaml", expect="alert:")
-    said("run", "nightly", "--help", expect="nightly")
-    (home / "inventory.yaml").write_text(said("docs", "inventory/three-hosts.yaml", expect="clusters:"))
-    said("-i", "inventory.yaml", "inventory", "validate", "-o", "json", expect='"ok"')
-    state = ROOT / "tests/field/data/kafka-lag-of-one-marker.json"
-    said("kafka", "check", "--state", state, expect="checks")
-    said(*PLAN, state, "-o", "json", expect='"moved_replicas"')
+    run_bdops("--version", expect=f"bdops {__version__}")
+    run_bdops("docs", "recipes", expect="# Recipes")
+    run_bdops("docs", "monitoring/prometheus-rules.yaml", expect="alert:")
+    run_bdops("run", "nightly", "--help", expect="nightly")
+    (home / "inventory.yaml").write_text(run_bdops("docs", "inventory/three-hosts.yaml", expect="clusters:"))
+    run_bdops("-i", "inventory.yaml", "inventory", "validate", "-o", "json", expect='"ok"')
+    state = ROOT / "tests/unit/components/kafka/data/skewed.json"
+    run_bdops("kafka", "check", "--state", state, expect="checks")
+    run_bdops(*PLAN, state, "-o", "json", expect='"moved_replicas"')
 
 
 def run(*argv: str | Path) -> None:

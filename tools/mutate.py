@@ -1,9 +1,7 @@
-"""Breaks the code on purpose, one mutation of tests/mutations.yaml at a time, and sees its test go red.
+"""Breaks the code with each mutation of tests/mutations.yaml, and verifies that its test fails.
 
-    python tools/mutate.py [WORD ...]    all mutations, or those that have one of the words in them
-
-No file is changed: each mutation has a process of its own, which compiles that one module from the changed text.
-Programs that a test starts do not see it.
+`python tools/mutate.py [WORD ...]` selects the mutations that contain a word. No file is changed: each mutation runs in
+its own process, which compiles the module from the changed text. Child programs of a test are not affected.
 """
 
 from __future__ import annotations
@@ -28,7 +26,7 @@ SLOW_TO_IMPORT = ("elasticsearch", "hypothesis", "kafka.admin", "numpy", "parami
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mutation:
-    """`old` is in `file` once, and becomes `new`; `test` notices. `function` and `change` say it to people."""
+    """`old` occurs once in `file` and is replaced by `new`; `test` must then fail."""
 
     file: str
     function: str
@@ -39,17 +37,19 @@ class Mutation:
 
 
 def mutations() -> dict[str, list[Mutation]]:
-    """All of the list, by what they break."""
-    return {area: [Mutation(**each) for each in found] for area, found in yaml.safe_load(LIST.read_text()).items()}
+    """Return all mutations by area."""
+    return {
+        area: [Mutation(**entry) for entry in entries] for area, entries in yaml.safe_load(LIST.read_text()).items()
+    }
 
 
 def first_failure(mutation: Mutation) -> str:
-    """The test that went red; "" when none did. Raises ValueError when the mutation does not fit the code any more."""
+    """Return the test that failed, or "". Raises ValueError if the mutation no longer applies."""
     path = ROOT / mutation.file
     source = path.read_text()
     if source.count(mutation.old) != 1:
         raise ValueError(f"{mutation.old!r} is in {mutation.file} {source.count(mutation.old)} times, not once")
-    answer, tell = os.pipe()
+    answer, writer = os.pipe()
     child = os.fork()
     if child == 0:
         os.close(answer)
@@ -58,11 +58,11 @@ def first_failure(mutation: Mutation) -> str:
         _mutate(path, source.replace(mutation.old, mutation.new))
         seen = _Seen()
         pytest.main([str(ROOT / mutation.test), *OPTIONS], plugins=[seen])
-        os.write(tell, seen.failed.encode())
+        os.write(writer, seen.failed.encode())
         os._exit(0)
-    os.close(tell)
-    with os.fdopen(answer) as told:
-        failed = told.read()
+    os.close(writer)
+    with os.fdopen(answer) as reader:
+        failed = reader.read()
     os.waitpid(child, 0)
     return failed
 
@@ -88,7 +88,7 @@ class _Seen:
 
 
 def _problems(words: list[str]) -> Iterator[str]:
-    for mutation in (m for found in mutations().values() for m in found):
+    for mutation in (m for entries in mutations().values() for m in entries):
         where = f"{mutation.file} {mutation.function}: {mutation.change}"
         if words and not any(word in f"{where} {mutation.test}" for word in words):
             continue

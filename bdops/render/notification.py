@@ -1,4 +1,4 @@
-"""What is new, sent to a URL of Apprise's: mail, chat, pager, webhook."""
+"""Sends the changes since the last run to an Apprise URL: mail, chat, pager or webhook."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from bdops.render.history import show_past
 from bdops.render.summary import summary_line
 
 MAX_BODY = 8000
-"""Characters: chats cut, or refuse, what is longer."""
+"""Chat services truncate or reject longer messages."""
 
 
 def news_text(survey: Survey, news: HistorySummary) -> tuple[str, str]:
-    """The title and the body: what changed, or, where nothing was recorded before, what is not ok."""
+    """Return the title and the body: the changes, or all problems if no earlier run is recorded."""
     out = io.StringIO()
     if news.first_at is None:
         show_survey(survey, "table", command="check", verbose=0, stream=out)
@@ -33,9 +33,9 @@ def news_text(survey: Survey, news: HistorySummary) -> tuple[str, str]:
 
 
 def send(url: str, title: str, body: str, *, where: str) -> None:
-    """Deliver it. The URL, which has a password in it, is in no error; `where` says where it came from.
+    """Deliver a notification. Errors name `where` and never the URL, which contains a password.
 
-    Raises ConfigError when the library is missing or the URL is none, OperationFailed when it was not taken.
+    Raises ConfigError for a missing library or an invalid URL, and OperationFailed if the delivery fails.
     """
     try:
         import apprise
@@ -43,19 +43,21 @@ def send(url: str, title: str, body: str, *, where: str) -> None:
         raise ConfigError(
             "notifications need the library apprise", hint=install_hint("notify"), code="NOTIFY_MISSING"
         ) from None
-    # It tells of failures in its log, and some of its lines have the URL in them.
+    # Apprise logs failures, and some of those lines contain the URL.
     logger = logging.getLogger("apprise")
     logger.addHandler(logging.NullHandler())
     logger.propagate = False
     sender = apprise.Apprise()
     if not sender.add(url.strip()):
         raise ConfigError(
-            "the notification's URL is none that is known", where=where, hint="see Apprise's list of URLs"
+            "the notification URL is not valid",
+            where=where,
+            hint="See the list of URL formats in the Apprise documentation.",
         )
     if not sender.notify(title=redact(title), body=redact(body), body_format=apprise.NotifyFormat.TEXT):
         raise OperationFailed(
-            "the notification was not taken",
+            "the notification was not delivered",
             where=where,
-            hint="try the URL with the program apprise: apprise -vv -b test URL",
+            hint="Test the URL with `apprise -vv -b test URL`.",
             code="NOTIFY_FAILED",
         )

@@ -85,7 +85,7 @@ def test_what_changed_what_flaps_and_when_a_disk_is_full(tmp_path: Path) -> None
     done = since(tmp_path, "3d")
     assert done.returncode == judged().severity.exit_code
     assert "KAFKA_DISK_USE: was ok, since 2026-11-23 12:00" in done.stdout
-    assert "KAFKA_UNDER_REPLICATED: 12 times between ok and not ok" in done.stdout
+    assert "KAFKA_UNDER_REPLICATED: 12 changes between OK and not OK" in done.stdout
     assert "+2.4 % a day" in done.stdout
     assert "full (100 %) in" in done.stdout
 
@@ -227,7 +227,7 @@ def test_what_is_new_is_sent_once_and_again_when_it_was_not_taken(
     server.refuses = True  # type: ignore[attr-defined]
     failed = bdops(*argv, home=tmp_path)
     assert failed.returncode == 3
-    assert "not taken" in failed.stderr
+    assert "not delivered" in failed.stderr
     assert "hunter2" not in failed.stdout + failed.stderr
     server.refuses = False  # type: ignore[attr-defined]
     assert bdops(*argv, home=tmp_path).returncode == 2
@@ -248,7 +248,7 @@ def test_a_receiver_that_is_broken_keeps_the_news_from_no_other_and_does_not_rep
     argv = ("check", "prod/zk", "-i", inventory, "--record", *receivers, "--timeout", "3")
     done = bdops(*argv, home=tmp_path, BROKEN="no url")
     assert (done.returncode, len(got)) == (3, 1)
-    assert "2 of 3 receivers did not take the notification" in done.stderr
+    assert "2 of 3 receivers rejected the notification" in done.stderr
     assert "env BROKEN" in done.stderr
     assert "/no/such/file" in done.stderr
     assert bdops(*argv, home=tmp_path, BROKEN="no url").returncode == 2
@@ -259,5 +259,5 @@ def test_a_receiver_that_is_broken_keeps_the_news_from_no_other_and_does_not_rep
 def test_a_url_itself_is_refused_and_not_repeated(tmp_path: Path, inventory: str, reference: str) -> None:
     done = bdops("check", "-i", inventory, "--record", "--notify", reference, home=tmp_path)
     assert done.returncode == 3
-    assert "and not the URL" in done.stderr
+    assert "not the URL itself" in done.stderr
     assert "secret" not in done.stderr

@@ -12,7 +12,7 @@ import pytest
 from tests.support.cli import bdops, environment
 
 ROOT = Path(__file__).parents[2]
-STATE = str(ROOT / "tests/field/data/kafka-lag-of-one-marker.json")
+STATE = str(ROOT / "tests/unit/components/kafka/data/skewed.json")
 INVENTORY = str(ROOT / "inventory/three-hosts.yaml")
 FILE = "FILE"
 """The place of the file in a command, if that is not the end."""

@@ -1,4 +1,4 @@
-"""Who is up, who is caught up and what room a disk has: told alike by status, check, gate and plan, in every state."""
+"""Status, checks, gates and plans agree on which servers are up and caught up, and on free disk space."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ TESTS = Path(__file__).parents[1]
 
 @cache
 def saved_states() -> list[tuple[str, Path]]:
-    found = []
+    item = []
     for path in sorted(TESTS.rglob("*.json")):
         try:
             content = json.loads(path.read_text())
@@ -47,8 +47,8 @@ def saved_states() -> list[tuple[str, Path]]:
         except (ValueError, AttributeError, TypeError):
             continue
         if name in ("zk", "kafka", "hdfs", "es"):
-            found.append((name, path))
-    return found
+            item.append((name, path))
+    return item
 
 
 def down(name: str, state: Any) -> Any:
@@ -87,7 +87,7 @@ def every(name: str, *readings: str) -> pytest.MarkDecorator:
 
 
 @cache
-def judged(name: str, path: Path) -> tuple[Any, dict[str, CheckResult]]:
+def checked_state(name: str, path: Path) -> tuple[Any, dict[str, CheckResult]]:
     if path in HDFS_CASES:
         with TemporaryDirectory() as folder:
             state = state_of(deepcopy(HDFS_CASES[path]), Path(folder))
@@ -97,7 +97,7 @@ def judged(name: str, path: Path) -> tuple[Any, dict[str, CheckResult]]:
 
 
 def blamed(checks: dict[str, CheckResult], *codes: str) -> set[str]:
-    return {name for code in codes if code in checks for found in checks[code].objects for name in found.blames}
+    return {name for code in codes if code in checks for item in checks[code].objects for name in item.blames}
 
 
 def figures(check: CheckResult) -> dict[str, float]:
@@ -105,7 +105,7 @@ def figures(check: CheckResult) -> dict[str, float]:
 
 
 def rows(report: Report, table: str) -> list[Any]:
-    return [row for found in report.tables if found.name == table for row in found.rows]
+    return [row for item in report.tables if item.name == table for row in item.rows]
 
 
 def budgets(state: Any, *rules: str) -> list[Budget]:
@@ -116,7 +116,7 @@ def budgets(state: Any, *rules: str) -> list[Budget]:
 
 @every("kafka", "expected", "servers", "brokers")
 def test_kafka_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
-    state, checks = judged("kafka", path)
+    state, checks = checked_state("kafka", path)
     view = KafkaView(state)
     up = view.those(Standing.UP)
     shown = {row["server"] for row in rows(kafka_lists.status(state), "servers") if row["state"].startswith("up")}
@@ -129,26 +129,26 @@ def test_kafka_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
 
 @every("kafka", "expected", "servers", "quorum")
 def test_kafka_status_check_and_gate_agree_on_which_voters_are_caught_up(path: Path) -> None:
-    state, checks = judged("kafka", path)
-    view, told = KafkaView(state), figures(checks["KAFKA_QUORUM"])
+    state, checks = checked_state("kafka", path)
+    view, metrics = KafkaView(state), figures(checks["KAFKA_QUORUM"])
     voters = [v.id for v in state.quorum.voters]
     following = {n for n in voters if view.follows(n)} - view.voteless
-    assert len(following) == told.get("voters_caught_up", 0)
-    if not told:
+    assert len(following) == metrics.get("voters_caught_up", 0)
+    if not metrics:
         return
     lags = {row["id"]: row.get("lag_ms") for row in rows(kafka_lists.status(state), "servers")}
     assert all((lags.get(n) or 0) < view.max_behind_ms for n in following)
     # The leader may still count one that does not answer us. The gate does not, and another check names it.
     unheard = {view.name(n) for n in following} & blamed(checks, "KAFKA_SERVER_UNREACHABLE")
     for budget in budgets(state, "KAFKA_QUORUM", "KAFKA_NO_SPARE_VOTER")[:1]:
-        assert told["spare"] - len(unheard) <= budget.spare <= told["spare"]
+        assert metrics["spare"] - len(unheard) <= budget.spare <= metrics["spare"]
         if budget.spare >= 0:
             assert budget.members | unheard == {view.name(n) for n in following}
 
 
 @every("es", "expected", "servers", "members")
 def test_es_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
-    state, checks = judged("es", path)
+    state, checks = checked_state("es", path)
     nodes = Nodes.of(state)
     up = {instance for name, instance in nodes.instances.items() if name in nodes.up}
     assert {row["instance"] for row in rows(es_lists.nodes(state), "nodes") if not row["problem"]} == up
@@ -157,15 +157,15 @@ def test_es_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
 
 @every("es", "expected", "servers", "members", "coordination")
 def test_es_check_and_gate_agree_on_how_many_voters_may_stop(path: Path) -> None:
-    state, checks = judged("es", path)
-    told = figures(checks["ES_MASTER_QUORUM"])
+    state, checks = checked_state("es", path)
+    metrics = figures(checks["ES_MASTER_QUORUM"])
     for budget in budgets(state, "ES_QUORUM", "ES_ONLY_MASTER"):
-        assert budget.spare == told.get("voters_spare", 0)
+        assert budget.spare == metrics.get("voters_spare", 0)
 
 
 @every("hdfs", "expected", "namenodes")
 def test_hdfs_status_check_and_gate_agree_on_which_namenodes_are_up_and_caught_up(path: Path) -> None:
-    state, checks = judged("hdfs", path)
+    state, checks = checked_state("hdfs", path)
     view = HdfsView(state)
     gone = down("hdfs", state).keys() & view.namenodes.keys()
     shown = dict(zip(view.namenodes, rows(hdfs_lists.status(state), "namenodes"), strict=True))
@@ -174,8 +174,8 @@ def test_hdfs_status_check_and_gate_agree_on_which_namenodes_are_up_and_caught_u
     assert blamed(checks, "HDFS_STANDBY_LAG").isdisjoint(view.ready_standbys)
 
 
-def test_hdfs_servers_that_refuse_our_login_are_down_to_nobody() -> None:
-    states = (judged(name, path)[0] for name, path in saved_states() if name == "hdfs")
+def test_hdfs_servers_that_reject_the_credentials_are_not_down() -> None:
+    states = (checked_state(name, path)[0] for name, path in saved_states() if name == "hdfs")
     state = next(s for s in states if s.expected and s.namenodes and s.zkfcs)
     refusal = {"error": "access denied", "error_kind": "refused"}
     state = replace(
@@ -193,7 +193,7 @@ def test_hdfs_servers_that_refuse_our_login_are_down_to_nobody() -> None:
 
 @every("hdfs", "expected", "datanodes")
 def test_hdfs_status_check_and_gate_agree_on_which_datanodes_are_up(path: Path) -> None:
-    state, checks = judged("hdfs", path)
+    state, checks = checked_state("hdfs", path)
     view = HdfsView(state)
     gone = set(view.of_role("datanode")) - view.up_datanodes
     named = blamed(checks, "HDFS_DATANODE_DEAD", "HDFS_DATANODE_STALE", "HDFS_DATANODE_MISSING") & view.names
@@ -207,7 +207,7 @@ def test_hdfs_status_check_and_gate_agree_on_which_datanodes_are_up(path: Path) 
 
 @every("hdfs", "expected", "journalnodes", "journal_streams")
 def test_hdfs_status_check_and_gate_agree_on_which_journalnodes_take_edits(path: Path) -> None:
-    state, checks = judged("hdfs", path)
+    state, checks = checked_state("hdfs", path)
     view = HdfsView(state)
     (budget,) = budgets(state, "HDFS_JOURNAL_QUORUM")
     # One may be written to under an address that the inventory lacks: the check warns, the gate does not count it.
@@ -220,8 +220,8 @@ def test_hdfs_status_check_and_gate_agree_on_which_journalnodes_take_edits(path:
 
 
 @every("kafka", "topics", "brokers", "log_dirs")
-def test_check_and_plan_agree_on_a_disks_room(path: Path) -> None:
-    state, checks = judged("kafka", path)
+def test_check_and_plan_agree_on_free_disk_space(path: Path) -> None:
+    state, checks = checked_state("kafka", path)
     used = figures(checks["KAFKA_DISK_USE"])
     planned = layout_of(state).layout.data_dirs
     filling = {copy.broker for copy in copies_under_way(state)}

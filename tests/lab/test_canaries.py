@@ -193,22 +193,24 @@ def canaries(
     home, scratch = tmp_path_factory.mktemp("home"), tmp_path_factory.mktemp("canaries")
     with own_lab("canary", (*systems, "--secure"), ("--factor", "0.1"), home=home, state_dir=new_state_dir()) as lab:
         secured = Secured(lab, "zk", home, scratch)
-        found = Canaries(secured, *plant_in_files(secured, systems))
-        found.run("check", "--record")  # The history then records the planted settings as changes.
+        planted = Canaries(secured, *plant_in_files(secured, systems))
+        planted.run("check", "--record")  # The history then records the planted settings as changes.
         if "kafka" in systems:
             plant_in_kafka(secured)
-            found.run("kafka", "drain", "4", "--dry-run", "--plan-out", str(scratch / "drain.json"))
+            planted.run("kafka", "drain", "4", "--dry-run", "--plan-out", str(scratch / "drain.json"))
         if "es" in systems:
             plant_in_es(secured)
-            found.values["repository"] = secured.run("es", "repository", "list", "-o", "name").stdout.split()[0]
+            planted.values["repository"] = secured.run("es", "repository", "list", "-o", "name").stdout.split()[0]
         for system in systems:
-            found.run(system, "snapshot", "create", "--yes", "--reason", f"rotate db.password={CANARY}")
-            found.values[f"{system} snapshot"] = secured.run(system, "snapshot", "list", "-o", "name").stdout.split()[0]
-        found.values["job"] = secured.run("jobs", "list", "-o", "name").stdout.split()[0]
+            planted.run(system, "snapshot", "create", "--yes", "--reason", f"rotate db.password={CANARY}")
+            planted.values[f"{system} snapshot"] = secured.run(system, "snapshot", "list", "-o", "name").stdout.split()[
+                0
+            ]
+        planted.values["job"] = secured.run("jobs", "list", "-o", "name").stdout.split()[0]
         secured.run("zk", "snapshot", "export", str(scratch / "export.json"), "--root", "/zookeeper")
-        found.run("zk", "restart", "node1", "--dry-run", "--plan-out", str(scratch / "plan.json"))
-        found.run("check", "--record", "--textfile", str(scratch / "out" / "checks.prom"))
-        yield found
+        planted.run("zk", "restart", "node1", "--dry-run", "--plan-out", str(scratch / "plan.json"))
+        planted.run("check", "--record", "--textfile", str(scratch / "out" / "checks.prom"))
+        yield planted
 
 
 def test_the_archive_of_an_incident_has_the_files_without_their_passwords(canaries: Canaries) -> None:
@@ -276,4 +278,4 @@ def test_no_file_that_bdops_has_written_has_a_password(canaries: Canaries) -> No
     assert {stat.S_IMODE(file.stat().st_mode) for file in snapshots} == {0o600}
     assert not any(CANARY.encode() in file.read_bytes() for file in snapshots)
     files = [file for file in files if file not in snapshots]
-    assert canaries.leaks([("output", "".join(canaries.secured.said).encode()), *contents(files)]) == []
+    assert canaries.leaks([("output", "".join(canaries.secured.outputs).encode()), *contents(files)]) == []

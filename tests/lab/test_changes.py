@@ -29,12 +29,12 @@ def test_a_new_topic_a_retention_and_each_start_are_on_the_time_line(
     old, new = (f"changes-{os.getpid()}-{word}" for word in ("old", "new"))
     common = ("kafka", "-i", str(lab.inventory), "--timeout", "30s")
 
-    def is_told() -> bool:
-        found = bdops("changes", *common, "--since", "30d", "-o", "json", home=tmp_path).json["data"]["changes"]
-        told = [(name, h["what"]) for h in found for name in h["objects"]]
-        assert (new, "created: 1 partition, 1 replica") in told
-        assert any(name == f"topic {old}" and what.endswith("-> 123456") for name, what in told)
-        assert (f"{lab.name}/kafka/node4", "started") in told
+    def is_recorded() -> bool:
+        changes = bdops("changes", *common, "--since", "30d", "-o", "json", home=tmp_path).json["data"]["changes"]
+        events = [(name, event["what"]) for event in changes for name in event["objects"]]
+        assert (new, "created: 1 partition, 1 replica") in events
+        assert any(name == f"topic {old}" and what.endswith("-> 123456") for name, what in events)
+        assert (f"{lab.name}/kafka/node4", "started") in events
         return True
 
     try:
@@ -42,7 +42,7 @@ def test_a_new_topic_a_retention_and_each_start_are_on_the_time_line(
         bdops("check", *common, "--record", home=tmp_path)
         kafka_client.create_topic(lab, new, [[1]])
         kafka_client.set_configs(lab, "topic", old, {"retention.ms": "123456"})
-        eventually(is_told, 30)
+        eventually(is_recorded, 30)
     finally:
         kafka_client.delete_topics(lab, [old, new])
 
@@ -69,15 +69,17 @@ def test_the_right_to_create_a_znode_is_found_out_without_creating_one(lab: Lab)
     (cluster,) = load_inventory(lab.inventory, {name: settings(name) for name in COMPONENTS}).clusters
     zk = next(d for d in cluster.deployments if d.component == "zk")
     under = f"/rights-{os.getpid()}"
-    nobody = replace(zk.settings, user=None, password=None, restart=replace(zk.settings.restart, probe_under=under))
-    stranger = replace(zk, settings=nobody, instances=tuple(replace(i, settings=nobody) for i in zk.instances))
+    anonymous = replace(zk.settings, user=None, password=None, restart=replace(zk.settings.restart, probe_under=under))
+    unauthenticated = replace(
+        zk, settings=anonymous, instances=tuple(replace(i, settings=anonymous) for i in zk.instances)
+    )
     with session(zk.instances, timeout_s=20) as client:
         client.create(under)
         try:
-            assert missing_permission(stranger, "restart", 20) is None
+            assert missing_permission(unauthenticated, "restart", 20) is None
             client.sync(under)
             assert client.exists(under).cversion == 0
             client.set_acls(under, [make_acl("world", "anyone", read=True)])
-            assert f"CREATE on {under}" in (missing_permission(stranger, "restart", 20) or "")
+            assert f"CREATE on {under}" in (missing_permission(unauthenticated, "restart", 20) or "")
         finally:
             client.delete(under)

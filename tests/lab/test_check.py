@@ -36,13 +36,14 @@ def test_a_healthy_lab_is_ok_in_every_check_and_hosts_are_checked_too(bdops, eve
     assert answer["data"]["common_cause"] is None
 
 
-@pytest.mark.thorough  # tests/unit/core has causes
+@pytest.mark.thorough  # tests/unit/diagnosis covers the causes
 def test_forty_problems_of_one_broker_are_summed_up_as_that_broker(bdops, eventually, lab_does) -> None:
     lab_does("kill", "kafka/node4")
     try:
         cause = eventually(lambda: bdops("kafka", "check", "-o", "json").json["data"]["common_cause"], 120)
         assert cause["name"].endswith("/kafka/node4")
         assert cause["explains"] > 2
+        assert len(bdops("kafka", "check").stdout.splitlines()) <= 8
         done = bdops("check", "-o", "nagios")
         assert done.returncode == 2
         assert "common cause: instance" in done.stdout.splitlines()[0]
@@ -57,9 +58,9 @@ def test_one_hung_server_costs_its_own_checks_and_not_the_run(bdops, eventually,
         started = time.monotonic()
         answer = bdops("check", "--timeout", "8s", "-o", "json").json
         assert time.monotonic() - started < 25
-        found = [(r["subject"].split("/")[1], r["severity"]) for r in answer["data"]["checks"]]
-        assert any(system == "es" and severity != "ok" for system, severity in found)
-        assert ("zk", "unknown") not in found
+        severities = [(r["subject"].split("/")[1], r["severity"]) for r in answer["data"]["checks"]]
+        assert any(system == "es" and severity != "ok" for system, severity in severities)
+        assert ("zk", "unknown") not in severities
         assert any(
             "node3" in json.dumps(r["objects"]) for r in answer["data"]["checks"] if r["subject"].endswith("/es")
         )
@@ -82,7 +83,7 @@ def test_the_textfile_has_every_check_and_the_time_of_the_last_success(bdops, tm
 
 
 @pytest.mark.parametrize("component", default_components())
-def test_a_saved_state_answers_as_the_cluster_did_and_fits_its_schema(component: str, bdops, tmp_path: Path) -> None:
+def test_a_saved_state_gives_the_same_results_and_fits_its_schema(component: str, bdops, tmp_path: Path) -> None:
     path = tmp_path / "state.json"
     saved = bdops(component, "state", "save", str(path))
     assert saved.returncode == 0, saved.stderr
@@ -99,7 +100,7 @@ def test_a_saved_state_answers_as_the_cluster_did_and_fits_its_schema(component:
 
 
 @pytest.mark.thorough
-def test_a_mute_silences_until_its_date_and_says_so(bdops, lab, lab_does, tmp_path: Path, eventually) -> None:
+def test_a_mute_is_shown_and_does_not_count(bdops, lab, lab_does, tmp_path: Path, eventually) -> None:
     mute = 'mutes: [{check: "ZK_*", until: 2999-01-01, reason: "moving, OPS-1"}]'
     text = lab.inventory.read_text().replace(f"  {lab.name}:\n", f"  {lab.name}:\n    {mute}\n", 1)
     muted = tmp_path / "muted.yaml"

@@ -17,11 +17,11 @@ pytestmark = [pytest.mark.lab("zk", "kafka", "hdfs", "es")]
 
 
 def commands() -> list[str]:
-    found = []
+    commands = []
     for page in PAGES:
         for block in re.findall(r"```console\n(.*?)```", (ROOT / page).read_text(), re.DOTALL):
-            found += [line.removeprefix("$ bdops ") for line in block.splitlines() if line.startswith("$ bdops ")]
-    return [line for line in dict.fromkeys(found) if not re.match(r"lab (up|down|load)\b", line)]
+            commands += [line.removeprefix("$ bdops ") for line in block.splitlines() if line.startswith("$ bdops ")]
+    return [line for line in dict.fromkeys(commands) if not re.match(r"lab (up|down|load)\b", line)]
 
 
 @pytest.fixture(scope="module", autouse=True)

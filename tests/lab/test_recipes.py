@@ -57,10 +57,10 @@ def at_a_terminal(line: str, env: Mapping[str, str], folder: Path, lab: Lab) -> 
     words = ["-m", "bdops", *shlex.split(line)]
     child = pexpect.spawn(sys.executable, words, env=env, cwd=folder, dimensions=(50, COLUMNS), encoding="utf-8")
     child.timeout = 900
-    said = child.read()
+    output = child.read()
     child.close()
-    said = said.replace(f"{folder}/", "").replace(str(lab.folder), "/lab")
-    return child.exitstatus, screen(said.replace(f"{getuser()}@{gethostname()}", "ops@admin1"), COLUMNS)
+    output = output.replace(f"{folder}/", "").replace(str(lab.folder), "/lab")
+    return child.exitstatus, screen(output.replace(f"{getuser()}@{gethostname()}", "ops@admin1"), COLUMNS)
 
 
 @pytest.mark.parametrize("title", recipes())
@@ -76,12 +76,12 @@ def test_a_recipe_works(title: str, lab: Lab, home: Path, tmp_path: Path) -> Non
         # A short name such as `kafka-drain` is to mean this recipe's job, and not one of another test.
         jobs = {} if step["scene"] else {"BDOPS_STATE_DIR": str(tmp_path / "state")}
         code, lines = at_a_terminal(line, env | jobs, tmp_path, lab)
-        said = "\n".join(lines)
-        assert code == int(exits or 0), f"bdops {line}\n{said}"
+        output = "\n".join(lines)
+        assert code == int(exits or 0), f"bdops {line}\n{output}"
         if step["scene"]:
             return step[0]
         for titles in () if record else TITLES.findall(step["shown"]):
-            assert " ".join(titles.split()) in " ".join(said.split()), f"bdops {line}\n{said}"
+            assert " ".join(titles.split()) in " ".join(output.split()), f"bdops {line}\n{output}"
         return f"$ bdops {step['command']}\n{shortened(lines)}"
 
     page, written = recipes()[title]

@@ -20,8 +20,8 @@ def test_a_quorum_without_spare_is_explained_by_a_service_that_was_stopped(lab: 
     assert bdops("check", subject, "--record").returncode == 0
     assert bdops("lab", "stop", "zk/node1", "--name", lab.name).returncode == 0
     try:
-        found = eventually(lambda: bdops("why", "ZK_QUORUM", "-c", lab.name, "-o", "json").json["data"]["why"], 20)
-        (quorum,) = found
+        chains = eventually(lambda: bdops("why", "ZK_QUORUM", "-c", lab.name, "-o", "json").json["data"]["why"], 20)
+        (quorum,) = chains
         (down,) = quorum["because"]
         (service,) = down["because"]
         assert [e["code"] for e in (quorum, down, service)] == ["ZK_QUORUM", "ZK_SERVER_DOWN", "HOST_SERVICE"]
@@ -36,12 +36,12 @@ def test_a_quorum_without_spare_is_explained_by_a_service_that_was_stopped(lab: 
     eventually(lambda: bdops("check", subject).returncode == 0, 30)
     past = bdops("check", subject, "--since", "10m", "-o", "json").json["data"]
     assert "ZK_SERVER_DOWN" in {e["code"] for e in past["came_and_went"]}
-    well = bdops("why", "ZK_QUORUM", "-c", lab.name, "--no-logs")
-    assert well.stdout.splitlines()[-1] == "nothing that bdops could read is wrong with it"
+    healthy = bdops("why", "ZK_QUORUM", "-c", lab.name, "--no-logs", "-o", "json").json
+    assert (healthy["status"], healthy["data"]["why"]) == ("ok", [])
 
 
-def test_what_a_server_that_serves_has_logged_is_told_and_is_no_warning(lab: Lab, bdops: Bdops, eventually) -> None:
-    """Many clients vanish without closing their sessions. No interface of the server tells that."""
+def test_the_log_of_a_serving_server_is_evidence_but_no_warning(lab: Lab, bdops: Bdops, eventually) -> None:
+    """Many clients vanish without closing their sessions. Only the log shows that."""
     servers = lab.deployment("zk").instances
     # The length, the protocol, the last zxid seen, the shortest timeout, no session yet, and its password.
     new_session = struct.pack(">iiqiqi16x", 44, 0, 0, 1, 0, 16)
@@ -49,17 +49,17 @@ def test_what_a_server_that_serves_has_logged_is_told_and_is_no_warning(lab: Lab
         with socket.create_connection((servers[0].host.address, servers[0].settings.client_port), timeout=10) as client:
             client.sendall(new_session)
             assert client.recv(64)
-    asked = ("why", f"{lab.name}/zk", "-o", "json")
+    arguments = ("why", f"{lab.name}/zk", "-o", "json")
 
     def logged() -> list[dict[str, Any]]:
-        data = bdops(*asked).json["data"]
+        data = bdops(*arguments).json["data"]
         assert (sorted(data["logs"]["read"]), data["logs"]["unread"]) == ([server.name for server in servers], {})
-        every = [*data["logs"]["logged"], *(said for one in data["why"] for said in one["logged"])]
-        return [said for said in every if "lost their sessions" in (said["means"] or "")]
+        every = [*data["logs"]["logged"], *(log for chain in data["why"] for log in chain["logged"])]
+        return [log for log in every if "Expiring session" in log["line"]]
 
-    (said,) = eventually(logged, 60)
-    assert "Expiring session" in said["line"]
-    assert said["age_s"] < 60
-    with_logs, without = bdops(*asked), bdops(*asked, "--no-logs")
+    (evidence,) = eventually(logged, 60)
+    assert evidence["rule"]
+    assert evidence["age_s"] < 60
+    with_logs, without = bdops(*arguments), bdops(*arguments, "--no-logs")
     assert (with_logs.returncode, with_logs.json["status"]) == (without.returncode, without.json["status"])
     assert without.json["data"]["logs"]["read"] == []

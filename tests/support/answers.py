@@ -1,4 +1,4 @@
-"""What bdops says of a state of any system: its checks by their codes."""
+"""Runs the checks of any system on a state."""
 
 from __future__ import annotations
 

@@ -91,11 +91,11 @@ def texts_of(data: Any) -> Iterator[str]:
 
 def suggested_commands(texts: Iterable[str]) -> set[str]:
     """Return the commands with an odd name in them, as a person would copy them from these messages."""
-    found: set[str] = set()
+    commands: set[str] = set()
     for text in filter(_ODD.search, texts):
-        found.update(re.findall(rf"`({_PROGRAM} [^`]*)`", text))
-        found.update(re.findall(_IN_PROSE, re.sub(r"`[^`]*`", "``", text), re.MULTILINE))
-    return set(filter(_ODD.search, found))
+        commands.update(re.findall(rf"`({_PROGRAM} [^`]*)`", text))
+        commands.update(re.findall(_IN_PROSE, re.sub(r"`[^`]*`", "``", text), re.MULTILINE))
+    return set(filter(_ODD.search, commands))
 
 
 def unsafe_commands(commands: Iterable[str], folder: Path) -> list[str]:

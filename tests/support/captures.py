@@ -1,6 +1,6 @@
-"""docs/captures.md: the ten most used commands as a terminal shows them. `python -m tests.support.captures` writes it.
+"""Writes docs/captures.md and docs/why.svg: `python -m tests.support.captures`.
 
-They answer from saved states and a recorded job, so no server is needed and the page is the same each time.
+The commands run on saved states and a recorded job, so the pages are the same each time.
 """
 
 from __future__ import annotations
@@ -23,28 +23,27 @@ from bdops.core.plan import Plan, Step, dump_plan
 from bdops.jobs.journal import Journal
 
 ROOT = Path(__file__).parents[2]
-STATES = ROOT / "tests/field/data"
+STATES = ROOT / "tests/unit/components"
 PAGE = ROOT / "docs/captures.md"
 PICTURE = ROOT / "docs/why.svg"
 WIDTHS = (80, 120)
 COMMANDS = {
-    "check": "kafka-next-broker-before-the-last-caught-up",
-    "why": "kafka-next-broker-before-the-last-caught-up",
-    "kafka status": "kafka-offsets-on-the-dead-broker",
-    "kafka groups": "kafka-one-partition-of-a-group-stuck",
-    "kafka can-stop node145": "kafka-offsets-on-the-dead-broker",
-    "kafka drain 0": "kafka-one-rack-with-one-broker",
-    "es nodes": "es-drained-node-is-back",
-    "hdfs status": "hdfs-journalnodes-out-of-step",
-    "zk status": "zk-two-voters-gone-for-good",
+    "check": "kafka/data/broker_down",
+    "why": "kafka/data/broker_down",
+    "kafka status": "kafka/data/broker_down",
+    "kafka groups": "kafka/data/group_stalled",
+    "kafka can-stop node3": "kafka/data/broker_down",
+    "kafka drain 4": "kafka/data/healthy",
+    "es nodes": "es/data/node_killed",
+    "hdfs status": "hdfs/data/healthy",
+    "zk status": "zk/data/healthy",
     "jobs list": None,
 }
-"""Each with the saved state that it answers from."""
-HEAD = """# What it looks like
+"""The saved state for each command."""
+HEAD = """# Sample output
 
-The ten most used commands on a terminal of 80 and of 120 columns, without colours. They ran on saved states of clusters
-in trouble. `make generate` writes this page, and a test compares it with what bdops prints.
-[output.md](output.md) has the rules.
+These are the ten most used commands on terminals of 80 and 120 columns, without colors, run on saved states.
+`make generate` writes this page, and a test compares it with what bdops prints. See also [Output](output.md).
 """
 
 
@@ -54,7 +53,7 @@ class Terminal(io.StringIO):
 
 
 def printed(argv: list[str], home: Path, columns: int | None) -> str:
-    """What bdops prints to a terminal of this width; None: to a pipe."""
+    """Return the output on a terminal of this width, or in a pipe for None."""
     out = Terminal() if columns else io.StringIO()
     with pytest.MonkeyPatch.context() as patch, redirect_stdout(out), redirect_stderr(out):
         for name in [name for name in os.environ if name.startswith(("BDOPS_", "XDG_", "NO_COLOR"))]:
@@ -71,7 +70,7 @@ def printed(argv: list[str], home: Path, columns: int | None) -> str:
 
 
 def screen(text: str, columns: int) -> list[str]:
-    """The lines that a terminal makes of it."""
+    """Return the lines as a terminal displays them."""
     display = pyte.Screen(columns, text.count("\n") + len(text) // columns + 2)
     pyte.Stream(display).feed(text.replace("\n", "\r\n"))
     return "\n".join(line.rstrip() for line in display.display).rstrip().splitlines()

@@ -13,8 +13,8 @@ from bdops.lab import kdc
 
 def program(name: str) -> str:
     """The path of a program."""
-    found = shutil.which(name)
-    return found or missing(f"no {name} here")
+    path = shutil.which(name)
+    return path or missing(f"no {name} here")
 
 
 def root(what: str) -> None:

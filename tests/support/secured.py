@@ -1,4 +1,4 @@
-"""A secured lab of one component: made for a module of tests, and destroyed after them."""
+"""Runs bdops against a lab with authentication and TLS, and searches its output for secrets."""
 
 from __future__ import annotations
 
@@ -22,18 +22,18 @@ from tests.support.servers import serving
 
 @dataclass(frozen=True)
 class Secured:
-    """The lab, and bdops run against it. `said` is all that it ever said, of which nothing may be a secret."""
+    """The lab, and bdops run against it. `outputs` collects all of its output, which must contain no secret."""
 
     lab: Lab
     component: str
     home: Path
     scratch: Path
-    said: list[str] = field(default_factory=list)
+    outputs: list[str] = field(default_factory=list)
 
     def run(self, *argv: str, code: int | None = 0, inventory: Path | None = None, **more: str) -> Ran:
         """A command of bdops, which must end with `code` (None: any)."""
         done = against(self.lab, *argv, home=self.home, BDOPS_INVENTORY=str(inventory or self.lab.inventory), **more)
-        self.said.append(done.stdout + done.stderr)
+        self.outputs.append(done.stdout + done.stderr)
         assert code is None or done.returncode == code, f"{argv}: {done.returncode}\n{done.stdout}\n{done.stderr}"
         return done
 
@@ -67,22 +67,22 @@ class Secured:
         return {"file": str(file)}
 
     def notified(self, inventory: Path) -> str:
-        """What a receiver of notifications is told of a check that is not ok; it counts as said."""
-        told: list[bytes] = []
+        """Return the notification about a failed check. It counts as output."""
+        received: list[bytes] = []
 
         def receiver(connection: socket) -> None:
             request = connection.recv(65536)
             length = int(re.search(rb"(?i)content-length: (\d+)", request)[1])  # type: ignore[index]
             while len(request.partition(b"\r\n\r\n")[2]) < length and (more := connection.recv(65536)):
                 request += more
-            told.append(request)
+            received.append(request)
             connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
 
         with serving(receiver) as port:
             url = self.secret(f"json://127.0.0.1:{port}/")["file"]
             self.run(self.component, "check", "--record", "--notify", f"file:{url}", code=None, inventory=inventory)
-        self.said.append(b"".join(told).decode())
-        return self.said[-1]
+        self.outputs.append(b"".join(received).decode())
+        return self.outputs[-1]
 
     def secrets(self) -> Mapping[str, bytes]:
         """All of the lab's passwords and keys, by the names of their files."""
@@ -90,9 +90,9 @@ class Secured:
         return {f.name: f.read_bytes().strip() for f in files}
 
     def assert_no_secret_got_out(self) -> None:
-        """Nothing that was said, and no file but the servers' own and those that the inventory refers to, has one."""
+        """Assert that no output or file has a secret, except the files of the servers and of the inventory."""
         own = {self.lab.folder / "security"} | {h.folder / self.component for h in self.lab.hosts}
-        seen = {"output": "".join(self.said).encode()}
+        seen = {"output": "".join(self.outputs).encode()}
         for file in self.lab.folder.parent.parent.rglob("*"):
             mode = file.lstat().st_mode
             if stat.S_ISREG(mode) and not own & set(file.parents):

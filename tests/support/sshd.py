@@ -24,10 +24,10 @@ def own_address(number: int) -> str:
 def running_sshd(folder: Path, address: str, eventually: Callable[..., object], *lines: str) -> Iterator[Host]:
     """It takes the one key of the folder, and has these lines of sshd_config(5) before its own."""
     sshd = find_sshd() or requirements.missing("no sshd here")
-    one = LabHost(name="node1", address=address, rack="r1", folder=folder / "node1", runtime=folder)
-    prepare_hosts(folder, [one])
-    one.sshd_config.write_text("\n".join([*lines, one.sshd_config.read_text()]))
-    with subprocess.Popen([sshd, "-D", "-e", "-f", one.sshd_config], stderr=subprocess.DEVNULL) as server:
+    host = LabHost(name="node1", address=address, rack="r1", folder=folder / "node1", runtime=folder)
+    prepare_hosts(folder, [host])
+    host.sshd_config.write_text("\n".join([*lines, host.sshd_config.read_text()]))
+    with subprocess.Popen([sshd, "-D", "-e", "-f", host.sshd_config], stderr=subprocess.DEVNULL) as server:
         try:
             eventually(lambda: connected(address, SSH_PORT, timeout_s=1).close() or True, 20)
             keys, known = (str(client_key(folder)),), str(known_hosts(folder))
