@@ -29,7 +29,8 @@ from tests.field.test_zk_ensembles import NO_QUORUM, Words, checks, deployment, 
 from tests.field.test_zk_servers import MODES, THREE, instances
 from tests.support import requirements
 from tests.support.servers import serving
-from tests.unit.components.zk.test_client import unused_port, words
+from tests.support.zk.servers import words
+from tests.unit.components.zk.test_client import unused_port
 
 HEALTHY = {n: server(mode, n, THREE) for n, mode in MODES.items()}
 

@@ -25,7 +25,8 @@ from bdops.core.model import Deployment, Host, Instance
 from tests.field.test_reports import can_stop, check, load
 from tests.support.servers import http, serving
 from tests.support.zk.builders import change, state_of
-from tests.unit.components.zk.test_client import admin_json, words
+from tests.support.zk.servers import words
+from tests.unit.components.zk.test_client import admin_json
 
 # Kafka
 

@@ -19,7 +19,8 @@ from tests.field.test_zk_servers import MODES, THREE, instances, judged
 from tests.support.answers import check_of
 from tests.support.servers import serving
 from tests.support.zk.builders import state_of
-from tests.unit.components.zk.test_client import unused_port, words
+from tests.support.zk.servers import words
+from tests.unit.components.zk.test_client import unused_port
 
 
 def test_a_server_that_began_an_ensemble_of_its_own_is_no_example_for_the_others() -> None:

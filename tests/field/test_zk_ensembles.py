@@ -33,7 +33,7 @@ from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from bdops.errors import OperationFailed
 from tests.support.servers import Handler, serving
-from tests.unit.components.zk.test_client import words
+from tests.support.zk.servers import words
 
 Words = Mapping[str, str]
 

@@ -38,7 +38,7 @@ from tests.field.test_zk_ensembles import (
 )
 from tests.field.test_zk_servers import MODES, THREE
 from tests.support.servers import Handler
-from tests.unit.components.zk.test_client import words
+from tests.support.zk.servers import words
 
 
 def old(mode: str, number: int, **more: int) -> Words:

@@ -33,7 +33,8 @@ from tests.field.test_zk_ensembles import (
 )
 from tests.field.test_zk_servers import MODES, THREE, by_admin, instances, read_with_admin
 from tests.support.servers import Handler, serving
-from tests.unit.components.zk.test_client import unused_port, words
+from tests.support.zk.servers import words
+from tests.unit.components.zk.test_client import unused_port
 
 # Servers that tell little
 

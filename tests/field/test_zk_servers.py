@@ -39,7 +39,8 @@ from tests.field.test_zk_ensembles import (
     with_sasl_alone,
 )
 from tests.support.servers import http, serving
-from tests.unit.components.zk.test_client import admin_json, unused_port, words
+from tests.support.zk.servers import words
+from tests.unit.components.zk.test_client import admin_json, unused_port
 
 THREE = lines(1, 2, 3)
 MODES = {1: "follower", 2: "follower", 3: "leader"}

@@ -18,7 +18,7 @@ from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.zk.test_upkeep import RISK, inventory_with, leader, new_server
+from tests.support.zk.lab import RISK, inventory_with, leader, new_server
 
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(900)]
 TREE = "/loss-test"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -17,27 +16,16 @@ from bdops.components.zk.facts import ensemble
 from bdops.components.zk.lab import servers as zk
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
+from tests.support.zk.lab import RISK, inventory_with, leader, new_server
 
 # They restart servers, and run several jobs each.
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(900), pytest.mark.thorough]
-RISK = ("--accept-risk", "ZK_MEMBERS_NO_SPARE")
 
 
 def voters(lab: Lab) -> set[str]:
     return set(
         map(ensemble.short_name, ensemble.configured_members(read_state(lab.deployment("zk"), timeout_s=30)) or ())
     )
-
-
-def leader(lab: Lab) -> str:
-    return next(host for host in zk.HOSTS if zk.field(lab, host, "Mode") == "leader")
-
-
-def inventory_with(lab: Lab, folder: Path, change: Callable[[dict[str, Any]], object]) -> str:
-    content = yaml.safe_load(lab.inventory.read_text())
-    change(content["clusters"][lab.name]["components"]["zk"])
-    (folder / "inventory.yaml").write_text(yaml.safe_dump(content))
-    return str(folder / "inventory.yaml")
 
 
 def restart(lab: Lab, *hosts: str) -> None:
@@ -60,25 +48,6 @@ def configured(lab: Lab, old: str, new: str) -> Iterator[None]:
         yield
     finally:
         replace(new, old)
-
-
-@contextmanager
-def new_server(lab: Lab, folder: Path, myid: int, role: str = "participant") -> Iterator[None]:
-    """One without data on node4, set up as the refusal says."""
-    address = lab.host("node4").address
-    folder.mkdir()
-    (folder / "myid").write_text(f"{myid}\n")
-    lines = zk.dynamic_config(lab).splitlines()
-    lines += [f"server.{myid}={address}:{zk.PEER_PORT}:{zk.ELECTION_PORT}:{role};{address}:{zk.CLIENT_PORT}"]
-    lines += [f"dataDir={folder}", f"admin.serverAddress={address}", f"admin.serverPort={zk.ADMIN_PORT}"]
-    lines += ["tickTime=1000", "initLimit=15", "syncLimit=6", "reconfigEnabled=true", "4lw.commands.whitelist=*"]
-    (folder / "zoo.cfg").write_text("\n".join(lines))
-    argv = [*zk.programs(lab)[0].argv[:-1], str(folder / "zoo.cfg")]
-    with (folder / "log").open("w") as log, subprocess.Popen(argv, stdout=log, stderr=log) as process:
-        try:
-            yield
-        finally:
-            process.kill()
 
 
 def with_node4(lab: Lab, folder: Path, myid: int, role: str = "participant", without: str = "") -> str:

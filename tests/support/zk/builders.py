@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any, Literal
 
+from bdops.components.zk.collect.snapshot_history import marks_of
 from bdops.components.zk.state import ExpectedServer, Member, Server, ZkState
+from bdops.snapshots.record import SnapshotRecord
 
 Condition = Literal[
     "leader",
@@ -99,3 +101,40 @@ def change(state: ZkState, number: int, **fields: Any) -> ZkState:
     return replace(
         state, servers=tuple(replace(s, **fields) if s.name == name_of(number) else s for s in state.servers)
     )
+
+
+def state_with_snapshots(zxid: str, znodes: int, *records: SnapshotRecord) -> ZkState:
+    state = change(state_of("leader", "follower", "follower"), 1, zxid=zxid, znodes=znodes, ephemerals=0)
+    return replace(state, snapshot_marks=marks_of(records))
+
+
+def snapshot_record(
+    name: str, zxid: str, znodes: int, *, ephemerals: int = 0, hour: int = 0, reason: str = ""
+) -> SnapshotRecord:
+    return SnapshotRecord(
+        id=name,
+        destination="/backup",
+        what=(),
+        taken_at=datetime(2026, 11, 24, tzinfo=UTC) + timedelta(hours=hour),
+        status="complete",
+        reason=reason,
+        state={"zxid": zxid, "znodes": znodes, "ephemerals": ephemerals},
+    )
+
+
+VOTERS: tuple[Condition, ...] = (
+    "follower",
+    "follower",
+    "follower",
+    "behind",
+    "joining",
+    "looking",
+    "refused",
+    "silent",
+    "garbage",
+    "zxid missing",
+    "stranger",
+)
+
+
+OBSERVERS: tuple[Condition, ...] = ("observer", "observer refused")

@@ -22,7 +22,7 @@ from bdops.plugin.endpoints import Certificate, Endpoint, ProbeResult
 from bdops.registry import COMPONENTS, component
 from tests.support.hdfs.servers import error, hadoop
 from tests.support.servers import Handler, answers, certificate, http, serving, silent
-from tests.unit.components.zk.test_client import words
+from tests.support.zk.servers import words
 
 SIGNS = [sign for name in COMPONENTS if (its := component(name).endpoints) for sign in its.signatures]
 ELASTIC = "HTTP/1.1 200 OK\r\nContent-Length: {}\r\nContent-Type: application/json\r\n\r\n{}"

@@ -13,7 +13,7 @@ from bdops.snapshots.loss_detection import MAX_UNCERTAIN, Measurement, Measureme
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, with_mark
 from bdops.snapshots.retention import parse_keep
-from tests.unit.snapshots.test_planning import NOON, ONE, Saved
+from tests.support.snapshot_repository import NOON, ONE, Saved
 
 TMP = Measurement("directory tmp", "files", 100, part=True)
 ROOT = Measurement("/data", "files", 100)

@@ -14,8 +14,7 @@ from bdops.errors import ConfigError, OperationFailed, Refused
 from bdops.snapshots.planning import plan_creation, plan_prune
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.retention import parse_keep
-from tests.unit.snapshots.test_folder import NEW, folder, made
-from tests.unit.snapshots.test_folder_kills import WHOLE, written
+from tests.support.snapshot_directory import NEW, WHOLE, folder, made, written
 
 NO_CLUSTER: Any = None
 

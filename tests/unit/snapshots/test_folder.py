@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import stat
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -20,44 +20,17 @@ from bdops.errors import BdopsError, ConfigError, FailedCleanly, OperationFailed
 from bdops.plugin.driver import Action
 from bdops.registry import settings
 from bdops.snapshots import claims
-from bdops.snapshots.arguments import CreateArgs, SnapshotArgs
-from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory, validate_name
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.directory import SnapshotDirectory, validate_name
 from bdops.snapshots.file_repository import FileRepository
 from bdops.snapshots.holds import hold_before_losses
-from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, RESTORE_TEST, SnapshotRecord
+from bdops.snapshots.record import CLEAN_UP, COMPARE, DELETE, MARK, RESTORE_TEST, SnapshotRecord
 from bdops.snapshots.reports import records_report, verification_report
 from bdops.snapshots.targets import restore_test_target
+from tests.support.snapshot_directory import AT, NEW, folder, made, step
 
 CONTEXT: Any = None
 """Acts of a folder ask nothing of the engine."""
-AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
-NEW = CreateArgs(id="one", destination="/b", by="ops")
-
-
-def folder(path: Path, cluster: str = "prod") -> SnapshotDirectory:
-    return SnapshotDirectory(path / "backups", "kafka", cluster)
-
-
-def made(
-    where: SnapshotDirectory, name: str = "one", data: bytes = b"some bytes", suffix: str = ".metadata", **more: object
-) -> SnapshotRecord:
-    size, digest = where.write_file(f"{name}{suffix}", [data[:4], data[4:]])
-    record = SnapshotRecord(
-        id=name,
-        destination=str(where.folder),
-        what=("a", "b"),
-        taken_at=AT,
-        status="complete",
-        size_bytes=size,
-        state={FILE: f"{name}{suffix}", SHA256: digest},
-        **more,  # type: ignore[arg-type]
-    )
-    where.write(record)
-    return record
-
-
-def step(**more: object) -> Step:
-    return Step(id="1", component="kafka", name="one", acts=(CREATE,), args={"id": "one", "destination": "/b", **more})
 
 
 def seen(act: Action, of: Step) -> bool:

@@ -6,24 +6,16 @@ import errno
 import os
 import sys
 from collections.abc import Callable
-from dataclasses import replace
 from itertools import count
 from pathlib import Path
 
 import pytest
 
-from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory
-from bdops.snapshots.record import SnapshotRecord
-from tests.unit.snapshots.test_folder import NEW, folder, made, step
+from bdops.snapshots.directory import SnapshotDirectory
+from tests.support.snapshot_directory import NEW, WHOLE, folder, made, step, written
 
 KILLED = 9
-WHOLE = ["one.json", "one.metadata"]
 Work = Callable[[SnapshotDirectory], object]
-
-
-def written(where: SnapshotDirectory, asked: SnapshotRecord) -> SnapshotRecord:
-    size, digest = where.write_file("one.metadata", [b"data"])
-    return replace(asked, status="complete", size_bytes=size, state={FILE: "one.metadata", SHA256: digest})
 
 
 def create(where: SnapshotDirectory) -> None:

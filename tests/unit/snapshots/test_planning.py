@@ -2,56 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import UTC, datetime, timedelta
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
-from bdops.core.plan import Step, Target
 from bdops.errors import Refused, UsageError
-from bdops.plugin.driver import Action
-from bdops.snapshots.loss_detection import Measurements
 from bdops.snapshots.planning import RequestInfo, create, of_age, plan_hold, plan_prune, select_parts
-from bdops.snapshots.record import Reliance, SnapshotRecord
+from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.reports import pruning_report
 from bdops.snapshots.retention import parse_keep
+from tests.support.snapshot_repository import NOON, ONE, Saved
 
-NOON = datetime(2026, 11, 26, 12, tzinfo=UTC)
 ASKED = RequestInfo("anna", "before the move", NOON)
-ONE = SnapshotRecord(id="prod-20261101-040000", destination="s3", what=("a",), taken_at=NOON, status="complete")
-
-
-@dataclass(frozen=True)
-class Saved:
-    """A vault that has these snapshots."""
-
-    backups: tuple[SnapshotRecord, ...]
-    destination: str = "s3"
-
-    def records(self) -> tuple[SnapshotRecord, ...]:
-        return self.backups
-
-    def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return {}
-
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
-        return {}
-
-    def confirm(self, record: SnapshotRecord) -> None:
-        return None
-
-    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
-        return ()
-
-    def mark(self, id: str, mark: Mapping[str, str]) -> None:
-        raise NotImplementedError
-
-    def deletion_order_constraint(self) -> str | None:
-        return None
-
-    def act(self, step: Step, name: str) -> Action:
-        raise NotImplementedError
 
 
 def aged(**days: int) -> tuple[SnapshotRecord, ...]:

@@ -12,7 +12,7 @@ from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, Top
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, left_out_since
 from bdops.snapshots.retention import parse_keep
-from tests.unit.snapshots.test_planning import NOON, ONE, Saved
+from tests.support.snapshot_repository import NOON, ONE, Saved
 
 TENANTS = [f"/tenant-{n}" for n in range(WHAT_MAX + 5)]
 

@@ -81,10 +81,10 @@ def _find_cause(
     if match is None:
         return None
     rule, line = match
-    return replace(rule, advice=_advice_for_ensemble(state, server.name, rule)), line
+    return replace(rule, advice=advice_for_ensemble(state, server.name, rule)), line
 
 
-def _advice_for_ensemble(state: ZkState, name: str, rule: LogRule) -> str:
+def advice_for_ensemble(state: ZkState, name: str, rule: LogRule) -> str:
     """Choose between a rule's two remedies. A server may discard its data only if the others have it, and a quorum."""
     others = {other: status for other, status in sync_statuses(state).items() if other != name}
     if rule.advice_without_quorum is None or not others:

@@ -23,10 +23,10 @@ from bdops.core.model import Deployment, Host, Instance, SecretRef
 from bdops.errors import BdopsError, ConfigError
 from tests.support.servers import answers, certificate, drips, http, serving, silent
 from tests.support.stores import PASSWORD, pkcs12_truststore
+from tests.support.zk.servers import words
 
 SRVR = "Zookeeper version: 3.9.5-x\nZxid: 0x100000005\nMode: follower\nNode count: 5\n"
 CONF = "clientPort=2181\nserverId=2\nmembership: \nserver.2=127.0.0.1:2888:3888:participant;0.0.0.0:2181\nversion=a"
-WHITELIST = "{} is not executed because it is not in the whitelist.\n"
 STATS = {"server_stats": {"last_processed_zxid": 5}, "read_only": False}
 MONITOR = {"version": "3.9.5-x", "server_state": "follower", "znode_count": 5}
 
@@ -42,20 +42,6 @@ ADMIN = {
     "leader": admin_json("leader", {"leader_id": 3}),
     "configuration": admin_json("configuration"),
 }
-
-
-def words(replies: dict[str, str]) -> Any:
-    """A client port that answers these words, and none other; clients wait there for a session that never comes."""
-
-    def handle(connection: socket.socket) -> None:
-        word = connection.recv(4).decode(errors="replace")
-        if not word.isalpha():
-            while connection.recv(4096):
-                pass
-            return
-        connection.sendall(replies.get(word, WHITELIST.format(word)).encode())
-
-    return handle
 
 
 def unused_port() -> int:

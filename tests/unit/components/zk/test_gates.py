@@ -17,7 +17,7 @@ from bdops.components.zk.gates.rules import RULES, gate_facts
 from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.waves import largest_safe_set
-from tests.support.zk.builders import ERRORS, Condition, change, name_of, state_of
+from tests.support.zk.builders import ERRORS, OBSERVERS, VOTERS, Condition, change, name_of, state_of
 
 DATA = Path(__file__).parent / "data"
 ALL_RULES = tuple(RULES)
@@ -317,21 +317,6 @@ def test_the_component_asks_the_same_gate() -> None:
 
 
 # -- random ensembles ------------------------------------------------------------------------------------------
-
-VOTERS: tuple[Condition, ...] = (
-    "follower",
-    "follower",
-    "follower",
-    "behind",
-    "joining",
-    "looking",
-    "refused",
-    "silent",
-    "garbage",
-    "zxid missing",
-    "stranger",
-)
-OBSERVERS: tuple[Condition, ...] = ("observer", "observer refused")
 
 
 @st.composite

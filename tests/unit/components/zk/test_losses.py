@@ -14,7 +14,7 @@ from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.snapshots.record import CREATE, RESTORE
 from tests.support.zk.builders import state_of
-from tests.unit.components.zk.test_snapshot_planning import ASKED, ONE
+from tests.support.zk.snapshots import ASKED, ONE
 
 
 def query(targets: tuple[Target, ...], action: str) -> LossQuery:

@@ -20,8 +20,7 @@ from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step, steps_in_waves
 from bdops.plugin.driver import Override
 from bdops.transport.ssh.pool import SshPool
-from tests.support.zk.builders import Condition, change, name_of, state_of
-from tests.unit.components.zk.test_gates import OBSERVERS, VOTERS
+from tests.support.zk.builders import OBSERVERS, VOTERS, Condition, change, name_of, state_of
 
 DATA = Path(__file__).parent / "data"
 

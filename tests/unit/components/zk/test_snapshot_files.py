@@ -19,7 +19,7 @@ from hypothesis import given
 from bdops.components.zk.client.transfer import Endpoint, RateLimited, refusal, retry_rate_limited, snapshot_stream
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots.format import Damaged, SnapshotReader, summarise
-from bdops.components.zk.snapshots.logical import Exported, check_export, export_lines, read_export, write_new
+from bdops.components.zk.snapshots.logical import check_export, read_export, write_new
 from bdops.components.zk.snapshots.repository import Tee, Top, ZkVault, chunks, differences, facts, in_order
 from bdops.components.zk.snapshots.restore import clients_in
 from bdops.components.zk.state import Server, ZkState
@@ -27,12 +27,8 @@ from bdops.core.model import Deployment
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable, UsageError
 from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory
 from bdops.snapshots.record import SnapshotRecord
+from tests.support.zk.snapshots import exported
 from tests.unit.components.zk.test_snapshot_format import SMALL, Node, node, trees
-
-
-def exported(nodes: list[Node], root: str = "/") -> tuple[str, Exported]:
-    told = Exported()
-    return b"".join(export_lines(nodes, root, "test", told)).decode(), told
 
 
 @given(trees())

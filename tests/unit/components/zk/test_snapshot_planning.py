@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from contextlib import nullcontext
 from dataclasses import replace
-from datetime import UTC, datetime
 from hashlib import sha256
 from pathlib import Path
 
@@ -17,19 +16,9 @@ from bdops.core.plan import GATE, Target
 from bdops.errors import ConfigError
 from bdops.inventory.load import load_inventory
 from bdops.registry import settings
-from bdops.snapshots.planning import RequestInfo
-from bdops.snapshots.record import COMPARE, CREATE, RESTORE, SnapshotRecord
+from bdops.snapshots.record import COMPARE, CREATE, RESTORE
 from tests.support.zk.builders import state_of
-
-ASKED = RequestInfo("anna", None, datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
-ONE = SnapshotRecord(
-    id="one",
-    destination="/backup",
-    what=(),
-    taken_at=ASKED.at,
-    status="complete",
-    state={"zxid": "0x1", "znodes": 1200},
-)
+from tests.support.zk.snapshots import ASKED, ONE
 
 
 def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -> None:

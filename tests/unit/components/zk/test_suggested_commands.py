@@ -8,9 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from bdops.components.zk.operations.job_marker import Znodes
-from tests.field.test_zk_data_lost import ensemble, record
 from tests.support.answers import check_of
-from tests.support.zk.builders import state_of
+from tests.support.zk.builders import snapshot_record, state_of, state_with_snapshots
 
 NAME = "a$(touch X); <b>"
 STUBS = 'bdops() { printf "%s\\n" "$@"; }; zkCli.sh() { bdops "$@"; }; '
@@ -28,7 +27,9 @@ def test_a_znode_path(tmp_path: Path) -> None:
 
 
 def test_a_snapshot_name(tmp_path: Path) -> None:
-    hint = check_of(ensemble("0x100000000", 5, record(NAME, "0x300000500", 2619)), "ZK_DATA_LOST").advice[0]
+    hint = check_of(
+        state_with_snapshots("0x100000000", 5, snapshot_record(NAME, "0x300000500", 2619)), "ZK_DATA_LOST"
+    ).advice[0]
     assert arguments(hint.command_line, tmp_path) == ["zk", "snapshot", "restore", NAME, "--empty-ensemble"]
 
 
