@@ -1,7 +1,4 @@
-"""`bdops COMPONENT snapshot`: the verbs that are the same for every component, and what all others stand on.
-
-What a verb of one component has of its own (options, and what is to be done) is in the component's folder.
-"""
+"""`bdops COMPONENT snapshot`: the commands that all components share, and the helpers for their own commands."""
 
 from __future__ import annotations
 
@@ -27,19 +24,22 @@ if TYPE_CHECKING:
     from bdops.snapshots.planning import Proposal, RequestInfo
     from bdops.snapshots.record import Repository
 
-Name = Annotated[str | None, typer.Option("--name", help="Its name (default: cluster and time).")]
+Name = Annotated[str | None, typer.Option("--name", help="The snapshot's name (default: the cluster and the time).")]
 Destination = Annotated[
     str | None,
-    typer.Option(
-        "--destination", "--repository", metavar="NAME", help="Where the snapshots are: a repository, a folder."
+    typer.Option("--destination", "--repository", metavar="NAME", help="The repository or directory of the snapshots."),
+]
+SnapshotArgument = Annotated[
+    str, typer.Argument(metavar="SNAPSHOT", help="The snapshot's name, or a unique part of it.")
+]
+NewestByDefault = Annotated[
+    str | None,
+    typer.Argument(
+        metavar="[SNAPSHOT]", help="The snapshot's name, or a unique part of it (default: the newest good one)."
     ),
 ]
-SnapshotArgument = Annotated[str, typer.Argument(metavar="SNAPSHOT", help="Its name, or a part of it.")]
-NewestByDefault = Annotated[
-    str | None, typer.Argument(metavar="[SNAPSHOT]", help="Its name, or a part of it (default: the newest good one).")
-]
 AllByDefault = Annotated[
-    str | None, typer.Argument(metavar="[SNAPSHOT]", help="Its name, or a part of it (default: all).")
+    str | None, typer.Argument(metavar="[SNAPSHOT]", help="The snapshot's name, or a unique part of it (default: all).")
 ]
 Match = Annotated[
     str | None, typer.Option("--match", metavar="PATTERN", help="Only snapshots with a name like this: 'nightly-*'.")
@@ -49,7 +49,7 @@ ExitOnDifference = Annotated[bool, typer.Option("--detailed-exitcode", help="Exi
 
 @dataclass(frozen=True, slots=True)
 class Snapshots:
-    """The snapshots that a command is about: those of one deployment in one destination."""
+    """The snapshots that a command concerns: those of one deployment in one destination."""
 
     session: Session
     component: str
@@ -61,7 +61,7 @@ class Snapshots:
         return self.session.deployment(self.component, self.selector)
 
     def occasion(self) -> RequestInfo:
-        """Who asks, why, and that it is now."""
+        """Return the current user, the reason and the time."""
         from bdops.core.redaction import redact
         from bdops.jobs.launch import process_identity
         from bdops.snapshots.planning import RequestInfo
@@ -71,7 +71,7 @@ class Snapshots:
 
     @contextmanager
     def site(self) -> Iterator[Site]:
-        """The cluster, with the component's actor."""
+        """Open the cluster with the component's driver."""
         from bdops.cli.site import open_site
 
         with open_site(self.session, self.deployment.cluster, [self.component]) as site:
@@ -79,14 +79,14 @@ class Snapshots:
 
     @contextmanager
     def opened(self) -> Iterator[Any]:
-        """The component's vault, for what changes nothing."""
+        """Open the component's repository for reading."""
         with self.site() as site:
             yield self.open_repository(site.drivers[self.component])
 
     def show(self, report: Callable[[Any], Report]) -> None:
-        """Show what `report` makes of the vault."""
-        with self.opened() as vault:
-            self.session.show(report(vault))
+        """Show the report that `report` builds from the repository."""
+        with self.opened() as repository:
+            self.session.show(report(repository))
 
     def open_repository(self, driver: Any) -> Any:
         return driver.vault(self.destination)
@@ -99,12 +99,12 @@ class Snapshots:
         detailed_exitcode: bool = False,
         accepted: tuple[str, ...] = (),
     ) -> None:
-        """Carry out what `plan` makes of the vault."""
+        """Run the job that `plan` builds from the repository."""
 
-        def of_actor(driver: Any, state: Any) -> Proposal:
+        def plan_from_driver(driver: Any, state: Any) -> Proposal:
             return plan(self.open_repository(driver))
 
-        self.carry_out(verb, of_actor, detailed_exitcode=detailed_exitcode, accepted=accepted)
+        self.carry_out(verb, plan_from_driver, detailed_exitcode=detailed_exitcode, accepted=accepted)
 
     def carry_out(
         self,
@@ -116,16 +116,18 @@ class Snapshots:
         accepted: tuple[str, ...] = (),
         detailed_exitcode: bool = False,
     ) -> None:
-        """Carry out, as a job, what `plan` makes of the actor and the cluster's state. `nameless`: see
-        jobs.planning.Part. `site`: the cluster, where it is open already."""
+        """Run the job that `plan` builds from the driver and the cluster's state.
+
+        `nameless` is for a cluster that cannot report its identity. `site` is the cluster, if it is already open.
+        """
 
         def targets(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
-            found = plan(driver, state)
-            for note in found.notes:
+            planned = plan(driver, state)
+            for note in planned.notes:
                 self.session.say(f"note: {note}")
-            if found.replaces:
-                type_name(self.session, self.deployment.cluster, found.replaces)
-            return found.targets
+            if planned.replaces:
+                type_name(self.session, self.deployment.cluster, planned.replaces)
+            return planned.targets
 
         plan_and_run(
             self.session,
@@ -141,7 +143,7 @@ class Snapshots:
 
 
 def type_name(session: Session, cluster: str, what: str) -> None:
-    """Before something is replaced: have the cluster's name typed, unless `--yes`. Raises UsageError when it is not."""
+    """Have the user type the cluster's name before data is replaced, unless `--yes` is given. Raises UsageError."""
     import sys
 
     from bdops.cli.job_runner import confirm_by_name
@@ -152,7 +154,7 @@ def type_name(session: Session, cluster: str, what: str) -> None:
 
 
 def show_difference(session: Session, report: Report, *, detailed_exitcode: bool) -> None:
-    """Show what differs; exit 6 for it where that is asked for, and all could be compared."""
+    """Show the differences. With `detailed_exitcode`, exit 6 if there are any and everything was compared."""
     session.show(report)
     if detailed_exitcode and report.status == "ok" and report.tables[0].rows:
         session.exit_code = ExitCode.CHANGES_PENDING
@@ -161,18 +163,17 @@ def show_difference(session: Session, report: Report, *, detailed_exitcode: bool
 def snapshots_app(
     app: App, component: str, title: str, word: str = "snapshot", *, if_none: Callable[[str], str] | None = None
 ) -> App:
-    """Give a component's application `snapshot` with the shared verbs, and return that for its own ones.
+    """Add the `snapshot` group with the shared commands, and return it for the component's own commands.
 
-    `word`: what the system itself calls them, where its people know no other word.
-    `if_none`: what `list` says of a destination without any, by its name.
+    `word` is the system's own term for a snapshot. `if_none` explains an empty destination for `list`.
     """
-    verbs = App(help=f"{word.capitalize()}s of {title}: made, kept, restored, and proved by restoring them.")
+    verbs = App(help=f"Create, restore and prune {title} {word}s.")
     app.add_typer(verbs, name=word)
 
     @verbs.command(
         "list",
         reads=True,
-        help=f"Every snapshot: when, how it ended, held, proved.\n\nExample: bdops {component} {word} list",
+        help=f"List {word}s with their status, holds and tests.\n\nExample: bdops {component} {word} list",
     )
     def list_snapshots(
         ctx: typer.Context,
@@ -195,18 +196,20 @@ def snapshots_app(
         from bdops.snapshots.planning import named, of_age
         from bdops.snapshots.reports import records_report
 
-        def report(vault: Repository) -> Report:
-            now, records = datetime.now(UTC), vault.records()
+        def report(repository: Repository) -> Report:
+            now, records = datetime.now(UTC), repository.records()
             if if_none and not records:
-                for line in f"{vault.destination} lists nothing: {if_none(vault.destination)}".splitlines():
+                for line in f"{repository.destination} lists nothing: {if_none(repository.destination)}".splitlines():
                     get_session(ctx).say(line)
-            return records_report(of_age(named(records, match), now, older_than, newer_than), now, vault.destination)
+            return records_report(
+                of_age(named(records, match), now, older_than, newer_than), now, repository.destination
+            )
 
         Snapshots(get_session(ctx), component, selector, destination).show(report)
 
     @verbs.command(
         reads=True,
-        help=f"One snapshot with all that is known of it.\n\nExample: bdops {component} {word} show nightly-1",
+        help=f"Show the details of one {word}.\n\nExample: bdops {component} {word} show nightly-1",
     )
     def show(
         ctx: typer.Context,
@@ -218,11 +221,12 @@ def snapshots_app(
         from bdops.snapshots.targets import find_record
 
         snapshots = Snapshots(get_session(ctx), component, selector, destination)
-        snapshots.show(lambda vault: record_report(find_record(vault.records(), snapshot)))
+        snapshots.show(lambda repository: record_report(find_record(repository.records(), snapshot)))
 
     @verbs.command(
-        help="Delete what no rule keeps; shows why each one stays or goes, and asks. The newest good copy of anything "
-        "is never deleted. Those that bdops has not made are left alone, unless --match names them."
+        help=f"Delete the {word}s that no rule keeps.\n\nThe plan shows why each one is kept or deleted. The "
+        f"newest good copy "
+        "of anything is never deleted. Those that bdops did not make are ignored, unless --match selects them."
         f"\n\nExample: bdops {component} {word} prune --keep '24h 7d 4w 12m' --min-good 3 --dry-run"
     )
     def prune(
@@ -271,9 +275,9 @@ def snapshots_app(
         accepted = accepted_risks([component], accept_risk)
         snapshots = Snapshots(session, component, selector, destination)
         with snapshots.site() as site:
-            vault: Repository = snapshots.open_repository(site.drivers[component])
-            found = plan_prune(
-                vault,
+            repository: Repository = snapshots.open_repository(site.drivers[component])
+            planned = plan_prune(
+                repository,
                 site.cluster.name,
                 rule,
                 min_good=min_good,
@@ -285,13 +289,16 @@ def snapshots_app(
 
             def delete() -> None:
                 snapshots.carry_out(
-                    "prune", lambda driver, state: found.proposal(vault.destination), site=site, accepted=accepted
+                    "prune",
+                    lambda driver, state: planned.proposal(repository.destination),
+                    site=site,
+                    accepted=accepted,
                 )
 
-            present_plan(session, pruning_report(found), delete if found.going else None)
+            present_plan(session, pruning_report(planned), delete if planned.going else None)
 
     @verbs.command(
-        help="Keep a snapshot whatever the rules say, until it is released."
+        help=f"Protect a {word} from pruning until its release."
         f"\n\nExample: bdops {component} {word} hold nightly-1 --reason 'audit 2026'"
     )
     def hold(
@@ -304,11 +311,11 @@ def snapshots_app(
 
         session = get_session(ctx)
         if not session.reason:
-            raise UsageError("why is it held?", hint="--reason 'audit 2026'")
+            raise UsageError("a hold needs a reason", hint="Add one, such as --reason 'audit 2026'.")
         snapshots = Snapshots(session, component, selector, destination)
-        snapshots.change("hold", lambda vault: plan_hold(vault, snapshot, snapshots.occasion().reason))
+        snapshots.change("hold", lambda repository: plan_hold(repository, snapshot, snapshots.occasion().reason))
 
-    @verbs.command(help=f"Release a snapshot from its holds.\n\nExample: bdops {component} {word} release nightly-1")
+    @verbs.command(help=f"Release a {word} from its holds.\n\nExample: bdops {component} {word} release nightly-1")
     def release(
         ctx: typer.Context,
         snapshot: SnapshotArgument,
@@ -318,6 +325,6 @@ def snapshots_app(
         from bdops.snapshots.planning import plan_hold
 
         snapshots = Snapshots(get_session(ctx), component, selector, destination)
-        snapshots.change("release", lambda vault: plan_hold(vault, snapshot, None))
+        snapshots.change("release", lambda repository: plan_hold(repository, snapshot, None))
 
     return verbs

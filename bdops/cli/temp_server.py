@@ -1,4 +1,4 @@
-"""The servers that drills run on this machine: with which Java, which jars, and in which folder."""
+"""Chooses the Java, the jars and the directory for the temporary server of a restore test."""
 
 from __future__ import annotations
 
@@ -14,13 +14,15 @@ if TYPE_CHECKING:
     from bdops.snapshots.arguments import TempServerArgs
     from bdops.snapshots.record import SnapshotRecord
 
-HOMES = "`kafka_home`, `zookeeper_home`, `hadoop_home` or Hive's `class_path` in the inventory: an unpacked server"
+HOMES = (
+    "Set `kafka_home`, `zookeeper_home`, `hadoop_home` or Hive's `class_path` in the inventory to a local installation."
+)
 
 
 def temp_server_factory(component: str, home: str | None) -> Callable[[SnapshotRecord], TempServerArgs]:
-    """A function that gives the server of a drill what it needs: Java, jars (of `home`, else of the lab), a folder.
+    """Return a function that prepares a temporary server, with the jars of `home` or else of the lab.
 
-    That raises ConfigError when there is no Java, or no jar.
+    That function raises ConfigError if Java or the jars are missing.
     """
 
     def server(record: SnapshotRecord) -> TempServerArgs:
@@ -33,14 +35,14 @@ def temp_server_factory(component: str, home: str | None) -> Callable[[SnapshotR
             id=record.id,
             destination=record.destination,
             java=require(),
-            class_path=":".join(f"{f}/*" for f in _jar_folders(component, home)),
+            class_path=":".join(f"{f}/*" for f in _jar_directories(component, home)),
             folder=str(state_dir() / "drills" / folder),
         )
 
     return server
 
 
-def _jar_folders(component: str, home: str | None) -> list[Path]:
+def _jar_directories(component: str, home: str | None) -> list[Path]:
     if home:
         root = Path(home).expanduser()
         hadoop = (root / "share" / "hadoop" / f for f in ("common", "common/lib", "hdfs", "hdfs/lib"))
@@ -54,7 +56,7 @@ def _jar_folders(component: str, home: str | None) -> list[Path]:
     folder = cache_directory(component, release(component).artifacts, cache_dir())
     if not folder.is_dir():
         raise ConfigError(
-            "a drill runs a server on this machine, and there are no jars of it",
+            "a restore test runs a server on this machine, but its jars are missing",
             hint=HOMES,
             code="NO_SERVER_HERE",
         )

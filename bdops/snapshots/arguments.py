@@ -1,4 +1,4 @@
-"""What the steps of jobs are told that are about snapshots: the same for every component."""
+"""The step arguments of snapshot jobs, for every component. The field names are stored in plans."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotArgs:
-    """Every such step: the snapshot, and where it is."""
+    """The snapshot that a step concerns, and its destination."""
 
     id: str
     destination: str
@@ -16,7 +16,7 @@ class SnapshotArgs:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreateArgs(SnapshotArgs):
-    """Who wants a snapshot, and why. With `hold`, it is held for that reason until somebody releases it."""
+    """Who requested a snapshot, and why. With `hold`, it is held for that reason until it is released."""
 
     by: str | None = None
     reason: str | None = None
@@ -25,16 +25,16 @@ class CreateArgs(SnapshotArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DatedArgs(SnapshotArgs):
-    """With the time of the snapshot, as its name may be used again. None: an older bdops made the plan."""
+    """Adds the snapshot's time, because a name can be reused. It is None in the plans of older releases."""
 
     taken_at: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeleteArgs(DatedArgs):
-    """A snapshot that goes, and what may be `lost` with it: in no good one any more.
+    """A snapshot to delete. `lost` is the content that no good snapshot will have afterwards.
 
-    `kept` names the snapshots that replace it. None: an older bdops made the plan.
+    `kept` names the snapshots that replace it. It is None in the plans of older releases.
     """
 
     lost: tuple[str, ...] = ()
@@ -44,7 +44,7 @@ class DeleteArgs(DatedArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MarkArgs(DatedArgs):
-    """What is noted of a snapshot: see record.marked."""
+    """A mark to record for a snapshot: see `record.with_mark`."""
 
     mark: Mapping[str, str]
 
@@ -58,7 +58,7 @@ class RestoreTestArgs(SnapshotArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TempServerArgs(SnapshotArgs):
-    """The server of its own that proves a snapshot: its folder on this machine, and with what it is run."""
+    """The temporary server of a restore test: its Java, its class path and its local directory."""
 
     java: str
     class_path: str

@@ -1,7 +1,7 @@
-"""Tells a file that bdops wrote from one of the same name that a person made, while no record names it.
+"""Distinguishes a file that bdops wrote from a person's file of the same name, while no record names it.
 
-A claim is an empty file beside it, named as a partial file of it. That name has a digest of the file's size and first
-bytes, so a claim does not cover what somebody puts there later. Only `is_claimed` raises no OSError.
+A claim is an empty file next to it, named like a partial file. The name contains a digest of the file's size and first
+bytes, so it does not cover a file that somebody puts there later. All functions but `is_claimed` raise OSError.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ def claim(file: Path, head: bytes, size: int) -> None:
 
 
 def claims_on(file: Path) -> list[Path]:
-    beside = (one for one in file.parent.iterdir() if partial_file_target(one.name) == file.name)
-    return [one for one in beside if one.is_file() and not one.stat().st_size]
+    partials = (path for path in file.parent.iterdir() if partial_file_target(path.name) == file.name)
+    return [path for path in partials if path.is_file() and not path.stat().st_size]
 
 
 def is_claimed(file: Path) -> bool:

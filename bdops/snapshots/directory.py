@@ -1,8 +1,8 @@
-"""Snapshots that are files in a folder, with their catalogue beside them: `NAME.json` tells of `NAME.SUFFIX`.
+"""Stores snapshots as files in a directory, each with its record: `NAME.json` describes `NAME.SUFFIX`.
 
-Whatever is written has another name until it is whole and on the disk. A file without its record does not count, and
-a record whose file is gone, or is not as long as it was, is one of a failed snapshot. One that cannot be read now is
-none: it raises. A folder may be shared: what is another component's, or another cluster's, is never written over.
+A file has a temporary name until it is complete and synced. A file without a record does not count. A record whose file
+is missing or has another size counts as failed, but a read error raises. The directory may be shared: the files of
+other components and clusters are never overwritten.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ from bdops.storage.atomic import PARTIAL, RANDOM_BYTES, atomic_replace, partial_
 FORMAT, VERSION = "bdops_backup", 1
 """The key of a record's format version, and the version that this bdops reads and writes."""
 FILE, SHA256 = "file", "sha256"
-"""Keys of a record's `state`: the name of its file, and the digest of that."""
+"""Keys of a record's `state`: the name and the digest of its file."""
 
 CHUNK_BYTES = 1 << 20
 _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_-]{0,199}")
@@ -52,9 +52,9 @@ _TIMES = ("taken_at", "proved_at", "failed_drill_at")
 
 
 def validate_name(name: str) -> str:
-    """The name, if it is fit for files; raises UsageError. It has no dots, so `NAME.*` belongs to one snapshot."""
+    """Return the name, or raise UsageError. Dots are not allowed, so that `NAME.*` belongs to one snapshot."""
     if not _NAME.fullmatch(name):
-        raise UsageError(f"--name {name}: letters, digits, - and _, at most 200 of them")
+        raise UsageError(f"--name {name}: use at most 200 letters, digits, - and _")
     return name
 
 
@@ -66,33 +66,33 @@ class HashingReader:
         self._digest = hashlib.sha256()
 
     def read(self, size: int = -1, /) -> bytes:
-        """So many bytes or fewer, none at the end; without a size all that are left."""
+
         part = self._source.read(size) or b""
         self._digest.update(part)
         return part
 
     def sha256(self) -> str:
-        """Of what was read."""
+        """Return the digest of the bytes read so far."""
         return self._digest.hexdigest()
 
 
 @dataclass(frozen=True, slots=True)
 class SnapshotDirectory:
-    """The snapshots of one component of one cluster in a folder; those of others in it are not seen."""
+    """The snapshots of one component of one cluster in a directory. Other snapshots there are ignored."""
 
     folder: Path
     component: str
     cluster: str
 
     @property
-    def _endings(self) -> tuple[str, ...]:
-        """How the files of this component end: by that those in a shared folder are told apart."""
+    def _suffixes(self) -> tuple[str, ...]:
+        """The suffixes that identify this component's files in a shared directory."""
         return settings(self.component).snapshot_files
 
     # -- reading -----------------------------------------------------------------------------------------------
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        """All of them, by name. A folder that is not there has none. Raises BdopsError when it cannot be read."""
+        """Return all records by name. A missing directory has none. Raises BdopsError if it cannot be read."""
         try:
             names = sorted(p.name for p in self.folder.iterdir() if p.suffix == ".json" and p.name[0] != ".")
         except FileNotFoundError:
@@ -116,7 +116,7 @@ class SnapshotDirectory:
             if version != VERSION:
                 why = f"its record {name} has format {version}, and this bdops reads format {VERSION}"
                 return self._unknown(id, modified, why, ours=True)
-            return self._seen(_from_json(body, id, str(self.folder)))
+            return self._with_file_status(_from_json(body, id, str(self.folder)))
         except FileNotFoundError:
             return None  # deleted meanwhile
         except OSError as e:
@@ -139,8 +139,8 @@ class SnapshotDirectory:
             state={FILE: data[0].name} if len(data) == 1 else {},
         )
 
-    def _seen(self, record: SnapshotRecord) -> SnapshotRecord:
-        """The record with what its file says now."""
+    def _with_file_status(self, record: SnapshotRecord) -> SnapshotRecord:
+        """Mark the record as failed if its file is missing or has another size."""
         if not record.good or FILE not in record.state:
             return record
         try:
@@ -156,7 +156,7 @@ class SnapshotDirectory:
         return self._record(f"{id}.json")
 
     def existing(self, id: str) -> SnapshotRecord:
-        """Raises OperationFailed when it is gone, or no good one."""
+        """Return a good snapshot's record. Raises OperationFailed if it is missing or not good."""
         record = self.find(id)
         if record is None:
             raise OperationFailed(f"{id} is gone: somebody deleted it", where=str(self.folder), code="BACKUP_GONE")
@@ -168,43 +168,43 @@ class SnapshotDirectory:
         return self.folder / str(record.state[FILE])
 
     def named(self, id: str) -> list[Path]:
-        """The files that are named as the data of this snapshot, whoever wrote them."""
-        return [file for suffix in self._endings if os.path.lexists(file := self.folder / f"{id}{suffix}")]
+        """Return the files that are named like this snapshot's data, whoever wrote them."""
+        return [file for suffix in self._suffixes if os.path.lexists(file := self.folder / f"{id}{suffix}")]
 
     def _is_foreign(self, file: Path) -> bool:
-        """Whether it is named as a snapshot's data, and bdops did not write it."""
+        """Return whether the file is named like a snapshot's data, but bdops did not write it."""
         if file not in self.named(id := file.name.partition(".")[0]):
             return False
         record = self.find(id)
         return not (record and record.state.get(FILE) == file.name) and not claims.is_claimed(file)
 
     def files_of(self, id: str) -> list[Path]:
-        """All that there is of a snapshot, its record first, and what was being written of it; nothing of another's."""
-        names = [f"{id}{suffix}" for suffix in (".json", *self._endings)]
+        """Return a snapshot's own files, including partial ones, with its record first."""
+        names = [f"{id}{suffix}" for suffix in (".json", *self._suffixes)]
         try:
-            there = [] if self._is_anothers(id) else list(self.folder.iterdir())
+            entries = [] if self._belongs_to_another(id) else list(self.folder.iterdir())
         except (FileNotFoundError, NotADirectoryError):
             return []
         except OSError as e:
             raise self._error(e, "read", "DESTINATION_UNREADABLE") from None
-        mine = (
+        own = (
             file
-            for file in there
+            for file in entries
             if (partial_file_target(file.name) or file.name) in names and not self._is_foreign(file)
         )
-        return sorted(mine, key=lambda file: (file.name != names[0], bool(partial_file_target(file.name)), file.name))
+        return sorted(own, key=lambda file: (file.name != names[0], bool(partial_file_target(file.name)), file.name))
 
     def strays(self) -> tuple[str, ...]:
-        """Files of snapshots that a killed job has left here, and that no record tells of."""
+        """Return the snapshot files without a record, such as those that a killed job left."""
         try:
             names = [p.name for p in self.folder.iterdir()]
         except OSError:
             return ()
         known = {n.removesuffix(".json") for n in names if n.endswith(".json")}
-        mine = self._endings
-        whole = (n for n in names if n.endswith(mine) and n[0] != "." and n.partition(".")[0] not in known)
-        partial = (n for n in names if (partial_file_target(n) or "").endswith(mine))
-        return tuple(sorted({*whole, *partial}))
+        own = self._suffixes
+        complete = (n for n in names if n.endswith(own) and n[0] != "." and n.partition(".")[0] not in known)
+        partial = (n for n in names if (partial_file_target(n) or "").endswith(own))
+        return tuple(sorted({*complete, *partial}))
 
     def verify(self, record: SnapshotRecord) -> None:
         """Read the file and compare its digest. Raises as `opened` does."""
@@ -213,10 +213,10 @@ class SnapshotDirectory:
 
     @contextmanager
     def opened(self, record: SnapshotRecord) -> Iterator[HashingReader]:
-        """The file of a snapshot, to be read once: at the end all of it is held against its digest.
+        """Open a snapshot's file for one pass, and compare its digest at the end.
 
-        Raises OperationFailed (BACKUP_DAMAGED), also instead of the ValueError of a reader that does not understand
-        the damaged bytes, and ConfigError when it cannot be read: a share that is away damages nothing.
+        Raises OperationFailed (BACKUP_DAMAGED), also in place of a reader's ValueError about the damaged bytes. Raises
+        ConfigError if it cannot be read, because an unavailable share is no damage.
         """
         file = self.file_of(record)
         with self.reading(file), file.open("rb", buffering=0) as source:
@@ -231,28 +231,28 @@ class SnapshotDirectory:
     def _compare(self, record: SnapshotRecord, hashed: HashingReader) -> None:
         while hashed.read(CHUNK_BYTES):
             pass
-        if (found := hashed.sha256()) != record.state[SHA256]:
+        if (digest := hashed.sha256()) != record.state[SHA256]:
             raise OperationFailed(
-                f"the file of {record.id} is not what was written: its SHA-256 is {found[:16]}..., "
+                f"the file of {record.id} has changed since it was written: its SHA-256 is {digest[:16]}..., "
                 f"and was {record.state[SHA256][:16]}...",
                 where=str(self.file_of(record)),
-                hint="it cannot be restored: take a new one, and look at the disk",
+                hint="It cannot be restored. Take a new snapshot, and check the disk.",
                 code="BACKUP_DAMAGED",
             )
 
     @contextmanager
     def noting(self, record: SnapshotRecord) -> Iterator[None]:
-        """While a snapshot is read: damage that is found is noted in its record, which does not count any more."""
+        """Record any damage that is found in this block, so that the snapshot no longer counts."""
         try:
             yield
         except OperationFailed as e:
             if e.code == "BACKUP_DAMAGED":
-                self._note_damage(record.id, e.message)
+                self._record_damage(record.id, e.message)
             raise
 
     @contextmanager
     def reading(self, file: Path) -> Iterator[None]:
-        """What a file of a snapshot's reading raises: OperationFailed when it is gone, else ConfigError."""
+        """Translate read errors: OperationFailed for a missing file, and ConfigError for any other."""
         try:
             yield
         except FileNotFoundError:
@@ -263,15 +263,15 @@ class SnapshotDirectory:
     # -- writing -----------------------------------------------------------------------------------------------
 
     def write_file(self, name: str, chunks: Iterable[bytes]) -> tuple[int, str]:
-        """Write a file that is there whole or not at all; its size in bytes and SHA-256. Raises OperationFailed."""
+        """Write a file atomically, and return its size and SHA-256. Raises OperationFailed."""
         digest = hashlib.sha256()
         head, size, file = bytearray(), 0, self.folder / name
         with self._writing():
-            if self._is_anothers(id := name.partition(".")[0]):
+            if self._belongs_to_another(id := name.partition(".")[0]):
                 raise OperationFailed(
-                    f"{id}.json is there, and is no snapshot of {self.cluster}/{self.component}",
+                    f"{id}.json exists, and is not a snapshot of {self.cluster}/{self.component}",
                     where=str(self.folder),
-                    hint="--name another one, or another folder",
+                    hint="Use another --name or --destination.",
                     code="NAME_TAKEN",
                 )
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -283,31 +283,31 @@ class SnapshotDirectory:
                     head += chunk[: claims.HEAD_BYTES - len(head)]
                     out.write(chunk)
                 self._require_own(file)
-                if name.endswith(self._endings):
-                    out.flush()  # A full disk is to leave no claim.
+                if name.endswith(self._suffixes):
+                    out.flush()  # A full disk must not leave a claim.
                     claims.claim(file, bytes(head), size)
         return size, digest.hexdigest()
 
     def _require_own(self, file: Path) -> None:
         if self._is_foreign(file):
             raise OperationFailed(
-                f"{file.name} is there already, and this job did not write it",
+                f"{file.name} already exists, and this job did not write it",
                 where=str(self.folder),
-                hint="move that file away and resume the job, or abort it: the file stays",
+                hint="Move that file away and resume the job. An abort leaves the file in place.",
                 code="NAME_TAKEN",
             )
 
     def _claims(self, record: SnapshotRecord) -> list[Path]:
-        """Those that this record has made needless."""
+        """Return the claims that this record has made unnecessary."""
         with self._writing():
             return claims.claims_on(self.file_of(record)) if FILE in record.state else []
 
     @contextmanager
     def copies(self, id: str) -> Iterator[Path]:
-        """An empty folder beside a snapshot, for what it is made of: there is room. A killed one is a stray of it."""
+        """Create a scratch directory on the snapshot's disk. After a kill it counts as a stray file of the snapshot."""
         with self._writing():
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-            folder = self.folder / f".{id}{self._endings[0]}.{os.urandom(RANDOM_BYTES).hex()}{PARTIAL}"
+            folder = self.folder / f".{id}{self._suffixes[0]}.{os.urandom(RANDOM_BYTES).hex()}{PARTIAL}"
             folder.mkdir(mode=0o700)
             try:
                 yield folder
@@ -315,7 +315,7 @@ class SnapshotDirectory:
                 shutil.rmtree(folder, ignore_errors=True)
 
     def write(self, record: SnapshotRecord) -> None:
-        """Put a record in, or instead of an earlier one. Raises OperationFailed."""
+        """Write or replace a record. Raises OperationFailed."""
         body = _to_json(record) | {FORMAT: VERSION, "component": self.component, "cluster": self.cluster}
         self.write_file(f"{record.id}.json", [json.dumps(body, indent=1, sort_keys=True).encode() + b"\n"])
         with self._writing():
@@ -323,26 +323,26 @@ class SnapshotDirectory:
                 _remove(claim)
 
     def remove(self, id: str) -> None:
-        """Delete a snapshot. What is half deleted does not count."""
+        """Delete a snapshot. A half-deleted one does not count."""
         with self._writing():
-            # Without a claim, only the record tells whose the file is: it then goes last.
+            # Without a claim, only the record shows who owns the file, so it is deleted last.
             for file in self.files_of(id) if self._claim(id) else reversed(self.files_of(id)):
                 _remove(file)
             if self.folder.is_dir():
                 sync_folder(self.folder)
 
     def _claim(self, id: str) -> bool:
-        """Before a record goes that names a file. False where that cannot be written."""
-        with suppress(OSError):  # A full disk must not keep a prune from making room.
+        """Claim a snapshot's files before its record is removed. Return False if that fails."""
+        with suppress(OSError):  # A full disk must not keep a prune from freeing space.
             for file in set(self.named(id)) & set(self.files_of(id)):
                 claims.claim(file, *claims.contents(file))
             return True
         return False
 
-    def _note_damage(self, id: str, why: str) -> None:
-        """Where that cannot be noted, it is not: what was found is told all the same."""
+    def _record_damage(self, id: str, why: str) -> None:
+        """Record damage if possible. The caller reports it either way."""
         with suppress(BdopsError):
-            # Read anew: reading the file took its time, and somebody may hold the snapshot by now.
+            # Read the record again, because somebody may have held the snapshot while its file was read.
             record = self.find(id)
             if record is not None and record.good:
                 self.write(replace(record, status="failed", error=why))
@@ -378,21 +378,21 @@ class SnapshotDirectory:
         with self.reading(file):
             return _from_json(json.loads(file.read_bytes()), record.id, record.destination)
 
-    def _is_anothers(self, id: str) -> bool:
+    def _belongs_to_another(self, id: str) -> bool:
         return (self.folder / f"{id}.json").exists() and self.find(id) is None
 
-    # -- the acts of jobs that are the same for all ---------------------------------------------------------------
+    # -- shared actions ----------------------------------------------------------------------------------------
 
     def create(self, args: CreateArgs, make: Callable[[SnapshotRecord], SnapshotRecord], **more: Any) -> SnapshotRecord:
-        """Carry CREATE out: `make` writes the file, and gives the record that is asked for back with what it is now.
+        """Run CREATE. `make` writes the file and returns the completed record.
 
-        Raises what that raises; that there was to be one is noted.
+        If it raises, the failure is recorded.
         """
         done = self._readable(args.id)
         self.discard_unfinished(args.id)
         if done and done.good:
             return done
-        asked = SnapshotRecord(
+        requested = SnapshotRecord(
             id=args.id,
             destination=str(self.folder),
             what=(),
@@ -405,12 +405,12 @@ class SnapshotDirectory:
             **more,
         )
         try:
-            record = make(asked)
+            record = make(requested)
         except BdopsError as e:
-            # Where even that cannot be written the error is all there is.
+            # If the failure cannot be recorded either, the original error is still raised.
             with suppress(BdopsError):
                 self._claim(args.id)
-                self.write(replace(asked, error=redact(e.message), hold=None))
+                self.write(replace(requested, error=redact(e.message), hold=None))
             raise
         # Only a record with a digest says that bdops wrote its file.
         earlier = done.state.get(FILE) if done and SHA256 in done.state else None
@@ -422,8 +422,8 @@ class SnapshotDirectory:
         return record
 
     def act(self, name: str) -> Action:
-        """MARK or CLEAN_UP."""
-        acts = {
+        """Return the MARK or CLEAN_UP action."""
+        actions = {
             MARK: snapshot_action(
                 self._mark,
                 lambda step: mark_progress(self.find(_id(step)), step_arguments(step, MarkArgs).mark),
@@ -434,14 +434,14 @@ class SnapshotDirectory:
                 lambda step: temp_server.remove(_server_folder(step)),
             ),
         }
-        return acts[name]
+        return actions[name]
 
     def creation(self, perform: Callable[[Step, ActionContext], None]) -> Action:
-        """CREATE, carried out by `perform`. What is half written goes with its job."""
+        """Return the CREATE action. Aborting its job removes a half-written snapshot."""
         return snapshot_action(perform, lambda step: self.created(_id(step)), self._discard)
 
     def deletion(self, perform: Callable[[Step, ActionContext], None]) -> Action:
-        """DELETE, carried out by `perform`."""
+        """Return the DELETE action."""
         return snapshot_action(
             perform, lambda step: self.removed(_id(step)), lambda step: self.discard_unfinished(_id(step))
         )
@@ -455,15 +455,15 @@ class SnapshotDirectory:
         if not self.created(_id(step)).done:
             self.discard_unfinished(_id(step))
 
-    # -- whether an act has had its effect ------------------------------------------------------------------------
+    # -- progress of actions -----------------------------------------------------------------------------------
 
     def created(self, id: str) -> Progress:
-        """One that failed is made again by a job that is resumed."""
+        """A failed snapshot is not done, so a resumed job makes it again."""
         record = self.find(id)
         return DONE if record and record.good and not self._claims(record) else pending("the snapshot to be written")
 
     def removed(self, id: str) -> Progress:
-        return pending("its files to be gone") if self.files_of(id) else DONE
+        return pending("its files to be deleted") if self.files_of(id) else DONE
 
     # -- errors ------------------------------------------------------------------------------------------------
 
@@ -480,7 +480,7 @@ class SnapshotDirectory:
         return kind(
             f"the destination cannot be {what}: {error.strerror or error}",
             where=str(where or self.folder),
-            hint="--destination names another folder",
+            hint="Fix the directory, or choose another with --destination.",
             code=code,
         )
 

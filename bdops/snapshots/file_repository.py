@@ -1,4 +1,4 @@
-"""Snapshots that are files in a folder: what the vaults have in common that keep theirs so."""
+"""The base of the repositories that keep snapshots as files in a directory."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ from bdops.snapshots.restore_tests import recording_failures
 
 @dataclass(frozen=True, slots=True)
 class FileRepository:
-    """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
+    """A deployment's snapshots in a local or mounted directory."""
 
     files: SnapshotDirectory
     deployment: Deployment
 
     @classmethod
     def of(cls, folder: Path | str | None, deployment: Deployment) -> Self:
-        """Those in a folder; in one of bdops' own where none is named."""
+        """Open the repository in this directory, or in the default one."""
         cluster, component = deployment.cluster, deployment.component
         where = Path(folder).expanduser().absolute() if folder else default_directory(cluster, component)
         return cls(SnapshotDirectory(where, component, cluster), deployment)
@@ -56,9 +56,9 @@ class FileRepository:
         for file in self.files.named(id):
             if file not in self.files.files_of(id):
                 raise Refused(
-                    f"{file.name} is there already, and bdops has no record of it",
+                    f"{file.name} already exists, and bdops has no record of it",
                     where=self.destination,
-                    hint="give another --name, or move that file away",
+                    hint="Use another --name, or move that file away.",
                     code="FILE_IN_THE_WAY",
                 )
 
@@ -85,11 +85,11 @@ class FileRepository:
         return Measurements((Measurement("the snapshot", "bytes", record.size_bytes),))
 
     def act(self, step: Step, name: str) -> Action:
-        """The actions that are the same for all such vaults: DELETE, MARK and CLEAN_UP."""
+        """Return one of the shared actions: DELETE, MARK or CLEAN_UP."""
         return self.files.deletion(self._delete) if name == DELETE else self.files.act(name)
 
     def creation(self, perform: Callable[[Step, ActionContext], None]) -> Action:
-        """CREATE, carried out by `perform`, after which the last snapshots from before a loss are held."""
+        """Return the CREATE action, which afterwards holds the last snapshots from before a loss."""
 
         def create(step: Step, context: ActionContext) -> None:
             perform(step, context)
@@ -98,7 +98,7 @@ class FileRepository:
         return self.files.creation(create)
 
     def testing(self, act: Action) -> Action:
-        """An action of a restore test that runs a throw-away server."""
+        """Wrap an action of a restore test that runs a temporary server."""
         return recording_failures(act, self.mark, self.files.act(CLEAN_UP).perform)
 
     def _delete(self, step: Step, context: ActionContext) -> None:

@@ -1,4 +1,4 @@
-"""Where snapshots are kept when nobody says, and how to look for them in another system's storage."""
+"""The default location of snapshots, and access to snapshots in another system's storage."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from bdops.registry import component as component_of
 
 
 def default_directory(cluster: str, component: str) -> Path:
-    """Where snapshots go that no setting gives a place: this user's state folder, on this machine alone."""
+    """Return the default snapshot directory, which is in this user's local state directory."""
     base = os.environ.get("BDOPS_STATE_DIR")
     if base:
         return Path(base).expanduser().absolute() / "backups" / cluster / component

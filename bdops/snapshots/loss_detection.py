@@ -1,7 +1,7 @@
-"""How much each snapshot holds, and which snapshots are the last from before a loss. Pure.
+"""How much each snapshot holds, and which snapshots are the last from before a loss.
 
 A snapshot of a wiped cluster is as good as any other, so a few of them would push out the last one with the data.
-Each vault measures its snapshots in its own terms, and this module compares the measurements.
+Each repository measures its snapshots in its own terms, and this module compares the measurements.
 """
 
 from __future__ import annotations
@@ -107,57 +107,57 @@ Series = Sequence[tuple[str, Measurement]]
 """The measures of one object in one unit, each with its snapshot, the oldest first."""
 
 
-def drops(censuses: Mapping[str, Measurements], before_losses: Collection[str] = ()) -> list[Drop]:
+def drops(measurements: Mapping[str, Measurements], before_losses: Collection[str] = ()) -> list[Drop]:
     """Return every drop among these snapshots, which are given the oldest first.
 
     `before_losses` are the snapshots that precede a loss which no remaining snapshot shows.
     """
     series: dict[tuple[str, str], list[tuple[str, Measurement]]] = {}
-    for id, census in censuses.items():
-        for measure in census.measures:
+    for id, snapshot in measurements.items():
+        for measure in snapshot.measures:
             series.setdefault((measure.object, measure.unit), []).append((id, measure))
-    found = list(_deleted(censuses))
+    detected = list(_deleted(measurements))
     for measures in series.values():
-        found += (*_recreated(measures), *_refilled(measures), *_decreased(measures), *_unknown(measures))
-        found += _decreased_since_losses(measures, before_losses)
+        detected += (*_recreated(measures), *_refilled(measures), *_decreased(measures), *_unknown(measures))
+        detected += _decreased_since_losses(measures, before_losses)
     return _with_forgettable(
-        _limited(list(dict.fromkeys(found)), {id: number for number, id in enumerate(censuses)}), censuses
+        _limited(list(dict.fromkeys(detected)), {id: number for number, id in enumerate(measurements)}), measurements
     )
 
 
-def _limited(found: Sequence[Drop], place: Mapping[str, int]) -> list[Drop]:
+def _limited(detected: Sequence[Drop], place: Mapping[str, int]) -> list[Drop]:
     """Keep the newest of the drops that may be churn. A slow loss soon becomes one of the deepest, which stay too."""
-    slight = [drop for drop in found if drop.kind == "slight"]
+    slight = [drop for drop in detected if drop.kind == "slight"]
     peaks = list(dict.fromkeys(drop.snapshot for drop in sorted(slight, key=lambda drop: drop.share)))
     kept = {*peaks[:MAX_UNCERTAIN], *sorted(peaks, key=place.__getitem__)[-MAX_UNCERTAIN:]}
-    overwrites = {drop.seen_in for drop in found if drop.kind == "overwritten"}
+    overwrites = {drop.seen_in for drop in detected if drop.kind == "overwritten"}
     latest = sorted(overwrites, key=place.__getitem__)[-MAX_UNCERTAIN:]
     return [
         drop
-        for drop in found
+        for drop in detected
         if (drop.kind != "slight" or drop.snapshot in kept) and (drop.kind != "overwritten" or drop.seen_in in latest)
     ]
 
 
-def _with_forgettable(found: Sequence[Drop], censuses: Mapping[str, Measurements]) -> list[Drop]:
+def _with_forgettable(detected: Sequence[Drop], measurements: Mapping[str, Measurements]) -> list[Drop]:
     """Mark the drops of objects that are still deleted, and the slight declines of a total that these explain."""
-    last_in = {measure.object: id for id, census in censuses.items() for measure in census.measures}
-    deleted = {d.object for d in found if d.kind == "deleted" and d.snapshot == last_in[d.object]}
-    with_deleted = {id for id, census in censuses.items() if any(m.object in deleted for m in census.measures)}
+    last_in = {measure.object: id for id, snapshot in measurements.items() for measure in snapshot.measures}
+    deleted = {d.object for d in detected if d.kind == "deleted" and d.snapshot == last_in[d.object]}
+    with_deleted = {id for id, snapshot in measurements.items() if any(m.object in deleted for m in snapshot.measures)}
 
     def is_forgettable(drop: Drop) -> bool:
         is_explained = drop.kind == "slight" and not drop.measure.part and drop.snapshot in with_deleted
         return drop.object in deleted or drop.measure.exact or is_explained
 
-    return [replace(drop, forgettable=True) if is_forgettable(drop) else drop for drop in found]
+    return [replace(drop, forgettable=True) if is_forgettable(drop) else drop for drop in detected]
 
 
-def _deleted(censuses: Mapping[str, Measurements]) -> Iterator[Drop]:
+def _deleted(measurements: Mapping[str, Measurements]) -> Iterator[Drop]:
     last_in: dict[str, tuple[str, Measurement]] = {}
-    for id, census in censuses.items():
-        present = {measure.object: (id, measure) for measure in census.measures}
-        if census.lists_all is not None:
-            for name in sorted(n for n in last_in.keys() - present if n.startswith(census.lists_all)):
+    for id, snapshot in measurements.items():
+        present = {measure.object: (id, measure) for measure in snapshot.measures}
+        if snapshot.lists_all is not None:
+            for name in sorted(n for n in last_in.keys() - present if n.startswith(snapshot.lists_all)):
                 last, measure = last_in.pop(name)
                 yield Drop("deleted", last, id, measure, f"{name} is missing in {id}")
         last_in |= present

@@ -1,5 +1,4 @@
-"""What a command does with snapshots, decided before anybody is asked: the same for every component. Pure, but for what
-a vault reads."""
+"""Plans the snapshot commands that all components share: create, hold, release and prune."""
 
 from __future__ import annotations
 
@@ -16,7 +15,7 @@ from bdops.snapshots.confirmation import GONE, problem_of, reliances, replacemen
 from bdops.snapshots.file_repository import FileRepository
 from bdops.snapshots.loss_detection import Drop, Measurements
 from bdops.snapshots.record import Repository, SnapshotRecord, corrected_times, for_retention, oldest_first
-from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, oldest_alone
+from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, keep_newer_than_kept
 from bdops.snapshots.targets import (
     create_target,
     find_record,
@@ -30,7 +29,7 @@ from bdops.snapshots.targets import (
 
 @dataclass(frozen=True, slots=True)
 class RequestInfo:
-    """Who asks for something, why, and when. Snapshots keep it, and names have the time in them."""
+    """Who requested an operation, why and when. Records store it, and default names contain the time."""
 
     by: str
     reason: str | None
@@ -42,9 +41,9 @@ class RequestInfo:
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """The targets of a job, and what a person is told first.
+    """The targets of a job, and the notes to show first.
 
-    `replaces` says what of the cluster is replaced: its name must be typed for that. None: nothing.
+    `replaces` describes the cluster data that is replaced, if any. The user must then type the cluster's name.
     """
 
     targets: tuple[Target, ...]
@@ -52,27 +51,27 @@ class Proposal:
     replaces: str | None = None
 
 
-def plan_creation(vault: Repository, args: CreateArgs, note: str) -> Proposal:
-    """Make a snapshot. Raises Refused when there is one of that name."""
-    require_new(vault.records(), args.id)
-    if isinstance(vault, FileRepository):
-        vault.require_free(args.id)
+def plan_creation(repository: Repository, args: CreateArgs, note: str) -> Proposal:
+    """Plan a snapshot. Raises Refused if the name is taken."""
+    require_new(repository.records(), args.id)
+    if isinstance(repository, FileRepository):
+        repository.require_free(args.id)
     return Proposal((create_target(args, note),))
 
 
-def create(vault: Repository, id: str, asked: RequestInfo, note: str) -> Proposal:
-    """Make a snapshot of which the vault need know no more. `note` is what comes before its place in the plan."""
-    args = CreateArgs(id=id, destination=vault.destination, by=asked.by, reason=asked.reason)
-    return plan_creation(vault, args, f"{note} {vault.destination}")
+def create(repository: Repository, id: str, request: RequestInfo, note: str) -> Proposal:
+    """Plan a snapshot that needs no further arguments. In the plan, `note` precedes the destination."""
+    args = CreateArgs(id=id, destination=repository.destination, by=request.by, reason=request.reason)
+    return plan_creation(repository, args, f"{note} {repository.destination}")
 
 
-def plan_hold(vault: Repository, id: str, reason: str | None) -> Proposal:
-    """Hold a snapshot for a reason, or (None) release it from every hold that it has at present."""
-    known = vault.records()
+def plan_hold(repository: Repository, id: str, reason: str | None) -> Proposal:
+    """Plan a hold with this reason or, without a reason, the release of all current holds."""
+    known = repository.records()
     record = find_record(known, id)
     if reason:
         return Proposal((hold_target(record, reason),))
-    drops = holds.drops_of(vault, record, known)
+    drops = holds.drops_of(repository, record, known)
     released = holds.tokens(drops, record, restore=record.precedes_restore)
     mark = {"kind": "hold", **({"released": released} if released else {})}
     note = "not held any more" + (f"; it is {holds.reason_of(drops)}" if drops else "")
@@ -80,18 +79,18 @@ def plan_hold(vault: Repository, id: str, reason: str | None) -> Proposal:
 
 
 def select_parts(given: Sequence[str] | None, known: Sequence[str], default: Sequence[str]) -> tuple[str, ...]:
-    """The parts of `--part`, in their order. Raises UsageError for one that there is not."""
+    """Return the parts of `--part` in their standard order. Raises UsageError for an unknown one."""
     if wrong := [p for p in given or () if p not in known]:
-        raise UsageError(f"--part {wrong[0]}", hint=f"one of {', '.join(known)}")
+        raise UsageError(f"unknown --part {wrong[0]}", hint=f"Choose from {', '.join(known)}.")
     return tuple(p for p in known if p in (given or default))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PrunePlan:
-    """What becomes of each snapshot. `lost`: see targets.lost_with; `others`: how many were not asked about.
+    """The decision for each snapshot. `lost` comes from `targets.lost_with`, and `others` counts the ignored ones.
 
-    `kept` names the snapshots that replace each deleted snapshot. The restore `tests` pass and the `marks` are
-    recorded before anything is deleted.
+    `kept` names the snapshots that replace each deleted snapshot. The restore `tests` must pass, and the `marks` are
+    recorded, before anything is deleted.
     """
 
     fates: tuple[Fate, ...]
@@ -112,14 +111,14 @@ class PrunePlan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Rule:
-    """The retention rule, with the facts about the snapshots that it is applied to. Pure."""
+    """The retention rule, with the facts about the snapshots that it is applied to."""
 
     keep: Keep
     min_good: int
     forget_deleted: bool
     ignore_losses: Sequence[str]
     gone: Mapping[str, bool]
-    censuses: Mapping[str, Measurements]
+    measurements: Mapping[str, Measurements]
     now: datetime
 
     def fates(self, records: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
@@ -129,13 +128,9 @@ class _Rule:
         if any(times[r.id] != r.taken_at for r in records):
             corrected = self._by_time([replace(r, taken_at=times[r.id]) for r in records])
             fates = either(fates, corrected, "in the order of creation")
-        reasons = self._stand_ins(records) | self._before_losses(records)
-        return tuple(
-            replace(fate, stays=True, reasons=(reason,))
-            if not fate.stays and (reason := reasons.get(fate.snapshot.id))
-            else fate
-            for fate in fates
-        )
+        drops = holds.by_snapshot(self.drops(records))
+        stand_ins = self._stand_ins(records)
+        return tuple(fate if fate.stays else self._reprieve(fate, drops, stand_ins) for fate in fates)
 
     def _by_time(self, records: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
         """A snapshot dated in the future replaces no other: this clock or the clock that dated it is wrong."""
@@ -146,14 +141,17 @@ class _Rule:
         without = decide(past, self.keep, min_good=self.min_good, gone=self.gone)
         return either(fates, without, "without the snapshots that are dated in the future")
 
-    def _before_losses(self, records: Sequence[SnapshotRecord]) -> dict[str, str]:
-        return {
-            id: holds.reason_of(found) + (DELETED if all(map(self._is_deleted, found)) else "")
-            for id, found in holds.by_snapshot(self.drops(records)).items()
-        }
+    def _reprieve(self, fate: Fate, drops: Mapping[str, list[Drop]], stand_ins: Mapping[str, str]) -> Fate:
+        """Keep an expired snapshot if it precedes a loss, or stands in for a held snapshot."""
+        id = fate.snapshot.id
+        if id in drops:
+            for_deleted = all(map(self._is_deleted, drops[id]))
+            reason = holds.reason_of(drops[id]) + (DELETED if for_deleted else "")
+            return replace(fate, stays=True, reasons=(reason,), for_deleted=for_deleted)
+        return replace(fate, stays=True, reasons=(stand_ins[id],)) if id in stand_ins else fate
 
     def drops(self, records: Sequence[SnapshotRecord]) -> list[Drop]:
-        return [drop for drop in holds.open_drops(records, self.censuses) if not self.disregards(drop)]
+        return [drop for drop in holds.open_drops(records, self.measurements) if not self.disregards(drop)]
 
     def disregards(self, drop: Drop) -> bool:
         """Return whether the operator has asked to keep no snapshot for this drop, or nobody could miss its object."""
@@ -167,18 +165,18 @@ class _Rule:
     @staticmethod
     def _stand_ins(records: Sequence[SnapshotRecord]) -> dict[str, str]:
         """The snapshot before a held snapshot that has gone bad is the next best copy of what was to be kept."""
-        found: dict[str, str] = {}
+        result: dict[str, str] = {}
         previous = None
         for record in oldest_first(records):
             if record.trusted:
                 previous = record.id
             elif record.held and previous:
-                found[previous] = f"the last good snapshot before {record.id}, which is held and not good"
-        return found
+                result[previous] = f"the last good snapshot before {record.id}, which is held and not good"
+        return result
 
 
 def plan_prune(
-    vault: Repository,
+    repository: Repository,
     cluster: str,
     rule: Keep,
     *,
@@ -189,15 +187,15 @@ def plan_prune(
     accept_unconfirmed: bool = False,
     now: datetime | None = None,
 ) -> PrunePlan:
-    """Which snapshots go by a rule. `match`: only those with such names; `forget_deleted`: see record.for_retention.
+    """Decide which snapshots a rule deletes. With `match`, only those with such names are considered.
 
-    No snapshot stays for a loss of an object that matches a pattern of `ignore_losses`.
-    A kept snapshot that turns out to be gone does not count. Raises Refused if one is damaged or cannot be confirmed.
+    `forget_deleted` also deletes the last copies of objects that no longer exist. No snapshot stays for a loss of an
+    object that matches `ignore_losses`. Raises Refused if a kept snapshot is damaged or cannot be confirmed.
     """
-    every = vault.records()
+    every = repository.records()
     chosen = to_prune(every, cluster, match)
-    censuses = holds.census_of(vault, chosen)
-    unread = {id: census.error for id, census in censuses.items() if census.error}
+    measurements = holds.measure_snapshots(repository, chosen)
+    unread = {id: snapshot.error for id, snapshot in measurements.items() if snapshot.error}
     chosen = oldest_first(replace(r, status="unknown", error=unread[r.id]) if r.id in unread else r for r in chosen)
     chosen_ids = {r.id for r in chosen}
     others = [r for r in every if r.id not in chosen_ids]
@@ -206,37 +204,62 @@ def plan_prune(
         min_good=min_good,
         forget_deleted=forget_deleted,
         ignore_losses=ignore_losses,
-        gone=vault.gone(chosen),
-        censuses=censuses,
+        gone=repository.gone(chosen),
+        measurements=measurements,
         now=now or datetime.now(UTC),
     )
-    problems: dict[str, BdopsError | None] = {}
-    while True:
-        fates = _in_safe_order(vault, applied.fates(chosen), others)
-        going = {fate.snapshot.id for fate in fates if not fate.stays}
-        drops = applied.drops(chosen)
-        kept = _replacements(chosen, going, min_good, drops)
-        relied_on = {id for ids in kept.values() for id in ids}
-        problems |= {r.id: problem_of(vault, r) for r in chosen if r.id in relied_on and r.id not in problems}
-        gone = {id: problem.message for id in relied_on if (problem := problems[id]) and problem.code == GONE}
-        if not gone:
-            break
-        chosen = [replace(r, failed_drill=gone[r.id], needed=gone[r.id]) if r.id in gone else r for r in chosen]
-    require_confirmed(((id, problems[id]) for id in sorted(relied_on)), accepted=accept_unconfirmed)
-    marks = holds.marks_before_deleting(chosen, going, censuses, applied.disregards) if going else []
+    chosen, fates, kept = _decide_and_confirm(
+        repository, applied, chosen, others, accept_unconfirmed=accept_unconfirmed
+    )
+    going = {fate.snapshot.id for fate in fates if not fate.stays}
+    marks = holds.marks_before_deleting(chosen, going, measurements, applied.disregards) if going else []
+    tests = (
+        ()
+        if accept_unconfirmed
+        else repository.restore_tests(reliances(chosen, going, applied.drops(chosen)), applied.now)
+    )
     return PrunePlan(
         fates=fates,
         lost=lost_with(fates, (*chosen, *others)),
         others=0 if match else len(others),
         kept=kept,
-        tests=() if accept_unconfirmed else tuple(vault.restore_tests(reliances(chosen, going, drops), applied.now)),
+        tests=tuple(tests),
         marks=tuple(_mark_target(record, mark) for record, mark in marks),
     )
 
 
-def _in_safe_order(vault: Repository, fates: tuple[Fate, ...], others: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
-    if any(not f.stays and f.snapshot.good for f in fates) and (why := vault.deletion_order_constraint()):
-        return oldest_alone(fates, (r.taken_at for r in others if r.good), why)
+def _decide_and_confirm(
+    repository: Repository,
+    rule: _Rule,
+    records: list[SnapshotRecord],
+    others: Sequence[SnapshotRecord],
+    *,
+    accept_unconfirmed: bool,
+) -> tuple[list[SnapshotRecord], tuple[Fate, ...], dict[str, tuple[str, ...]]]:
+    """Apply the rule until every snapshot that a deletion relies on exists. A missing one no longer counts.
+
+    Return the updated records, their fates, and the replacements of each deleted snapshot.
+    """
+    problems: dict[str, BdopsError | None] = {}
+    while True:
+        fates = _in_safe_order(repository, rule.fates(records), others)
+        going = {fate.snapshot.id for fate in fates if not fate.stays}
+        kept = _replacements(records, going, rule.min_good, rule.drops(records))
+        relied_on = {id for ids in kept.values() for id in ids}
+        problems |= {r.id: problem_of(repository, r) for r in records if r.id in relied_on and r.id not in problems}
+        gone = {id: problem.message for id in relied_on if (problem := problems[id]) and problem.code == GONE}
+        if not gone:
+            break
+        records = [replace(r, failed_drill=gone[r.id], needed=gone[r.id]) if r.id in gone else r for r in records]
+    require_confirmed(((id, problems[id]) for id in sorted(relied_on)), accepted=accept_unconfirmed)
+    return records, fates, kept
+
+
+def _in_safe_order(
+    repository: Repository, fates: tuple[Fate, ...], others: Sequence[SnapshotRecord]
+) -> tuple[Fate, ...]:
+    if any(not f.stays and f.snapshot.good for f in fates) and (why := repository.deletion_order_constraint()):
+        return keep_newer_than_kept(fates, (r.taken_at for r in others if r.good), why)
     return fates
 
 
@@ -246,12 +269,12 @@ def _replacements(
     """A snapshot from the middle of a gradual loss is also replaced by the older snapshot from before that loss."""
     place = {record.id: number for number, record in enumerate(ordered)}
     spans = {(d.snapshot, d.seen_in) for d in drops if d.snapshot not in going and ordered[place[d.snapshot]].trusted}
-    found = {}
+    result = {}
     for record in (r for r in ordered if r.id in going):
         staying = [r for r in ordered if r is record or r.id not in going]
         older = {first for first, last in spans if place[first] < place[record.id] < place[last]}
-        found[record.id] = tuple(sorted(older.union(r.id for r in replacements(record, staying, min_good))))
-    return found
+        result[record.id] = tuple(sorted(older.union(r.id for r in replacements(record, staying, min_good))))
+    return result
 
 
 def _mark_target(record: SnapshotRecord, mark: Mapping[str, str]) -> Target:
@@ -260,19 +283,19 @@ def _mark_target(record: SnapshotRecord, mark: Mapping[str, str]) -> Target:
 
 
 def to_prune(records: Sequence[SnapshotRecord], cluster: str, match: str | None) -> list[SnapshotRecord]:
-    """Those that a prune looks at: with names like a pattern, whoever made them; without one those that bdops made."""
+    """Return the snapshots that match the pattern, whoever made them. Without one, return those that bdops made."""
     return named(records, match) if match else [r for r in records if r.made_by_bdops(cluster)]
 
 
 def named(records: Sequence[SnapshotRecord], pattern: str | None) -> list[SnapshotRecord]:
-    """Those with a name like a pattern; all without one."""
+    """Return the snapshots whose names match the pattern, or all without one."""
     return [r for r in records if pattern is None or fnmatchcase(r.id, pattern)]
 
 
 def of_age(
     records: Sequence[SnapshotRecord], now: datetime, older_than_s: float | None, newer_than_s: float | None
 ) -> list[SnapshotRecord]:
-    """Those of an age between these; None is no limit."""
+    """Return the snapshots within these age limits. None is no limit."""
     least = float("-inf") if older_than_s is None else older_than_s
     most = float("inf") if newer_than_s is None else newer_than_s
     return [r for r in records if least <= (now - r.taken_at).total_seconds() <= most]

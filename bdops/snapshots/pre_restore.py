@@ -17,17 +17,17 @@ NOT_SAVED_RULE = {NOT_SAVED: "a resumed restore cannot save what it replaces, so
 
 
 def pre_restore_reason(id: str) -> str:
-    """The `reason` of the snapshots that a restore of this one takes."""
+    """Return the `reason` of the snapshot that a restore takes first. Records store it, so it must not change."""
     return f"before {id} is restored"
 
 
 def next_name(id: str, find: Callable[[str], object]) -> str:
-    """The first of ID-2, ID-3, ... for which `find` gives None."""
+    """Return the first of ID-2, ID-3, ... that `find` does not find."""
     return next(name for number in count(2) if find(name := f"{id}-{number}") is None)
 
 
 def save_again(save: Callable[[], Saved], context: ActionContext) -> Saved | None:
-    """Raises OperationFailed if `save` fails. That can be accepted: a half done restore must have a way to its end."""
+    """Raise OperationFailed if `save` fails, unless that risk is accepted so that a partial restore can finish."""
     try:
         return save()
     except BdopsError as e:
@@ -35,8 +35,8 @@ def save_again(save: Callable[[], Saved], context: ActionContext) -> Saved | Non
             raise OperationFailed(
                 f"the restore was paused, and cannot save again what it replaces: {e.message}",
                 where=e.where,
-                hint="mend that and resume. Only if nobody needs the writes of the pause, which are then lost: "
-                "`bdops jobs resume --accept-risk RESTORE_NOT_SAVED`",
+                hint="Fix that and resume. To discard the writes made during the pause, run"
+                " `bdops jobs resume --accept-risk RESTORE_NOT_SAVED`.",
                 code="RESTORE_NOT_SAVED",
             ) from e
         context.say(f"not saved again, as accepted: {e.message}")

@@ -1,6 +1,6 @@
-"""The record of a snapshot of any component: what was kept, when, how it ended, who holds it, whether it was proved.
+"""The record of a snapshot, for every component, and the interface of a repository.
 
-The records are kept beside the data that they describe, never on the machine that made them. Pure.
+Records are stored next to the data that they describe, never only on the machine that made them.
 """
 
 from __future__ import annotations
@@ -18,28 +18,30 @@ from bdops.snapshots.loss_detection import Measurements
 from bdops.snapshots.retention import Candidate
 
 Status = Literal["complete", "partial", "failed", "running", "unknown"]
-"""`partial`: not all that was asked for; it counts only where that was allowed when it was made.
-`unknown`: its record cannot be read, so it neither counts nor is deleted."""
+"""`partial` counts only if that was allowed at creation.
+
+`unknown` has an unreadable record: it does not count, and is not deleted.
+"""
 
 CREATE, DELETE, MARK, RESTORE = "snapshot-create", "snapshot-delete", "snapshot-mark", "snapshot-restore"
 RESTORE_TEST, COMPARE, CLEAN_UP = "drill-restore", "drill-compare", "drill-clean-up"
 SNAPSHOT_ACTIONS = frozenset({CREATE, DELETE, MARK, RESTORE, RESTORE_TEST, COMPARE, CLEAN_UP})
-"""The acts that a vault carries out: see Vault.act."""
+"""The actions that a repository implements. Their names are stored in plans."""
 
 IN_PART = "in_part"
-"""The key of a record's `state`: what of it is not whole, where a partial one was allowed."""
+"""The key in a record's `state` for the items that an allowed partial snapshot has only in part."""
 SOME_OF = " (in part)"
 GLOBAL_STATE = "global_state"
 """The key of a record's `state` that says whether it has the cluster's settings, which `what` does not list."""
 SETTINGS = "the global state"
 UNNAMED = "more than "
-"""How an entry of a record's `what` begins that stands for too many things to name."""
+"""The prefix of an entry in a record's `what` that stands for too many items to list."""
 NAMES_DIGEST = "names_digest"
 """The key of a record's `state`: a digest of the names that are not kept."""
 BEFORE_RESTORE = "restore"
 """The token in a record's `released` that ends the hold of a snapshot made before a restore."""
 LIMITS = "limits"
-"""The key, in the mark of a restore test, of a token for each thing that limited the test. A full test has none."""
+"""The key, in the mark of a restore test, for the tokens of its restrictions. A full test has none."""
 _SAVED_NAME = re.compile(r".+-before-\d{8}-\d{6}(-\d+)?")
 _SAVED_REASON = re.compile(r"before .+ is restored")
 _COUNT = re.compile(r"^\d+ ")
@@ -47,13 +49,13 @@ _COUNT = re.compile(r"^\d+ ")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotRecord:
-    """One snapshot. `destination` is where it is (a repository, a directory); `what` names what is in it.
+    """One snapshot. `destination` is its repository or directory, and `what` lists its content.
 
-    `state` is the state of the cluster that it was taken from (a zxid, a cluster UUID, an image's transaction id).
-    `hold` is why it is held; `proved_at` when a restore of it was last proved, `proof` how.
-    `failed_drill` is the error of its last restore test. `released` has the tokens of automatic holds that have ended.
-    `proved_limits` and `failed_limits` are the LIMITS of those restore tests.
-    `sequence` grows with each snapshot of a destination, whatever the clock says.
+    `state` describes the cluster at that time, such as a zxid or a cluster UUID. `hold` is why it is held, and
+    `released` has the tokens of automatic holds that have ended. `proved_at` and `proof` describe its last successful
+    restore test, and `failed_drill` the error of its last failed one; `proved_limits` and `failed_limits` are their
+    LIMITS. `sequence` grows with each snapshot of a destination, whatever the clock says. The field names are stored
+    keys.
     """
 
     id: str
@@ -81,7 +83,7 @@ class SnapshotRecord:
 
     @property
     def good(self) -> bool:
-        """Whether it counts: FAILED never does, PARTIAL only where that was allowed."""
+        """Whether it can be restored: it is complete, or partial with permission."""
         return self.status == "complete" or (self.status == "partial" and self.partial_allowed)
 
     @property
@@ -109,26 +111,26 @@ class SnapshotRecord:
 
     @property
     def content(self) -> frozenset[str]:
-        """The things that can be had back from it: `12 topics` are topics. A failed one has none.
+        """The items that can be restored from it, without counts: `12 topics` becomes `topics`.
 
-        What is not whole is another thing: it is no reason to delete a whole copy, and better than none. Things
-        that are too many to name are one thing, which only a snapshot with the same digest of their names has too.
+        A partial copy is a separate item, so it never justifies deleting a complete one. Items too many to list form
+        one item, which only a snapshot with the same digest of their names shares.
         """
         if self.status == "failed":
             return frozenset()
         in_part = self.state.get(IN_PART, ())
-        which = self.state.get(NAMES_DIGEST, self.id)
-        names = (f"{what} ({which})" if what.startswith(UNNAMED) else _COUNT.sub("", what) for what in self.what)
-        things = frozenset(f"{name}{SOME_OF}" if name in in_part else name for name in names)
-        return things | {SETTINGS} if self.state.get(GLOBAL_STATE) else things
+        digest = self.state.get(NAMES_DIGEST, self.id)
+        names = (f"{what} ({digest})" if what.startswith(UNNAMED) else _COUNT.sub("", what) for what in self.what)
+        items = frozenset(f"{name}{SOME_OF}" if name in in_part else name for name in names)
+        return items | {SETTINGS} if self.state.get(GLOBAL_STATE) else items
 
     def made_by_bdops(self, cluster: str) -> bool:
-        """By what it notes of each one that it makes; where that is lost, by the name that it gives."""
-        ours = rf"{re.escape(cluster)}(-before|-image)?-\d{{8}}-\d{{6}}"
-        return self.by is not None or re.fullmatch(ours, self.id, re.IGNORECASE) is not None
+        """Decide by the recorded creator or, if that is lost, by bdops' naming pattern."""
+        pattern = rf"{re.escape(cluster)}(-before|-image)?-\d{{8}}-\d{{6}}"
+        return self.by is not None or re.fullmatch(pattern, self.id, re.IGNORECASE) is not None
 
     def for_retention(self, forgotten: Collection[str] = frozenset()) -> Candidate:
-        """As retention sees it. `forgotten`: things of which no copy need be kept."""
+        """Return the retention candidate, without the `forgotten` items, of which no copy is needed."""
         return Candidate(
             id=self.id,
             taken_at=self.taken_at,
@@ -172,7 +174,7 @@ def newest_trusted(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
 
 
 def newest_tested(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
-    """The one whose last proof is the newest."""
+    """Return the snapshot with the most recent successful restore test."""
     proved = [(r.proved_at, r.id, r) for r in records if r.trusted and r.proved_at is not None]
     return max(proved, key=lambda p: p[:2])[2] if proved else None
 
@@ -189,30 +191,30 @@ def newest_with(records: Iterable[SnapshotRecord], has: Callable[[SnapshotRecord
 
 
 def content_of(records: Iterable[SnapshotRecord]) -> frozenset[str]:
-    """All that is in any of these."""
+    """Return the items in any of these snapshots."""
     return frozenset[str]().union(*(r.content for r in records))
 
 
-def not_among(things: Iterable[str], held: Collection[str]) -> list[str]:
-    """Those of these things that are not held. Who holds the whole holds a part."""
-    return sorted(t for t in things if t not in held and t.removesuffix(SOME_OF) not in held)
+def not_among(items: Iterable[str], held: Collection[str]) -> list[str]:
+    """Return the items that are not in `held`. A complete copy covers a partial one."""
+    return sorted(t for t in items if t not in held and t.removesuffix(SOME_OF) not in held)
 
 
 def left_out_since(records: Sequence[SnapshotRecord]) -> dict[str, bool]:
-    """Of snapshots that are always of all there is: what the newest good one does not have any more. See Vault.gone."""
+    """Implement `Repository.gone` for full snapshots: an item is gone if the newest good one lacks it."""
     newest = newest_good(records)
     if newest is None:
         return {}
-    there = {thing.removesuffix(SOME_OF) for thing in newest.content}
-    return dict.fromkeys(not_among(content_of(records), there), True)
+    present = {item.removesuffix(SOME_OF) for item in newest.content}
+    return dict.fromkeys(not_among(content_of(records), present), True)
 
 
 def for_retention(
     records: Sequence[SnapshotRecord], gone: Mapping[str, bool], *, forget_deleted: bool
 ) -> list[Candidate]:
-    """Snapshots as retention sees them. `gone`: see Vault.gone; `forget_deleted`: nobody wants copies of that."""
-    unwanted = {thing for thing, missed in gone.items() if forget_deleted or not missed}
-    parts = {f"{thing}{SOME_OF}" for thing in content_of(r for r in records if r.good)}
+    """Return the retention candidates. `forget_deleted` says that no copy of the `gone` items is needed."""
+    unwanted = {item for item, missed in gone.items() if forget_deleted or not missed}
+    parts = {f"{item}{SOME_OF}" for item in content_of(r for r in records if r.good)}
     return [r.for_retention(unwanted | parts) for r in records]
 
 
@@ -260,8 +262,8 @@ def mark_progress(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> P
     if record is None:
         return DONE
     if wanted["kind"] == "proved":
-        noted = record.proved_at is not None and record.proved_at >= datetime.fromisoformat(wanted["at"])
-        return DONE if noted else pending("the proof to be noted")
+        is_recorded = record.proved_at is not None and record.proved_at >= datetime.fromisoformat(wanted["at"])
+        return DONE if is_recorded else pending("the test result to be recorded")
     return DONE if with_mark(record, wanted) == record else pending("the mark to be recorded")
 
 
@@ -269,7 +271,7 @@ def mark_progress(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> P
 class Reliance:
     """A snapshot that a prune keeps in place of others.
 
-    `series` has, for each thing, `kept` and the deleted snapshots whose copy it replaces, the oldest first.
+    `series` has, for each item, `kept` and the deleted snapshots whose copy it replaces, the oldest first.
     """
 
     kept: SnapshotRecord
@@ -277,19 +279,19 @@ class Reliance:
 
 
 class Repository(Protocol):
-    """One deployment's snapshots in one destination, and the acts of jobs that change them."""
+    """One deployment's snapshots in one destination, and the job actions that change them."""
 
     @property
     def destination(self) -> str:
-        """Where they are, as steps name it."""
+        """The name of the destination, as steps store it."""
         ...
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        """All of them, in any order. Raises BdopsError when they cannot be read."""
+        """Return all records, in any order. Raises BdopsError."""
         ...
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        """What is in these snapshots and in the cluster no more; whether anybody could miss it. Raises BdopsError."""
+        """Map the items that the cluster no longer has to whether anybody could miss them. Raises BdopsError."""
         ...
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
@@ -312,11 +314,11 @@ class Repository(Protocol):
         ...
 
     def deletion_order_constraint(self) -> str | None:
-        """Why a snapshot may only go when none is older; None: any may go. Raises BdopsError."""
+        """Return why only the oldest snapshots may be deleted, or None if any may. Raises BdopsError."""
         ...
 
     def act(self, step: Step, name: str) -> Action:
-        """One of SNAPSHOT_ACTS, as far as this vault has it."""
+        """Return one of SNAPSHOT_ACTIONS."""
         ...
 
 
@@ -325,5 +327,5 @@ def snapshot_action(
     progress: Callable[[Step], Progress] | None = None,
     abandon: Callable[[Step], str | None] | None = None,
 ) -> Action:
-    """An act whose progress shows in the snapshots, not in the cluster's state."""
+    """Return an action whose progress shows in the snapshots, and not in the cluster's state."""
     return Action(perform, progress and (lambda state, step, baseline: progress(step)), abandon=abandon)

@@ -1,4 +1,4 @@
-"""What there is to see of snapshots: records in, reports out."""
+"""The tables of the snapshot commands."""
 
 from __future__ import annotations
 
@@ -13,14 +13,13 @@ from bdops.errors import BdopsError, ConfigError
 from bdops.snapshots.directory import SnapshotDirectory
 from bdops.snapshots.planning import PrunePlan
 from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted, oldest_first
-from bdops.snapshots.retention import DELETED
-from bdops.snapshots.targets import find_record, told_lost
+from bdops.snapshots.targets import describe_lost, find_record
 
 
 def difference_report(
     rows: Sequence[Mapping[str, Any]], between: tuple[str, str], not_compared: Iterable[str], **facts: str | None
 ) -> Report:
-    """What differs between two: part, name, change, what, before, after. Unknown when not all was compared."""
+    """Report the differences between two snapshots. The status is unknown if not everything was compared."""
     missing = "; ".join(not_compared)
     columns = tuple(Column(name) for name in ("part", "name", "change", "what", "before", "after"))
     return Report(
@@ -37,26 +36,26 @@ def verified_report(
     columns: Sequence[Column] = (),
     facts: Mapping[str, Any] | None = None,
 ) -> Report:
-    """Whether each is whole, the newest first. `verify` reads one to its end, and gives what `columns` show of it."""
+    """Report whether each snapshot is intact, newest first. `verify` reads one and returns the values of `columns`."""
     rows = []
     for record in sorted(records, key=lambda r: (r.taken_at, r.id), reverse=True):
-        whole = None if record.status == "unknown" else record.good
-        row: dict[str, Any] = {"snapshot": record.id, "whole": whole, "why": record.error}
+        is_intact = None if record.status == "unknown" else record.good
+        row: dict[str, Any] = {"snapshot": record.id, "whole": is_intact, "why": record.error}
         if record.good:
             try:
                 row |= verify(record)
-            except ConfigError as e:  # what cannot be read now is not known to be damaged
+            except ConfigError as e:  # An unreadable snapshot is not known to be damaged.
                 row |= {"whole": None, "why": e.message}
             except BdopsError as e:
                 row |= {"whole": False, "why": e.message}
         rows.append(row)
-    found = {r["whole"] for r in rows}
-    shown = (Column("snapshot"), Column("whole"), *columns, Column("why"))
+    outcomes = {r["whole"] for r in rows}
+    shown = (Column("snapshot"), Column("whole", "intact"), *columns, Column("why"))
     return Report(
-        status="failed" if False in found else "unknown" if None in found else "ok",
+        status="failed" if False in outcomes else "unknown" if None in outcomes else "ok",
         facts=dict(facts or {}),
         tables=(Table(name="snapshots", columns=shown, rows=rows, empty="no snapshots"),),
-        summary=f"{sum(r['whole'] is True for r in rows)} of {len(rows)} snapshots are whole",
+        summary=f"{sum(r['whole'] is True for r in rows)} of {len(rows)} snapshots are intact",
     )
 
 
@@ -66,20 +65,20 @@ def verification_report(
     verify: Callable[[SnapshotRecord], Mapping[str, Any]],
     columns: Sequence[str],
 ) -> Report:
-    """As verified_report, of one snapshot or (None) of all in a folder; with the files there that are of none."""
+    """Verify one snapshot of a directory, or all, and list the files that belong to none."""
     every = files.records()
     chosen = (find_record(every, id),) if id else every
     facts = {"destination": str(files.folder), "files of no backup": ", ".join(files.strays()) or None}
-    found = verified_report(chosen, verify, tuple(map(Column, columns)), facts)
+    report = verified_report(chosen, verify, tuple(map(Column, columns)), facts)
     if files.folder.is_dir():
-        return found
+        return report
     return replace(
-        found, status="unknown", summary="that folder is not there: is it mounted? --destination names another"
+        report, status="unknown", summary="the directory does not exist; mount it, or choose another with --destination"
     )
 
 
 def records_report(records: Sequence[SnapshotRecord], now: datetime, destination: str) -> Report:
-    """One row a snapshot, the newest first, and where they were looked for."""
+    """List the snapshots, newest first."""
     ordered = oldest_first(records)[::-1]
     rows = [
         {
@@ -93,21 +92,21 @@ def records_report(records: Sequence[SnapshotRecord], now: datetime, destination
             "what": len(r.what),
             "hold": r.held,
             "proved_at": r.proved_at.isoformat(timespec="seconds") if r.proved_at else None,
-            "error": r.error or (r.failed_drill and f"its last drill failed: {r.failed_drill}"),
+            "error": r.error or (r.failed_drill and f"its last restore test failed: {r.failed_drill}"),
         }
         for r in ordered
     ]
-    good, proved = newest_trusted(ordered), newest_tested(ordered)
+    good, tested = newest_trusted(ordered), newest_tested(ordered)
     columns = (
         Column("snapshot"), Column("status"), Column("taken_at", unit="time", minor=True),
         Column("age_s", "age", unit="s"), Column("duration_s", "took", unit="s", minor=True),
         Column("size_bytes", "size", unit="bytes"), Column("what", "parts", minor=True),
-        Column("hold"), Column("proved_at", "proved"), Column("error"), Column("counts", wide=True),
+        Column("hold"), Column("proved_at", "tested"), Column("error"), Column("counts", wide=True),
     )  # fmt: skip
     facts = {
         "destination": destination,
         "newest good": f"{good.id}, {format_duration((now - good.taken_at).total_seconds())} old" if good else None,
-        "newest proved": proved.id if proved else None,
+        "newest proved": tested.id if tested else None,
     }
     return Report(
         facts=facts,
@@ -117,7 +116,7 @@ def records_report(records: Sequence[SnapshotRecord], now: datetime, destination
 
 
 def record_report(record: SnapshotRecord) -> Report:
-    """All that is known of one."""
+
     facts: dict[str, Any] = {
         "snapshot": record.id,
         "destination": record.destination,
@@ -139,32 +138,30 @@ def record_report(record: SnapshotRecord) -> Report:
     return Report(facts=facts)
 
 
-def pruning_report(found: PrunePlan) -> Report:
-    """Why each snapshot stays or goes."""
+def pruning_report(plan: PrunePlan) -> Report:
+    """List why each snapshot is kept or deleted."""
     rows = [
         {
             "snapshot": f.snapshot.id,
             "taken_at": f.snapshot.taken_at.isoformat(timespec="seconds"),
             "good": f.snapshot.good and not f.snapshot.is_doubted,
             "fate": "stays" if f.stays else "goes",
-            "why": "; ".join((*f.reasons, *told_lost(found.lost.get(f.snapshot.id, ())))),
+            "why": "; ".join((*f.reasons, *describe_lost(plan.lost.get(f.snapshot.id, ())))),
         }
-        for f in found.fates
+        for f in plan.fates
     ]
-    past = sum(1 for f in found.fates if f.stays and all(reason.endswith(DELETED) for reason in f.reasons))
+    for_deleted = sum(1 for f in plan.fates if f.stays and f.for_deleted)
     facts = {
-        "left alone": f"{found.others} that bdops has not made; --match PATTERN takes them too"
-        if found.others
+        "left alone": f"{plan.others} that bdops did not make; --match PATTERN includes them" if plan.others else None,
+        "last copies": f"{plural(for_deleted, 'snapshot')} kept only for deleted objects; --forget-deleted deletes them"
+        if for_deleted
         else None,
-        "last copies": f"{plural(past, 'snapshot')} only for what is deleted since; --forget-deleted lets them go"
-        if past
-        else None,
-        "restore tests": [f"{test.name}: {test.note}" for test in found.tests] or None,
-        "in no good snapshot any more": sorted({thing for things in found.lost.values() for thing in things}) or None,
+        "restore tests": [f"{test.name}: {test.note}" for test in plan.tests] or None,
+        "in no good snapshot any more": sorted({thing for things in plan.lost.values() for thing in things}) or None,
     }
     columns = (Column("snapshot"), Column("taken_at"), Column("good"), Column("fate"), Column("why"))
     return Report(
         facts=facts,
         tables=(Table(name="snapshots", columns=columns, rows=rows, empty="no snapshots"),),
-        summary=f"{found.going} of {len(found.fates)} snapshots go",
+        summary=f"{plan.going} of {len(plan.fates)} snapshots will be deleted",
     )

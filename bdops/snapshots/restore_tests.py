@@ -1,4 +1,4 @@
-"""What follows a failed restore test, for every system: it is recorded, cleaned up, and reported until one passes."""
+"""Handles a failed restore test for every system: it is recorded, cleaned up, and reported until one passes."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bdops.snapshots.confirmation import UNCONFIRMED
 from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, oldest_first
 
 MAX_ERROR = 300
-_OF_THE_JOB = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
+_JOB_ERRORS = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
 """Failures that say nothing about the snapshot, and after which a job must not act."""
 _NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS", "RESTORE_NOT_ALLOCATED"})
 """Refusals before the snapshot is read."""
@@ -25,7 +25,7 @@ _NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS", "RESTORE_NOT
 def recording_failures(
     act: Action, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActionContext], None]
 ) -> Action:
-    """Wrap an action of a restore test. `mark` is the vault's, and `clean_up` removes the restored copy.
+    """Wrap an action of a restore test. `mark` is the repository's, and `clean_up` removes the restored copy.
 
     A server that does not respond only pauses the job, since the test has no result yet.
     """
@@ -34,15 +34,15 @@ def recording_failures(
         try:
             act.perform(step, context)
         except OperationFailed as e:
-            if e.code in _OF_THE_JOB:
+            if e.code in _JOB_ERRORS:
                 raise
             if e.code not in _NOT_TESTED:
                 _record(mark, step_arguments(step, RestoreTestArgs), e, context)
             try:
                 clean_up(step, context)
-            except BdopsError as left:
-                context.say(f"the restored copy could not be removed: {left.message}")
-                raise e from left
+            except BdopsError as cleanup_error:
+                context.say(f"the restored copy could not be removed: {cleanup_error.message}")
+                raise e from cleanup_error
             raise FailedCleanly(
                 e.message, where=e.where, hint=_hint(e, step_arguments(step, RestoreTestArgs)), code=e.code
             ) from e
@@ -65,8 +65,8 @@ def _record(
 def _hint(error: BdopsError, test: RestoreTestArgs) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
     if error.code == "RESTORE_NOT_ALLOCATED" and not test.mark:
-        return f"Make room for the restore test, or skip it with --accept-risk {UNCONFIRMED}."
-    if error.hint and not any(word in error.hint for word in ("abort", "resume")):
+        return f"Free space for the restore test, or skip it with --accept-risk {UNCONFIRMED}."
+    if error.hint and not any(word in error.hint.lower() for word in ("abort", "resume")):
         return error.hint
     if error.code in _NOT_TESTED:
         return "Fix the cause and run the command again."
@@ -78,7 +78,7 @@ def unresolved_failure(records: Iterable[SnapshotRecord]) -> str | None:
     passed: list[SnapshotRecord] = []
     for record in reversed(oldest_first(records)):
         if record.failed_drill and not any(_supersedes(newer, record) for newer in passed):
-            return f"the drill of {record.id} failed: {record.failed_drill}"
+            return f"the restore test of {record.id} failed: {record.failed_drill}"
         if record.trusted and record.proved_at:
             passed.append(record)
     return None

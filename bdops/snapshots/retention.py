@@ -1,24 +1,23 @@
-"""Which snapshots stay and which may go: one grammar for all components. Pure.
+"""Decides which snapshots to keep, with one rule format for all components.
 
-`24h 7d 4w 12m 3y`: of the last 24 hours that have a snapshot the newest of each stays, of the last 7 days likewise, and
-so on. Hours and days without a snapshot do not count, so that a pause in taking them deletes nothing. Only good ones
-count, whatever else there is.
+`24h 7d 4w 12m 3y` keeps the newest good snapshot of each of the last 24 hours that have one, of the last 7 such days,
+and so on. Periods without a snapshot do not count, so a pause in the schedule deletes nothing.
 
-A snapshot may hold other things than the next one: an index, a directory. So the rule is applied to each thing,
-to the snapshots that hold it; and the newest good one of each thing stays, whatever the rule.
+Snapshots may hold different items, such as indices or directories. So the rule also applies to the snapshots of each
+item, and the newest good copy of each item is always kept.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, tzinfo
 
 from bdops.core.units import format_list
 
 DELETED = ", deleted since"
-"""How the reason ends of a snapshot that stays for something that does not exist any more."""
+"""The end of the reason for keeping the last copy of an item that no longer exists."""
 
 Bucket = Callable[[datetime], Hashable]
 
@@ -30,12 +29,12 @@ UNITS: Mapping[str, tuple[str, Bucket]] = {
     "m": ("month", lambda t: (t.year, t.month)),
     "y": ("year", lambda t: t.year),
 }
-"""By letter, from the shortest on: its name, and what is the same for two moments within one."""
+"""Each unit's name, and a function that returns the same value for two times within one period."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Keep:
-    """How many of each unit: `counts` by letter of UNITS, none of them zero."""
+    """The number of periods to keep, by letter of UNITS. No count is zero."""
 
     counts: Mapping[str, int]
 
@@ -44,7 +43,7 @@ class Keep:
 
 
 def parse_keep(text: str) -> Keep:
-    """`24h 7d 4w 12m`, in any order, each unit once. Raises ValueError with what is wrong."""
+    """Parse a rule like `24h 7d 4w 12m`, with each unit at most once. Raises ValueError."""
     counts: dict[str, int] = {}
     for word in text.replace(",", " ").split():
         match = re.fullmatch(r"(\d{1,6})([hdwmy])", word)
@@ -61,11 +60,11 @@ def parse_keep(text: str) -> Keep:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Candidate:
-    """One snapshot as retention sees it. `taken_at` knows its zone.
+    """A snapshot as retention sees it. `taken_at` has a time zone.
 
-    `content`: the things that it holds, by name. `good`: complete, so that it can be restored; `proved`: a restore of
-    it was proved; `hold`: why somebody wants it kept; `needed`: why another thing cannot do without it (the next
-    incremental copy). `is_doubted`: it cannot replace others, as its restore test failed or it was not found.
+    `content` names its items. `good` means that it can be restored, and `proved` that it passed a restore test. `hold`
+    is why it is held, and `needed` why something else depends on it. `is_doubted` means that it cannot replace others,
+    because its restore test failed or it was not found.
     """
 
     id: str
@@ -82,11 +81,12 @@ class Candidate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fate:
-    """Whether a snapshot stays, with every reason; one that goes has one as well."""
+    """Whether a snapshot is kept, and why. `for_deleted` means that it is kept only for items that no longer exist."""
 
     snapshot: Candidate
     stays: bool
     reasons: tuple[str, ...]
+    for_deleted: bool = False
 
 
 def decide(
@@ -97,30 +97,26 @@ def decide(
     zone: tzinfo | None = None,
     gone: Collection[str] = frozenset(),
 ) -> tuple[Fate, ...]:
-    """The fate of every snapshot, the newest first. `zone` is where days begin; None: this machine's, with the summer
-    time of each moment. `gone`: things that do not exist any more.
+    """Return the fate of every snapshot, newest first. Days begin in `zone`, or else in the local time zone.
 
-    The same snapshots in another order have the same fates; what stays once, stays the next time. Of everything
-    that exists, and of all together, as many stay as `keep` says, and at least `min_good`, if there are as many. Of
-    what is gone the newest good one stays. So does the newest that is proved. One that is not good goes as soon as a
-    newer one is good, unless it has the only copy of something. What would stay without the doubted ones
-    stays too.
+    The result does not depend on the input order, and what is kept once is kept the next time. For each existing item,
+    and for all together, `keep` and `min_good` apply. The newest good copy of a `gone` item is kept, as is the newest
+    tested snapshot. A bad snapshot is deleted once a newer one is good, unless it has the only copy of an item.
+    Whatever would be kept without the doubted snapshots is kept too.
     """
-    ordered = sorted(snapshots, key=lambda b: (b.taken_at, b.id), reverse=True)
+    ordered = sorted(snapshots, key=lambda candidate: (candidate.taken_at, candidate.id), reverse=True)
     fates = _fates(ordered, keep, min_good, zone, gone)
-    sure = [one for one in ordered if not one.is_doubted]
-    if len(sure) == len(ordered):
+    trusted = [candidate for candidate in ordered if not candidate.is_doubted]
+    if len(trusted) == len(ordered):
         return fates
-    return either(fates, _fates(sure, keep, min_good, zone, gone), "a newer snapshot does not count, and without it")
+    return either(fates, _fates(trusted, keep, min_good, zone, gone), "a newer snapshot does not count, and without it")
 
 
 def either(fates: Sequence[Fate], others: Iterable[Fate], why: str) -> tuple[Fate, ...]:
     """Return these fates, with every snapshot kept that stays in `others`. `why` introduces its reason there."""
-    kept = {fate.snapshot.id: (f"{why}: {fate.reasons[0]}",) for fate in others if fate.stays}
+    kept = {fate.snapshot.id: replace(fate, reasons=(f"{why}: {fate.reasons[0]}",)) for fate in others if fate.stays}
     return tuple(
-        replace(fate, stays=True, reasons=kept[fate.snapshot.id])
-        if not fate.stays and fate.snapshot.id in kept
-        else fate
+        replace(kept[fate.snapshot.id], snapshot=fate.snapshot) if not fate.stays and fate.snapshot.id in kept else fate
         for fate in fates
     )
 
@@ -128,40 +124,53 @@ def either(fates: Sequence[Fate], others: Iterable[Fate], why: str) -> tuple[Fat
 def _fates(
     ordered: Sequence[Candidate], keep: Keep, min_good: int, zone: tzinfo | None, gone: Collection[str]
 ) -> tuple[Fate, ...]:
-    good = [b for b in ordered if b.good]
-    reasons: dict[str, list[str]] = {b.id: [] for b in ordered}
+    good = [candidate for candidate in ordered if candidate.good]
+    reasons: dict[str, list[str]] = {candidate.id: [] for candidate in ordered}
     _by_rule(good, keep, zone, reasons, "")
-    if good:
-        reasons[good[0].id].append("the newest good one")
-    proved = next((b for b in good if b.proved), None)
-    if proved:
-        reasons[proved.id].append("the newest that a restore has proved")
-    if (in_full := next((b for b in good if b.proved and not b.proved_in_part), None)) and in_full is not proved:
-        reasons[in_full.id].append("the newest that passed a full restore test")
-    for snapshot in ordered:
-        if snapshot.hold:
-            reasons[snapshot.id].append(f"held: {snapshot.hold}")
-        if snapshot.needed:
-            reasons[snapshot.id].append(f"needed: {snapshot.needed}")
-        if not snapshot.good and (not good or snapshot.taken_at > good[0].taken_at):
-            reasons[snapshot.id].append("not good, and no good one is newer")
-    _newest_of_each(ordered, gone, reasons)
-    series = [(holders, f" with {format_list(things, 2)}") for holders, things in _series(good, gone)]
+    for id, reason in (*_newest_snapshots(good), *_protected_snapshots(ordered, good)):
+        reasons[id].append(reason)
+    for_deleted = _newest_of_each(ordered, gone, reasons)
+    series = [(holders, f" with {format_list(items, 2)}") for holders, items in _series(good, gone)]
     for holders, of in series:
         _by_rule(holders, keep, zone, reasons, of)
     for holders, of in ((good, ""), *series):
         _at_least(holders, min_good, reasons, of)
     return tuple(
-        Fate(snapshot=b, stays=True, reasons=tuple(reasons[b.id]))
-        if reasons[b.id]
-        else Fate(snapshot=b, stays=False, reasons=("not good" if not b.good else f"not among {keep}",))
-        for b in ordered
+        Fate(
+            snapshot=candidate,
+            stays=True,
+            reasons=tuple(reasons[candidate.id]),
+            for_deleted=candidate.id in for_deleted,
+        )
+        if reasons[candidate.id]
+        else Fate(snapshot=candidate, stays=False, reasons=("not good" if not candidate.good else f"not among {keep}",))
+        for candidate in ordered
     )
 
 
-def oldest_alone(fates: Sequence[Fate], others: Iterable[datetime], why: str) -> tuple[Fate, ...]:
-    """These fates, where a good snapshot may only go when no older one stays. `others`: when those were taken that are
-    not asked about, and stay."""
+def _newest_snapshots(good: Sequence[Candidate]) -> Iterator[tuple[str, str]]:
+    if good:
+        yield good[0].id, "the newest good one"
+    if tested := next((candidate for candidate in good if candidate.proved), None):
+        yield tested.id, "the newest that passed a restore test"
+    if (
+        in_full := next((candidate for candidate in good if candidate.proved and not candidate.proved_in_part), None)
+    ) and in_full is not tested:
+        yield in_full.id, "the newest that passed a full restore test"
+
+
+def _protected_snapshots(ordered: Sequence[Candidate], good: Sequence[Candidate]) -> Iterator[tuple[str, str]]:
+    for snapshot in ordered:
+        if snapshot.hold:
+            yield snapshot.id, f"held: {snapshot.hold}"
+        if snapshot.needed:
+            yield snapshot.id, f"needed: {snapshot.needed}"
+        if not snapshot.good and (not good or snapshot.taken_at > good[0].taken_at):
+            yield snapshot.id, "not good, and no good one is newer"
+
+
+def keep_newer_than_kept(fates: Sequence[Fate], others: Iterable[datetime], why: str) -> tuple[Fate, ...]:
+    """Also keep every good snapshot that is newer than a kept one. `others` are the times of ignored snapshots."""
     first = min((*others, *(f.snapshot.taken_at for f in fates if f.stays and f.snapshot.good)), default=None)
     return tuple(
         replace(f, stays=True, reasons=(why,))
@@ -174,8 +183,8 @@ def oldest_alone(fates: Sequence[Fate], others: Iterable[datetime], why: str) ->
 def _by_rule(
     good: Sequence[Candidate], keep: Keep, zone: tzinfo | None, reasons: dict[str, list[str]], of: str
 ) -> None:
-    """The newest of each of the last hours, days and so on stays. `of`: which snapshots these are, where not all."""
-    found: dict[str, list[str]] = {}
+    """Keep the newest snapshot of each period. `of` describes the subset, if these are not all snapshots."""
+    periods: dict[str, list[str]] = {}
     for unit, count in keep.counts.items():
         name, bucket = UNITS[unit]
         newest: dict[Hashable, Candidate] = {}
@@ -184,16 +193,20 @@ def _by_rule(
             if len(newest) > count:
                 break
         for number, snapshot in enumerate(list(newest.values())[:count], 1):
-            found.setdefault(snapshot.id, []).append(f"{name} {number} of {count}{of}")
-    for id, why in found.items():
+            periods.setdefault(snapshot.id, []).append(f"{name} {number} of {count}{of}")
+    for id, why in periods.items():
         if not of or not reasons[id]:
             reasons[id] += why
 
 
-def _newest_of_each(ordered: Sequence[Candidate], gone: Collection[str], reasons: dict[str, list[str]]) -> None:
-    """The newest good snapshot of each thing stays; where there is none, the newest of all that have some of it."""
+def _newest_of_each(ordered: Sequence[Candidate], gone: Collection[str], reasons: dict[str, list[str]]) -> set[str]:
+    """Keep the newest copy of each item, preferring good ones. Return the snapshots kept only for `gone` items."""
     held: set[str] = set()
-    for snapshot in (*(b for b in ordered if b.good), *(b for b in ordered if not b.good)):
+    for_deleted = set()
+    for snapshot in (
+        *(candidate for candidate in ordered if candidate.good),
+        *(candidate for candidate in ordered if not candidate.good),
+    ):
         new = snapshot.content - held
         held |= new
         if not new or reasons[snapshot.id]:
@@ -203,22 +216,25 @@ def _newest_of_each(ordered: Sequence[Candidate], gone: Collection[str], reasons
             reasons[snapshot.id].append(f"{what} {format_list(alive, 3)}")
         if deleted := sorted(new.intersection(gone)):
             reasons[snapshot.id].append(f"{what} {format_list(deleted, 3)}{DELETED}")
+        if not alive:
+            for_deleted.add(snapshot.id)
+    return for_deleted
 
 
 def _series(good: Sequence[Candidate], gone: Collection[str]) -> list[tuple[list[Candidate], list[str]]]:
-    """The good snapshots of each thing that exists, the newest first; things that are in the same ones are together."""
+    """Return the good snapshots of each existing item, newest first. Items with the same snapshots are grouped."""
     holders: dict[str, list[int]] = {}
     for number, snapshot in enumerate(good):
-        for thing in snapshot.content.difference(gone):
-            holders.setdefault(thing, []).append(number)
+        for item in snapshot.content.difference(gone):
+            holders.setdefault(item, []).append(number)
     together: dict[tuple[int, ...], list[str]] = {}
-    for thing in sorted(holders):
-        together.setdefault(tuple(holders[thing]), []).append(thing)
-    return [([good[n] for n in numbers], things) for numbers, things in together.items() if len(numbers) < len(good)]
+    for item in sorted(holders):
+        together.setdefault(tuple(holders[item]), []).append(item)
+    return [([good[n] for n in numbers], items) for numbers, items in together.items() if len(numbers) < len(good)]
 
 
 def _at_least(good: Sequence[Candidate], min_good: int, reasons: dict[str, list[str]], of: str) -> None:
-    staying = sum(1 for b in good if reasons[b.id])
+    staying = sum(1 for candidate in good if reasons[candidate.id])
     for snapshot in good:
         if staying >= min_good:
             break

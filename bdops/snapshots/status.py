@@ -1,14 +1,15 @@
-"""How snapshots in a folder stand: read from their records alone, and judged by three checks of each component."""
+"""The status of the snapshots in a directory, read from their records, and the three shared checks of it."""
 
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.collect.parallel import read_all
 from bdops.core.model import Deployment
@@ -21,16 +22,16 @@ if TYPE_CHECKING:
 
 READ_TIMEOUT_S = 3.0
 MADE_AT = "fetched_at"
-"""The key of a record's `state` with when it was made, where what is in it is older than that."""
-NONE_ASKED = "the inventory asks for no snapshots (snapshot_dir)"
+"""The key in a record's `state` for its creation time, if its content is older than that."""
+NOT_REQUIRED = "no snapshots are required: the inventory has no snapshot_dir"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotStatus:
-    """The snapshots in a folder of the inventory, as their records have them; `folder` None: it names none.
+    """The snapshots in the inventory's directory. `folder` is None if it names none.
 
-    error: why they could not be read. failed: what is wrong with the last one, or with the newest that was drilled.
-    max_age_h, proved_max_age_d: what the inventory asks of them.
+    `error` is why they could not be read. `failed` describes the last failed snapshot or restore test. `max_age_h` and
+    `proved_max_age_d` are the inventory's limits. The field names are the keys of saved states.
     """
 
     __pydantic_config__: ClassVar = {"extra": "forbid"}
@@ -47,8 +48,6 @@ class SnapshotStatus:
 
 
 class HasSnapshots(Protocol):
-    """A state with them."""
-
     @property
     def taken_at(self) -> datetime: ...
 
@@ -57,7 +56,7 @@ class HasSnapshots(Protocol):
 
 
 def read_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatus:
-    """Those in the inventory's `snapshot_dir`, as `read_folder` does."""
+    """Read the status of the inventory's `snapshot_dir`."""
     settings: Any = deployment.settings
     return read_directory_status(settings.snapshot_dir, settings.snapshot_max_age_h, deployment, timeout_s=timeout_s)
 
@@ -65,51 +64,51 @@ def read_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatu
 def read_directory_status(
     given: str | None, max_age_h: float, deployment: Deployment, *, timeout_s: float
 ) -> SnapshotStatus:
-    """Never raises: why they cannot be read is in the answer. A mounted folder may hang: it gets a few seconds."""
+    """Read a directory's status, recording any error in it. A mount may hang, so it gets only a few seconds."""
     if given is None:
         return SnapshotStatus(failed=failed_test_in_default_directory(deployment))
-    folder = Path(given).expanduser()
-    read = partial(_standing, folder, max_age_h, deployment)
-    found = read_all({"backups": read}, timeout_s=min(timeout_s, READ_TIMEOUT_S))
-    if "backups" in found.values:
-        standing: SnapshotStatus = found.values["backups"]
-        return standing
-    return SnapshotStatus(folder=str(folder), error=found.unread["backups"])
+    directory = Path(given).expanduser()
+    read = partial(_status, directory, max_age_h, deployment)
+    results = read_all({"backups": read}, timeout_s=min(timeout_s, READ_TIMEOUT_S))
+    if "backups" in results.values:
+        status: SnapshotStatus = results.values["backups"]
+        return status
+    return SnapshotStatus(folder=str(directory), error=results.unread["backups"])
 
 
 def failed_test_in_default_directory(deployment: Deployment) -> str | None:
-    """The inventory asks nothing of these snapshots, so only a failed restore test is reported."""
-    folder = default_directory(deployment.cluster, deployment.component)
+    """The inventory requires nothing of these snapshots, so only a failed restore test is reported."""
+    directory = default_directory(deployment.cluster, deployment.component)
     with suppress(OSError, BdopsError):
-        if folder.is_dir():
+        if directory.is_dir():
             from bdops.snapshots.directory import SnapshotDirectory
             from bdops.snapshots.restore_tests import unresolved_failure
 
-            return unresolved_failure(SnapshotDirectory(folder, deployment.component, deployment.cluster).records())
+            return unresolved_failure(SnapshotDirectory(directory, deployment.component, deployment.cluster).records())
     return None
 
 
-def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> SnapshotStatus:
+def _status(directory: Path, max_age_h: float, deployment: Deployment) -> SnapshotStatus:
     settings: Any = deployment.settings
-    # Here, as every state has a SnapshotStanding, and many inventories name no folder.
+    # Imported late, because every check run loads this module and many inventories name no directory.
     from bdops.snapshots.directory import SnapshotDirectory
     from bdops.snapshots.record import SOME_OF, newest_tested, newest_trusted
     from bdops.snapshots.restore_tests import unresolved_failure
 
-    known = SnapshotDirectory(folder, deployment.component, deployment.cluster).records()
-    newest, proved = newest_trusted(known), newest_tested(known)
-    last = max((r for r in known if r.status != "running"), key=lambda r: (_made_at(r), r.id), default=None)
-    failed = unresolved_failure(known) or next(
-        (f"{r.id}: {r.error}" for r in known if r.status == "unknown" and r.by), None
+    records = SnapshotDirectory(directory, deployment.component, deployment.cluster).records()
+    newest, tested = newest_trusted(records), newest_tested(records)
+    last = max((r for r in records if r.status != "running"), key=lambda r: (_made_at(r), r.id), default=None)
+    failed = unresolved_failure(records) or next(
+        (f"{r.id}: {r.error}" for r in records if r.status == "unknown" and r.by), None
     )
     if last and (not last.good or (last.error and all(thing.endswith(SOME_OF) for thing in last.content))):
         failed = f"{last.id}: {last.error}"
     return SnapshotStatus(
-        folder=str(folder),
-        good=sum(r.trusted for r in known),
+        folder=str(directory),
+        good=sum(r.trusted for r in records),
         newest=newest.id if newest else None,
         newest_at=newest.taken_at if newest else None,
-        proved_at=proved.proved_at if proved else None,
+        proved_at=tested.proved_at if tested else None,
         failed=failed,
         max_age_h=max_age_h,
         proved_max_age_d=settings.backup_proved_max_age_d,
@@ -117,31 +116,45 @@ def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> Snapsho
 
 
 def _made_at(record: SnapshotRecord) -> datetime:
-    """When it was made, or was to be: the last one that failed is told, however old what came before it is."""
-    told = record.state.get(MADE_AT)
-    return datetime.fromisoformat(told) if told else record.taken_at
+    """Return when the snapshot was attempted, so that a failed one counts as the last whatever its content's age."""
+    made_at = record.state.get(MADE_AT)
+    return datetime.fromisoformat(made_at) if made_at else record.taken_at
 
 
 def snapshot_checks(component: str) -> tuple[Check[Any], ...]:
-    """*_BACKUP_AGE, *_BACKUP_FAILED and *_BACKUP_PROVED_AGE of a component whose state has `backups`."""
+    """Return the BACKUP_AGE, BACKUP_FAILED and BACKUP_PROVED_AGE checks for a state that has `backups`."""
     code = f"{component.upper()}_BACKUP"
     return (
-        Check(f"{code}_AGE", judge_age, needs=("backups",), thresholds=(AGE,)),
-        Check(f"{code}_FAILED", judge_failed, needs=("backups",)),
-        Check(f"{code}_PROVED_AGE", judge_proved, needs=("backups",), thresholds=(RESTORE_TEST_AGE,)),
+        Check(f"{code}_AGE", partial(_check_age, component), needs=("backups",), thresholds=(AGE,)),
+        Check(f"{code}_FAILED", partial(_check_failed, component), needs=("backups",)),
+        Check(
+            f"{code}_PROVED_AGE",
+            partial(_check_restore_test, component),
+            needs=("backups",),
+            thresholds=(RESTORE_TEST_AGE,),
+        ),
     )
 
 
-def judge_age(state: HasSnapshots, limits: Limits) -> Verdict:
-    return age_verdict(_read(state), state.taken_at, limits)
+def _check_age(component: str, state: HasSnapshots, limits: Limits) -> Verdict:
+    status = _read(state)
+    advice = Advice("backup.too_old" if status.newest else "backup.none", component=component)
+    return _with_advice(age_verdict(status, state.taken_at, limits), status, advice)
 
 
-def judge_failed(state: HasSnapshots, limits: Limits) -> Verdict:
-    return failure_verdict(_read(state))
+def _check_failed(component: str, state: HasSnapshots, limits: Limits) -> Verdict:
+    status = _read(state)
+    return _with_advice(failure_verdict(status), status, Advice("backup.failed", component=component))
 
 
-def judge_proved(state: HasSnapshots, limits: Limits) -> Verdict:
-    return restore_test_verdict(_read(state), state.taken_at, limits)
+def _check_restore_test(component: str, state: HasSnapshots, limits: Limits) -> Verdict:
+    status = _read(state)
+    verdict = restore_test_verdict(status, state.taken_at, limits)
+    return _with_advice(verdict, status, Advice("backup.not_tested", component=component))
+
+
+def _with_advice(verdict: Verdict, status: SnapshotStatus, advice: Advice) -> Verdict:
+    return replace(verdict, advice=[Advice("backup.unreadable", directory=status.folder) if status.error else advice])
 
 
 def age_verdict(
@@ -150,34 +163,34 @@ def age_verdict(
     limits: Limits,
     *,
     metric: str = "backup_age",
-    none_asked: str = NONE_ASKED,
+    none_asked: str = NOT_REQUIRED,
 ) -> Verdict:
-    """The verdict on the newest good one; `metric` is the name of its age."""
+    """Evaluate the age of the newest good snapshot, and report it as `metric`."""
     if snapshots.error or snapshots.folder is None:
-        return _nothing_to_judge(snapshots, none_asked)
+        return _without_snapshots(snapshots, none_asked)
     limit = age_limit(limits, snapshots.max_age_h)
-    found, metrics = evaluate_snapshot_age(
+    finding, metrics = evaluate_snapshot_age(
         snapshots.folder, snapshots.newest, snapshots.newest_at, taken_at, limit, metric
     )
-    return Verdict(found.detail, () if found.severity is Severity.OK else (found,), metrics)
+    return Verdict(finding.detail, () if finding.severity is Severity.OK else (finding,), metrics)
 
 
-def failure_verdict(snapshots: SnapshotStatus, *, none_asked: str = NONE_ASKED) -> Verdict:
-    """The verdict on the last one."""
+def failure_verdict(snapshots: SnapshotStatus, *, none_asked: str = NOT_REQUIRED) -> Verdict:
+    """Evaluate whether the last snapshot or restore test failed."""
     if snapshots.failed:
-        where = snapshots.folder or "the default folder"
+        where = snapshots.folder or "the default directory"
         return Verdict(snapshots.failed, (Finding(where, Severity.WARNING, snapshots.failed),))
     if snapshots.error or snapshots.folder is None:
-        return _nothing_to_judge(snapshots, none_asked)
+        return _without_snapshots(snapshots, none_asked)
     return Verdict("no snapshot has failed since the newest good one")
 
 
 def restore_test_verdict(
-    snapshots: SnapshotStatus, taken_at: datetime, limits: Limits, *, none_asked: str = NONE_ASKED
+    snapshots: SnapshotStatus, taken_at: datetime, limits: Limits, *, none_asked: str = NOT_REQUIRED
 ) -> Verdict:
-    """The verdict on the last proof of one."""
+    """Evaluate the age of the last successful restore test."""
     if snapshots.error or snapshots.folder is None:
-        return _nothing_to_judge(snapshots, none_asked)
+        return _without_snapshots(snapshots, none_asked)
     return evaluate_restore_test_age(
         snapshots.folder, snapshots.proved_at, taken_at, limits, snapshots.proved_max_age_d
     )
@@ -188,7 +201,7 @@ def _read(state: HasSnapshots) -> SnapshotStatus:
     return state.backups
 
 
-def _nothing_to_judge(snapshots: SnapshotStatus, none_asked: str) -> Verdict:
+def _without_snapshots(snapshots: SnapshotStatus, none_asked: str) -> Verdict:
     if snapshots.error:
         return Verdict(f"the snapshots cannot be read: {snapshots.error}", severity=Severity.UNKNOWN)
     return Verdict(none_asked)

@@ -1,4 +1,4 @@
-"""Targets of jobs that make, prune, hold, restore and prove snapshots: the same for every component. Pure."""
+"""The job steps that create, prune, hold, restore and test snapshots, for every component."""
 
 from __future__ import annotations
 
@@ -30,21 +30,21 @@ from bdops.snapshots.retention import Fate
 
 
 def find_record(records: Iterable[SnapshotRecord], id: str | None) -> SnapshotRecord:
-    """The record of an id, or of an unambiguous part of one; without one, the newest good. Raises UsageError."""
+    """Find a record by its ID or a unique part of it. Without an ID, return the newest good one. Raises UsageError."""
     known = list(records)
     if id is None:
         if (newest := newest_with(known, lambda record: True)) is None:
             raise UsageError(
                 "there is no good snapshot",
-                hint="`snapshot list` shows what there is. If it was made with --destination, give the same here",
+                hint="Run `snapshot list`. If it was made with --destination, give the same one here.",
                 code="NO_BACKUP",
             )
         return newest
-    found = [r for r in known if r.id == id] or [r for r in known if id in r.id]
-    if len(found) != 1:
-        what = "no snapshot" if not found else f"{len(found)} snapshots"
-        raise UsageError(f"{what} is called {id!r}", hint="`snapshot list` shows what there is", code="NO_BACKUP")
-    return found[0]
+    matches = [r for r in known if r.id == id] or [r for r in known if id in r.id]
+    if len(matches) != 1:
+        what = "no snapshot" if not matches else f"{len(matches)} snapshots"
+        raise UsageError(f"{what} is called {id!r}", hint="Run `snapshot list` to see the snapshots.", code="NO_BACKUP")
+    return matches[0]
 
 
 def find_good(
@@ -54,34 +54,37 @@ def find_good(
     having: str | None = None,
     has: Callable[[SnapshotRecord], bool] = lambda record: True,
 ) -> SnapshotRecord:
-    """As find_record, of one that counts: another cannot be restored. Raises UsageError.
+    """Like `find_record`, but the snapshot must be good. Raises UsageError.
 
-    Without an id it is the newest that `has` what is wanted; `having` is that in words, None for nothing.
+    Without an ID, return the newest one for which `has` is true. `having` describes that condition.
     """
     known = list(records)
     if id is None and having is not None and any(r.good for r in known):
-        if (found := newest_with(known, has)) is None:
+        if (matches := newest_with(known, has)) is None:
             raise UsageError(
-                f"no good snapshot has {having}", hint="`snapshot list` shows what there is", code="NO_BACKUP"
+                f"no good snapshot has {having}", hint="Run `snapshot list` to see the snapshots.", code="NO_BACKUP"
             )
-        return found
+        return matches
     record = find_record(known, id)
     if not record.good:
         why = f": {record.error}" if record.error else ""
         raise UsageError(
             f"{record.id} is {record.status}, and cannot be used{why}",
-            hint="`snapshot list` shows what there is",
+            hint="Run `snapshot list` to see the snapshots.",
             code="NO_BACKUP",
         )
     return record
 
 
 def require_new(records: Iterable[SnapshotRecord], id: str) -> None:
-    """Before one is made: a job would find one of this name, and take it for its own. Raises Refused."""
+    """Raise Refused if the name is taken, because a job would mistake that snapshot for its own."""
     for record in records:
         if record.id == id:
             raise Refused(
-                f"there is a snapshot {id} already", where=record.destination, hint="--name", code="SNAPSHOT_EXISTS"
+                f"there is a snapshot {id} already",
+                where=record.destination,
+                hint="Use another --name.",
+                code="SNAPSHOT_EXISTS",
             )
 
 
@@ -92,11 +95,15 @@ def is_as_planned(record: SnapshotRecord | None, planned: DatedArgs) -> bool:
 def require_as_planned(record: SnapshotRecord | None, planned: DatedArgs) -> None:
     """Raises OperationFailed if the snapshot is gone, or another one was made under its name."""
     if not is_as_planned(record, planned):
-        now = f"the one of that name is of {record.taken_at:%Y-%m-%d %H:%M:%S}" if record else "it was deleted"
+        now = (
+            f"the snapshot with that name dates from {record.taken_at:%Y-%m-%d %H:%M:%S}"
+            if record
+            else "it was deleted"
+        )
         raise OperationFailed(
             f"the planned snapshot {planned.id} is gone: {now}",
             where=planned.destination,
-            hint="end this job with `bdops jobs abort`, and plan again",
+            hint="End this job with `bdops jobs abort`, and plan again.",
             code="SNAPSHOT_CHANGED",
         )
 
@@ -106,27 +113,29 @@ def require_unneeded(
     known: Iterable[SnapshotRecord],
     planned: DeleteArgs,
     *,
-    free: str = "`snapshot need --none` first",
+    free: str = "Run `snapshot need --none` first.",
 ) -> None:
-    """Before one goes: since the plan was made somebody may have said that it stays, it may have become the last good
-    one of something, or be another one that was made under its name. `free`: how a need ends.
+    """Raise OperationFailed if, since the plan was made, the snapshot was held, replaced, or became a last good copy.
 
-    Raises OperationFailed.
+    `free` is the hint for a snapshot that is needed.
     """
     if why := record.held or record.in_use:
-        what, hint = ("held", "release it first") if record.held else ("needed", free)
+        what, hint = ("held", "Release it first.") if record.held else ("needed", free)
         raise OperationFailed(
-            f"{record.id} must not go: it is {what}, {why}", where=record.destination, hint=hint, code="SNAPSHOT_HELD"
+            f"{record.id} must not be deleted: it is {what}, {why}",
+            where=record.destination,
+            hint=hint,
+            code="SNAPSHOT_HELD",
         )
     require_as_planned(record, planned)
     others = [r for r in known if (r.trusted if record.trusted else r.good) and r.id != record.id]
-    alone = not_among(record.content, {*content_of(others), *planned.lost})
-    if record.good and (alone or not others):
-        of = f" with {format_list(alone, 3)}" if others else ""
+    unique = not_among(record.content, {*content_of(others), *planned.lost})
+    if record.good and (unique or not others):
+        of = f" with {format_list(unique, 3)}" if others else ""
         raise OperationFailed(
-            f"{record.id} must not go: it is the last good one{of}",
+            f"{record.id} must not be deleted: it is the last good one{of}",
             where=record.destination,
-            hint="abort this job, make a new one, and prune anew",
+            hint="Abort this job, take a new snapshot, and prune again.",
             code="SNAPSHOT_LAST",
         )
 
@@ -136,13 +145,13 @@ def create_target(args: SnapshotArgs, note: str) -> Target:
 
 
 def lost_with(fates: Iterable[Fate], records: Iterable[SnapshotRecord]) -> dict[str, list[str]]:
-    """By each snapshot that goes: what is in no good one any more when all of these are gone. `records` are all."""
+    """Map each deleted snapshot to its items that no good snapshot will have. `records` are all snapshots."""
     known = [r for r in records if r.good]
     going = {f.snapshot.id for f in fates if not f.stays}
     in_good = content_of(r for r in known if r.id not in going)
     in_trusted = content_of(r for r in known if r.id not in going and r.trusted)
     lost = {r.id: not_among(r.content, in_trusted if r.trusted else in_good) for r in known if r.id in going}
-    return {id: things for id, things in lost.items() if things}
+    return {id: items for id, items in lost.items() if items}
 
 
 def prune_targets(
@@ -151,7 +160,7 @@ def prune_targets(
     lost: Mapping[str, Sequence[str]] = MappingProxyType({}),
     kept: Mapping[str, tuple[str, ...]] = MappingProxyType({}),
 ) -> tuple[Target, ...]:
-    """One for each that goes, the oldest first. `lost`: see lost_with; `kept`: the snapshots that replace each."""
+    """Return the deletions, oldest first. `lost` comes from `lost_with`, and `kept` has each one's replacements."""
     going = sorted((f for f in fates if not f.stays), key=lambda f: (f.snapshot.taken_at, f.snapshot.id))
     return tuple(
         Target(
@@ -159,7 +168,7 @@ def prune_targets(
             acts=(DELETE,),
             rank=number,
             role="backup",
-            note="; ".join((*f.reasons, *told_lost(lost.get(f.snapshot.id, ())))),
+            note="; ".join((*f.reasons, *describe_lost(lost.get(f.snapshot.id, ())))),
             args=as_json(
                 DeleteArgs(
                     id=f.snapshot.id,
@@ -175,9 +184,9 @@ def prune_targets(
     )
 
 
-def told_lost(things: Sequence[str]) -> tuple[str, ...]:
-    """In words for a plan; none for nothing."""
-    return (f"in no good one any more: {format_list(things, 6)}",) if things else ()
+def describe_lost(items: Sequence[str]) -> tuple[str, ...]:
+    """Describe the lost items for a plan, if there are any."""
+    return (f"no good copy will remain of: {format_list(items, 6)}",) if items else ()
 
 
 def hold_target(record: SnapshotRecord, reason: str) -> Target:
@@ -185,7 +194,7 @@ def hold_target(record: SnapshotRecord, reason: str) -> Target:
 
 
 def mark_target(record: SnapshotRecord, mark: Mapping[str, str], note: str) -> Target:
-    """Note something of a snapshot: see record.marked."""
+    """Return the step that records a mark: see `record.with_mark`."""
     args = MarkArgs(id=record.id, destination=record.destination, taken_at=record.taken_at.isoformat(), mark=mark)
     return Target(name=record.id, acts=(MARK,), role="backup", note=note, args=as_json(args))
 
@@ -199,13 +208,13 @@ def restore_test_target(
     args: SnapshotArgs,
     note: str,
     at: datetime,
-    how: str = "restored beside and compared",
+    how: str = "restored to a temporary location and compared",
     *,
     limits: Sequence[str] = (),
 ) -> Target:
     """Return the step that restores a snapshot, compares the copy, records the result as `how`, and cleans up.
 
-    `limits` describe each thing that keeps the test from covering everything, such as `--topic 'a*'`.
+    `limits` describe each restriction that keeps the test from covering everything, such as `--topic 'a*'`.
     """
     mark = {"kind": "proved", "at": at.isoformat(timespec="seconds"), "how": how}
     if limits:

@@ -1,6 +1,7 @@
-"""Servers that a drill runs on this machine: all of one is below a folder, whose path is in its command line.
+"""Temporary local servers for restore tests.
 
-So it is found again after any kill, and nothing else is ever taken for it.
+Each lives in one directory, whose path is in its command line. So it is found again after a kill, and no other process
+is mistaken for it.
 """
 
 from __future__ import annotations
@@ -25,14 +26,14 @@ _DEAD = ("Z", "X")
 
 
 def marker(folder: Path) -> str:
-    """A word of the command line (a Java property) by which its processes are known."""
+    """Return the Java property that identifies the server's processes."""
     return f"-Dbdops.drill={folder}"
 
 
 def processes(folder: Path) -> list[int]:
-    """The live processes whose command line has the folder's marker."""
+    """Return the live processes that have the directory's marker."""
     wanted = marker(folder).encode()
-    found = []
+    pids = []
     for entry in Path("/proc").iterdir():
         if not entry.name.isdigit():
             continue
@@ -42,12 +43,12 @@ def processes(folder: Path) -> list[int]:
         except (OSError, IndexError):  # gone, or another user's
             continue
         if wanted in words and state not in _DEAD:
-            found.append(int(entry.name))
-    return found
+            pids.append(int(entry.name))
+    return pids
 
 
 def launch(folder: Path, argv: Sequence[str]) -> subprocess.Popen[bytes]:
-    """Start a process that lives on without us, its output appended to the folder's log. Raises ConfigError."""
+    """Start a detached process that appends its output to the directory's log. Raises ConfigError."""
     assert marker(folder) in argv
     try:
         with (folder / LOG).open("ab") as log:
@@ -56,7 +57,7 @@ def launch(folder: Path, argv: Sequence[str]) -> subprocess.Popen[bytes]:
             )
     except OSError as e:
         raise ConfigError(f"{argv[0]} cannot be started: {e.strerror or e}", where=str(folder)) from None
-    # The kernel shows its command line a moment after it has begun: until then it would seem to have ended.
+    # The kernel shows its command line a moment after the start. Until then it would seem to have exited.
     while child.poll() is None and child.pid not in processes(folder):
         time.sleep(0.01)
     return child
@@ -65,12 +66,12 @@ def launch(folder: Path, argv: Sequence[str]) -> subprocess.Popen[bytes]:
 def wait_until_serving(
     folder: Path, serves: Callable[[], bool], context: ActionContext, *, what: str, timeout_s: float, hint: str
 ) -> None:
-    """Wait until the server of a folder serves. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
+    """Wait until the server serves. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
     deadline = time.monotonic() + timeout_s
     while not serves():
         ended = not processes(folder)
         if ended or time.monotonic() > deadline:
-            why = "ended" if ended else f"does not serve after {timeout_s:.0f} s"
+            why = "exited" if ended else f"does not serve after {timeout_s:.0f} s"
             raise start_failure(folder, f"{what} {why}", hint)
         context.waiting(f"{what} to serve")
         context.wait(INTERVAL_S)
@@ -83,7 +84,7 @@ def start_failure(folder: Path, what: str, hint: str) -> OperationFailed:
 
 
 def remove(folder: Path) -> None:
-    """End its processes and remove the folder; nothing happens when both are gone. Raises OperationFailed."""
+    """Stop the server's processes and remove its directory, if they exist. Raises OperationFailed."""
     for number in (signal.SIGTERM, signal.SIGKILL):
         for pid in processes(folder):
             try:
@@ -94,27 +95,27 @@ def remove(folder: Path) -> None:
         while processes(folder) and time.monotonic() < deadline:
             time.sleep(0.05)
     if left := processes(folder):
-        raise OperationFailed(f"the throw-away server {left} does not end", where=str(folder))
+        raise OperationFailed(f"the temporary server {left} does not exit", where=str(folder))
     shutil.rmtree(folder, ignore_errors=True)
     if folder.exists():
-        raise OperationFailed("the folder of the throw-away server cannot be removed", where=str(folder))
+        raise OperationFailed("the directory of the temporary server cannot be removed", where=str(folder))
 
 
 def removal_progress(folder: Path) -> Progress:
     if processes(folder):
-        return pending("the throw-away server to end")
-    return pending("its folder to be removed") if folder.exists() else DONE
+        return pending("the temporary server to exit")
+    return pending("its directory to be removed") if folder.exists() else DONE
 
 
 def free_port() -> int:
-    """A port of this machine's own address that nobody uses now."""
-    with socket.socket() as one:
-        one.bind((LOCALHOST, 0))
-        return int(one.getsockname()[1])
+    """Return an unused port on the loopback address."""
+    with socket.socket() as listener:
+        listener.bind((LOCALHOST, 0))
+        return int(listener.getsockname()[1])
 
 
 def log_tail(folder: Path) -> str:
-    """The last lines of its log that say something, in one."""
+    """Return the last lines of the log as one line, without stack frames."""
     try:
         lines = (folder / LOG).read_text(errors="replace").splitlines()
     except OSError:

@@ -26,3 +26,22 @@ check.no_ssh:
 check.nothing_responds:
   text: Check this machine's network, and that the servers are started.
   command: [bdops, doctor, connect, "{cluster}"]
+
+backup.none:
+  text: Take a snapshot, and schedule regular ones.
+  command: [bdops, "{component}", snapshot, create]
+
+backup.too_old:
+  text: Take a snapshot, and find out why the scheduled one did not run.
+  command: [bdops, "{component}", snapshot, create]
+
+backup.failed:
+  text: Fix the cause of the failure, then take a new snapshot or repeat the restore test.
+  command: [bdops, "{component}", snapshot, list]
+
+backup.not_tested:
+  text: Run a restore test of the newest snapshot.
+  command: [bdops, "{component}", snapshot, drill]
+
+backup.unreadable:
+  text: "Check that {directory} is mounted and readable on this machine."

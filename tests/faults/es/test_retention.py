@@ -61,7 +61,7 @@ def test_a_damaged_snapshot_an_emptied_index_and_a_restore_cost_no_last_copy(
     max(set(folder.rglob("__*")) - shared, key=lambda file: file.stat().st_size).unlink()
     snapshots.fail_restore_test("damaged")
     assert not node.get("bdops-drill-*", {"expand_wildcards": "all"}, timeout_s=60)
-    assert "the drill of damaged failed" in bdops("es", "check", "-o", "json", timeout_s=120).stdout
+    assert "the restore test of damaged failed" in bdops("es", "check", "-o", "json", timeout_s=120).stdout
     reader = RepositoryReader(
         lambda path, params, parse: parse(node.get(path, params, timeout_s=60)), tuple, lambda: 60
     )

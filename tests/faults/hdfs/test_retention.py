@@ -77,7 +77,7 @@ def test_a_snapshot_that_fails_its_restore_test_replaces_no_other(lab: Lab, bdop
             block.write_bytes(LOST[::-1])
     snapshots.fail_restore_test("damaged")
     assert not on_active(lab, lambda n: list(n.listing("/.bdops/drills")))
-    assert "the drill of damaged failed" in bdops("hdfs", "check", "-o", "json", timeout_s=120).stdout
+    assert "the restore test of damaged failed" in bdops("hdfs", "check", "-o", "json", timeout_s=120).stdout
     snapshots.prune()
     assert names(lab) == {"intact", "damaged"}
 

@@ -53,7 +53,7 @@ def test_the_newest_is_first_and_those_that_do_not_count_are_not_read() -> None:
     found = verified_report([record("old"), record("new", day=3), record("none", "failed", day=2)], never)
     rows = list(found.tables[0].rows)
     assert [(r["snapshot"], r["whole"]) for r in rows] == [("new", True), ("none", False), ("old", True)]
-    assert found.summary == "2 of 3 snapshots are whole"
+    assert found.summary == "2 of 3 snapshots are intact"
 
 
 @pytest.mark.parametrize("folder", ["libs", "lib", "."])

@@ -35,7 +35,7 @@ def fates(vault: HiveVault) -> dict[str, bool]:
 def test_no_whole_snapshot_goes_for_a_damaged_one(vault: HiveVault) -> None:
     assert fates(vault) == {"a": False, "b": False, "c": True}
     (vault.files.folder / "c.metadata").write_bytes(b"same size!")
-    with pytest.raises(Refused, match="file of c is not what was written"):
+    with pytest.raises(Refused, match="file of c has changed since it was written"):
         fates(vault)
     with pytest.raises(OperationFailed):
         vault.verify(vault.files.existing("c"))
@@ -59,7 +59,7 @@ def test_a_dump_with_somebodys_notes_is_not_pruned(vault: HiveVault, notes: byte
 def test_a_dump_made_by_hand_is_not_replaced(vault: HiveVault) -> None:
     assert plan_creation(vault, NEW, "").targets
     (vault.files.folder / "one.metadata").write_text("mine")
-    with pytest.raises(Refused, match="is there already"):
+    with pytest.raises(Refused, match="already exists"):
         plan_creation(vault, NEW, "")
 
 
@@ -82,7 +82,7 @@ ENDS = pytest.mark.parametrize("how", ["killed", "killed late", "failed", "faile
 @ENDS
 def test_a_dump_made_after_a_job_outlasts_its_resume_its_abort_and_a_prune(vault: HiveVault, how: str) -> None:
     (dump := ended(vault, how)).write_text("mine")
-    with pytest.raises(OperationFailed, match="is there already"):
+    with pytest.raises(OperationFailed, match="already exists"):
         vault.files.create(NEW, lambda _: made(vault.files))
     vault.files.discard_unfinished("one")
     for _ in range(2):
@@ -99,7 +99,7 @@ def test_a_job_replaces_its_own_file_and_leaves_nothing_else(vault: HiveVault, h
 
 def test_a_dump_made_while_the_job_writes_stays(vault: HiveVault) -> None:
     dump = vault.files.folder / "one.metadata"
-    with pytest.raises(OperationFailed, match="is there already"):
+    with pytest.raises(OperationFailed, match="already exists"):
         vault.files.write_file(dump.name, (bytes(dump.write_text("mine")) for _ in range(1)))
     assert dump.read_text() == "mine"
 

@@ -355,7 +355,7 @@ def test_a_failed_drill_is_noted_until_one_succeeds(tmp_path: Path) -> None:
     with pytest.raises(FailedCleanly):
         vault.testing(Action(differ)).perform(step(java="", class_path="", folder=str(server)), context)
     (row,) = records_report(vault.records(), AT, "").tables[0].rows
-    assert (row["counts"], row["error"], server.exists()) == (False, "its last drill failed: it differs", False)
+    assert (row["counts"], row["error"], server.exists()) == (False, "its last restore test failed: it differs", False)
     vault.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
     assert vault.files.existing("one").trusted
 

@@ -118,7 +118,7 @@ def test_a_failed_restore_test_keeps_the_snapshot_before_and_is_reported_until_a
     assert shelf.prune() == {"intact", "damaged"}
     passed = {"kind": "proved", "at": "2100-01-01T00:00:00+00:00", "how": "restored"}
     shelf.vault.mark("intact", passed)
-    assert unresolved_failure(shelf.vault.records()) == "the drill of damaged failed: the restored copy differs"
+    assert unresolved_failure(shelf.vault.records()) == "the restore test of damaged failed: the restored copy differs"
     create(shelf, newer=5)
     shelf.vault.mark("newer", passed)
     assert unresolved_failure(shelf.vault.records()) is None
@@ -162,7 +162,7 @@ def test_nothing_is_deleted_when_the_kept_snapshot_is_damaged_after_the_plan(she
     create(shelf, old=5, new=5)
     targets = shelf.plan().proposal(str(shelf.path)).targets
     (file := shelf.path / "new.metadata").write_bytes(file.read_bytes()[::-1])
-    with pytest.raises(OperationFailed, match="old must not go"):
+    with pytest.raises(OperationFailed, match="old must not be deleted"):
         shelf.run(targets)
     assert shelf.names() == {"old", "new"}
 

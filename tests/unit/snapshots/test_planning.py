@@ -59,7 +59,7 @@ def test_a_prune_leaves_alone_what_others_made_unless_they_are_named() -> None:
     assert (found.going, found.others) == (2, 1)
     assert [t.name for t in found.proposal("s3").targets] == ["older", "old"]
     report = pruning_report(found)
-    assert report.summary == "2 of 3 snapshots go"
-    assert "1 that bdops has not made" in report.facts["left alone"]
+    assert report.summary == "2 of 3 snapshots will be deleted"
+    assert "1 that bdops did not make" in report.facts["left alone"]
     named = plan_prune(Saved(known), "prod", rule, min_good=1, match="*", forget_deleted=False)
     assert (named.going, named.others) == (3, 0)

@@ -83,7 +83,7 @@ def test_it_is_read_from_the_folder_of_the_inventory(name: str, tmp_path: Path) 
     assert (found.proved_at, found.failed, found.max_age_h) == (AT, "bad: no space", 5)
     (folder.folder / "bad.json").unlink()
     folder.write(replace(folder.existing("new"), failed_drill="it differs"))
-    assert standing(folder.folder).failed == "the drill of new failed: it differs"
+    assert standing(folder.folder).failed == "the restore test of new failed: it differs"
     for what, failed in ((("a",), "new: it lacks some"), (("a", "b"), None)):
         new = folder.existing("new")
         folder.write(
@@ -142,5 +142,5 @@ def test_a_failed_restore_test_in_the_default_folder_is_reported(
     (finding,) = failure_verdict(read_snapshots(deployment, timeout_s=20)).findings
     assert (finding.severity, finding.detail) == (
         Severity.WARNING,
-        "the drill of one failed: the restored copy differs",
+        "the restore test of one failed: the restored copy differs",
     )

@@ -98,7 +98,7 @@ def test_one_that_serves_is_waited_for(folder: Path) -> None:
 @pytest.mark.parametrize(
     ("code", "timeout_s", "says"),
     [
-        ("raise SystemExit('the disk is full')", 60.0, "ended; its log says: the disk is full"),
+        ("raise SystemExit('the disk is full')", 60.0, "exited; its log says: the disk is full"),
         (SLEEP, 0.5, "after 0 s"),
     ],
 )
