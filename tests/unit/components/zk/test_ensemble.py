@@ -31,7 +31,9 @@ def test_a_leader_that_serves_no_clients_is_inferred_from_its_followers() -> Non
     assert evaluate(gate_facts(state), [name_of(1), name_of(2)], accepted).verdict is Permission.REFUSE
 
 
-@pytest.mark.parametrize("state", [state_of("leader", "follower", "looking"), state_of("follower", "looking", "looking")])
+@pytest.mark.parametrize(
+    "state", [state_of("leader", "follower", "looking"), state_of("follower", "looking", "looking")]
+)
 def test_a_server_in_an_election_is_not_taken_for_the_leader(state: ZkState) -> None:
     assert ensemble.with_non_serving_leader(state) == state
 
@@ -74,7 +76,12 @@ def test_both_remedies_are_given_if_the_others_could_not_be_queried() -> None:
 
 @pytest.mark.parametrize(
     ("held_bytes", "purge_interval_h", "cause"),
-    [(10, 1, "zk.disk.other_files"), (90, 1, "zk.disk.many_writes"), (90, 0, "zk.data_disk"), (None, 1, "zk.data_disk")],
+    [
+        (10, 1, "zk.disk.other_files"),
+        (90, 1, "zk.disk.many_writes"),
+        (90, 0, "zk.data_disk"),
+        (None, 1, "zk.data_disk"),
+    ],
 )
 def test_a_full_disk_is_explained_by_what_fills_it(held_bytes: int | None, purge_interval_h: int, cause: str) -> None:
     directory = DataDirectory(path="/data", mount="/", used_bytes=95, available_bytes=5, held_bytes=held_bytes)
