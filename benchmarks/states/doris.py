@@ -13,9 +13,9 @@ from bdops.components.doris.state import (
     Database,
     Disk,
     DorisState,
-    Expected,
-    Figures,
+    ExpectedServer,
     Frontend,
+    FrontendMetrics,
     Loads,
     Memory,
     Queries,
@@ -23,7 +23,7 @@ from bdops.components.doris.state import (
     Repair,
     RoutineLoad,
     Server,
-    Spread,
+    TableReplicas,
 )
 from benchmarks.states import NOW, scaled
 
@@ -43,13 +43,15 @@ def generate(scale: float, seed: int, shape: str) -> DorisState:
         cluster="prod",
         taken_at=NOW,
         expected=tuple(
-            Expected(name=name, role="fe" if isinstance(member, Frontend) else "be", host=name.split("/")[2])
+            ExpectedServer(name=name, role="fe" if isinstance(member, Frontend) else "be", host=name.split("/")[2])
             for name, member in members
         ),
         servers=tuple(
             Server(name=name, answers=member.alive, error=member.error, settings={}) for name, member in members
         ),
-        figures=tuple(Figures(name=str(fe.instance), is_master=fe.is_master, connections=100) for fe in frontends),
+        figures=tuple(
+            FrontendMetrics(name=str(fe.instance), is_master=fe.is_master, connections=100) for fe in frontends
+        ),
         queries=tuple(Queries(name=str(fe.instance), running=20) for fe in frontends),
         memory=tuple(Memory(name=str(be.instance), used_bytes=10**10, limit_bytes=10**11) for be in backends),
         frontends=frontends,
@@ -67,7 +69,7 @@ def generate(scale: float, seed: int, shape: str) -> DorisState:
         ),
         moves=(),
         spreads=tuple(
-            Spread(table=f"db{n // 40}.t{n}", replicas=3, backends=tuple(rng.sample(ids, min(len(ids), 10))))
+            TableReplicas(table=f"db{n // 40}.t{n}", replicas=3, backends=tuple(rng.sample(ids, min(len(ids), 10))))
             for n in range(scaled(2000, scale))
         ),
         colocations=(),

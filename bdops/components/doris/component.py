@@ -7,13 +7,13 @@ from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.checks.causation import CAUSATION
 from bdops.components.doris.checks.known_bugs import with_faults
 from bdops.components.doris.collect.collector import read_state
-from bdops.components.doris.collect.endpoints import DOORS
-from bdops.components.doris.facts.status import serving
+from bdops.components.doris.collect.endpoints import ENDPOINTS
+from bdops.components.doris.facts import serving
 from bdops.components.doris.gates.rules import READINGS, RULES, gate_facts
 from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import DorisState
 from bdops.components.doris.views.subjects import named_work
-from bdops.components.doris.views.watch import LISTS, TRACES
+from bdops.components.doris.views.watch import CHANGES, LISTS
 from bdops.plugin.component import Component
 
 COMPONENT = Component(
@@ -28,8 +28,8 @@ COMPONENT = Component(
     gate_rules=RULES,
     gate_readings=READINGS,
     messages=LOG_RULES,
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
+    changes=CHANGES,
     work=named_work,
 )

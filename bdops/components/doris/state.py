@@ -16,7 +16,7 @@ class _Strict:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Expected(_Strict):
+class ExpectedServer(_Strict):
     """An instance of the inventory."""
 
     name: str
@@ -43,7 +43,7 @@ class Server(_Strict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Figures(_Strict):
+class FrontendMetrics(_Strict):
     """The metrics of one FE. Counters begin at 0 with its process.
 
     failed: by step of a checkpoint (`image_write`, ...), how often it failed.
@@ -113,7 +113,7 @@ class Member(_Strict):
     @property
     def name(self) -> str:
         """For people: `node1/fe`, or its address."""
-        return short(self.instance or self.address)
+        return short_name(self.instance or self.address)
 
     @property
     def blames(self) -> tuple[str, ...]:
@@ -175,7 +175,7 @@ class Disk(_Strict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Recycled(_Strict):
+class RecycleBin(_Strict):
     """The dropped tables and partitions that still have their room. `largest` is such as `the table logs`."""
 
     size_bytes: int
@@ -235,7 +235,7 @@ class Colocation(_Strict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Spread(_Strict):
+class TableReplicas(_Strict):
     """How many replicas a table has in its weakest partition, and the ids of the BEs that hold any (None: any may).
 
     most_replicas: those of its strongest partition. leaving: the BEs in a decommission that hold any.
@@ -392,20 +392,20 @@ class DorisState(_Strict):
     cluster: str
     taken_at: datetime
     unread: Mapping[str, str] = field(default_factory=dict)
-    expected: tuple[Expected, ...] | None = None
+    expected: tuple[ExpectedServer, ...] | None = None
     servers: tuple[Server, ...] | None = None
-    figures: tuple[Figures, ...] | None = None
+    figures: tuple[FrontendMetrics, ...] | None = None
     queries: tuple[Queries, ...] | None = None
     memory: tuple[Memory, ...] | None = None
     frontends: tuple[Frontend, ...] | None = None
     backends: tuple[Backend, ...] | None = None
     disks: tuple[Disk, ...] | None = None
-    recycled: Recycled | None = None
+    recycled: RecycleBin | None = None
     databases: tuple[Database, ...] | None = None
     views: tuple[View, ...] | None = None
     repairs: tuple[Repair, ...] | None = None
     moves: tuple[Repair, ...] | None = None
-    spreads: tuple[Spread, ...] | None = None
+    spreads: tuple[TableReplicas, ...] | None = None
     colocations: tuple[Colocation, ...] | None = None
     repositories: tuple[Repository, ...] | None = None
     commits: tuple[Commit, ...] | None = None
@@ -425,6 +425,6 @@ class DorisState(_Strict):
         return ("commits", "loads") if self.shares_storage else ()
 
 
-def short(name: str) -> str:
+def short_name(name: str) -> str:
     """`node1/fe` of `prod/doris/node1/fe`; an address as it is."""
     return name.split("/", 2)[-1]

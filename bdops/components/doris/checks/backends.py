@@ -7,6 +7,7 @@ from math import inf
 
 from bdops.checks.engine import NOT_REPORTED, with_step
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.balance import (
     BALANCE_OFF,
     BALANCE_SWITCHES,
@@ -16,8 +17,7 @@ from bdops.components.doris.checks.balance import (
 from bdops.components.doris.checks.common import COMPACTS_LESS, busy_compacting, in_lines, in_one_line, with_looks
 from bdops.components.doris.checks.frontends import without_master
 from bdops.components.doris.checks.resources import short_of_memory
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import Backend, DorisState, short
+from bdops.components.doris.state import Backend, DorisState, short_name
 from bdops.core.units import format_duration, format_list, plural
 
 STAYS_EMPTY = (
@@ -101,7 +101,7 @@ FEW_LEFT_OVER = 10_000
 def _compaction(state: DorisState, limits: Limits) -> Verdict | None:
     if state.backends == ():
         return None
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     if master is None:
         return without_master(state)
     # The master keeps the last score of a BE that is gone.
@@ -110,7 +110,9 @@ def _compaction(state: DorisState, limits: Limits) -> Verdict | None:
     if not scores:
         return Verdict(f"not known: {NOT_REPORTED}", severity=Severity.UNKNOWN)
     findings = tuple(
-        Finding(short(name), severity, f"a tablet has a compaction score of {score}", (name,) if "/" in name else ())
+        Finding(
+            short_name(name), severity, f"a tablet has a compaction score of {score}", (name,) if "/" in name else ()
+        )
         for name, score in sorted(scores.items())
         if (severity := limits["score"].severity(score)) is not Severity.OK
     )
@@ -120,7 +122,9 @@ def _compaction(state: DorisState, limits: Limits) -> Verdict | None:
         hint = f"{ALL_BUT_ONE}.\n{hint}"
     if findings and (cancelled := _cancelled_changes(state, _named(state, findings))):
         hint = f"{hint}\nA change of {cancelled} was cancelled. {LEFT_BY_A_CHANGE}"
-    if tight := [short(name) for name in short_of_memory(state) if any(name in found.blames for found in findings)]:
+    if tight := [
+        short_name(name) for name in short_of_memory(state) if any(name in found.blames for found in findings)
+    ]:
         hint = (
             f"{format_list(tight, 3)} is also short of memory, which a backlog makes worse. {PAUSED_BY_MEMORY}\n{hint}"
         )
@@ -138,8 +142,8 @@ def _cancelled_changes(state: DorisState, behind: list[Backend]) -> str:
         return ""
     changes = (job for job in state.jobs or () if job.kind in ("schema change", "rollup") and job.state == "CANCELLED")
     # A start since then has cleared the false score.
-    starts = [status.age_s(state, be.started_at) if be.started_at else inf for be in behind]
-    since = (job for job in changes if not job.ended_at or status.age_s(state, job.ended_at) < max(starts, default=inf))
+    starts = [facts.age_s(state, be.started_at) if be.started_at else inf for be in behind]
+    since = (job for job in changes if not job.ended_at or facts.age_s(state, job.ended_at) < max(starts, default=inf))
     return format_list(sorted({f"{job.database}.{job.name}" for job in since}), 3)
 
 
@@ -152,7 +156,7 @@ def _for_compaction(state: DorisState, findings: tuple[Finding, ...], backends: 
     if built:
         names = format_list((f"{job.database}.{job.name}" for job in built), 1)
         return f"{names} is being rebuilt, and its new tablets may not be compacted until that ends. Pause its loads"
-    usual = ONE_BEHIND if len(findings) == 1 and backends >= status.SAFE_REPLICAS else ALL_BEHIND
+    usual = ONE_BEHIND if len(findings) == 1 and backends >= facts.SAFE_REPLICAS else ALL_BEHIND
     if full := [be.name for be in _named(state, findings) if (be.fullest_percent or 0) >= NO_COMPACTION]:
         return (
             f"a disk of {format_list(full, 3)} is nearly full, and compaction needs room: mend DORIS_DISK "
@@ -161,7 +165,7 @@ def _for_compaction(state: DorisState, findings: tuple[Finding, ...], backends: 
     counts = [loads.done for loads in state.loads or ()]
     if not counts or None in counts:
         return usual
-    done, window = sum(filter(None, counts)), format_duration(status.LOADS_WINDOW.total_seconds())
+    done, window = sum(filter(None, counts)), format_duration(facts.LOADS_WINDOW.total_seconds())
     if done < FEW_LOADS and not any(loads.failed for loads in state.loads or ()):
         return f"only {plural(done, 'load')} ended in the last {window}. {NOT_THE_PACE}\n{usual}"
     busiest = max(state.loads or (), key=lambda loads: loads.done or 0)
@@ -191,9 +195,9 @@ def _counts(state: DorisState, limits: Limits) -> Verdict | None:
 
 
 def _of_note(state: DorisState, most: int) -> Iterator[str]:
-    if most >= status.MANY_TABLETS:
+    if most >= facts.MANY_TABLETS:
         yield f"a BE has {most:,} tablets, which makes its reports and starts slow, and fills the FEs' heaps"
-    takers = status.takers(state)
+    takers = facts.replica_targets(state)
     in_use = {be.group for be in state.backends or () if be.tablets}  # also by a BE that leaves or is down
     for group in sorted({be.group for be in takers} - in_use) if most else ():
         names = format_list((be.name for be in takers if be.group == group), 3)
@@ -207,20 +211,20 @@ def _left_over(state: DorisState, backends: list[Backend]) -> Iterator[tuple[Fin
         return
     held = sum(be.tablets for be in backends)
     told = sum(quota.used for quota in state.quotas or () if quota.kind == "replica")
-    needed = max(told, status.SAFE_REPLICAS * sum(db.tablets for db in state.databases))
+    needed = max(told, facts.SAFE_REPLICAS * sum(db.tablets for db in state.databases))
     if held > 2 * needed + FEW_LEFT_OVER:
         detail = f"they have {held:,} replicas, and the tables about {needed:,}"
         yield Finding("the BEs", Severity.WARNING, detail), LEFT_OVER
 
 
 def _left_empty(state: DorisState) -> Iterator[tuple[Finding, str]]:
-    takers = [be for be in status.takers(state) if be.fullest_percent is not None and not be.shares_storage]
+    takers = [be for be in facts.replica_targets(state) if be.fullest_percent is not None and not be.shares_storage]
     for be in takers:
         others = [taker.tablets for taker in takers if taker.group == be.group and taker is not be]
         usual = sum(others) // max(1, len(others))
-        if usual >= FEW_TABLETS and be.tablets < usual * EMPTY and status.age_s(state, be.started_at) >= FILLED_S:
+        if usual >= FEW_TABLETS and be.tablets < usual * EMPTY and facts.age_s(state, be.started_at) >= FILLED_S:
             detail = f"it has {be.tablets:,} tablets, and the others of its group {usual:,} each"
-            if off := [key for key in BALANCE_SWITCHES if status.is_on(state, key)]:
+            if off := [key for key in BALANCE_SWITCHES if facts.is_on(state, key)]:
                 yield Finding(be.name, Severity.WARNING, f"{detail}; {off[0]} is on"), BALANCE_OFF
             else:
                 yield Finding(be.name, Severity.WARNING, detail, be.blames), STAYS_EMPTY

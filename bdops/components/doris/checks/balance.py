@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from bdops.checks.engine import with_step
-from bdops.components.doris.facts import status
+from bdops.components.doris import facts
 from bdops.components.doris.state import Backend, DorisState
 from bdops.core.units import format_size, plural
 
@@ -27,7 +27,7 @@ FASTER = (
     "master"
 )
 BY_PARTITION = (
-    f"`{status.BALANCER}` is Partition on the master: the balance counts replicas, and does not look at how full "
+    f"`{facts.BALANCER}` is Partition on the master: the balance counts replicas, and does not look at how full "
     "disks are. `BeLoad` does, but takes a change of fe.conf and a restart of the FEs"
 )
 NO_TARGET = "unable to find low backend"
@@ -45,7 +45,7 @@ MANY_MOVES, MOSTLY = 100, 0.9
 
 def of_balance(state: DorisState) -> Iterator[str]:
     """Groups are not compared: each has its own tables."""
-    takers = [be for be in status.takers(state) if not be.shares_storage]
+    takers = [be for be in facts.replica_targets(state) if not be.shares_storage]
     for group in sorted({be.group for be in takers}):
         members = [be for be in takers if be.group == group]
         if said := _uneven(members):
@@ -83,11 +83,11 @@ def _by_trash(group: list[Backend]) -> str:
 
 
 def ignores_disks(state: DorisState) -> bool:
-    return status.master_settings(state).get(status.BALANCER, "").lower() == "partition"
+    return facts.master_settings(state).get(facts.BALANCER, "").lower() == "partition"
 
 
 def _to_even_out(state: DorisState) -> str:
-    if any(status.is_on(state, key) for key in BALANCE_SWITCHES):
+    if any(facts.is_on(state, key) for key in BALANCE_SWITCHES):
         return BALANCE_OFF
     if moved := len({move.tablet for move in state.moves or () if move.state == "FINISHED"}):
         ended = f"the balance has just ended {plural(moved, 'move')} (`SHOW PROC '/cluster_balance'`)"

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from bdops.checks.engine import WORTH_A_LOOK
+from bdops.components.doris import facts
 from bdops.components.doris.client.quoting import identifier
-from bdops.components.doris.facts import status
 from bdops.components.doris.log_lines import LOG_RULES
-from bdops.components.doris.state import DorisState, OpenLoad, short
+from bdops.components.doris.state import DorisState, OpenLoad, short_name
 from bdops.core.units import format_duration, format_list
 from bdops.logs.matcher import interpret_unknown_error, match_error
 
@@ -77,16 +77,18 @@ def first_looks(looks: Sequence[str]) -> list[str]:
 
 def before_a_start(state: DorisState) -> str | None:
     """What must be done before a BE that is down is started."""
-    if not status.dead_holders(state) or not status.is_on(state, status.EMPTY_TABLETS):
+    if not facts.dead_backends(state) or not facts.is_on(state, facts.EMPTY_TABLETS):
         return None
-    return f"{status.NO_EMPTY_TABLETS}. Then read be.out of the BEs that are down, and start them"
+    return f"{facts.NO_EMPTY_TABLETS}. Then read be.out of the BEs that are down, and start them"
 
 
 def busy_compacting(state: DorisState, backends: Iterable[str]) -> str:
     """Those of these BEs that have much to merge, in words. The master keeps the last score of one that is down."""
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     scores = master.compaction if master else {}
-    return format_list((f"{short(be)} (score {scores[be]})" for be in backends if scores.get(be, 0) >= BUSY_SCORE), 3)
+    return format_list(
+        (f"{short_name(be)} (score {scores[be]})" for be in backends if scores.get(be, 0) >= BUSY_SCORE), 3
+    )
 
 
 def wait_for_each_other(state: DorisState, database: str) -> str | None:
@@ -95,7 +97,7 @@ def wait_for_each_other(state: DorisState, database: str) -> str | None:
     The state does not tell the load's table. See https://github.com/apache/doris/pull/26428.
     """
     commit = next((commit for commit in state.commits or () if commit.database == database), None)
-    if not commit or status.age_s(state, commit.committed_at) < LONG_OPEN_S:
+    if not commit or facts.age_s(state, commit.committed_at) < LONG_OPEN_S:
         return None
     for job in state.jobs or ():
         is_later = job.began_at is None or job.began_at >= commit.committed_at
@@ -113,13 +115,13 @@ def wait_for_each_other(state: DorisState, database: str) -> str | None:
 def load_in_the_way(state: DorisState, database: str | None = None) -> str | None:
     """Changes of tables and moves of replicas wait for the loads that began before them. None: of any database."""
     for commit in state.commits or ():
-        if database in (None, commit.database) and status.age_s(state, commit.committed_at) >= LONG_OPEN_S:
+        if database in (None, commit.database) and facts.age_s(state, commit.committed_at) >= LONG_OPEN_S:
             return (
                 f"transaction {commit.transaction} of {commit.database} does not become visible: see DORIS_LOADS_STUCK"
             )
     for loads in state.loads or ():
         one = loads.oldest_open
-        if one and database in (None, loads.database) and (age_s := status.age_s(state, one.began_at)) >= LONG_OPEN_S:
+        if one and database in (None, loads.database) and (age_s := facts.age_s(state, one.began_at)) >= LONG_OPEN_S:
             return (
                 f"transaction {one.transaction} of {loads.database} is {one.status} for {format_duration(age_s)}.\n"
                 f"Ask the owner of the load {one.label} to end it. If it is aborted, its rows must be loaded again"
@@ -130,7 +132,7 @@ def load_in_the_way(state: DorisState, database: str | None = None) -> str | Non
 
 def _if_orphaned(state: DorisState, load: OpenLoad) -> str:
     """A BE forgets the loads that it leads when it restarts. A precommitted one still waits for its client."""
-    leading = (be for be in state.backends or () if status.loads_led(state, be))
+    leading = (be for be in state.backends or () if facts.coordinated_loads(state, be))
     names = [be.name for be in leading if be.started_at and be.started_at > load.began_at]
     if not names or load.status != "PREPARE":
         return ""

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from bdops.checks.engine import with_step
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.balance import (
     BALANCE_OFF,
     BALANCE_SWITCHES,
@@ -14,8 +15,7 @@ from bdops.components.doris.checks.balance import (
 )
 from bdops.components.doris.checks.common import in_lines, in_one_line, with_looks
 from bdops.components.doris.checks.notices import of_data
-from bdops.components.doris.client.quoting import backend
-from bdops.components.doris.facts import colocation, status
+from bdops.components.doris.client.quoting import backend_literal
 from bdops.components.doris.state import Backend, Disk, DorisState
 from bdops.core.units import format_list, format_size, plural
 
@@ -89,7 +89,7 @@ WITHIN = (
     f"Are the emptier disks of another medium? {_ITS_MEDIUM}"
 )
 WITHIN_OFF = (
-    f"other disks have room, on that BE too, but `{status.DISK_BALANCE_OFF}` is true on the master. Set it to false: "
+    f"other disks have room, on that BE too, but `{facts.DISK_BALANCE_OFF}` is true on the master. Set it to false: "
     f"tablets then move between the disks of one storage medium.\n{PAUSE_LOADS}"
 )
 TOO_FULL_TO_START = (
@@ -128,14 +128,17 @@ def _disk(state: DorisState, limits: Limits) -> Verdict | None:
         return None
     findings = tuple(found for be in backends for found in _disk_findings(state, be, limits["used"]))
     shares = [
-        d.used_percent for be in backends for d in status.disks_of(state, be) if d.online and d.used_percent is not None
+        d.used_percent
+        for be in backends
+        for d in facts.backend_disks(state, be)
+        if d.online and d.used_percent is not None
     ]
     hint = FIND_DISKS if findings and all(found.detail == NO_DISKS for found in findings) else None
     hint = hint or in_lines(_for_disks(state, backends, limits["used"]))
     if not shares:
         return Verdict("no BE has told its disks", findings, severity=None if findings else Severity.UNKNOWN, hint=hint)
     summary = f"the fullest disk is {max(shares):.0f} % full"
-    if offline := sum(not disk.online for be in backends for disk in status.disks_of(state, be)):
+    if offline := sum(not disk.online for be in backends for disk in facts.backend_disks(state, be)):
         summary = f"{plural(offline, 'disk')} offline; {summary}"
     if state.disks is None:
         summary += f"; whether a disk is offline is not known: {state.unread.get('disks', 'not read')}"
@@ -146,7 +149,7 @@ def _disk(state: DorisState, limits: Limits) -> Verdict | None:
 
 def _filling(state: DorisState, backends: list[Backend]) -> Iterator[str]:
     """The fullest disk, where it would get other advice than the usual once it is an alarm."""
-    disks = [(be, disk) for be in backends for disk in status.disks_of(state, be)]
+    disks = [(be, disk) for be in backends for disk in facts.backend_disks(state, be)]
     be, disk = max(disks, key=lambda pair: pair[1].used_percent or 0)
     if step := next(_for_disks(state, [be], Threshold("used", "%", FILLING, None)), None):
         yield with_step(f"{be.name}:{disk.path} is {disk.used_percent:.0f} % full", in_one_line(step))
@@ -159,7 +162,7 @@ def _for_disks(state: DorisState, backends: list[Backend], limit: Threshold) -> 
         for advice in _for_disks_of(state, be, limit):
             advised.setdefault(advice, []).append(be)
     for advice, those in advised.items():
-        addresses = ", ".join(backend(be.address) for be in those)
+        addresses = ", ".join(backend_literal(be.address) for be in those)
         if advice == TRASH:
             size = format_size(sum(be.trash_bytes or 0 for be in those))
             text = KEEP_TRASH if _may_have_lost_tablets(state) else TRASH
@@ -171,8 +174,8 @@ def _for_disks(state: DorisState, backends: list[Backend], limit: Threshold) -> 
 
 
 def _may_have_lost_tablets(state: DorisState) -> bool:
-    is_counted = state.databases is None or any(db.counts.get(status.LOST) for db in state.databases)
-    return is_counted or colocation.may_be_lost(state)
+    is_counted = state.databases is None or any(db.counts.get(facts.LOST) for db in state.databases)
+    return is_counted or facts.may_hide_lost_colocated_tablets(state)
 
 
 def _in_the_bin(state: DorisState) -> Iterator[str]:
@@ -184,13 +187,13 @@ def _in_the_bin(state: DorisState) -> Iterator[str]:
 
 def _for_disks_of(state: DorisState, be: Backend, limit: Threshold) -> Iterator[str]:
     """Nothing where tablets fill the disks evenly: the usual advice is for that."""
-    disks = status.disks_of(state, be)
+    disks = facts.backend_disks(state, be)
     if not all(disk.online for disk in disks):
         yield OFFLINE
     full = [disk for disk in disks if disk.online and limit.severity(disk.used_percent or 0) is not Severity.OK]
     if not full:
         return
-    if not be.alive and status.is_brimful(state, be):
+    if not be.alive and facts.has_full_disk(state, be):
         yield TOO_FULL_TO_START
         return
     yield from _in_the_bin(state)
@@ -198,7 +201,11 @@ def _for_disks_of(state: DorisState, be: Backend, limit: Threshold) -> Iterator[
         yield TRASH
     elif any(_holds_other_things(disk) for disk in full):
         yield NO_TABLETS
-    elif any(_is_much_emptier(d, full[0]) for taker in status.takers(state) for d in status.disks_of(state, taker)):
+    elif any(
+        _is_much_emptier(d, full[0])
+        for taker in facts.replica_targets(state)
+        for d in facts.backend_disks(state, taker)
+    ):
         if any(_holds_other_things(disk, MUCH_ELSE) for disk in full):
             yield from (NO_TABLETS, _to_even_out(state, be, full[0]))
         else:
@@ -208,13 +215,13 @@ def _for_disks_of(state: DorisState, be: Backend, limit: Threshold) -> Iterator[
 
 
 def _to_even_out(state: DorisState, be: Backend, full: Disk) -> str:
-    if not any(_has_room_for(full, status.disks_of(state, taker)) for taker in status.takers(state)):
+    if not any(_has_room_for(full, facts.backend_disks(state, taker)) for taker in facts.replica_targets(state)):
         return OTHER_MEDIUM.format(medium=_medium(full))
-    if any(status.is_on(state, key) for key in BALANCE_SWITCHES):
+    if any(facts.is_on(state, key) for key in BALANCE_SWITCHES):
         return BALANCE_OFF
-    if _has_room_for(full, status.disks_of(state, be)):
-        is_old = (status.release(be) or BALANCES_DISKS) < BALANCES_DISKS
-        return WITHIN_BY_HAND if is_old else WITHIN_OFF if status.is_on(state, status.DISK_BALANCE_OFF) else WITHIN
+    if _has_room_for(full, facts.backend_disks(state, be)):
+        is_old = (facts.release(be) or BALANCES_DISKS) < BALANCES_DISKS
+        return WITHIN_BY_HAND if is_old else WITHIN_OFF if facts.is_on(state, facts.DISK_BALANCE_OFF) else WITHIN
     return BY_PARTITION if ignores_disks(state) else UNEVEN
 
 
@@ -236,7 +243,7 @@ def _is_much_emptier(disk: Disk, full: Disk) -> bool:
 
 
 def _disk_findings(state: DorisState, be: Backend, limit: Threshold) -> Iterator[Finding]:
-    for disk in status.disks_of(state, be):
+    for disk in facts.backend_disks(state, be):
         name = f"{be.name}:{disk.path}" if disk.path else be.name
         if not disk.online:
             yield Finding(name, Severity.CRITICAL, "the disk is offline: its replicas cannot be used", be.blames)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import in_lines, in_one_line, load_in_the_way, with_looks
 from bdops.components.doris.checks.known_bugs import if_no_cause
 from bdops.components.doris.checks.scheduler import (
@@ -23,7 +24,6 @@ from bdops.components.doris.checks.scheduler import (
     queued,
     with_hosts,
 )
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import Backend, Database, DorisState, Repair
 from bdops.core.units import format_duration, format_list, format_size, plural
 
@@ -50,7 +50,7 @@ NOT_COLOCATED = (
     "no table is colocated, so Doris should move them: `ADMIN REPAIR TABLE name` puts them first. Do not end it with "
     "`DROPP BACKEND`: these may be the only replicas"
 )
-NOT_DROPPED = f"an empty BE is still listed: {{why}}. Before you drop it by hand: {status.UNSENT_ROWS}"
+NOT_DROPPED = f"an empty BE is still listed: {{why}}. Before you drop it by hand: {facts.UNSENT_ROWS}"
 IDLE = (
     "ask again in ten minutes. If none has left, `SHOW PROC '/cluster_balance/pending_tablets'` shows what waits, and "
     "`SHOW PROC '/colocation_group'` a group that finds no other BE"
@@ -116,10 +116,12 @@ def _drain(state: DorisState, limits: Limits) -> Verdict:
 
 
 def _why_listed(state: DorisState) -> str:
-    drops = status.master_settings(state).get(status.DROPS_EMPTY)
+    drops = facts.master_settings(state).get(facts.DROP_AFTER_DECOMMISSION)
     if drops is None:
-        return f"`{status.DROPS_EMPTY}` may be off, or a load still open"
-    return f"`{status.DROPS_EMPTY}` is false" if drops == "false" else "Doris waits until its loads have ended"
+        return f"`{facts.DROP_AFTER_DECOMMISSION}` may be off, or a load still open"
+    return (
+        f"`{facts.DROP_AFTER_DECOMMISSION}` is false" if drops == "false" else "Doris waits until its loads have ended"
+    )
 
 
 def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[str | None]:
@@ -132,7 +134,7 @@ def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[st
 
 def _causes(state: DorisState, be: Backend) -> list[Cause]:
     """None while it gets on. The scheduler does not say for which BE it works: any move that gets on counts for all."""
-    takers = [taker for taker in status.takers(state) if taker.group == be.group]
+    takers = [taker for taker in facts.replica_targets(state) if taker.group == be.group]
     if sure := list(_cannot_end(state, be, takers)):
         return sure
     if state.repairs == () and _none_must_move(state):
@@ -153,39 +155,39 @@ def _by_the_scheduler(state: DorisState, be: Backend, takers: list[Backend]) -> 
         return [Cause(seen, step), *(one for one in _in_the_way(state, be, takers) if one.step != step)]
     if _none_must_move(state):
         return list(_passed_over(state, be))
-    recent = format_duration(status.RECENT.total_seconds())
+    recent = format_duration(facts.RECENT.total_seconds())
     idle = Cause(f"none was moved in the last {recent}; in its first minutes that is normal", IDLE)
     return list(_in_the_way(state, be, takers)) or [idle]
 
 
 def _cannot_end(state: DorisState, be: Backend, takers: list[Backend]) -> Iterator[Cause]:
     """These hold however many other tablets still move."""
-    if status.is_on(state, SCHEDULER_OFF):
+    if facts.is_on(state, SCHEDULER_OFF):
         yield Cause(f"{SCHEDULER_OFF} is on", SWITCH_ON, is_sure=True)
     if not takers:
         yield Cause(f"no other BE of the group {be.group} is alive and stays", MORE_HOSTS, is_sure=True)
-    elif not any(status.takes_repairs(state, taker) for taker in takers):
+    elif not any(facts.accepts_repairs(state, taker) for taker in takers):
         yield from _little_room(state, takers, MAKE_ROOM)
 
 
 def _little_room(state: DorisState, takers: list[Backend], step: str) -> Iterator[Cause]:
-    if not any(status.has_room(state, taker) for taker in takers):
+    if not any(facts.has_free_space(state, taker) for taker in takers):
         names = format_list(
-            (f"{taker.name}:{d.path}" for taker in takers for d in status.disks_of(state, taker) if d.online), 3
+            (f"{taker.name}:{d.path}" for taker in takers for d in facts.backend_disks(state, taker) if d.online), 3
         )
-        seen = f"all disks that could take them are over {status.watermark(state):.0f} % full ({names})"
+        seen = f"all disks that could take them are over {facts.watermark(state):.0f} % full ({names})"
         if any(
-            (d.used_percent or 0) <= status.watermark(state) and d.online
+            (d.used_percent or 0) <= facts.watermark(state) and d.online
             for taker in takers
-            for d in status.disks_of(state, taker)
+            for d in facts.backend_disks(state, taker)
         ):
-            seen = f"{seen}, or have less than {format_size(status.LEAST_FREE)} free"
+            seen = f"{seen}, or have less than {format_size(facts.MIN_FREE_BYTES)} free"
         yield Cause(seen, step, is_sure=True)
 
 
 def _too_few_hosts(state: DorisState, be: Backend) -> Iterator[Cause]:
     """A table's replicas may be in several groups, so all hosts count."""
-    hosts = status.hosts_of(
+    hosts = facts.count_hosts(
         [backend for backend in state.backends or () if not backend.draining and not backend.only_computes]
     )
     needs = {
@@ -205,8 +207,8 @@ def _for_its_words(state: DorisState, repair: Repair, takers: list[Backend]) -> 
     """With the cause of what the scheduler says, where the state has it."""
     if re.search("txn|watermark", repair.error or "") and (load := load_in_the_way(state)):
         return load
-    if "dest path" in (repair.error or "") and len(takers) < status.SAFE_REPLICAS:
-        dead = [be.name for be in status.dead_holders(state) if not be.draining]
+    if "dest path" in (repair.error or "") and len(takers) < facts.SAFE_REPLICAS:
+        dead = [be.name for be in facts.dead_backends(state) if not be.draining]
         first = (
             f"start {format_list(dead, 3)}: too few BEs are left"
             if dead
@@ -220,18 +222,18 @@ def _in_the_way(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
     """What is known to hold up moves, though not known to hold up these."""
     if not be.alive:
         yield Cause("it is down", "start it: a replica that only it has cannot be copied while it is down")
-    if lost := sum(db.counts.get(status.LOST, 0) for db in state.databases or ()):
+    if lost := sum(db.counts.get(facts.LOST, 0) for db in state.databases or ()):
         step = "such a tablet cannot be copied: see DORIS_TABLETS_UNHEALTHY, and keep this BE's data"
         yield Cause(f"{plural(lost, 'tablet')} without any good replica", step)
     if load := load_in_the_way(state):
         yield Cause("a replica is dropped only once earlier loads have ended", load)
     yield from _held_by_jobs(state)
-    full = [taker for taker in takers if not status.takes_repairs(state, taker)]
-    if full and status.hosts_of([taker for taker in takers if taker not in full]) < status.SAFE_REPLICAS:
+    full = [taker for taker in takers if not facts.accepts_repairs(state, taker)]
+    if full and facts.count_hosts([taker for taker in takers if taker not in full]) < facts.SAFE_REPLICAS:
         yield Cause(
             f"no room on {format_list((one.name for one in full), 3)}, and the others may have a replica", MAKE_ROOM
         )
-    if silent := [one.name for one, _ in status.unreported(state)]:
+    if silent := [one.name for one, _ in facts.overdue_reports(state)]:
         yield Cause(
             f"no reports come from {format_list(silent, 3)}", "the master needs them for a move: see DORIS_BE_DOWN"
         )
@@ -250,9 +252,9 @@ def _held_by_jobs(state: DorisState) -> Iterator[Cause]:
 
 
 def _held_by_groups(state: DorisState) -> Iterator[Cause]:
-    if status.is_on(state, COLOCATE_OFF) and state.colocations != ():
+    if facts.is_on(state, COLOCATE_OFF) and state.colocations != ():
         yield Cause(f"{COLOCATE_OFF} is on, so those of colocated tables stay", COLOCATE_ON)
-    elif group := next((colocation for colocation in state.colocations or () if not colocation.is_stable), None):
+    elif group := next((colocation for colocation in state.colocations or () if not facts.is_stable), None):
         seen = f"the colocation group {group.name} is not stable" + (f": {group.error}" if group.error else "")
         yield Cause(seen, f"`SHOW PROC '/colocation_group/{group.id}'` shows whether a bucket still has this BE")
 
@@ -278,8 +280,8 @@ def _none_must_move(state: DorisState) -> bool:
 
 
 def _must_move(database: Database) -> bool:
-    lost = status.LOST in database.counts
-    return lost or bool(status.lacking(database)) or bool(status.MOVING & database.counts.keys())
+    lost = facts.LOST in database.counts
+    return lost or bool(facts.under_replicated(database)) or bool(facts.MOVING & database.counts.keys())
 
 
 CHECKS = (

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping
 
 from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import in_lines, with_looks
 from bdops.components.doris.checks.notices import of_connections
-from bdops.components.doris.facts import status
-from bdops.components.doris.facts.status import IMAGE_PERCENT
-from bdops.components.doris.state import DorisState, Figures, Frontend, short
+from bdops.components.doris.facts import IMAGE_PERCENT
+from bdops.components.doris.state import DorisState, Frontend, FrontendMetrics, short_name
 from bdops.core.units import format_list, format_size, plural
 
 USUAL_CONNECTIONS = 1024
@@ -47,7 +47,7 @@ NOT_BEGUN = (
 
 def without_master(state: DorisState) -> Verdict:
     """Of a check that needs the master's metrics, where there are none."""
-    master = status.master_of(state)
+    master = facts.find_master(state)
     if master and master.instance:
         why = state.unread.get(f"figures/{master.instance}", "it is not the master by its own metrics")
         summary = f"not known: the metrics of the master {master.name}: {why}"
@@ -59,9 +59,9 @@ def without_master(state: DorisState) -> Verdict:
 
 
 def _lag(state: DorisState, limits: Limits) -> Verdict | None:
-    if status.master_of(state) is None:
+    if facts.find_master(state) is None:
         return Verdict(f"not known: {DorisState.NO_LEADER}", severity=Severity.UNKNOWN)
-    lags = {fe: status.behind(state, fe) for fe in state.frontends or () if fe.alive and not fe.is_master}
+    lags = {fe: facts.journal_lag(state, fe) for fe in state.frontends or () if fe.alive and not fe.is_master}
     if not lags:
         return None
     findings = []
@@ -78,8 +78,8 @@ def _lag(state: DorisState, limits: Limits) -> Verdict | None:
 
 
 def _why_behind(state: DorisState, fe: Frontend) -> str | None:
-    master = status.master_of(state)
-    if master and () < status.release(fe) < status.release(master):
+    master = facts.find_master(state)
+    if master and () < facts.release(fe) < facts.release(master):
         return f"{fe.name} is of an older release than the master, and may not know its entries: upgrade it"
     return None
 
@@ -90,12 +90,12 @@ def _heap(state: DorisState, limits: Limits) -> Verdict | None:
         return None
     shares = {name: 100 * used / most for name, (used, most) in heaps.items()}
     findings = tuple(
-        Finding(short(name), severity, f"{share:.0f} % of {format_size(heaps[name][1])} hold old objects", (name,))
+        Finding(short_name(name), severity, f"{share:.0f} % of {format_size(heaps[name][1])} hold old objects", (name,))
         for name, share in shares.items()
         if (severity := limits["old"].severity(share)) is not Severity.OK
     )
     most = round(max(shares.values()))
-    high = [short(name) for name, share in shares.items() if share >= HIGH_PERCENT and not findings]
+    high = [short_name(name) for name, share in shares.items() if share >= HIGH_PERCENT and not findings]
     look = (
         f"old objects fill over {HIGH_PERCENT} % of the heap of {format_list(high, 3)}. Does fe.gc.log show that after "
         f"collections too? Over {IMAGE_PERCENT} % the master writes no image"
@@ -103,10 +103,10 @@ def _heap(state: DorisState, limits: Limits) -> Verdict | None:
     looks = [look] if high else []
     if not findings:
         looks += _apart(heaps)
-    master = status.too_full_for_images(state)
+    master = facts.master_skipping_images(state)
     if master and not master.images_written and not findings and not high:
         looks.append(
-            f"the master {short(master.name)} has written no image since its start, and old objects fill over "
+            f"the master {short_name(master.name)} has written no image since its start, and old objects fill over "
             f"{IMAGE_PERCENT} % of its heap. While that lasts it writes no image, and the start of an FE takes ever "
             "longer. Look for `checkpoint` in its fe.log. Raise `-Xmx`, or see what `jmap -histo PID` shows"
         )
@@ -120,19 +120,20 @@ def _apart(heaps: Mapping[str, tuple[int, int]]) -> Iterator[str]:
     used, room = heaps[fullest]
     if others and 100 * used >= APART_PERCENT * room and used >= APART_TIMES * (usual := heaps[others[0]][0]):
         yield (
-            f"{short(fullest)} holds {format_size(used)} of old objects, and no other FE over {format_size(usual)}. "
+            f"{short_name(fullest)} holds {format_size(used)} of old objects, and no other FE over "
+            f"{format_size(usual)}. "
             "Does its fe.gc.log show that after collections too? Then it may leak, or its clients send huge "
             "statements: `jmap -histo PID` shows what it holds"
         )
 
 
 def _image(state: DorisState, limits: Limits) -> Verdict:
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     if master is None:
         return without_master(state)
     if not master.failed:
         return Verdict(f"not known: {NOT_REPORTED}", severity=Severity.UNKNOWN)
-    name, findings = short(master.name), []
+    name, findings = short_name(master.name), []
     for step, count in master.failed.items():
         if (severity := limits["failures"].severity(count)) is not Severity.OK:
             never = step == "image_write" and master.images_written == 0
@@ -151,11 +152,11 @@ def _image(state: DorisState, limits: Limits) -> Verdict:
     return Verdict(summary, tuple(findings), tuple(metrics), hint=_for_images(state, master))
 
 
-def _old_share(figures: Figures) -> float:
+def _old_share(figures: FrontendMetrics) -> float:
     return 100 * figures.old_heap / figures.old_heap_max if figures.old_heap and figures.old_heap_max else 0
 
 
-def _for_images(state: DorisState, master: Figures) -> str | None:
+def _for_images(state: DorisState, master: FrontendMetrics) -> str | None:
     if master.failed.get("image_write"):
         share = _old_share(master)
         heap = f"old objects fill {share:.0f} % of the master's heap, which makes that the likely cause"
@@ -172,7 +173,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
     frontends = {one.name for one in state.expected or () if one.role == "fe"}
     findings, shares = [], []
     for server in (s for s in state.servers or () if s.name in frontends and s.answers is not False):
-        count = figures.get(server.name, Figures(name=server.name)).connections
+        count = figures.get(server.name, FrontendMetrics(name=server.name)).connections
         allowed = (server.settings or {}).get("qe_max_connection")
         if server.is_full:
             severity, detail = Severity.CRITICAL, f"it refuses bdops: {server.error}"
@@ -184,7 +185,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
             if not allowed and severity is not Severity.OK:
                 severity, detail = Severity.UNKNOWN, f"{count} connections, and its limit was not read"
         if severity is not Severity.OK:
-            findings.append(Finding(short(server.name), severity, detail, (server.name,)))
+            findings.append(Finding(short_name(server.name), severity, detail, (server.name,)))
     full = {name for found in findings if found.severity is not Severity.UNKNOWN for name in found.blames}
     used = {name: figures[name].connections or 0 for name in full & figures.keys()}
     at_work = any(2 * query.running > used[query.name] > 0 for query in state.queries or () if query.name in used)
@@ -192,7 +193,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
         summary = "no FE tells its connections"
         return Verdict(summary, tuple(findings), severity=None if findings else Severity.UNKNOWN)
     summary = f"the busiest FE has {max(shares):.0f} % of its connections in use"
-    if status.unknown_settings(state):
+    if facts.unknown_settings(state):
         summary += f" (a limit that was not read is taken as {USUAL_CONNECTIONS})"
     summary = with_looks(summary, () if findings else of_connections(state))
     metrics = (limit.metric(round(max(shares), 1)),)
@@ -200,12 +201,12 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
 
 
 CHECKS = (
-    Check("DORIS_FE_LAG", _lag, needs=("frontends",), thresholds=(Threshold("behind", "", status.MAX_BEHIND, 50_000),)),
+    Check("DORIS_FE_LAG", _lag, needs=("frontends",), thresholds=(Threshold("behind", "", facts.MAX_BEHIND, 50_000),)),
     Check(
         "DORIS_FE_IMAGE",
         _image,
         needs=("figures",),
-        thresholds=(Threshold("failures", "", 1, None), Threshold("journal", "bytes", status.LARGE_JOURNAL, None)),
+        thresholds=(Threshold("failures", "", 1, None), Threshold("journal", "bytes", facts.LARGE_JOURNAL, None)),
     ),
     Check("DORIS_FE_HEAP", _heap, needs=("figures",), thresholds=(Threshold("old", "%", 90, None),)),
     Check(

@@ -6,6 +6,7 @@ import re
 
 from bdops.checks.engine import with_step
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import (
     LONG_OPEN_S,
     first_looks,
@@ -17,7 +18,6 @@ from bdops.components.doris.checks.common import (
     with_looks,
 )
 from bdops.components.doris.client.quoting import identifier
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import LATE, DorisState, Job
 from bdops.core.units import format_duration, format_list, plural
 
@@ -47,7 +47,7 @@ NO_VISITS = (
     "hand, turn the table's `dynamic_partition.enable` off meanwhile"
 )
 PARTITIONS_OFF = (
-    f"`{status.MAKES_PARTITIONS}` is false on the master, and loads fail once their partition is missing.\n"
+    f"`{facts.DYNAMIC_PARTITIONS}` is false on the master, and loads fail once their partition is missing.\n"
     "Before you turn it on, see each table's `dynamic_partition.start`: Doris then drops the partitions that are older"
 )
 FOR_LOADS = "it waits for the loads that began before it: `SHOW PROC '/transactions'` leads to those that are open"
@@ -167,13 +167,13 @@ def _name(job: Job) -> str:
 
 
 def _failed_s(state: DorisState, job: Job) -> float:
-    return status.age_s(state, job.ended_at or job.began_at)
+    return facts.age_s(state, job.ended_at or job.began_at)
 
 
 def _is_of_note(state: DorisState, job: Job) -> bool:
     if job.state == LATE:
-        every_s = status.master_settings(state).get(status.PARTITIONS_EVERY, "")
-        return not every_s.isdecimal() or status.age_s(state, job.began_at) >= 2 * int(every_s)
+        every_s = facts.master_settings(state).get(facts.PARTITION_INTERVAL, "")
+        return not every_s.isdecimal() or facts.age_s(state, job.began_at) >= 2 * int(every_s)
     is_by_hand = BY_HAND.search(job.error or "") and not _may_have_timed_out(job)
     return job.state != "CANCELLED" or (_failed_s(state, job) < TOLD_S and not is_by_hand)
 
@@ -191,7 +191,7 @@ def _severity(state: DorisState, job: Job, limits: Limits) -> Severity:
     if job.state == "CANCELLED":
         # Whoever changes a table sees it fail. Nobody watches a backup.
         return Severity.WARNING if job.kind == "backup" or _failed_s(state, job) < HOUR_S else Severity.OK
-    return limits["waits" if job.state in WAITING else "runs"].severity(status.age_s(state, job.began_at))
+    return limits["waits" if job.state in WAITING else "runs"].severity(facts.age_s(state, job.began_at))
 
 
 def _detail(state: DorisState, job: Job) -> str:
@@ -205,7 +205,7 @@ def _detail(state: DorisState, job: Job) -> str:
     if job.state == "CANCELLED":
         return f"the {job.kind} failed {format_duration(_failed_s(state, job))} ago{error}"
     progress = f" at {job.progress}" if job.progress else ""
-    began = f", and began {format_duration(status.age_s(state, job.began_at))} ago" if job.began_at else ""
+    began = f", and began {format_duration(facts.age_s(state, job.began_at))} ago" if job.began_at else ""
     return f"the {job.kind} is {job.state}{progress}{began}{error}"
 
 
@@ -216,7 +216,7 @@ def _advice(state: DorisState, job: Job) -> str:
     if job.state == "ERROR":
         return NO_PARTITION
     if job.state == LATE:
-        return PARTITIONS_OFF if status.master_settings(state).get(status.MAKES_PARTITIONS) == "false" else NO_VISITS
+        return PARTITIONS_OFF if facts.master_settings(state).get(facts.DYNAMIC_PARTITIONS) == "false" else NO_VISITS
     if job.state == "WAITING_TXN" and not _waits_for_tablets(job):
         load = load_in_the_way(state, job.database)
         step = f"it waits for earlier loads, and {load}" if load else _without_an_old_load(state, job)
@@ -227,7 +227,7 @@ def _advice(state: DorisState, job: Job) -> str:
         return NOT_BEGUN[job.kind].format(database=identifier(job.database))
     if job.state in OF_THE_MASTER:
         return OF_THE_MASTER[job.state]
-    if job.state != "CANCELLED" and (dead := format_list((be.name for be in status.dead_holders(state)), 3)):
+    if job.state != "CANCELLED" and (dead := format_list((be.name for be in facts.dead_backends(state)), 3)):
         return f"it may wait for a BE that is down: start {dead} first. `SHOW PROC '/tasks'` shows whose tasks are left"
     if _waits_for_tablets(job):
         return in_lines((FOR_TABLETS, _keeps_it_unstable(state, job.database))) or FOR_TABLETS
@@ -245,7 +245,7 @@ def _advice(state: DorisState, job: Job) -> str:
         step = f"{TASK_FAILS.format(shown=shown)}.\n{TO_REPOSITORY}"
     if job.kind == "backup":
         step = f"{step}.\n{CANCEL_BACKUP.format(database=identifier(job.database))}"
-    full = format_list((be.name for be in state.backends or () if (be.fullest_percent or 0) >= status.FLOODED), 3)
+    full = format_list((be.name for be in state.backends or () if (be.fullest_percent or 0) >= facts.FLOOD_PERCENT), 3)
     if full and job.state in WRITES:
         return f"a disk of {full} is nearly full, and this job needs room: mend DORIS_DISK first.\n{step}"
     return (
@@ -265,14 +265,14 @@ def _waits_for_tablets(job: Job) -> bool:
 def _with_rewrites(state: DorisState, job: Job, step: str) -> str:
     if job.kind != "schema change":
         return step
-    oldest = min(map(status.release, state.backends or ()), default=())
+    oldest = min(map(facts.release, state.backends or ()), default=())
     of_v1 = f". {REWRITES_V1}" if oldest < (1, 0) else ""
     return f"{step}.\n{NOT_CONVERTED}.\n{REWRITES}{of_v1}"
 
 
 def _without_an_old_load(state: DorisState, job: Job) -> str:
     is_read = state.commits is not None and any(loads.database == job.database for loads in state.loads or ())
-    if is_read and status.age_s(state, job.began_at) >= LONG_OPEN_S:
+    if is_read and facts.age_s(state, job.began_at) >= LONG_OPEN_S:
         step = INDEX_WAITS if job.kind == "index build" else FOR_NO_LOAD
         return step.format(database=identifier(job.database), table=identifier(_name(job)))
     return FOR_LOADS
@@ -280,9 +280,9 @@ def _without_an_old_load(state: DorisState, job: Job) -> str:
 
 def _keeps_it_unstable(state: DorisState, database: str) -> str | None:
     counts = next((db.counts for db in state.databases or () if db.name == database), {})
-    if kinds := [f"{kind} {n}" for kind, n in counts.items() if kind not in ("Oversize", status.INCONSISTENT)]:
+    if kinds := [f"{kind} {n}" for kind, n in counts.items() if kind not in ("Oversize", facts.INCONSISTENT)]:
         said = f"{database} has such tablets now ({format_list(kinds, 3)})"
-        if status.is_on(state, "disable_tablet_scheduler"):
+        if facts.is_on(state, "disable_tablet_scheduler"):
             return f"{said}, and none is repaired while `disable_tablet_scheduler` is on"
         return f"{said}: `ADMIN REPAIR TABLE name` puts its own first"
     if state.moves:

@@ -8,8 +8,8 @@ from functools import partial
 
 from bdops.checks.engine import first_advice, with_step
 from bdops.checks.model import Check, Limits, Severity, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import for_error
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, Member
 from bdops.core.units import format_list
 
@@ -60,7 +60,7 @@ MISBEHAVES = {
 def old_release(state: DorisState) -> str | None:
     """`0.14`, where that is the oldest that a server runs, and gets no fixes."""
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    oldest = min(filter(None, map(status.release, members)), default=MAINTAINED)
+    oldest = min(filter(None, map(facts.release, members)), default=MAINTAINED)
     return ".".join(map(str, oldest)) if oldest < MAINTAINED else None
 
 
@@ -78,8 +78,8 @@ def of_age(state: DorisState) -> Iterator[str]:
     if release := old_release(state):
         said = f"{release} gets no more fixes: what settings and load do not explain may be a fault in Doris itself"
         yield with_step(said, f"{SAVE}. For a lasting cure, {UPGRADE}")
-        takers = status.takers(state)
-        if release.startswith("0.") and 1 < (hosts := status.hosts_of(takers)) < len(takers):
+        takers = facts.replica_targets(state)
+        if release.startswith("0.") and 1 < (hosts := facts.count_hosts(takers)) < len(takers):
             said = f"{len(takers)} BEs share {hosts} hosts, and early releases can put a tablet's replicas on one host"
             yield with_step(said, "bdops does not check that: compare the BEs in `SHOW TABLETS` with their hosts")
 
@@ -115,7 +115,7 @@ def _judge(check: Check[DorisState], state: DorisState, limits: Limits) -> Verdi
 
 def _just_restarted(state: DorisState) -> str:
     """The BEs that started within an hour, while others have run for a day or more."""
-    ages = {be.name: status.age_s(state, be.started_at) for be in state.backends or () if be.alive and be.started_at}
+    ages = {be.name: facts.age_s(state, be.started_at) for be in state.backends or () if be.alive and be.started_at}
     young = (name for name, age in ages.items() if age < HOUR_S)
     return format_list(young, 3) if max(ages.values(), default=0) >= DAY_S else ""
 
@@ -124,5 +124,5 @@ def _has_plain_cause(state: DorisState, verdict: Verdict) -> bool:
     """What is to be mended before anybody blames Doris."""
     if all(for_error(finding.detail) for finding in verdict.findings):
         return True
-    is_full = any(not status.has_room(state, be) for be in status.takers(state))
-    return is_full or bool(status.dead_holders(state)) or status.is_on(state, "disable_tablet_scheduler")
+    is_full = any(not facts.has_free_space(state, be) for be in facts.replica_targets(state))
+    return is_full or bool(facts.dead_backends(state)) or facts.is_on(state, "disable_tablet_scheduler")

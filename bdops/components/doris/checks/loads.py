@@ -8,6 +8,7 @@ from itertools import islice
 
 from bdops.checks.engine import with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import (
     LONG_OPEN_S,
     SEND_AGAIN,
@@ -22,7 +23,6 @@ from bdops.components.doris.checks.common import (
 )
 from bdops.components.doris.checks.notices import still_heartbeats
 from bdops.components.doris.client.quoting import identifier, literal
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, Loads, OpenLoad, RoutineLoad
 from bdops.core.units import format_duration, format_list, format_size, plural
 
@@ -152,8 +152,8 @@ def _commits(state: DorisState, limits: Limits) -> Verdict:
             findings.append(Finding(one.database, severity, detail + (f": {one.error}" if one.error else ""), dead))
     summary = f"loads do not become visible in {plural(len(findings), 'database')}"
     metric = limits["age"].metric(round(max(ages.values(), default=0)))
-    is_whole = state.backends and not status.dead_holders(state)
-    is_before_2 = all(() < status.release(be) < (2, 0) for be in state.backends or ())
+    is_whole = state.backends and not facts.dead_backends(state)
+    is_before_2 = all(() < facts.release(be) < (2, 0) for be in state.backends or ())
     steps = (*_holds_up_commits(state, findings), NOT_PUBLISHED, *(() if is_before_2 else (AFTER_UPGRADE,)))
     hint = in_lines(steps) if is_whole else None
     slow = [
@@ -170,10 +170,10 @@ def _holds_up_commits(state: DorisState, findings: list[Finding]) -> Iterator[st
     """What the state shows of the usual causes."""
     yield from filter(None, (wait_for_each_other(state, found.object) for found in findings))
     yield from filter(None, (for_error(found.detail) for found in findings))
-    if silent := [be.name for be, _ in status.unreported(state)]:
+    if silent := [be.name for be, _ in facts.overdue_reports(state)]:
         yield f"no reports come from {format_list(silent, 3)}, which may not reach the master: see DORIS_BE_DOWN"
     for db in state.databases or ():
-        behind = db.counts.get("VersionIncomplete", 0) + db.counts.get(status.LOST, 0)
+        behind = db.counts.get("VersionIncomplete", 0) + db.counts.get(facts.LOST, 0)
         if behind and any(found.object == db.name for found in findings):
             yield f"replicas miss versions in {plural(behind, 'tablet')} of {db.name}: see DORIS_TABLETS_UNHEALTHY"
 
@@ -187,7 +187,7 @@ def _failing(state: DorisState, limits: Limits) -> Verdict:
     findings = tuple(Finding(one.database, how, _failures(one), _missed(state, one)) for one, how in wrong.items())
     dead = any(found.blames for found in findings)
     failed, done = sum(one.failed for one in read), sum(one.done or 0 for one in read)
-    window = format_duration(status.LOADS_WINDOW.total_seconds())
+    window = format_duration(facts.LOADS_WINDOW.total_seconds())
     summary = f"{failed:,} of {plural(failed + done, 'load')} failed in the last {window}"
     if unread := len(state.loads or ()) - len(read):
         summary += f"; no time to ask for {plural(unread, 'database')}"
@@ -205,7 +205,7 @@ def _failing(state: DorisState, limits: Limits) -> Verdict:
 
 def _missed(state: DorisState, loads: Loads) -> tuple[str, ...]:
     """The dead BEs that may be why these loads fail: not for bad rows, and none that was still heard afterwards."""
-    dead = () if BAD_ROWS.search(loads.reason or "") else status.dead_holders(state)
+    dead = () if BAD_ROWS.search(loads.reason or "") else facts.dead_backends(state)
     gone = (be for be in dead if not (be.heard_at and loads.failed_at and be.heard_at > loads.failed_at))
     return tuple(name for be in gone for name in be.blames)
 
@@ -224,13 +224,13 @@ def _of_note(state: DorisState, loads: list[Loads], alarmed: Container[Loads]) -
         if one.failed and one not in alarmed:
             step = in_one_line(for_failure(one.reason, otherwise=UNKNOWN_FAILURE))
             yield with_step(f"in {one.database} {_failures(one)}", step)
-        if (load := one.oldest_open) and status.age_s(state, load.began_at) >= LONG_OPEN_S:
+        if (load := one.oldest_open) and facts.age_s(state, load.began_at) >= LONG_OPEN_S:
             yield still_open(state, one.database, load)
 
 
 def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
     """Of a load that is not committed."""
-    age = format_duration(status.age_s(state, load.began_at))
+    age = format_duration(facts.age_s(state, load.began_at))
     said = f"the load {load.label} of {database} is {load.status} for {age}"
     which = f"{identifier(database)} WHERE label = {literal(load.label)}"
     look = UNKNOWN_FAILURE.replace("database WHERE label = 'label'", which)
@@ -239,7 +239,7 @@ def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
 
 def _for_lag(state: DorisState) -> str:
     """A dead BE comes first, and more tasks do not make up for it."""
-    dead = [be.name for be in status.dead_holders(state)]
+    dead = [be.name for be in facts.dead_backends(state)]
     return f"a BE is down: {format_list(dead, 3)}. {ON_A_DEAD_BACKEND}" if dead else LAGS
 
 
@@ -309,7 +309,7 @@ def _failures(loads: Loads) -> str:
 
 
 def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
-    jobs = [load for load in state.routine_loads or () if status.age_s(state, load.cancelled_at) < CANCELLED_S]
+    jobs = [load for load in state.routine_loads or () if facts.age_s(state, load.cancelled_at) < CANCELLED_S]
     if not jobs:
         return None
     paused = [job for job in jobs if job.paused]
@@ -331,10 +331,10 @@ def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
 def _of_routine_load(state: DorisState, load: RoutineLoad, lag: Threshold) -> tuple[Finding, str] | None:
     reason = load.reason or load.error or "it tells no reason"
     if load.cancelled_at:
-        ago = format_duration(status.age_s(state, load.cancelled_at))
+        ago = format_duration(facts.age_s(state, load.cancelled_at))
         return Finding(load.name, Severity.WARNING, f"cancelled {ago} ago: {reason}"), _make_anew(load)
     if load.paused:
-        since = f" for {format_duration(since_s)}" if (since_s := status.age_s(state, load.paused_at)) >= 1 else ""
+        since = f" for {format_duration(since_s)}" if (since_s := facts.age_s(state, load.paused_at)) >= 1 else ""
         advice = for_failure(load.reason, load.error, otherwise=UNKNOWN_PAUSE)
         if not load.reason:
             advice = f"{advice}\n{LOST_REASON}" if load.error else f"{LOST_REASON}\n{advice}"

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import for_failure, in_lines, with_looks
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import DorisState, short
+from bdops.components.doris.state import DorisState, short_name
 from bdops.core.units import format_duration, format_list, plural
 
 HOUR_S = 3600
@@ -18,11 +18,11 @@ NOT_LISTED = (
 
 def _settings_left(state: DorisState, limits: Limits) -> Verdict:
     on: dict[str, list[str]] = {}
-    for name, key in status.switched_on(state):
-        on.setdefault(key, []).append(short(name))
-    for be, key in status.backends_switched(state):
+    for name, key in facts.enabled_switches(state):
+        on.setdefault(key, []).append(short_name(name))
+    for be, key in facts.enabled_backend_switches(state):
         on.setdefault(key, []).append(be.name)
-    harms = status.SWITCHES | status.BE_SWITCHES
+    harms = facts.SWITCHES | facts.BE_SWITCHES
     findings = [
         Finding(
             key,
@@ -31,8 +31,8 @@ def _settings_left(state: DorisState, limits: Limits) -> Verdict:
         )
         for key, names in on.items()
     ]
-    unknown = status.unknown_settings(state)
-    findings += [Finding(short(name), Severity.UNKNOWN, why, (name,)) for name, why in unknown.items()]
+    unknown = facts.unknown_settings(state)
+    findings += [Finding(short_name(name), Severity.UNKNOWN, why, (name,)) for name, why in unknown.items()]
     read = sum(server.settings is not None for server in state.servers or ())
     if not read:
         return Verdict("not known: no FE tells its settings", tuple(findings), severity=Severity.UNKNOWN)
@@ -42,11 +42,12 @@ def _settings_left(state: DorisState, limits: Limits) -> Verdict:
 
 def _no_partitions(state: DorisState) -> Iterator[str]:
     """No alarm: there may be no such table. Only the master makes partitions."""
-    master, key = status.master_of(state), status.MAKES_PARTITIONS
-    server = status.own_word(state, master.instance) if master else None
+    master, key = facts.find_master(state), facts.DYNAMIC_PARTITIONS
+    server = facts.find_server(state, master.instance) if master else None
     if server and (server.settings or {}).get(key) == "false":
         yield (
-            f"`{key}` is false on the master {short(server.name)}: no dynamic partition is made or dropped, and loads "
+            f"`{key}` is false on the master {short_name(server.name)}: no dynamic partition is made or "
+            f"dropped, and loads "
             "fail once theirs is missing. Before you turn it on, see each table's `dynamic_partition.start`: Doris "
             "then drops the partitions that are older"
         )

@@ -9,11 +9,11 @@ from datetime import datetime
 from functools import partial
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks import known_bugs, notices, quorum
 from bdops.components.doris.checks.common import before_a_start, in_lines, with_looks
-from bdops.components.doris.facts import status
 from bdops.components.doris.log_lines import LOG_RULES
-from bdops.components.doris.state import Backend, DorisState, Member, Server, short
+from bdops.components.doris.state import Backend, DorisState, Member, Server, short_name
 from bdops.core.units import format_duration, format_list, plural
 
 JUST_STARTED_S = 900
@@ -126,20 +126,20 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
     members: tuple[Member, ...] | None = getattr(state, reading)
     if members is None:
         return _by_own_word(state, role, title, state.unread.get(reading, "not read"))
-    strangers = status.strangers(state, role)
+    strangers = facts.unlisted_instances(state, role)
     findings = [_with_loads(state, member, found) for member in members if (found := _of_member(state, member))]
     unheard = list(_without_reports(state)) if role == "be" else []
     findings += unheard
     for name in strangers:
-        server = status.own_word(state, name)
+        server = facts.find_server(state, name)
         silent = f"; it does not answer: {server.error or 'no reason'}" if server and server.answers is False else ""
-        findings.append(Finding(short(name), Severity.WARNING, NOT_LISTED + silent, (name,)))
-    up = sum(bool(status.is_up(state, member)) for member in members)
+        findings.append(Finding(short_name(name), Severity.WARNING, NOT_LISTED + silent, (name,)))
+    up = sum(bool(facts.is_up(state, member)) for member in members)
     summary = f"{up} of {plural(len(members), title)} alive"
     if unknown := [member.address for member in members if not member.instance]:
         summary += f"; not in the inventory: {format_list(unknown, 3)}"
     if not members:
-        is_down = any((server := status.own_word(state, name)) and server.answers is False for name in strangers)
+        is_down = any((server := facts.find_server(state, name)) and server.answers is False for name in strangers)
         advice = in_lines((notices.on_bridge(state), NO_BACKENDS, NOT_RUNNING * is_down)) if role == "be" else None
         return Verdict(f"the cluster has no {title}", tuple(findings), severity=Severity.CRITICAL, hint=advice)
     if role == "be" and not findings:
@@ -166,14 +166,14 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
 
 def _may_be_listed(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether a server that runs, and is not listed, can be a live member that the inventory lacks."""
-    runs = any((server := status.own_word(state, name)) and server.answers for name in strangers)
+    runs = any((server := facts.find_server(state, name)) and server.answers for name in strangers)
     return runs and any(member.alive and not member.instance for member in members)
 
 
 def _have_moved(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether each dead member can be a server that runs under another address. All others must be known."""
     gone = [member for member in members if not member.alive]
-    running = [name for name in strangers if (server := status.own_word(state, name)) and server.answers]
+    running = [name for name in strangers if (server := facts.find_server(state, name)) and server.answers]
     return 0 < len(gone) <= len(running) and gone == [member for member in members if not member.instance]
 
 
@@ -181,8 +181,8 @@ def _with_loads(state: DorisState, member: Member, found: Finding) -> Finding:
     """Doris tells only the host that leads a load, so nothing is said where any BE there may still run."""
     host = member.address.rpartition(":")[0]
     there = [be for be in state.backends or () if be.address.rpartition(":")[0] == host]
-    runs = any(status.is_up(state, be) or status.answers(state, be) for be in there)
-    if member not in there or runs or not (count := status.loads_led(state, member)):
+    runs = any(facts.is_up(state, be) or facts.responds(state, be) for be in there)
+    if member not in there or runs or not (count := facts.coordinated_loads(state, member)):
         return found
     left = f"it left {plural(count, 'load')} open, whose labels stay taken until an abort or their timeout"
     return replace(found, detail=f"{found.detail}; {left}")
@@ -190,7 +190,7 @@ def _with_loads(state: DorisState, member: Member, found: Finding) -> Finding:
 
 def _silent_backends(state: DorisState) -> Iterator[str]:
     """Where none answers, the port is closed to this machine."""
-    answers = {be.name: status.answers(state, be) for be in state.backends or ()}
+    answers = {be.name: facts.responds(state, be) for be in state.backends or ()}
     if any(answers.values()) and (silent := [name for name, said in answers.items() if said is False]):
         yield (
             f"{format_list(silent, 3)}: the HTTP port does not answer, though that of other BEs does. "
@@ -200,7 +200,7 @@ def _silent_backends(state: DorisState) -> Iterator[str]:
 
 
 def _hangs(state: DorisState, member: Member) -> bool:
-    server = status.own_word(state, member.instance)
+    server = facts.find_server(state, member.instance)
     return bool(server and _is_late(server))
 
 
@@ -214,12 +214,12 @@ def _for_reports(state: DorisState) -> str:
 
 def _of_dead(state: DorisState, members: Sequence[Member]) -> str | None:
     """What to do where more is known than that a process is gone."""
-    dead = [member for member in members if status.is_up(state, member) is False]
+    dead = [member for member in members if facts.is_up(state, member) is False]
     hints = {member.name: _of_one_dead(state, member) for member in dead}
     if not any(hints.values()):
         backends = [member.heard_at for member in dead if member in (state.backends or ())]
         tablets = max((be.tablets or 0 for be in state.backends or () if be in dead), default=0)
-        slow = SLOW_START.format(tablets=tablets) if tablets >= status.MANY_TABLETS else None
+        slow = SLOW_START.format(tablets=tablets) if tablets >= facts.MANY_TABLETS else None
         return in_lines((TOGETHER if _at_one_time(state, backends) else None, slow)) or None
     if len({*hints.values()}) == 1:
         return in_lines(hints.values())
@@ -232,9 +232,9 @@ def _of_one_dead(state: DorisState, member: Member) -> str | None:
     if known := next((one for one in LOG_RULES.group("not_joining") if one.matching_lines(error)), None):
         return known.full_advice
     known_way = next((hint for words, hint in HEARTBEAT_ERRORS.items() if re.search(words, error)), None)
-    if status.answers(state, member):
+    if facts.responds(state, member):
         return known_way if re.search("Read timed out|nknown ?[Hh]ost", error) else RUNS_UNHEARD
-    if status.is_long_gone(state, member):
+    if facts.is_long_dead(state, member):
         return in_lines((known_way, LONG_GONE))
     if not error and member in (state.frontends or ()) and (silent := _if_silent(state, member.instance)):
         return silent
@@ -242,14 +242,14 @@ def _of_one_dead(state: DorisState, member: Member) -> str | None:
         return TOO_OLD
     has_served = member.heard_at or member.started_at or member.version
     is_new = not has_served and any(be == member and not be.tablets for be in state.backends or ())
-    is_new = is_new or any(fe == member and not fe.joined for fe in state.frontends or () if status.master_of(state))
+    is_new = is_new or any(fe == member and not fe.joined for fe in state.frontends or () if facts.find_master(state))
     return known_way or (NEVER_HEARD if is_new else None)
 
 
 def _if_silent(state: DorisState, name: str | None) -> str | None:
     """Of an FE that no master tells about. A process that has ended refuses a connection at once."""
-    server = status.own_word(state, name)
-    if status.master_of(state) or not server or not _is_late(server):
+    server = facts.find_server(state, name)
+    if facts.find_master(state) or not server or not _is_late(server):
         return None
     if any(figure.name == name for figure in state.figures or ()):
         return f"its HTTP port answers, so its process runs and needs no start.\n{known_bugs.IF_IT_HANGS}"
@@ -257,24 +257,24 @@ def _if_silent(state: DorisState, name: str | None) -> str | None:
 
 
 def _is_older_than_master(state: DorisState, member: Member) -> bool:
-    master = status.master_of(state)
-    return bool(master and member in (state.frontends or ()) and () < status.release(member) < status.release(master))
+    master = facts.find_master(state)
+    return bool(master and member in (state.frontends or ()) and () < facts.release(member) < facts.release(master))
 
 
 def _at_one_time(state: DorisState, moments: Sequence[datetime | None]) -> bool:
-    ages = [status.age_s(state, at) for at in moments if at]
+    ages = [facts.age_s(state, at) for at in moments if at]
     return len(ages) > 1 and max(ages) - min(ages) < TOGETHER_S
 
 
 def _without_reports(state: DorisState) -> Iterator[Finding]:
-    for be, silent_s in status.unreported(state):
+    for be, silent_s in facts.overdue_reports(state):
         when = f"for {format_duration(silent_s)}" if be.has_reported else "yet"
         detail = f"alive, but the master has had no report of its tablets {when}: loads may hang"
         yield Finding(be.name, Severity.WARNING, detail, be.blames)
 
 
 def _of_member(state: DorisState, member: Member) -> Finding | None:
-    server, up = status.own_word(state, member.instance), status.is_up(state, member)
+    server, up = facts.find_server(state, member.instance), facts.is_up(state, member)
     found = partial(Finding, member.name, blames=member.blames)
     if up is None:
         why = server.error if server else "it is not in the inventory"
@@ -305,14 +305,14 @@ def _by_own_word(state: DorisState, role: str, title: str, why: str) -> Verdict:
     """Without the cluster's list. A server that answers may still be no part of it."""
     names = [one.name for one in state.expected or () if one.role == role]
     silent = [s for s in state.servers or () if s.name in names and s.answers is False]
-    findings = tuple(Finding(short(s.name), Severity.CRITICAL, s.error or "no answer", (s.name,)) for s in silent)
+    findings = tuple(Finding(short_name(s.name), Severity.CRITICAL, s.error or "no answer", (s.name,)) for s in silent)
     up = sum(bool(s.answers) for s in state.servers or () if s.name in names)
     summary = f"{up} of {plural(len(names), title)} answer; the cluster's own list is not known: {why}"
     hints = {_if_silent(state, one.name) for one in silent if role == "fe"}
     hint = hints.pop() if len(hints) == 1 else None
     refusing = [one.name for one in silent if role == "fe" and "connection refused" in (one.error or "")]
-    if running := [short(figure.name) for figure in state.figures or () if figure.name in refusing]:
-        others = [short(name) for name in refusing if short(name) not in running]
+    if running := [short_name(figure.name) for figure in state.figures or () if figure.name in refusing]:
+        others = [short_name(name) for name in refusing if short_name(name) not in running]
         hint = f"{format_list(running, 3)}: {NO_QUERY_PORT}"
         hint += f".\nRead the fe.log of {format_list(others, 3)}, and start what does not run" * bool(others)
     elif names[1:] and len(refusing) == len(names):
@@ -325,7 +325,7 @@ def _restarted(state: DorisState, limits: Limits) -> Verdict:
     ages = {m: max(0.0, (state.taken_at - m.started_at).total_seconds()) for m in members if m.alive and m.started_at}
     if not ages:
         return Verdict("not known: no server that is alive tells when it started", severity=Severity.UNKNOWN)
-    notes = {be.name: NOT_YET_COUNTED for be in status.just_back(state) if be.has_reported is False}
+    notes = {be.name: NOT_YET_COUNTED for be in facts.awaiting_first_report(state) if be.has_reported is False}
     findings = tuple(
         Finding(
             member.name,
@@ -344,18 +344,18 @@ def _restarted(state: DorisState, limits: Limits) -> Verdict:
 
 def _versions(state: DorisState, limits: Limits) -> Verdict | None:
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    told = [member for member in members if member.alive and status.release(member)]
+    told = [member for member in members if member.alive and facts.release(member)]
     if not told:
         return None
     versions = sorted({(member.version or "").partition("-")[0] for member in told})
     summary = f"the servers run {format_list(versions)}"
-    newest = max(map(status.release, told))
-    old = [member for member in told if status.release(member) < newest]
-    newest_fe = max((status.release(m) for m in told if m in (state.frontends or ())), default=())
-    is_reversed = any(status.release(be) < newest_fe for be in state.backends or () if be in told)
-    rest_s = min((status.age_s(state, member.started_at) for member in told if member.started_at), default=0)
+    newest = max(map(facts.release, told))
+    old = [member for member in told if facts.release(member) < newest]
+    newest_fe = max((facts.release(m) for m in told if m in (state.frontends or ())), default=())
+    is_reversed = any(facts.release(be) < newest_fe for be in state.backends or () if be in told)
+    rest_s = min((facts.age_s(state, member.started_at) for member in told if member.started_at), default=0)
     master_first = any(_is_older_than_master(state, member) for member in told)
-    oldest = min(map(status.release, told))
+    oldest = min(map(facts.release, told))
     if skipped := [".".join(map(str, release)) for release in RELEASES if oldest < release < newest]:
         summary += f". The upgrade skips {format_list(skipped)}: Doris's manual wants one release after the other"
     severity = Severity.WARNING if is_reversed or master_first else limits["mixed"].severity(rest_s)
@@ -369,8 +369,8 @@ def _versions(state: DorisState, limits: Limits) -> Verdict | None:
 
 def _away(members: Sequence[Member], told: Sequence[Member]) -> Iterator[str]:
     """The master keeps the version of a dead server's last heartbeat."""
-    releases = {(), *map(status.release, told)}
-    for one in [member for member in members if not member.alive and status.release(member) not in releases][:3]:
+    releases = {(), *map(facts.release, told)}
+    for one in [member for member in members if not member.alive and facts.release(member) not in releases][:3]:
         yield f"{one.name} is down, and last ran {one.version}, which no other server runs"
 
 

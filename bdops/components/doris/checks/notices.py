@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
 
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import Backend, DorisState, Member, short
+from bdops.components.doris import facts
+from bdops.components.doris.state import Backend, DorisState, Member, short_name
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 DAY_S = 24 * 3600
@@ -40,7 +40,7 @@ def far_ahead(amounts: Mapping[str, int], *, at_least: int) -> tuple[str, int, i
 
 def started_alone(state: DorisState, members: Sequence[Member]) -> Iterator[str]:
     """A crash of last night, which systemd has covered up."""
-    ages = {m.name: status.age_s(state, m.started_at) for m in members if m.alive and m.started_at}
+    ages = {m.name: facts.age_s(state, m.started_at) for m in members if m.alive and m.started_at}
     young = sorted((name for name, age in ages.items() if age < DAY_S), key=lambda name: ages[name])
     if young and max(ages.values()) > 2 * DAY_S:
         yield (
@@ -63,7 +63,7 @@ def on_bridge(state: DorisState) -> str | None:
 
 def piled_reports(state: DorisState) -> str | None:
     """A short queue counts too where it is longer than one report of each BE."""
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     waiting = (master.reports_waiting or 0) if master else 0
     if waiting < MANY_REPORTS and waiting <= max(FEW_REPORTS, len(state.backends or ())):
         return None
@@ -79,7 +79,7 @@ def still_heartbeats(state: DorisState) -> str | None:
     Where the cluster does not tell its zone, that is taken from the newest heartbeat, in quarters of an hour. An old
     one may then seem to be ahead.
     """
-    if not status.has_no_heartbeats(state):
+    if not facts.heartbeats_are_stale(state):
         return None
     return (
         "no BE's last heartbeat is of this minute. Does `LastHeartbeat` in `SHOW BACKENDS` move? Then the master's "
@@ -95,7 +95,7 @@ def of_backends(state: DorisState) -> Iterator[str]:
     if still := still_heartbeats(state):
         yield still
     every = state.backends or ()
-    if found := far_ahead({be.name: status.loads_led(state, be) for be in every}, at_least=MANY_LOADS):
+    if found := far_ahead({be.name: facts.coordinated_loads(state, be) for be in every}, at_least=MANY_LOADS):
         yield (
             f"{found[0]} leads {found[1]} open loads, the others about {found[2]}. Each takes its memory and CPU. Does "
             "a client send all stream loads to it? Send them to an FE, which spreads them"
@@ -110,7 +110,7 @@ def of_backends(state: DorisState) -> Iterator[str]:
 
 def of_data(state: DorisState) -> Iterator[str]:
     """Groups are not compared: each has its own tables."""
-    takers = status.takers(state)
+    takers = facts.replica_targets(state)
     for group in sorted({be.group for be in takers}):
         sizes = {be.name: be.data_bytes for be in takers if be.group == group and be.data_bytes is not None}
         if found := far_ahead(sizes, at_least=MUCH_DATA):
@@ -144,11 +144,11 @@ def of_connections(state: DorisState) -> Iterator[str]:
     counts = {figure.name: figure.connections for figure in state.figures or () if figure.connections is not None}
     if found := far_ahead(counts, at_least=MANY_CONNECTIONS):
         yield (
-            f"{short(found[0])} has {found[1]} connections, the other FEs about {found[2]}: it plans all "
+            f"{short_name(found[0])} has {found[1]} connections, the other FEs about {found[2]}: it plans all "
             "their queries, and its stop cuts them. Spread clients over the FEs. Are clients refused? Then one user "
             "may be at its `max_user_connections`: `SHOW PROCESSLIST` there shows whose pool holds idle ones"
         )
-    if full := [short(name) for name, count in counts.items() if count in ONE_USER_FULL]:
+    if full := [short_name(name) for name, count in counts.items() if count in ONE_USER_FULL]:
         yield (
             f"about 100 connections at {format_list(full, 3)}, as many as one user may have by default. Are clients "
             "refused? Then see `SHOW PROCESSLIST`, and make that user's pool smaller or raise `max_user_connections`"

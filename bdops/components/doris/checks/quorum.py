@@ -6,8 +6,8 @@ from functools import partial
 
 from bdops.checks.engine import ABSENT
 from bdops.checks.model import Finding, Limits, LowIsBad, Severity, Verdict
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import DorisState, short
+from bdops.components.doris import facts
+from bdops.components.doris.state import DorisState, short_name
 from bdops.core.units import format_list, plural
 
 NO_ELECTION = (
@@ -40,9 +40,9 @@ def verdict(state: DorisState, limits: Limits) -> Verdict:
     """DORIS_FE_QUORUM. Two masters are worse than none, so they come first."""
     if state.frontends is None:
         return _quorum_by_metrics(state)
-    if camps := status.rival_masters(state):
+    if camps := facts.rival_masters(state):
         findings = tuple(
-            Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short, names))}", tuple(names))
+            Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short_name, names))}", tuple(names))
             for master, names in camps.items()
         )
         hint = (
@@ -54,12 +54,12 @@ def verdict(state: DorisState, limits: Limits) -> Verdict:
             "recovery mode. In doubt stop all FEs. Delete no `meta_dir`"
         )
         return Verdict(f"the FEs name {len(camps)} different masters", findings, hint=hint)
-    quorum, master = status.quorum_of(state), status.master_of(state)
+    quorum, master = facts.follower_quorum(state), facts.find_master(state)
     if not quorum.configured:
         if master:
-            return Verdict(f"not known: {status.NO_VOTER}", severity=Severity.UNKNOWN)
-        return Verdict(DorisState.NO_LEADER, (Finding("the quorum", Severity.CRITICAL, status.NO_VOTER),))
-    missing = [fe for fe in status.voters(state) if fe.address not in quorum.caught_up]
+            return Verdict(f"not known: {facts.NO_VOTER}", severity=Severity.UNKNOWN)
+        return Verdict(DorisState.NO_LEADER, (Finding("the quorum", Severity.CRITICAL, facts.NO_VOTER),))
+    missing = [fe for fe in facts.voters(state) if fe.address not in quorum.caught_up]
     counted = f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'follower')} up, {quorum.needed} needed"
     summary = f"{master.name} is the master; {counted}" if master else f"{DorisState.NO_LEADER}; {counted}"
     metrics = (LowIsBad("followers", len(quorum.caught_up), "", None, quorum.needed - 1),)
@@ -67,9 +67,11 @@ def verdict(state: DorisState, limits: Limits) -> Verdict:
     if master is None or not quorum.has_majority:
         finding = found(Severity.CRITICAL, "no loads and no changes of tables")
         return Verdict(summary, (finding,), metrics, hint=_why_no_master(state) if quorum.has_majority else None)
-    if wrong := status.misled(state):
+    if wrong := facts.misdirected_frontends(state):
         findings = tuple(
-            Finding(short(name), Severity.WARNING, f"it takes {fe.name} for the master, not {master.name}", (name,))
+            Finding(
+                short_name(name), Severity.WARNING, f"it takes {fe.name} for the master, not {master.name}", (name,)
+            )
             for name, fe in wrong.items()
         )
         return Verdict(summary, findings, metrics, hint=MISLED)
@@ -102,7 +104,7 @@ def _why_no_master(state: DorisState) -> str:
 
 
 def _for_two_followers(state: DorisState) -> str:
-    voters = status.voters(state)
+    voters = facts.voters(state)
     if added := [fe.name for fe in state.frontends or () if fe.votes and fe not in voters]:
         return (
             f"added as a follower, but without a vote until it has joined: {format_list(added, 3)}. Add no other.\n"

@@ -6,7 +6,7 @@ from bdops.checks.engine import with_step
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import COMPACTS_LESS, busy_compacting, first_looks, with_looks
 from bdops.components.doris.checks.notices import FOR_WHAT, of_memory
-from bdops.components.doris.state import DorisState, Memory, Query, short
+from bdops.components.doris.state import DorisState, Memory, Query, short_name
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 LONG_S = 300
@@ -37,11 +37,11 @@ def _queries(state: DorisState, limits: Limits) -> Verdict | None:
     findings, looks = [], []
     for name, query in ((query.name, query.longest) for query in state.queries if query.longest):
         if (severity := limits["runs"].severity(query.running_s)) is not Severity.OK:
-            findings.append(Finding(short(name), severity, runs(query), (name,)))
+            findings.append(Finding(short_name(name), severity, runs(query), (name,)))
         elif query.running_s >= LONG_S:
-            looks.append(f"{short(name)}: {runs(query)}; `SHOW FULL PROCESSLIST` there has its text")
+            looks.append(f"{short_name(name)}: {runs(query)}; `SHOW FULL PROCESSLIST` there has its text")
     crowded = (query for query in state.queries if query.running >= MANY_RUNNING)
-    looks += [f"{short(one.name)} runs {one.running} statements at once. {IF_SLOW}" for one in crowded]
+    looks += [f"{short_name(one.name)} runs {one.running} statements at once. {IF_SLOW}" for one in crowded]
     running = sum(query.running for query in state.queries)
     summary = f"{plural(running, 'statement')} running{_not_told(state, 'queries')}"
     return Verdict(with_looks(summary, first_looks(looks)), tuple(findings))
@@ -60,18 +60,18 @@ def _memory(state: DorisState, limits: Limits) -> Verdict | None:
     looks: list[str] = []
     for one in state.memory:
         if not (limit := _limit_bytes(state, one)):
-            no_limit.append(short(one.name))
+            no_limit.append(short_name(one.name))
             continue
         percent = 100 * one.used_bytes / limit
         detail = f"uses {format_size(one.used_bytes)} of its `mem_limit` of {format_size(limit)}"
         if (severity := limits["used"].severity(percent)) is not Severity.OK:
-            findings.append(Finding(short(one.name), severity, detail, (one.name,)))
+            findings.append(Finding(short_name(one.name), severity, detail, (one.name,)))
         elif one.name in near:
             step = UNMERGED if busy_compacting(state, [one.name]) else FOR_WHAT
-            looks.append(f"{short(one.name)} {detail}" + ("" if looks else f": {step}"))
+            looks.append(f"{short_name(one.name)} {detail}" + ("" if looks else f": {step}"))
     looks += of_memory(state, {one.name: limit for one in state.memory if (limit := _limit_bytes(state, one))})
     most = max(state.memory, key=lambda one: one.used_bytes)
-    summary = f"{short(most.name)} uses the most, {format_size(most.used_bytes)}{_not_told(state, 'memory')}"
+    summary = f"{short_name(most.name)} uses the most, {format_size(most.used_bytes)}{_not_told(state, 'memory')}"
     summary += f"; the limit is not known of {format_list(no_limit, 3)}" if no_limit else ""
     # Only a master tells the memory of the hosts. Without one, that is the trouble to tell.
     if no_limit and not state.unread.get("backends", "").startswith(DorisState.NO_LEADER):
@@ -100,7 +100,7 @@ def _files(state: DorisState, limits: Limits) -> Verdict | None:
             shares.append(100 * one.open_files / one.max_open_files)
             if (severity := limits["open_files"].severity(shares[-1])) is not Severity.OK:
                 detail = f"{one.open_files:,} of {one.max_open_files:,} files and sockets are open"
-                findings.append(Finding(short(one.name), severity, detail, (one.name,)))
+                findings.append(Finding(short_name(one.name), severity, detail, (one.name,)))
     if not shares:
         return None
     summary = f"at most {max(shares):.0f} % of the limit are open, at {plural(len(shares), 'BE')} that told"
@@ -121,7 +121,7 @@ def _limit_bytes(state: DorisState, memory: Memory) -> int | None:
 def _not_told(state: DorisState, reading: str) -> str:
     told = {one.name for one in (state.queries if reading == "queries" else state.memory) or ()}
     role = "fe" if reading == "queries" else "be"
-    silent = [short(one.name) for one in state.expected or () if one.role == role and one.name not in told]
+    silent = [short_name(one.name) for one in state.expected or () if one.role == role and one.name not in told]
     return f"; not told by {format_list(silent, 3)}" if silent else ""
 
 

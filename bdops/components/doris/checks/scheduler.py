@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections import Counter
 
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import for_error
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import Backend, DorisState, Repair
 from bdops.core.units import plural
 
@@ -70,14 +70,14 @@ IN_CIRCLES = (
 
 def shared_hosts(repair: Repair, takers: list[Backend]) -> str | None:
     """Where the scheduler finds no place, and there are fewer places than BEs."""
-    hosts = status.hosts_of(takers)
+    hosts = facts.count_hosts(takers)
     if "dest path" not in (repair.error or "") or hosts == len(takers):
         return None
     return f"{len(takers)} BEs are on {plural(hosts, 'host')}, and a host takes one replica of a tablet"
 
 
 def with_hosts(repair: Repair, takers: list[Backend]) -> str:
-    shared = shared_hosts(repair, takers) if status.hosts_of(takers) < status.SAFE_REPLICAS else None
+    shared = shared_hosts(repair, takers) if facts.count_hosts(takers) < facts.SAFE_REPLICAS else None
     return f"{shared}: add a host.\n{for_the_scheduler(repair)}" if shared else for_the_scheduler(repair)
 
 

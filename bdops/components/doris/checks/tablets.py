@@ -8,6 +8,7 @@ from itertools import islice
 
 from bdops.checks.engine import with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import before_a_start, in_lines, in_one_line, with_looks
 from bdops.components.doris.checks.scheduler import (
     BEHIND_LOADS,
@@ -24,7 +25,6 @@ from bdops.components.doris.checks.scheduler import (
     shared_hosts,
     with_hosts,
 )
-from bdops.components.doris.facts import colocation, status
 from bdops.components.doris.state import Database, DorisState, Repair
 from bdops.core.units import format_list, plural
 
@@ -32,7 +32,7 @@ MANY_MOVES = 10
 MANY_REDUNDANT = 500
 """Each move of the balance leaves one for a moment."""
 ONLY_TOLD = {
-    status.COLOCATE_MOVE: "out of place in their colocation group, which makes joins slower (`SHOW PROC "
+    facts.COLOCATE_MOVE: "out of place in their colocation group, which makes joins slower (`SHOW PROC "
     "'/colocation_group'` has its `ErrorMsg`)",
     "ReplicaCompactionTooSlow": "with a replica that is far behind in compaction (`SHOW PROC "
     "'/cluster_health/tablet_health'` leads to them)",
@@ -112,7 +112,7 @@ NO_SOURCE = (
     "An empty tablet in its place (`recover_with_empty_tablet`) loses all its rows."
 )
 OF_DORIS_ITSELF = (
-    f"{status.INTERNAL} has Doris's own tables: statistics, and the audit log. Old FEs ask for lost "
+    f"{facts.INTERNAL} has Doris's own tables: statistics, and the audit log. Old FEs ask for lost "
     "statistics again at each plan, which can flood the cluster with queries. `ANALYZE` can compute them anew; the "
     "audit log cannot be made again."
 )
@@ -122,7 +122,7 @@ OF_VIEWS = (
     "its tables have now"
 )
 STAYS_LOST = (
-    f"`{status.EMPTY_TABLETS}` is on, but acts only on a tablet's last replica, once its BE reports that as gone. "
+    f"`{facts.EMPTY_TABLETS}` is on, but acts only on a tablet's last replica, once its BE reports that as gone. "
     "`SHOW TABLET id` leads to those that are left.\n"
     "Turn it off while a disk or a BE may still come back. If none can and the tablet stays lost, restore its "
     "partition, or make that anew and load it again."
@@ -133,15 +133,15 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     if state.shares_storage:
         return None
     databases = state.databases or ()
-    dead = status.dead_holders(state)
+    dead = facts.dead_backends(state)
     # Doris does not say which BE a tablet misses. `why` finds the setting by its name.
     more = f"; down: {format_list((be.name for be in dead), 3)}" if dead else ""
-    more = more or (f"; {SCHEDULER_OFF} is on" if status.is_on(state, SCHEDULER_OFF) else "")
+    more = more or (f"; {SCHEDULER_OFF} is on" if facts.is_on(state, SCHEDULER_OFF) else "")
     blames = tuple(name for be in dead for name in be.blames)
     findings, lost, lacking = [], 0, 0
     for db in databases:
-        kinds, gone = _short_kinds(db), db.counts.get(status.LOST, 0)
-        count, differ = sum(kinds.values()), db.counts.get(status.INCONSISTENT, 0)
+        kinds, gone = _short_kinds(db), db.counts.get(facts.LOST, 0)
+        count, differ = sum(kinds.values()), db.counts.get(facts.INCONSISTENT, 0)
         lost, lacking = lost + gone, lacking + count
         if gone:
             detail = f"{gone} of {plural(db.tablets, 'tablet')} without any good replica: queries of them fail{more}"
@@ -155,8 +155,8 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
         if differ:
             findings.append(Finding(db.name, Severity.WARNING, f"the replicas of {plural(differ, 'tablet')} differ"))
     summary = f"{plural(sum(db.tablets for db in databases), 'tablet')}: {lacking} need a repair, {lost} unrecoverable"
-    summary = "; ".join(filter(None, (summary + status.of_views(state), colocation.untold(state))))
-    if sourceless := colocation.without_a_source(state):
+    summary = "; ".join(filter(None, (summary + facts.describe_views(state), facts.unread_colocations(state))))
+    if sourceless := facts.sourceless_colocated_tablets(state):
         detail = (
             f"Doris finds no good replica of {format_list(map(str, sourceless), 3)}. This release counts none as lost"
         )
@@ -174,7 +174,7 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     summary = with_looks(summary, () if findings else _failing_moves(state))
     summary = with_looks(summary, islice(_unstable(state), 2))
     metrics = (limits["unhealthy"].metric(lacking), Metric("unrecoverable", lost))
-    if (status.has_unread_views(state) or colocation.untold(state)) and not findings:
+    if (facts.has_unread_views(state) or facts.unread_colocations(state)) and not findings:
         return Verdict(summary, (), metrics, severity=Severity.UNKNOWN, hint="try again with a longer --timeout")
     if dead or not state.backends:
         steps = (before_a_start(state), _beside_the_dead(state) if dead and not lost else None)
@@ -182,9 +182,9 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     hint = NO_SOURCE if lost else _why_not_repaired(state) if lacking else DIFFER
     hint = OF_VIEWS if findings and only_views else hint
     hint = ON_A_DROPPED_BE if on_dropped and only_groups else hint
-    if lost and lost == sum(db.counts.get(status.LOST, 0) for db in databases if db.name == status.INTERNAL):
+    if lost and lost == sum(db.counts.get(facts.LOST, 0) for db in databases if db.name == facts.INTERNAL):
         hint = f"{OF_DORIS_ITSELF}\n{hint}"
-    if lost and status.is_on(state, status.EMPTY_TABLETS):
+    if lost and facts.is_on(state, facts.EMPTY_TABLETS):
         hint = f"{STAYS_LOST}\n{hint}"
     return Verdict(summary, tuple(findings), metrics, hint=hint)
 
@@ -200,10 +200,10 @@ def _of_views(state: DorisState, limits: Limits, more: str, blames: tuple[str, .
 
 def _beside_the_dead(state: DorisState) -> str | None:
     """The usual advice says that Doris repairs the rest. Here it cannot."""
-    if status.is_on(state, SCHEDULER_OFF):
+    if facts.is_on(state, SCHEDULER_OFF):
         return f"Start the BEs that are down. Nothing is repaired now: {SWITCH_ON}"
-    hosts = status.hosts_of(status.takers(state))
-    if hosts < status.SAFE_REPLICAS:
+    hosts = facts.count_hosts(facts.replica_targets(state))
+    if hosts < facts.SAFE_REPLICAS:
         return (
             f"Start the BEs that are down. Each replica needs a host of its own, and Doris has {hosts} left: if one "
             "is gone for good, add a BE on another host"
@@ -213,7 +213,7 @@ def _beside_the_dead(state: DorisState) -> str | None:
 
 def _on_dropped_backends(state: DorisState) -> Iterator[Finding]:
     for group in state.colocations or ():
-        if gone := format_list(map(str, colocation.dropped_backends(state, group)), 3):
+        if gone := format_list(map(str, facts.dropped_backends(state, group)), 3):
             detail = f"this colocation group has buckets on a BE that was dropped ({gone}), so they lack a replica"
             yield Finding(group.name, Severity.WARNING, detail)
 
@@ -240,9 +240,9 @@ def _failing_moves(state: DorisState) -> Iterator[str]:
 
 def _misplaced(state: DorisState, repair: Repair) -> Iterator[str]:
     """A colocated tablet may go to one BE only, so what stops its move seldom passes."""
-    if any(db.counts.get(status.COLOCATE_MOVE) for db in state.databases or ()):
+    if any(db.counts.get(facts.COLOCATE_MOVE) for db in state.databases or ()):
         step = in_one_line(for_the_scheduler(repair))
-        if shared := shared_hosts(repair, status.takers(state)):
+        if shared := shared_hosts(repair, facts.replica_targets(state)):
             step = f"{shared}. `SHOW TABLET {repair.tablet}` leads to its replicas. {SAME_HOST}"
         yield with_step(f"no tablet is being moved, and the scheduler says `{repair.error}`", step)
 
@@ -250,7 +250,7 @@ def _misplaced(state: DorisState, repair: Repair) -> Iterator[str]:
 def _why_not_repaired(state: DorisState) -> str:
     """No BE is down."""
     kinds = {kind for db in state.databases or () for kind in _short_kinds(db)}
-    said, takers = _for_the_repair(state, kinds), status.takers(state)
+    said, takers = _for_the_repair(state, kinds), facts.replica_targets(state)
     most = max((be.tablets or 0 for be in takers), default=0)
     emptied = [be.name for be in takers if be.tablets is not None and be.tablets * 2 < most]
     if emptied and any(db.counts.get("ForceRedundant") for db in state.databases or ()):
@@ -259,13 +259,13 @@ def _why_not_repaired(state: DorisState) -> str:
 
 
 def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
-    takers = status.takers(state)
-    if status.is_on(state, SCHEDULER_OFF):
+    takers = facts.replica_targets(state)
+    if facts.is_on(state, SCHEDULER_OFF):
         return SWITCH_ON
     if "ReplicaMissingForTag" in kinds:
         return WRONG_TAG
-    full = [be.name for be in takers if not status.takes_repairs(state, be)]
-    if "ReplicaMissing" in kinds and full and len(takers) - len(full) < status.SAFE_REPLICAS:
+    full = [be.name for be in takers if not facts.accepts_repairs(state, be)]
+    if "ReplicaMissing" in kinds and full and len(takers) - len(full) < facts.SAFE_REPLICAS:
         return f"{format_list(full, 3)}: no disk takes a replica, as each is too full or offline. {MAKE_ROOM}"
     if circle := circling(state):
         return ".\n".join(circle)
@@ -273,12 +273,12 @@ def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
         said = f"{GETS_ON}\n{BEHIND_LOADS}" if any(be.draining for be in state.backends or ()) else GETS_ON
         return f"{said}\n{MORE_SLOTS}" if queued(state) >= LONG_QUEUE else said
     if repair := chief_error(state):
-        roomy = status.hosts_of([be for be in takers if be.name not in full])
+        roomy = facts.count_hosts([be for be in takers if be.name not in full])
         all_stay = not any(be.draining for be in state.backends or ())
-        has_place = "dest path" in (repair.error or "") and roomy >= status.SAFE_REPLICAS and all_stay
+        has_place = "dest path" in (repair.error or "") and roomy >= facts.SAFE_REPLICAS and all_stay
         said = HOSTS_ENOUGH.format(hosts=roomy, tablet=repair.tablet) if has_place else with_hosts(repair, takers)
         return f"{said}\nThe scheduler says `{repair.error}`"
-    if "ReplicaMissing" in kinds and (hosts := status.hosts_of(takers)) < status.SAFE_REPLICAS:
+    if "ReplicaMissing" in kinds and (hosts := facts.count_hosts(takers)) < facts.SAFE_REPLICAS:
         return f"no BE is down, but they are on {plural(hosts, 'host')}. {MORE_HOSTS}"
     running = [f"tablet {repair.tablet}" for repair in state.repairs or () if repair.state == "RUNNING"]
     said = STILL_RUNS.format(tablets=format_list(running, 3)) if running else NONE_DOWN
@@ -290,7 +290,7 @@ def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
 
 def _short_kinds(database: Database) -> dict[str, int]:
     """Colocated tablets are out of place whenever their group is balanced: that is no alarm."""
-    return {kind: n for kind, n in status.lacking(database).items() if kind != status.COLOCATE_MOVE}
+    return {kind: n for kind, n in facts.under_replicated(database).items() if kind != facts.COLOCATE_MOVE}
 
 
 CHECKS = (

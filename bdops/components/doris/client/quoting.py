@@ -16,7 +16,7 @@ def identifier(dotted: str) -> str:
     return ".".join(name if re.fullmatch(r"[A-Za-z_]\w*", name, re.ASCII) else quoted(name) for name in names)
 
 
-def backend(address: str) -> str:
+def backend_literal(address: str) -> str:
     """Return a BE's address as the statements of the manual write it."""
     return literal(address, '"')
 

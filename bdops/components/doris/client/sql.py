@@ -39,15 +39,15 @@ class Rejected(Unreachable):
     """The FE answers, with an error."""
 
 
-class Full(Rejected):
+class TooManyConnections(Rejected):
     """The FE takes no more connections: of anybody, or of this user."""
 
 
-class Late(Unreachable):
+class QueryTimeout(Unreachable):
     """The FE did not answer in time."""
 
 
-class Sql:
+class SqlSession:
     """A session at one FE. Nothing is asked after `until`, a moment of time.monotonic()."""
 
     def __init__(self, connection: pymysql.Connection[Any], instance: Instance, until: float) -> None:
@@ -73,7 +73,7 @@ class Sql:
         raise errors[0]
 
     def _rows(self, statement: str) -> list[Row]:
-        with _in_words(self._instance, statement, self._timeout_s):
+        with _translate_errors(self._instance, statement, self._timeout_s):
             if time.monotonic() >= self._until:
                 raise TimeoutError
             with self._connection.cursor() as cursor:
@@ -84,7 +84,7 @@ class Sql:
 
 
 @contextmanager
-def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sql]:
+def session(instance: Instance, *, until: float, forward_to_master: bool) -> Iterator[SqlSession]:
     """A session at an FE. `of_master`: the FE passes questions on to the master; else it tells what it knows itself.
 
     Raises ConfigError for a secret or TLS file, NotAuthorised for the login, Full, Unreachable.
@@ -95,7 +95,7 @@ def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sq
 
     s: Settings = instance.settings
     password = reveal(s.password).encode() if s.password else b""
-    tls = tls_context(s.tls, where=_where(instance)) if s.tls else None
+    tls = tls_context(s.tls, where=_address(instance)) if s.tls else None
     timeout_s = max(0.05, until - time.monotonic())
     connection = BoundedConnection(
         until=until,
@@ -111,11 +111,11 @@ def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sq
     )
     channel = connected(instance.host.address, s.query_port, timeout_s=timeout_s)
     try:
-        with _in_words(instance, "the login", timeout_s):
+        with _translate_errors(instance, "the login", timeout_s):
             connection.connect(channel)
-        sql = Sql(connection, instance, until)
+        sql = SqlSession(connection, instance, until)
         # Of this session alone. Its default was false before 0.15, and may be changed for all.
-        sql.rows(f"SET forward_to_master = {str(of_master).lower()}")
+        sql.rows(f"SET forward_to_master = {str(forward_to_master).lower()}")
         yield sql
     finally:
         with suppress(pymysql.Error):
@@ -127,31 +127,31 @@ def _text(value: Any) -> str:
     return "" if text in _NULLS else str(text)
 
 
-def _where(instance: Instance) -> str:
+def _address(instance: Instance) -> str:
     return f"{instance.host.address}:{instance.settings.query_port}"
 
 
 @contextmanager
-def _in_words(instance: Instance, asked: str, timeout_s: float) -> Iterator[None]:
+def _translate_errors(instance: Instance, asked: str, timeout_s: float) -> Iterator[None]:
     try:
         yield
     except Exception as e:  # The library raises whatever its parser does for what is not MySQL's protocol.
-        raise _error(e, instance, asked, timeout_s) from None
+        raise _translate(e, instance, asked, timeout_s) from None
 
 
-def _error(error: Exception, instance: Instance, asked: str, timeout_s: float) -> BdopsError:
+def _translate(error: Exception, instance: Instance, asked: str, timeout_s: float) -> BdopsError:
     import pymysql
 
     from bdops.transport.mysql import AnswerTooLarge
 
-    where, user = _where(instance), instance.settings.user
+    where, user = _address(instance), instance.settings.user
     cause = getattr(error, "original_exception", None) or error.__context__ or error
     if isinstance(cause, ssl.SSLError):
         return no_answer(cause, asked, where=where, timeout_s=timeout_s)
     if isinstance(cause, AnswerTooLarge):
         return Unreachable(f"{asked}: {cause}", where=where)
     if isinstance(cause, TimeoutError):
-        return Late(f"no answer to {asked} within {format_duration(timeout_s)}", where=where)
+        return QueryTimeout(f"no answer to {asked} within {format_duration(timeout_s)}", where=where)
     number = error.args[0] if isinstance(error, pymysql.Error) and len(error.args) == 2 else None
     if number == _NO_TLS:
         hint = "the inventory says that this port speaks TLS: see `tls` there, and `enable_ssl` in fe.conf"
@@ -160,7 +160,7 @@ def _error(error: Exception, instance: Instance, asked: str, timeout_s: float) -
         return Unreachable(f"the answer to {asked} broke off, or is not MySQL's protocol", where=where)
     said = " ".join(re.sub(r"errCode = \d+, detailMessage = ", "", str(error.args[1])).split())[:SHOWN_CHARS]
     if "Reach limit of connections" in said:
-        return Full(said, where=where)
+        return TooManyConnections(said, where=where)
     if asked == "the login" and re.search("denied|password|locked", said, re.IGNORECASE):
         return NotAuthorised(said, where=where, hint="see `user` and `password` in the inventory")
     if re.search(r"Access denied|command denied to user", said):

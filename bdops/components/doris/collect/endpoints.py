@@ -8,7 +8,7 @@ from functools import partial
 
 from bdops.components.doris.client.sql import session
 from bdops.components.doris.collect import parse
-from bdops.components.doris.collect.servers import CONFIG, ask_health, page
+from bdops.components.doris.collect.servers import CONFIG_STATEMENTS, check_health, fetch_page
 from bdops.components.doris.settings import Settings
 from bdops.core.model import Instance
 from bdops.errors import Unreachable
@@ -20,7 +20,7 @@ QUERY_PORT, FE_HTTP, BE_HTTP = (
     "the HTTP port of a Doris BE",
 )
 _HEALTH = b"GET /api/health HTTP/1.0\r\nHost: bdops\r\n\r\n"
-SIGNS = (
+SIGNATURES = (
     # The server speaks first: a packet with the number 0, protocol 10, and its version.
     Signature(system=QUERY_PORT, ask=b"", answer=rb"^.\x00\x00\x00\x0a\d+\.\d+"),
     Signature(system=FE_HTTP, ask=_HEALTH, answer=rb"online_backend_num"),
@@ -28,13 +28,13 @@ SIGNS = (
 )
 
 
-def ports(instance: Instance) -> Sequence[Endpoint]:
+def endpoints(instance: Instance) -> Sequence[Endpoint]:
     """The query port and the HTTP port of an FE; the HTTP port of a BE."""
     s: Settings = instance.settings
     is_frontend = "fe" in instance.roles
     web = Endpoint(
         name="HTTP",
-        probe=partial(_metrics if is_frontend else _health, instance),
+        probe=partial(_probe_metrics if is_frontend else _probe_health, instance),
         address=instance.host.address,
         port=s.http_port,
         port_key="http_port",
@@ -48,7 +48,7 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
     # No `tls`: this protocol turns to TLS after its greeting, so a look at the port finds plain text in any case.
     queries = Endpoint(
         name="queries",
-        probe=partial(_queries, instance),
+        probe=partial(_probe_queries, instance),
         address=instance.host.address,
         port=s.query_port,
         port_key="query_port",
@@ -59,24 +59,24 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
     return (queries, web) if is_frontend else (web,)
 
 
-def _queries(instance: Instance, timeout_s: float) -> str:
-    with session(instance, until=time.monotonic() + timeout_s, of_master=False) as sql:
-        sql.rows(*CONFIG)
+def _probe_queries(instance: Instance, timeout_s: float) -> str:
+    with session(instance, until=time.monotonic() + timeout_s, forward_to_master=False) as sql:
+        sql.rows(*CONFIG_STATEMENTS)
     return "answers, and the user has ADMIN_PRIV"
 
 
-def _metrics(instance: Instance, timeout_s: float) -> str:
-    text = page(instance, "/metrics", time.monotonic() + timeout_s).decode(errors="replace")
+def _probe_metrics(instance: Instance, timeout_s: float) -> str:
+    text = fetch_page(instance, "/metrics", time.monotonic() + timeout_s).decode(errors="replace")
     try:
-        parse.figures(instance.name, text, lambda host, port: None)
+        parse.frontend_metrics(instance.name, text, lambda host, port: None)
     except KeyError:
         raise Unreachable("/metrics is not that of an FE") from None
     return "tells its metrics"
 
 
-def _health(instance: Instance, timeout_s: float) -> str:
-    ask_health(instance, time.monotonic() + timeout_s)
+def _probe_health(instance: Instance, timeout_s: float) -> str:
+    check_health(instance, time.monotonic() + timeout_s)
     return "says that it is well"
 
 
-DOORS = Endpoints(of=ports, signatures=SIGNS)
+ENDPOINTS = Endpoints(of=endpoints, signatures=SIGNATURES)

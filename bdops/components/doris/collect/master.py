@@ -8,9 +8,9 @@ from datetime import datetime, tzinfo
 from functools import partial
 
 from bdops.components.doris.client.quoting import literal, quoted
-from bdops.components.doris.client.sql import Rejected, Row, Sql
+from bdops.components.doris.client.sql import Rejected, Row, SqlSession
 from bdops.components.doris.collect import parse, parse_jobs
-from bdops.components.doris.facts.status import RECENT, SAFE_REPLICAS
+from bdops.components.doris.facts import RECENT, SAFE_REPLICAS
 from bdops.components.doris.state import (
     Backend,
     Colocation,
@@ -21,11 +21,11 @@ from bdops.components.doris.state import (
     JobKind,
     Loads,
     Quota,
-    Recycled,
+    RecycleBin,
     Repair,
     Repository,
     RoutineLoad,
-    Spread,
+    TableReplicas,
     View,
 )
 from bdops.errors import StateUnknown
@@ -41,22 +41,22 @@ NO_TABLETS = ("information_schema", "mysql")
 NO_TIME = "there was no time to ask"
 NO_ZONE = "the master tells no heartbeat of the last hours, so the zone of its times is not known"
 
-JobsOf = Callable[[JobKind, str, list[Row], tzinfo], list[Job]]
+JobParser = Callable[[JobKind, str, list[Row], tzinfo], list[Job]]
 
 
-def read_disks(sql: Sql, backends: Iterable[Backend]) -> tuple[Disk, ...]:
+def read_disks(sql: SqlSession, backends: Iterable[Backend]) -> tuple[Disk, ...]:
     return tuple(parse.disk(row, be.id) for be in backends for row in sql.rows(f"SHOW PROC '/backends/{be.id}'"))
 
 
-def read_recycled(sql: Sql) -> Recycled | None:
+def read_recycle_bin(sql: SqlSession) -> RecycleBin | None:
     """None too where the release has no such statement: it only sharpens a hint."""
     try:
-        return parse.recycled(sql.rows("SHOW CATALOG RECYCLE BIN"))
+        return parse.recycle_bin(sql.rows("SHOW CATALOG RECYCLE BIN"))
     except Rejected:
         return None
 
 
-def read_databases(sql: Sql, *, with_examples: bool) -> tuple[Database, ...]:
+def read_databases(sql: SqlSession, *, with_examples: bool) -> tuple[Database, ...]:
     """The health of tablets. `with_examples`: and ids of those that are not healthy."""
     found = parse.databases(sql.rows(*(f"SHOW PROC '{path}'" for path in HEALTH_PATHS)))
     wrong = sorted((db for db in found if db.counts), key=lambda db: "Unrecoverable" not in db.counts)
@@ -68,7 +68,7 @@ def read_databases(sql: Sql, *, with_examples: bool) -> tuple[Database, ...]:
     return tuple(replace(db, examples=listed.get(db.id, {})) for db in found)
 
 
-def read_views(sql: Sql) -> tuple[View, ...]:
+def read_views(sql: SqlSession) -> tuple[View, ...]:
     """One question for each database, and one for each materialized view, while there is time."""
     found: list[View] = []
     for db in sql.rows("SHOW PROC '/dbs'"):
@@ -80,7 +80,7 @@ def read_views(sql: Sql) -> tuple[View, ...]:
     return tuple(found)
 
 
-def _views(sql: Sql, number: str, database: str) -> Iterator[View]:
+def _views(sql: SqlSession, number: str, database: str) -> Iterator[View]:
     if sql.is_late:
         yield View(name=f"{database}.*", error=NO_TIME)
         return
@@ -93,12 +93,12 @@ def _views(sql: Sql, number: str, database: str) -> Iterator[View]:
                 yield replace(untold, error=e.message)
 
 
-def _view(sql: Sql, names: tuple[str, str]) -> View:
+def _view(sql: SqlSession, names: tuple[str, str]) -> View:
     statement = f"SHOW REPLICA STATUS FROM {quoted(*names)}"
     return parse.view(".".join(names), sql.rows(f"ADMIN {statement}", statement))
 
 
-def read_repairs(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
+def read_repairs(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
     """What the scheduler has in hand, then what it ended in the last minutes, the newest last. 1,000 of each."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
@@ -109,7 +109,7 @@ def read_repairs(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Repair, 
     return (*parse.repairs((*waiting, *running)), *parse.repairs(ended, zone, now - RECENT))
 
 
-def read_moves(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
+def read_moves(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
     """The moves of the balance that have ended in the last minutes, well or not."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
@@ -117,7 +117,7 @@ def read_moves(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Repair, ..
     return tuple(parse.repairs(ended, zone, now - RECENT, kind="BALANCE"))
 
 
-def read_colocations(sql: Sql) -> tuple[Colocation, ...]:
+def read_colocations(sql: SqlSession) -> tuple[Colocation, ...]:
     """With the BEs of each group, while there is time. A database in the recycle bin keeps its groups: not those."""
     groups = [parse.colocation(row) for row in sql.rows("SHOW PROC '/colocation_group'")]
     there = {"0", *(db["DbId"] for db in sql.rows("SHOW PROC '/dbs'"))} if groups else set()  # 0: of all databases
@@ -125,14 +125,14 @@ def read_colocations(sql: Sql) -> tuple[Colocation, ...]:
     return tuple(group if sql.is_late else _with_backends(sql, group) for group in groups)
 
 
-def _with_backends(sql: Sql, group: Colocation) -> Colocation:
+def _with_backends(sql: SqlSession, group: Colocation) -> Colocation:
     try:
         return replace(group, backends=parse.bucket_backends(sql.rows(f"SHOW PROC '/colocation_group/{group.id}'")))
     except Rejected:
         return group
 
 
-def read_spreads(sql: Sql, leaving: Collection[int] = ()) -> tuple[Spread, ...]:
+def read_table_replicas(sql: SqlSession, leaving: Collection[int] = ()) -> tuple[TableReplicas, ...]:
     """The replicas of every table that has tablets: three questions for each.
 
     `leaving`: the ids of BEs in a decommission. With any, each table takes up to five.
@@ -143,12 +143,14 @@ def read_spreads(sql: Sql, leaving: Collection[int] = ()) -> tuple[Spread, ...]:
             if table["Type"] in ("OLAP", "MATERIALIZED_VIEW"):
                 path = f"/dbs/{db['DbId']}/{table['TableId']}"
                 names = parse.database_name(db), table["TableName"]
-                found.append(_spread(sql, path, names, leaving, is_view=table["Type"] != "OLAP"))
+                found.append(_table_replicas(sql, path, names, leaving, is_view=table["Type"] != "OLAP"))
     return tuple(spread for spread in found if spread)
 
 
-def _spread(sql: Sql, path: str, names: tuple[str, str], leaving: Collection[int], *, is_view: bool) -> Spread | None:
-    spread = Spread(table=".".join(names))
+def _table_replicas(
+    sql: SqlSession, path: str, names: tuple[str, str], leaving: Collection[int], *, is_view: bool
+) -> TableReplicas | None:
+    spread = TableReplicas(table=".".join(names))
     try:
         temporary = sql.rows(f"SHOW PROC '{path}/temp_partitions'")
         partitions = [*sql.rows(f"SHOW PROC '{path}/partitions'"), *temporary]
@@ -157,7 +159,9 @@ def _spread(sql: Sql, path: str, names: tuple[str, str], leaving: Collection[int
         if is_view:
             spread = replace(spread, unhealthy=_view(sql, names).unhealthy)
         elif min(replicas) >= SAFE_REPLICAS:
-            spread = replace(spread, loads_need=parse.loads_need(sql.rows(f"SHOW CREATE TABLE {quoted(*names)}")))
+            spread = replace(
+                spread, loads_need=parse.min_load_replicas(sql.rows(f"SHOW CREATE TABLE {quoted(*names)}"))
+            )
         by_group = parse.replicas_by_group(partitions)
         spread = replace(spread, replicas=min(replicas), most_replicas=max(replicas), by_group=by_group)
         has_few = min(replicas) < SAFE_REPLICAS
@@ -175,7 +179,7 @@ def _spread(sql: Sql, path: str, names: tuple[str, str], leaving: Collection[int
         return replace(spread, error=e.message)
 
 
-def read_repositories(sql: Sql, names: Sequence[str], zone: tzinfo | None) -> tuple[Repository, ...]:
+def read_repositories(sql: SqlSession, names: Sequence[str], zone: tzinfo | None) -> tuple[Repository, ...]:
     """The newest backup in each. The FE lists the remote storage for it."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
@@ -188,14 +192,14 @@ def read_repositories(sql: Sql, names: Sequence[str], zone: tzinfo | None) -> tu
     return tuple(found)
 
 
-def read_commits(sql: Sql, zone: tzinfo | None) -> tuple[Commit, ...]:
+def read_commits(sql: SqlSession, zone: tzinfo | None) -> tuple[Commit, ...]:
     """Each database is asked: the count in the list of them leaves routine loads out in some releases."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
     return tuple(filter(None, (_oldest_commit(sql, db, zone) for db in _databases(sql))))
 
 
-def _oldest_commit(sql: Sql, db: Row, zone: tzinfo) -> Commit | None:
+def _oldest_commit(sql: SqlSession, db: Row, zone: tzinfo) -> Commit | None:
     name, running = parse.database_name(db), _transactions(sql, db, "running")
     commit = parse_jobs.oldest_commit(name, running, zone)
     if commit is None and len(running) >= LISTED_TRANSACTIONS:
@@ -203,7 +207,7 @@ def _oldest_commit(sql: Sql, db: Row, zone: tzinfo) -> Commit | None:
     return commit
 
 
-def _databases(sql: Sql, *instead: str) -> list[Row]:
+def _databases(sql: SqlSession, *instead: str) -> list[Row]:
     """The busiest first: there may be no time for all. Since 2.0 the list ends in a row `Total`, with the id 0."""
     rows = sql.rows("SHOW PROC '/transactions'", *instead)
     return sorted((db for db in rows if db["DbId"] != "0"), key=lambda db: -_count(db, OPEN))
@@ -213,7 +217,7 @@ def _count(db: Row, column: str) -> int:
     return int(db.get(column) or 0)
 
 
-def _transactions(sql: Sql, db: Row, which: str) -> list[Row]:
+def _transactions(sql: SqlSession, db: Row, which: str) -> list[Row]:
     """None of a database that was dropped meanwhile."""
     try:
         return sql.rows(f"SHOW PROC '/transactions/{db['DbId']}/{which}'")
@@ -223,18 +227,18 @@ def _transactions(sql: Sql, db: Row, which: str) -> list[Row]:
         raise
 
 
-def read_routine_loads(sql: Sql, zone: tzinfo | None) -> tuple[RoutineLoad, ...]:
+def read_routine_loads(sql: SqlSession, zone: tzinfo | None) -> tuple[RoutineLoad, ...]:
     """The list of all has no states: there is a question for each name, which covers all databases."""
     names = sorted({row["Name"] for row in sql.rows("SHOW PROC '/routine_loads'")})
     rows = [row for name in names for row in sql.rows(f"SHOW PROC {literal('/routine_loads/' + name)}")]
     return tuple(parse_jobs.routine_loads(rows, zone))
 
 
-def read_quotas(sql: Sql) -> tuple[Quota, ...]:
+def read_quotas(sql: SqlSession) -> tuple[Quota, ...]:
     return tuple(quota for row in sql.rows("SHOW PROC '/dbs'") for quota in parse.quotas(row))
 
 
-def read_loads(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Loads, ...]:
+def read_loads(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Loads, ...]:
     """An answer has up to 2,000 rows. So the busiest databases come first, and the others while there is time."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
@@ -250,7 +254,7 @@ def read_loads(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Loads, ...
     return tuple(found)
 
 
-def read_jobs(sql: Sql, zone: tzinfo | None, now: datetime, at_most: int | None) -> tuple[Job, ...]:
+def read_jobs(sql: SqlSession, zone: tzinfo | None, now: datetime, at_most: int | None) -> tuple[Job, ...]:
     """Eight short questions for each database, or for `at_most`: the busiest, then the largest, while there is time.
 
     The restores of all are asked for early, because the safety check needs them.
@@ -263,12 +267,12 @@ def read_jobs(sql: Sql, zone: tzinfo | None, now: datetime, at_most: int | None)
         replicas = {db["DbId"]: _count(db, "ReplicaCount") for db in sql.rows("SHOW PROC '/dbs'")}
         databases.sort(key=lambda db: (not _count(db, OPEN), -replicas.get(db["DbId"], 0)))
     names = {db["DbId"]: parse.database_name(db) for db in databases}
-    partitioners = partial(parse_jobs.partitioners, now=now, java_zone=_java_zone(sql))
+    partitioners = partial(parse_jobs.partition_jobs, now=now, java_zone=_java_zone(sql))
     jobs = {number: _jobs(sql, number, names[number], zone, partitioners) for number in [*names][:first]}
     capped = f"only {at_most} of {len(databases)} databases are asked: see `job_databases` in the inventory"
     for place, (number, name) in [*enumerate(names.items())][first:]:
         why = capped if at_most is not None and place >= at_most else NO_TIME
-        restores = _asked(sql, "restore", name, f"SHOW RESTORE FROM {quoted(name)}", parse_jobs.copies, zone)
+        restores = _query_jobs(sql, "restore", name, f"SHOW RESTORE FROM {quoted(name)}", parse_jobs.backup_jobs, zone)
         jobs[number] = [Job(kind="schema change", database=name, name="*", state=None, error=why), *restores]
     for number in [*names][first:at_most]:
         found = _jobs(sql, number, names[number], zone, partitioners)
@@ -281,51 +285,53 @@ def read_jobs(sql: Sql, zone: tzinfo | None, now: datetime, at_most: int | None)
     return tuple(job for number in names for job in jobs.get(number, ()))
 
 
-def _job_databases(sql: Sql) -> list[Row]:
+def _job_databases(sql: SqlSession) -> list[Row]:
     """A cluster with shared storage lists no transactions."""
     return [db for db in _databases(sql, "SHOW PROC '/dbs'") if parse.database_name(db) not in NO_TABLETS]
 
 
-def _java_zone(sql: Sql) -> tzinfo | None:
+def _java_zone(sql: SqlSession) -> tzinfo | None:
     try:
-        return parse.told_zone(sql.rows("SHOW VARIABLES LIKE 'system_time_zone'"))
+        return parse.configured_zone(sql.rows("SHOW VARIABLES LIKE 'system_time_zone'"))
     except Rejected:
         return None
 
 
-def _jobs(sql: Sql, number: str, name: str, zone: tzinfo, partitioners: JobsOf) -> list[Job]:
+def _jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitioners: JobParser) -> list[Job]:
     """A job may begin or end between two questions. So a table's state counts only if it is so before and after."""
-    before = _held_tables(sql, number)
+    before = _locked_tables(sql, number)
     jobs = list(_listed_jobs(sql, number, name, zone, partitioners))
-    left = {table: state for table, state in before.items() if not parse_jobs.is_at_work(jobs, table, state)}
-    still = sorted(left.items() & _held_tables(sql, number).items()) if left else []
+    left = {table: state for table, state in before.items() if not parse_jobs.has_active_job(jobs, table, state)}
+    still = sorted(left.items() & _locked_tables(sql, number).items()) if left else []
     return [*jobs, *(Job(kind="table state", database=name, name=table, state=state) for table, state in still)]
 
 
-def _held_tables(sql: Sql, number: str) -> dict[str, str]:
+def _locked_tables(sql: SqlSession, number: str) -> dict[str, str]:
     """Nothing where it is late, or the database is gone: its other questions then say so."""
     try:
-        return {} if sql.is_late else parse_jobs.held_tables(sql.rows(f"SHOW PROC '/dbs/{number}'"))
+        return {} if sql.is_late else parse_jobs.locked_tables(sql.rows(f"SHOW PROC '/dbs/{number}'"))
     except Rejected:
         return {}
 
 
-def _listed_jobs(sql: Sql, number: str, name: str, zone: tzinfo, partitioners: JobsOf) -> Iterator[Job]:
+def _listed_jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitioners: JobParser) -> Iterator[Job]:
     """A database may be dropped meanwhile, and a cluster with shared storage may know no backups."""
-    questions: dict[JobKind, tuple[str, JobsOf]] = {
-        "schema change": (f"SHOW PROC '/jobs/{number}/schema_change'", parse_jobs.alters),
-        "rollup": (f"SHOW PROC '/jobs/{number}/rollup'", parse_jobs.alters),
+    questions: dict[JobKind, tuple[str, JobParser]] = {
+        "schema change": (f"SHOW PROC '/jobs/{number}/schema_change'", parse_jobs.alter_jobs),
+        "rollup": (f"SHOW PROC '/jobs/{number}/rollup'", parse_jobs.alter_jobs),
         "index build": (f"SHOW BUILD INDEX FROM {quoted(name)}", parse_jobs.index_builds),
-        "backup": (f"SHOW BACKUP FROM {quoted(name)}", parse_jobs.copies),
-        "restore": (f"SHOW RESTORE FROM {quoted(name)}", parse_jobs.copies),
+        "backup": (f"SHOW BACKUP FROM {quoted(name)}", parse_jobs.backup_jobs),
+        "restore": (f"SHOW RESTORE FROM {quoted(name)}", parse_jobs.backup_jobs),
         "dynamic partition": (f"SHOW DYNAMIC PARTITION TABLES FROM {quoted(name)}", partitioners),
         "broker load": (f"SHOW LOAD FROM {quoted(name)} WHERE STATE = 'PENDING'", parse_jobs.waiting_loads),
     }
     for kind, (statement, jobs_of) in questions.items():
-        yield from _asked(sql, kind, name, statement, jobs_of, zone)
+        yield from _query_jobs(sql, kind, name, statement, jobs_of, zone)
 
 
-def _asked(sql: Sql, kind: JobKind, name: str, statement: str, jobs_of: JobsOf, zone: tzinfo) -> Iterator[Job]:
+def _query_jobs(
+    sql: SqlSession, kind: JobKind, name: str, statement: str, jobs_of: JobParser, zone: tzinfo
+) -> Iterator[Job]:
     untold = Job(kind=kind, database=name, name="*", state=None, error=NO_TIME)
     try:
         yield from [untold] if sql.is_late else jobs_of(kind, name, sql.rows(statement), zone)

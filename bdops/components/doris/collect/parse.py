@@ -20,16 +20,16 @@ from functools import partial
 from typing import Any
 
 from bdops.components.doris.client.sql import Row
-from bdops.components.doris.facts.status import FRESH_S
+from bdops.components.doris.facts import FRESH_S
 from bdops.components.doris.state import (
     Backend,
     Colocation,
     Database,
     Disk,
-    Figures,
     Frontend,
+    FrontendMetrics,
     Quota,
-    Recycled,
+    RecycleBin,
     Repair,
     Repository,
     View,
@@ -49,29 +49,29 @@ _REPORT = re.compile(r'"lastSuccessReportTabletsTime" *: *"([^"]+)"')
 _SAMPLE = re.compile(r"^(doris_fe_\w+|node_info|jvm_(?:old|heap)_size_bytes)(\{.*\})? +([-+\d.eE]+) *$", re.MULTILINE)
 
 
-def host_of(row: Row) -> str:
+def row_host(row: Row) -> str:
     return row["Host"] if "Host" in row else row["IP"]
 
 
-def address_of(row: Row, port: str) -> str:
+def row_address(row: Row, port: str) -> str:
     """As Doris's statements take it."""
-    host = host_of(row).strip("[]")
+    host = row_host(row).strip("[]")
     return f"[{host}]:{row[port]}" if ":" in host else f"{host}:{row[port]}"
 
 
-def told_zone(rows: Iterable[Row]) -> tzinfo | None:
+def configured_zone(rows: Iterable[Row]) -> tzinfo | None:
     """Of `SHOW VARIABLES LIKE 'time_zone'`. For Doris, CST is China's time (its TimeUtils)."""
     name = next((row.get("Value", "") for row in rows), "")
     return java_zone("+08:00" if name.upper() in ("CST", "PRC") else name)
 
 
-def zone_of(rows: Iterable[Row], now: datetime, told: tzinfo | None = None) -> tzinfo | None:
+def infer_zone(rows: Iterable[Row], now: datetime, told: tzinfo | None = None) -> tzinfo | None:
     """The zone of the cluster's times: the one in which the last heartbeat was some seconds ago.
 
     `told` is its `time_zone`. That counts where heartbeats are old, unless they are ahead by it, or old by whole or
     half hours: then the times are in another zone.
     """
-    heard = [at for row in rows if row["Alive"] == "true" and (at := moment(row.get("LastHeartbeat", ""), UTC))]
+    heard = [at for row in rows if row["Alive"] == "true" and (at := timestamp(row.get("LastHeartbeat", ""), UTC))]
     if not heard:
         return None
     if told:
@@ -104,20 +104,20 @@ def backend(row: Row, find: Finder, zone: tzinfo | None) -> Backend:
         id=int(row["BackendId"]),
         draining=row["SystemDecommissioned"] == "true",
         tablets=int(row["TabletNum"]),
-        free_bytes=bytes_of(row.get("AvailCapacity", "")) if _has_reported(row) else None,
+        free_bytes=size_bytes(row.get("AvailCapacity", "")) if _has_reported(row) else None,
         fullest_percent=_percent(row.get("MaxDiskUsedPct", "")) if _has_reported(row) else None,
         group=tags.get("location", "default"),
         shares_storage=any(key.startswith(("cloud_", "compute_group")) for key in tags),
         only_computes=row.get("NodeRole") == "computation",
         has_reported=report[1] != "N/A" if report else None,
-        reported_at=moment(report[1], zone) if report else None,
+        reported_at=timestamp(report[1], zone) if report else None,
         queries_off=_flag(row, "isQueryDisabled"),
         loads_off=_flag(row, "isLoadDisabled"),
         stopping=_flag(row, "isShutdown"),
-        data_bytes=bytes_of(row.get("DataUsedCapacity", "")),
+        data_bytes=size_bytes(row.get("DataUsedCapacity", "")),
         # So it is spelled in 2.0.
-        trash_bytes=bytes_of(row.get("TrashUsedCapacity") or row.get("TrashUsedCapcacity", "")),
-        host_memory_bytes=bytes_of(row.get("Memory", "")) or None,
+        trash_bytes=size_bytes(row.get("TrashUsedCapacity") or row.get("TrashUsedCapcacity", "")),
+        host_memory_bytes=size_bytes(row.get("Memory", "")) or None,
     )
 
 
@@ -129,18 +129,18 @@ def _flag(row: Row, name: str) -> bool | None:
 
 def _has_reported(row: Row) -> bool:
     """A BE that has not told its disks yet has a capacity of 0, and 0 % of it used."""
-    return bool(bytes_of(row.get("TotalCapacity", "")))
+    return bool(size_bytes(row.get("TotalCapacity", "")))
 
 
 def _member(row: Row, port: str, find: Finder, zone: tzinfo | None) -> dict[str, Any]:
     return {
-        "address": address_of(row, port),
-        "instance": find(host_of(row), row[port]),
+        "address": row_address(row, port),
+        "instance": find(row_host(row), row[port]),
         "alive": row["Alive"] == "true",
         "error": row.get("ErrMsg") or None,
         "version": row.get("Version", "").removeprefix("doris-") or None,
-        "started_at": moment(row.get("LastStartTime", ""), zone),
-        "heard_at": moment(row.get("LastHeartbeat", ""), zone),
+        "started_at": timestamp(row.get("LastStartTime", ""), zone),
+        "heard_at": timestamp(row.get("LastHeartbeat", ""), zone),
     }
 
 
@@ -149,11 +149,11 @@ def disk(row: Row, backend_id: int) -> Disk:
         backend=backend_id,
         path=row["RootPath"],
         used_percent=_percent(row["TotalUsedPct"]) if _has_reported(row) else None,
-        free_bytes=bytes_of(row["AvailCapacity"]) if _has_reported(row) else None,
+        free_bytes=size_bytes(row["AvailCapacity"]) if _has_reported(row) else None,
         medium=row.get("StorageMedium") or None,
         online=row["State"] != "OFFLINE",
-        data_bytes=bytes_of(row.get("DataUsedCapacity", "")),
-        other_bytes=bytes_of(row.get("OtherUsedCapacity", "")),
+        data_bytes=size_bytes(row.get("DataUsedCapacity", "")),
+        other_bytes=size_bytes(row.get("OtherUsedCapacity", "")),
     )
 
 
@@ -210,7 +210,7 @@ def repairs(
         )
         for row in rows
         if row["Type"] == kind
-        and (since is None or ((at := moment(row["Finished"] or row["LstVisit"], zone)) and at >= since))
+        and (since is None or ((at := timestamp(row["Finished"] or row["LstVisit"], zone)) and at >= since))
     ]
 
 
@@ -233,7 +233,7 @@ def repository(name: str, rows: Iterable[Row], zone: tzinfo) -> Repository:
         for row in rows
         if row["Status"] == "OK"
         for line in row["Timestamp"].splitlines()
-        if (at := moment(line, zone, "%Y-%m-%d-%H-%M-%S"))
+        if (at := timestamp(line, zone, "%Y-%m-%d-%H-%M-%S"))
     ]
     at, newest = max(made, default=(None, None))
     return Repository(name=name, newest=newest, newest_at=at)
@@ -243,7 +243,7 @@ def quotas(row: Row) -> list[Quota]:
     """Of a row of `/dbs`. Old releases tell limits, and not what is used of them. One that is not above 0 is none."""
     if "Size" not in row and "Quota" in row:
         return []
-    data = bytes_of(row["Size"]), bytes_of(row["Quota"])
+    data = size_bytes(row["Size"]), size_bytes(row["Quota"])
     if data[0] is None or data[1] is None:
         raise ValueError(f"no sizes: {row['Size']!r}, {row['Quota']!r}")
     quota = partial(Quota, database=database_name(row))
@@ -256,7 +256,7 @@ def quotas(row: Row) -> list[Quota]:
     return [one for one in found if one.limit > 0]
 
 
-def figures(name: str, page: str, find: Finder) -> Figures:
+def frontend_metrics(name: str, page: str, find: Finder) -> FrontendMetrics:
     """Of an FE's `/metrics`. Raises KeyError for a page that has none of an FE."""
     samples: dict[str, list[tuple[Mapping[str, str], int]]] = {}
     for metric, labels, value in _SAMPLE.findall(page):
@@ -271,7 +271,7 @@ def figures(name: str, page: str, find: Finder) -> Figures:
     is_master = bool(one("node_info", type="is_master"))
     scores: Sequence[tuple[Mapping[str, str], int]] = samples.get("tablet_max_compaction_score", ())
     by_address = {labels["backend"]: score for labels, score in scores if is_master and "backend" in labels}
-    return Figures(
+    return FrontendMetrics(
         name=name,
         is_master=is_master,
         connections=one("connection_total"),
@@ -286,23 +286,23 @@ def figures(name: str, page: str, find: Finder) -> Figures:
     )
 
 
-def moment(text: str, zone: tzinfo | None, form: str = _TIME) -> datetime | None:
+def timestamp(text: str, zone: tzinfo | None, form: str = _TIME) -> datetime | None:
     try:
         return datetime.strptime(text.strip(), form).replace(tzinfo=zone).astimezone(UTC) if zone else None
     except ValueError:
         return None
 
 
-def recycled(rows: Iterable[Row]) -> Recycled | None:
+def recycle_bin(rows: Iterable[Row]) -> RecycleBin | None:
     """None where it is empty, or the release tells no sizes. A database's row repeats those of its tables."""
-    sizes = [(bytes_of(row.get("DataSize", "")) or 0, row) for row in rows if row["Type"] != "Database"]
+    sizes = [(size_bytes(row.get("DataSize", "")) or 0, row) for row in rows if row["Type"] != "Database"]
     if not (total := sum(size for size, _ in sizes)):
         return None
     _, largest = max(sizes, key=lambda pair: pair[0])
-    return Recycled(size_bytes=total, largest=f"the {largest['Type'].lower()} {largest['Name']}")
+    return RecycleBin(size_bytes=total, largest=f"the {largest['Type'].lower()} {largest['Name']}")
 
 
-def bytes_of(text: str) -> int | None:
+def size_bytes(text: str) -> int | None:
     """`1.234 TB`, in powers of 1024. Zero is `0.000 ` or `.000 `. The comma is that of the FE's locale."""
     found = re.fullmatch(r"(\d*[.,]?\d+) *([KMGTP]?B)?", text.strip())
     return round(float(found[1].replace(",", ".")) * 1024 ** _UNITS.index(found[2] or "B")) if found else None
@@ -323,7 +323,7 @@ def replicas_by_group(partitions: Iterable[Row]) -> dict[str, int]:
     return dict(sorted(fewest.items()))
 
 
-def loads_need(rows: Sequence[Row]) -> int | None:
+def min_load_replicas(rows: Sequence[Row]) -> int | None:
     """A table's `min_load_replica_num`, from SHOW CREATE TABLE. It is -1 where it is not set, and absent before 2.1."""
     found = re.search(r'(?m)^"min_load_replica_num" = "(\d+)"', "".join(row["Create Table"] for row in rows))
     return int(found[1]) if found else None

@@ -9,12 +9,12 @@ from dataclasses import replace
 from datetime import datetime, timedelta, tzinfo
 
 from bdops.components.doris.client.sql import Row
-from bdops.components.doris.collect.parse import database_name, moment
-from bdops.components.doris.facts.status import FRESH_S, LOADS_WINDOW
+from bdops.components.doris.collect.parse import database_name, timestamp
+from bdops.components.doris.facts import FRESH_S, LOADS_WINDOW
 from bdops.components.doris.state import LATE, OFFSET_END, Commit, Job, JobKind, Loads, OpenLoad, RoutineLoad
 from bdops.core.redaction import redact
 
-HELD_BY: dict[str, tuple[JobKind, ...]] = {
+LOCKING_JOBS: dict[str, tuple[JobKind, ...]] = {
     "SCHEMA_CHANGE": ("schema change",),
     "ROLLUP": ("rollup",),
     "WAITING_STABLE": ("schema change", "rollup"),
@@ -22,7 +22,7 @@ HELD_BY: dict[str, tuple[JobKind, ...]] = {
     "RESTORE_WITH_LOAD": ("restore",),
 }
 """The states of a table other than NORMAL, each with the kinds of jobs that set it."""
-LONG_ROUND = timedelta(hours=3)
+MAX_SCHEDULER_ROUND = timedelta(hours=3)
 """The scheduler of partitions visits each table every ten minutes, but at midnight a round can take much longer."""
 HEAD_CHARS, TAIL_CHARS = 250, 350
 """Of a long error. Each server that passes one on puts its words in front, so the cause is at the end."""
@@ -48,7 +48,7 @@ def oldest_commit(database: str, rows: Iterable[Row], zone: tzinfo) -> Commit | 
     if not committed:
         return None
     row = min(committed, key=lambda one: (one["CommitTime"], int(one["TransactionId"])))
-    if (at := moment(row["CommitTime"], zone)) is None:
+    if (at := timestamp(row["CommitTime"], zone)) is None:
         raise ValueError(f"no time: {row['CommitTime']!r}")
     return Commit(
         database=database,
@@ -76,7 +76,7 @@ def loads(database: str, running: Sequence[Row], ended: Iterable[Row], zone: tzi
         failed=len(failed),
         reason=one_line(chief["Reason"]) if chief else None,
         label=chief["Label"] if chief else None,
-        failed_at=moment(chief["FinishTime"], zone) if chief else None,
+        failed_at=timestamp(chief["FinishTime"], zone) if chief else None,
         oldest_open=next(iter(sorted(_open_loads(running, zone), key=lambda one: one.began_at)), None),
         led_by=None if "" in leaders else tuple(sorted(leaders.items())),
     )
@@ -84,18 +84,18 @@ def loads(database: str, running: Sequence[Row], ended: Iterable[Row], zone: tzi
 
 def _open_loads(rows: Iterable[Row], zone: tzinfo) -> Iterator[OpenLoad]:
     for row in rows:
-        if (status := row["TransactionStatus"]) != "COMMITTED" and (at := moment(row["PrepareTime"], zone)):
+        if (status := row["TransactionStatus"]) != "COMMITTED" and (at := timestamp(row["PrepareTime"], zone)):
             yield OpenLoad(transaction=int(row["TransactionId"]), label=row["Label"], status=status, began_at=at)
 
 
 def routine_loads(rows: Sequence[Row], zone: tzinfo | None) -> list[RoutineLoad]:
     """Without their properties, which may hold passwords. One that was cancelled counts until it is made anew."""
-    newest = {f"{database_name(row)}.{row['Name']}": row for row in sorted(rows, key=_liveliness)}
+    newest = {f"{database_name(row)}.{row['Name']}": row for row in sorted(rows, key=_recency)}
     found = {name: _routine_load(name, row, zone) for name, row in newest.items() if row["State"] != "STOPPED"}
     return [one for name, one in found.items() if one.cancelled_at or newest[name]["State"] != "CANCELLED"]
 
 
-def _liveliness(row: Row) -> tuple[bool, str]:
+def _recency(row: Row) -> tuple[bool, str]:
     return row["State"] not in ("STOPPED", "CANCELLED"), row.get("EndTime", "")
 
 
@@ -110,9 +110,9 @@ def _routine_load(name: str, row: Row, zone: tzinfo | None) -> RoutineLoad:
     return RoutineLoad(
         name=name,
         paused=row["State"] == "PAUSED",
-        paused_at=moment(row["PauseTime"], zone),
+        paused_at=timestamp(row["PauseTime"], zone),
         reason=one_line(row["ReasonOfStateChanged"]),
-        cancelled_at=moment(row.get("EndTime", ""), zone) if row["State"] == "CANCELLED" else None,
+        cancelled_at=timestamp(row.get("EndTime", ""), zone) if row["State"] == "CANCELLED" else None,
         error=one_line(row.get("OtherMsg", "")),
         lag=sum(lags) if lags else None,
         past_the_end=tuple(int(partition) for partition, lag in told if int(lag) < -1),
@@ -127,7 +127,7 @@ def _next_offset(last: str) -> str:
     return str(int(last) + 1) if last.isdigit() else "0" if last == "OFFSET_ZERO" else last
 
 
-def alters(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+def alter_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
     """The last change of each table, and any that runs. A job has a row for each index."""
     by_id = {int(row["JobId"]): row for row in rows}
     last = {by_id[number]["TableName"]: number for number in sorted(by_id)}
@@ -137,8 +137,8 @@ def alters(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> l
             database=database,
             name=row["TableName"],
             state=row["State"],
-            began_at=moment(row["CreateTime"].partition(".")[0], zone),
-            ended_at=moment(row.get("FinishTime", row.get("FinishedTime", "")).partition(".")[0], zone),
+            began_at=timestamp(row["CreateTime"].partition(".")[0], zone),
+            ended_at=timestamp(row.get("FinishTime", row.get("FinishedTime", "")).partition(".")[0], zone),
             progress=row.get("Progress") or None,
             error=one_line(row["Msg"]),
         )
@@ -152,7 +152,7 @@ def index_builds(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo
     alike: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
         alike.setdefault((row["PartitionName"], row["AlterInvertedIndexes"]), []).append(row)
-    jobs = [job for some in alike.values() for job in alters(kind, database, some, zone)]
+    jobs = [job for some in alike.values() for job in alter_jobs(kind, database, some, zone)]
     found: dict[tuple[str, str | None], Job] = {}
     for job in sorted(jobs, key=lambda one: one.began_at.timestamp() if one.began_at else 0):
         if job.state == "CANCELLED" or (job.name, job.state) not in found:
@@ -160,18 +160,18 @@ def index_builds(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo
     return list(found.values())
 
 
-def held_tables(rows: Iterable[Row]) -> dict[str, str]:
+def locked_tables(rows: Iterable[Row]) -> dict[str, str]:
     """The states of those of a database's tables that take no change now."""
-    return {row["TableName"]: row["State"] for row in rows if row["State"] in HELD_BY}
+    return {row["TableName"]: row["State"] for row in rows if row["State"] in LOCKING_JOBS}
 
 
-def is_at_work(jobs: Iterable[Job], table: str, state: str) -> bool:
+def has_active_job(jobs: Iterable[Job], table: str, state: str) -> bool:
     """Whether a job may be why a table is in that state. A restore does not tell its tables."""
-    alike = (job for job in jobs if job.kind in HELD_BY[state] and job.state != "CANCELLED")
+    alike = (job for job in jobs if job.kind in LOCKING_JOBS[state] and job.state != "CANCELLED")
     return any(job.kind == "restore" or job.name in (table, "*") for job in alike)
 
 
-def copies(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+def backup_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
     """The last backup or restore, unless it has ended well."""
     row = max(rows, key=lambda one: int(one["JobId"]), default=None)
     if row is None or row["State"] == "FINISHED":
@@ -181,8 +181,8 @@ def copies(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> l
         database=database,
         name=row["SnapshotName" if kind == "backup" else "Label"],
         state=row["State"],
-        began_at=moment(row["CreateTime"], zone),
-        ended_at=moment(row["FinishedTime"], zone),
+        began_at=timestamp(row["CreateTime"], zone),
+        ended_at=timestamp(row["FinishedTime"], zone),
         error=one_line(f"{row['Status'].removeprefix('[OK]')} {row['TaskErrMsg']}"),
     )
     return [job]
@@ -197,13 +197,13 @@ def waiting_loads(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinf
             database=database,
             name=row["Label"],
             state=row["State"],
-            began_at=moment(row["CreateTime"], zone),
+            began_at=timestamp(row["CreateTime"], zone),
         )
         for row in waiting[:1]
     ]
 
 
-def partitioners(
+def partition_jobs(
     kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo, *, now: datetime, java_zone: tzinfo | None = None
 ) -> list[Job]:
     """The tables whose partitions Doris should make or drop, and cannot, or has long not tried to.
@@ -214,13 +214,13 @@ def partitioners(
     found = []
     for row in (row for row in rows if row["Enable"] == "true"):
         job = Job(kind=kind, database=database, name=row["TableName"], state=row["State"])
-        either = (moment(row.get("LastSchedulerTime", ""), one) for one in (zone, java_zone))
+        either = (timestamp(row.get("LastSchedulerTime", ""), one) for one in (zone, java_zone))
         visit = max((at for at in either if at and at - now < timedelta(seconds=FRESH_S)), default=None)
         acts = ("Create", "Drop") if job.state == "ERROR" else ("Create",)  # The error of a drop may be long over.
         said = (row.get(f"Last{act}PartitionMsg", "") for act in acts)
         error = one_line(" ".join(one for one in said if one != "N/A"))
         if job.state == "ERROR" or (error and "state is not NORMAL" not in error):
             found.append(replace(job, state="ERROR", error=error))
-        elif visit and now - visit >= LONG_ROUND:
+        elif visit and now - visit >= MAX_SCHEDULER_ROUND:
             found.append(replace(job, state=LATE, began_at=visit))
     return found

@@ -9,9 +9,9 @@ import time
 from dataclasses import dataclass, replace
 
 from bdops.collect.parallel import describe_error
-from bdops.components.doris.client.sql import Full, Late, Rejected, Row, session
+from bdops.components.doris.client.sql import QueryTimeout, Rejected, Row, TooManyConnections, session
 from bdops.components.doris.collect import parse
-from bdops.components.doris.facts.status import WATCHED_SETTINGS
+from bdops.components.doris.facts import WATCHED_SETTINGS
 from bdops.components.doris.settings import Settings
 from bdops.components.doris.state import Server
 from bdops.core.model import Instance
@@ -19,11 +19,11 @@ from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.transport.http import Http, Login, basic
 from bdops.transport.http_errors import NO_POD, TLS_NOT_AGREED, LoginRefused, TlsFailed, body_excerpt
 
-CONFIG = ("ADMIN SHOW FRONTEND CONFIG", "SHOW FRONTEND CONFIG")
+CONFIG_STATEMENTS = ("ADMIN SHOW FRONTEND CONFIG", "SHOW FRONTEND CONFIG")
 
 
 @dataclass(frozen=True, slots=True)
-class Heard:
+class ServerResponse:
     """One server's word. `frontends` is an FE's own list; `no_settings` says why it did not tell those.
 
     `if_hung`: set if it took the login and then gave no answer. It replaces `server` if another FE names a master.
@@ -32,7 +32,7 @@ class Heard:
 
     server: Server
     frontends: list[Row] | None = None
-    no_settings: str | None = None
+    settings_error: str | None = None
     if_hung: Server | None = None
 
     @property
@@ -42,63 +42,63 @@ class Heard:
         return len(here) == 1 and here[0]["IsMaster"] == "true"
 
     @property
-    def lets_in(self) -> bool:
+    def accepts_login(self) -> bool:
         return self.server.error is None
 
 
-def hear_frontend(instance: Instance, until: float) -> Heard:
+def probe_frontend(instance: Instance, until: float) -> ServerResponse:
     """Whether it answers, whom it takes for the master, and its settings. Raises nothing of ours."""
     server, rows, no_settings = Server(name=instance.name, answers=True), None, None
     try:
-        with session(instance, until=until, of_master=False) as sql:
+        with session(instance, until=until, forward_to_master=False) as sql:
             try:
                 rows = sql.rows("SHOW FRONTENDS")
-                masters = (parse.address_of(row, "EditLogPort") for row in rows if row["IsMaster"] == "true")
+                masters = (parse.row_address(row, "EditLogPort") for row in rows if row["IsMaster"] == "true")
                 server = replace(server, follows=next(masters, None))
-            except Late as e:
-                return Heard(server, no_settings=describe_error(e), if_hung=_silent(instance, e))
+            except QueryTimeout as e:
+                return ServerResponse(server, settings_error=describe_error(e), if_hung=_failed_server(instance, e))
             except (BdopsError, KeyError):
                 rows = None  # The master is asked the same, and that tells why.
             try:
-                config = {row["Key"]: row["Value"] for row in sql.rows(*CONFIG)}
+                config = {row["Key"]: row["Value"] for row in sql.rows(*CONFIG_STATEMENTS)}
                 server = replace(server, settings={key: config[key] for key in WATCHED_SETTINGS if key in config})
             except (BdopsError, KeyError) as e:
                 no_settings = describe_error(e)
     except BdopsError as e:
-        return Heard(_silent(instance, e))
-    return Heard(server, rows, no_settings)
+        return ServerResponse(_failed_server(instance, e))
+    return ServerResponse(server, rows, no_settings)
 
 
-def hear_backend(instance: Instance, until: float) -> Heard:
+def probe_backend(instance: Instance, until: float) -> ServerResponse:
     """Whether it answers. Raises nothing of ours."""
     try:
-        ask_health(instance, until)
+        check_health(instance, until)
     except BdopsError as e:
-        return Heard(_silent(instance, e))
-    return Heard(Server(name=instance.name, answers=True))
+        return ServerResponse(_failed_server(instance, e))
+    return ServerResponse(Server(name=instance.name, answers=True))
 
 
-def ask_health(instance: Instance, until: float) -> None:
+def check_health(instance: Instance, until: float) -> None:
     """Raises BdopsError unless a BE says that it is well."""
-    body = page(instance, "/api/health", until)
+    body = fetch_page(instance, "/api/health", until)
     if _json(body).get("status") != "OK":
         raise Unreachable(f"/api/health is not that of a BE that serves: {body_excerpt(body)}")
 
 
-def page(instance: Instance, path: str, until: float) -> bytes:
+def fetch_page(instance: Instance, path: str, until: float) -> bytes:
     """A page of the HTTP port. The password is sent only to a server that asks for it (`enable_all_http_auth`).
 
     Raises BdopsError.
     """
     try:
-        return _page(instance, path, until, None)
+        return _fetch(instance, path, until, None)
     except LoginRefused:
         s: Settings = instance.settings
         bare = "Basic " + base64.b64encode(f"{s.user}:".encode()).decode()
-        return _page(instance, path, until, basic(s.user, s.password) if s.password else lambda address: bare)
+        return _fetch(instance, path, until, basic(s.user, s.password) if s.password else lambda address: bare)
 
 
-def _page(instance: Instance, path: str, until: float, login: Login | None) -> bytes:
+def _fetch(instance: Instance, path: str, until: float, login: Login | None) -> bytes:
     s: Settings = instance.settings
     timeout_s = max(0.05, until - time.monotonic())
     with Http(instance.host.address, s.http_port, timeout_s=timeout_s, tls=s.http_tls, login=login) as http:
@@ -116,10 +116,12 @@ def _json(body: bytes) -> dict[str, object]:
         return {}
 
 
-def _silent(instance: Instance, error: BdopsError) -> Server:
+def _failed_server(instance: Instance, error: BdopsError) -> Server:
     """A server that told nothing. It is not down where it turned us away, or where the fault is on this machine."""
     no_name = isinstance(getattr(error, "cause", None), socket.gaierror) and error.message != NO_POD
     answers: bool | None = isinstance(error, NotAuthorised | Rejected)
     if no_name or isinstance(error, ConfigError | TlsFailed) or error.code == TLS_NOT_AGREED:
         answers = None
-    return Server(name=instance.name, answers=answers, error=describe_error(error), is_full=isinstance(error, Full))
+    return Server(
+        name=instance.name, answers=answers, error=describe_error(error), is_full=isinstance(error, TooManyConnections)
+    )

@@ -68,7 +68,7 @@ def doctor(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.errors import ExitCode
 
     session = get_session(ctx)
-    report = lists.remains(session.state("doris", selector, state, frozenset()))
+    report = lists.stale_settings(session.state("doris", selector, state, frozenset()))
     session.show(report)
     if report.status == "warning":
         session.exit_code = ExitCode.CHANGES_PENDING

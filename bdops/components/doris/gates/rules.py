@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from bdops.components.doris import facts
 from bdops.components.doris.client.quoting import identifier
-from bdops.components.doris.facts import colocation, status
 from bdops.components.doris.gates.stop_notes import stop_notes
-from bdops.components.doris.state import Backend, DorisState, Frontend, Spread, short
+from bdops.components.doris.state import Backend, DorisState, Frontend, TableReplicas, short_name
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission, with_objects
 from bdops.core.quorum import Quorum, majority
 from bdops.core.units import format_list, plural
@@ -33,10 +33,10 @@ RULES = {
     "DORIS_WRITE_MAJORITY": "Every tablet keeps what loads need: a majority, or `min_load_replica_num`. Acceptable.",
     "DORIS_REPLICAS_UNKNOWN": "The replicas of every table are known, and the health of every view. Acceptable.",
 }
-DELETES = {
-    status.MAKES_PARTITIONS: "drop old dynamic partitions",
-    status.BIN_TIME: "empty the recycle bin sooner",
-    status.EMPTY_TABLETS: "replace lost tablets by empty ones",
+DELETING_SETTINGS = {
+    facts.DYNAMIC_PARTITIONS: "drop old dynamic partitions",
+    facts.RECYCLE_BIN_EXPIRY: "empty the recycle bin sooner",
+    facts.EMPTY_TABLETS: "replace lost tablets by empty ones",
 }
 READINGS = frozenset(
     {"databases", "disks", "spreads", "figures", "jobs", "queries", "loads", "commits", "routine_loads", "colocations"}
@@ -48,17 +48,17 @@ def gate_facts(state: DorisState) -> GateFacts:
     names = frozenset(one.name for one in state.expected or ())
     if state.frontends is None:
         return GateFacts(names=names, obstacles=(_unread(state, "frontends", None),))
-    if status.master_of(state) is None or status.rival_masters(state):
-        harm = "the FEs name different masters" if status.rival_masters(state) else DorisState.NO_LEADER
-        apart = status.of_another_cluster(state)  # To stop such an FE is the cure.
+    if facts.find_master(state) is None or facts.rival_masters(state):
+        harm = "the FEs name different masters" if facts.rival_masters(state) else DorisState.NO_LEADER
+        apart = facts.foreign_frontends(state)  # To stop such an FE is the cure.
         obstacle = Obstacle("DORIS_ONE_MASTER", "the master", harm, Permission.REFUSE, names - apart if apart else None)
         return GateFacts(names=names, obstacles=(obstacle,))
-    if not status.voters(state):
-        unknown = Obstacle("DORIS_UNREAD", "the quorum", status.NO_VOTER, Permission.UNKNOWN)
+    if not facts.voters(state):
+        unknown = Obstacle("DORIS_UNREAD", "the quorum", facts.NO_VOTER, Permission.UNKNOWN)
         return GateFacts(names=names, obstacles=(unknown,))
-    obstacles = [*_not_listed(state, "fe"), *_no_image(state), *_in_recovery(state), *_losses(state)]
-    obstacles += _unsettled(state, names)
-    budgets = [_followers(state)]
+    obstacles = [*_not_listed(state, "fe"), *_no_image(state), *_in_recovery(state), *_data_loss_risks(state)]
+    obstacles += _misdirected(state, names)
+    budgets = [_follower_budget(state)]
     backends = frozenset(one.name for one in state.expected or () if one.role == "be")
     if missing := [name for name in ("backends", "databases", "spreads") if getattr(state, name) is None]:
         obstacles += [_unread(state, name, backends) for name in missing]
@@ -67,16 +67,16 @@ def gate_facts(state: DorisState) -> GateFacts:
         obstacles.append(Obstacle("DORIS_UNREAD", "the BEs", harm, Permission.UNKNOWN, backends))
     else:
         obstacles += [*_not_listed(state, "be"), *_tablets(state), *_colocated(state), *_unreported(state)]
-        budgets += [*_replicas(state), *_groups(state)]
+        budgets += [*_replica_budgets(state), *_group_budgets(state)]
     return GateFacts(names=names, budgets=tuple(budgets), obstacles=tuple(obstacles), notes=stop_notes(state))
 
 
-def _unsettled(state: DorisState, names: frozenset[str]) -> Iterator[Obstacle]:
+def _misdirected(state: DorisState, names: frozenset[str]) -> Iterator[Obstacle]:
     """The FE that is mistaken may stop: a restart is its cure."""
-    wrong = status.misled(state)
+    wrong = facts.misdirected_frontends(state)
     for name, fe in wrong.items():
         harm = f"it takes {fe.name} for the master. If that stays, restart it first"
-        yield Obstacle("DORIS_ONE_MASTER", short(name), harm, Permission.WAIT, names - wrong.keys())
+        yield Obstacle("DORIS_ONE_MASTER", short_name(name), harm, Permission.WAIT, names - wrong.keys())
 
 
 def _no_image(state: DorisState) -> Iterator[Obstacle]:
@@ -84,7 +84,7 @@ def _no_image(state: DorisState) -> Iterator[Obstacle]:
 
     Its counts have no order. So images that were written do not show that the last try went well.
     """
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     if master and (failed := master.failed.get("image_write")):
         since = "wrote none" if master.images_written == 0 else "bdops cannot tell whether it still fails"
         harm = (
@@ -100,29 +100,29 @@ def _no_image(state: DorisState) -> Iterator[Obstacle]:
 
 def _in_recovery(state: DorisState) -> Iterator[Obstacle]:
     """Its start resets the group of FEs to itself (Doris's manual, Metadata Operations and Maintenance)."""
-    for name, key in status.switched_on(state):
+    for name, key in facts.enabled_switches(state):
         if key == "metadata_failure_recovery":
-            harm = f"`{key}` is true: {status.SWITCHES[key]}. Take the line out of its fe.conf. Then accept the risk"
+            harm = f"`{key}` is true: {facts.SWITCHES[key]}. Take the line out of its fe.conf. Then accept the risk"
             yield Obstacle(
-                "DORIS_FE_RECOVERY", short(name), harm, Permission.REFUSE, frozenset({name}), acceptable=True
+                "DORIS_FE_RECOVERY", short_name(name), harm, Permission.REFUSE, frozenset({name}), acceptable=True
             )
 
 
-def _losses(state: DorisState) -> Iterator[Obstacle]:
+def _data_loss_risks(state: DorisState) -> Iterator[Obstacle]:
     """Where a stop could lose data although enough servers stay."""
     master = frozenset(fe.instance for fe in state.frontends or () if fe.is_master and fe.instance)
     holders = frozenset(be.instance for be in _holders(state) if be.alive and be.instance)
-    yield from _untold_losses(state, master, holders)
-    if status.is_on(state, status.EMPTY_TABLETS):
-        harm = status.NO_EMPTY_TABLETS
+    yield from _unknown_losses(state, master, holders)
+    if facts.is_on(state, facts.EMPTY_TABLETS):
+        harm = facts.NO_EMPTY_TABLETS
         yield Obstacle("DORIS_EMPTY_TABLETS", "the tablets", harm, Permission.REFUSE, holders, acceptable=True)
     for job in state.jobs or ():
         if job.kind == "restore" and job.state in ("COMMIT", "COMMITTING"):
             harm = f"wait for the restore in {job.database}: if it fails now, it may damage a table that it overwrites"
             yield Obstacle("DORIS_RESTORE_COMMITS", job.name, harm, Permission.WAIT, master | holders, acceptable=True)
-    own = status.master_settings(state)
-    for name, its in status.settings_of_followers(state).items():
-        for key, effect in DELETES.items():
+    own = facts.master_settings(state)
+    for name, its in facts.follower_settings(state).items():
+        for key, effect in DELETING_SETTINGS.items():
             if _deletes_more(own.get(key, ""), its.get(key, "")):
                 harm = (
                     f"`{key}` is {own[key]} here and {its[key]} on {name}: as the next master it would {effect}. "
@@ -131,7 +131,7 @@ def _losses(state: DorisState) -> Iterator[Obstacle]:
                 yield Obstacle("DORIS_NEXT_MASTER", name, harm, Permission.REFUSE, master, acceptable=True)
 
 
-def _untold_losses(state: DorisState, master: frozenset[str], holders: frozenset[str]) -> Iterator[Obstacle]:
+def _unknown_losses(state: DorisState, master: frozenset[str], holders: frozenset[str]) -> Iterator[Obstacle]:
     untold = []
     errors = [job.error for job in state.jobs or () if job.state is None and job.kind == "restore"]
     if state.jobs is None or errors:
@@ -140,13 +140,13 @@ def _untold_losses(state: DorisState, master: frozenset[str], holders: frozenset
     silent = {server.name for server in state.servers or () if server.settings is None}
     reason = next((f" ({why})" for name, why in state.unread.items() if name.startswith("settings/")), "")
     if not master or master & silent:
-        untold.append(("the master", f"`{status.EMPTY_TABLETS}` is off{reason}", holders))
-    followers = {fe.instance for fe in status.voters(state) if fe.alive and not fe.is_master}
+        untold.append(("the master", f"`{facts.EMPTY_TABLETS}` is off{reason}", holders))
+    followers = {fe.instance for fe in facts.voters(state) if fe.alive and not fe.is_master}
     if followers and (None in followers or silent & (master | followers)):
         untold.append(("the followers", f"the next master has the same settings{reason}", master))
     for fe in state.frontends or ():
         # Later releases have no such setting.
-        if fe.instance and fe.instance in silent and status.answers(state, fe) and status.release(fe) < (2, 1):
+        if fe.instance and fe.instance in silent and facts.responds(state, fe) and facts.release(fe) < (2, 1):
             question = f"`metadata_failure_recovery` is off in its fe.conf{reason}"
             untold.append((fe.name, question, frozenset({fe.instance})))
     for subject, question, instances in untold:
@@ -167,17 +167,17 @@ def _unread(state: DorisState, reading: str, instances: frozenset[str] | None) -
 
 
 def _not_listed(state: DorisState, role: str) -> Iterator[Obstacle]:
-    for name in status.strangers(state, role):
+    for name in facts.unlisted_instances(state, role):
         harm = "the cluster does not list it by this address: see `known_as` in the inventory"
-        yield Obstacle("DORIS_NOT_LISTED", short(name), harm, Permission.UNKNOWN, frozenset({name}))
+        yield Obstacle("DORIS_NOT_LISTED", short_name(name), harm, Permission.UNKNOWN, frozenset({name}))
 
 
-def _followers(state: DorisState) -> Budget:
+def _follower_budget(state: DorisState) -> Budget:
     def is_good(fe: Frontend) -> bool:
-        lag = None if fe.instance in status.misled(state) else status.behind(state, fe)
-        return fe.alive and status.answers(state, fe) is not False and lag is not None and lag < status.MAX_BEHIND
+        lag = None if fe.instance in facts.misdirected_frontends(state) else facts.journal_lag(state, fe)
+        return fe.alive and facts.responds(state, fe) is not False and lag is not None and lag < facts.MAX_BEHIND
 
-    voters = status.voters(state)
+    voters = facts.voters(state)
     good = [fe for fe in voters if is_good(fe)]
     quorum = Quorum.of((fe.address for fe in voters), (fe.address for fe in good))
     # Where the good ones are no majority, the cluster stands on the doubtful ones too.
@@ -191,9 +191,9 @@ def _holders(state: DorisState) -> list[Backend]:
     return [be for be in state.backends or () if be.tablets]
 
 
-def _gone(state: DorisState) -> set[int]:
+def _unavailable(state: DorisState) -> set[int]:
     """The master takes some heartbeats to see a death. A BE that is silent while others answer counts as gone."""
-    said = {be.id: status.answers(state, be) for be in state.backends or ()}
+    said = {be.id: facts.responds(state, be) for be in state.backends or ()}
     return {
         be.id for be in _holders(state) if not be.alive or be.stopping or (said[be.id] is False and any(said.values()))
     }
@@ -202,13 +202,13 @@ def _gone(state: DorisState) -> set[int]:
 def _tablets(state: DorisState) -> Iterator[Obstacle]:
     alive = frozenset(be.instance for be in _holders(state) if be.alive and be.instance)
     for db in state.databases or ():
-        if lost := db.counts.get(status.LOST):
+        if lost := db.counts.get(facts.LOST):
             harm = f"{plural(lost, 'tablet')} without any good replica"
             yield Obstacle("DORIS_TABLETS_LOST", db.name, harm, Permission.REFUSE, alive, acceptable=True)
-        if count := sum(status.lacking(db).values()):
+        if count := sum(facts.under_replicated(db).values()):
             harm = f"{plural(count, 'tablet')} not healthy: it may hold a replica that they need"
             yield Obstacle("DORIS_TABLETS_SHORT", db.name, harm, Permission.WAIT, alive, acceptable=True)
-        elif count := db.counts.get(status.SPARE_OR_BAD, 0):
+        elif count := db.counts.get(facts.SPARE_OR_BAD, 0):
             harm = f"{plural(count, 'colocated tablet')} with a spare replica or a bad one: Doris counts both alike"
             yield Obstacle("DORIS_TABLETS_SHORT", db.name, harm, Permission.WAIT, alive, acceptable=True)
     for view in state.spreads or ():
@@ -225,19 +225,22 @@ def _colocated(state: DorisState) -> Iterator[Obstacle]:
     """A replica on a dropped BE is in none of Doris's counts."""
     alive = {be.id: be.instance for be in _holders(state) if be.alive and be.instance}
     for group in state.colocations or ():
-        if gone := format_list(map(str, colocation.dropped_backends(state, group)), 3):
+        if gone := format_list(map(str, facts.dropped_backends(state, group)), 3):
             harm = f"this colocation group lacks the replicas of a dropped BE ({gone}): see `bdops doris check`"
             its = frozenset(name for number, name in alive.items() if number in (group.backends or ()))
             yield Obstacle("DORIS_TABLETS_SHORT", group.name, harm, Permission.WAIT, its, acceptable=True)
-    if why := colocation.untold(state):
+    if why := facts.unread_colocations(state):
         every = frozenset(alive.values())
         yield Obstacle("DORIS_REPLICAS_UNKNOWN", "colocated tables", why, Permission.UNKNOWN, every, acceptable=True)
 
 
 def _unreported(state: DorisState) -> Iterator[Obstacle]:
     """The BE itself may stop: nothing then rests on its replicas, and a restart may be its cure."""
-    late = [(be, "it does not report its tablets", Permission.UNKNOWN) for be, _ in status.unreported(state)]
-    due = [(be, "it has not reported its tablets since its start", Permission.WAIT) for be in status.just_back(state)]
+    late = [(be, "it does not report its tablets", Permission.UNKNOWN) for be, _ in facts.overdue_reports(state)]
+    due = [
+        (be, "it has not reported its tablets since its start", Permission.WAIT)
+        for be in facts.awaiting_first_report(state)
+    ]
     for be, what, permission in (*late, *due):
         if be.tablets:
             others = frozenset(
@@ -247,13 +250,13 @@ def _unreported(state: DorisState) -> Iterator[Obstacle]:
             yield Obstacle("DORIS_BE_UNREPORTED", be.name, harm, permission, others, acceptable=True)
 
 
-def _replicas(state: DorisState) -> Iterator[Budget]:
+def _replica_budgets(state: DorisState) -> Iterator[Budget]:
     """Any BEs that hold a table are taken to share a tablet of it. With many tablets that is so."""
-    alike: dict[tuple[int, int, tuple[int, ...] | None], list[Spread]] = {}
+    alike: dict[tuple[int, int, tuple[int, ...] | None], list[TableReplicas]] = {}
     for spread in state.spreads or ():
         if spread.replicas is not None:
             alike.setdefault((spread.replicas, spread.loads_need or 0, spread.backends), []).append(spread)
-    gone = _gone(state)
+    gone = _unavailable(state)
     everyone = _holders(state)
     positions = {be.id: position for position, be in enumerate(everyone)}
     shared: dict[Budget, list[str]] = {}
@@ -262,13 +265,13 @@ def _replicas(state: DorisState) -> Iterator[Budget]:
         holders = [everyone[position] for position in own]
         for budget in _budgets(replicas, holders, gone, loads_need):
             for spread in spreads:
-                shared.setdefault(_if_own(budget, spread), []).append(spread.table)
+                shared.setdefault(_internal_table_budget(budget, spread), []).append(spread.table)
     return with_objects(shared)
 
 
-def _if_own(budget: Budget, spread: Spread) -> Budget:
+def _internal_table_budget(budget: Budget, spread: TableReplicas) -> Budget:
     """A new Doris 4.0.8 leaves its audit log with one replica. Whoever accepts that must not risk all other tables."""
-    if not spread.table.startswith(f"{status.INTERNAL}.") or (spread.replicas or 0) >= status.SAFE_REPLICAS:
+    if not spread.table.startswith(f"{facts.INTERNAL}.") or (spread.replicas or 0) >= facts.SAFE_REPLICAS:
         return budget
     harm = (
         f"{budget.harm}. This is Doris's own table. With three BEs, "
@@ -277,13 +280,13 @@ def _if_own(budget: Budget, spread: Spread) -> Budget:
     return replace(budget, rule="DORIS_OWN_TABLES", harm=harm)
 
 
-def _groups(state: DorisState) -> Iterator[Budget]:
+def _group_budgets(state: DorisState) -> Iterator[Budget]:
     """A user who is bound to a resource group reads only its replicas (Doris's manual, Resource Group)."""
     tables: dict[tuple[str, int], list[str]] = {}
     for spread in state.spreads or ():
         for group_and_replicas in spread.by_group.items():
             tables.setdefault(group_and_replicas, []).append(spread.table)
-    gone = _gone(state)
+    gone = _unavailable(state)
     for (group, replicas), names in tables.items():
         reading = next(_budgets(replicas, [be for be in _holders(state) if be.group == group], gone))
         harm = f"in the resource group {group}, {reading.harm} for users who may use only that group"

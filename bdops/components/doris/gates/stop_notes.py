@@ -5,20 +5,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import SEND_AGAIN
-from bdops.components.doris.facts import status
 from bdops.components.doris.state import Backend, DorisState, Frontend, Member
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 Note = tuple[Iterable[Member], str]
 """The servers, and what is said of the stop of each."""
 
-OF_THE_MASTER = {
+MASTER_SETTINGS = {
     **dict.fromkeys(("disable_tablet_scheduler", "disable_balance", "disable_colocate_balance"), "false"),
-    **dict.fromkeys(("disable_load_job", status.EMPTY_TABLETS), "false"),
-    **dict.fromkeys((status.MAKES_PARTITIONS, status.DROPS_EMPTY), "true"),
-    status.BIN_TIME: "86400",
-    "storage_high_watermark_usage_percent": str(status.USUAL_WATERMARK),
+    **dict.fromkeys(("disable_load_job", facts.EMPTY_TABLETS), "false"),
+    **dict.fromkeys((facts.DYNAMIC_PARTITIONS, facts.DROP_AFTER_DECOMMISSION), "true"),
+    facts.RECYCLE_BIN_EXPIRY: "86400",
+    "storage_high_watermark_usage_percent": str(facts.DEFAULT_WATERMARK),
 }
 """Settings that act on the master alone, with their defaults. `ADMIN SET FRONTEND CONFIG` lasts until a restart."""
 NEAR_VERSIONS = 1500
@@ -26,15 +26,15 @@ NEAR_VERSIONS = 1500
 FULL_HEAP = 0.9
 LATE_COMMIT_S = 60
 WRITER_HANGS = "see afterwards that each client writes again: a Flink job can stay RUNNING and write nothing"
-RESUMES_BY_ITSELF = {(2, 1): 7, (3, 0): 2}
+AUTO_RESUME_SINCE = {(2, 1): 7, (3, 0): 2}
 """From which build of a release a routine load gets over the restart of a BE (Doris's Routine Load FAQ)."""
 
 
 def stop_notes(state: DorisState) -> dict[str, str]:
     """By instance, what there is to know before its stop."""
     rules = (
-        _under_way, _side_effects, _doubtful_starts, _upgrade, _lost_settings, _thin_majority, _slow_starts,
-        _no_way_back, _weak_others, _compute_groups, _work, _clients, _open_loads,
+        _running_jobs, _side_effects, _startup_risks, _upgrade, _lost_settings, _thin_majority, _slow_starts,
+        _repairs_disabled, _weak_replicas, _compute_groups, _open_work, _clients, _open_loads,
     )  # fmt: skip
     notes = {
         query.name: [f"it runs {plural(query.running, 'statement')}, which will fail"]
@@ -52,7 +52,7 @@ def _holders(state: DorisState) -> list[Backend]:
     return [be for be in state.backends or () if be.tablets and be.alive]
 
 
-def _under_way(state: DorisState) -> Iterator[Note]:
+def _running_jobs(state: DorisState) -> Iterator[Note]:
     at_work = [job for job in state.jobs or () if job.state not in (None, "CANCELLED", "PENDING")]
     at_work = [job for job in at_work if job.kind not in ("table state", "dynamic partition")]
     jobs = format_list((f"the {job.kind} of {job.database}.{job.name}" for job in at_work), 3)
@@ -64,10 +64,10 @@ def _under_way(state: DorisState) -> Iterator[Note]:
 
 
 def _side_effects(state: DorisState) -> Iterator[Note]:
-    master = status.master_of(state)
-    if master and status.voters(state)[1:]:
+    master = facts.find_master(state)
+    if master and facts.voters(state)[1:]:
         yield [master], "it is the master: loads and changes of tables fail until another one is elected"
-    full = [be for be in _holders(state) if (be.fullest_percent or 0) >= status.FLOODED]
+    full = [be for be in _holders(state) if (be.fullest_percent or 0) >= facts.FLOOD_PERCENT]
     for be in _holders(state):
         if be.draining:
             yield [be], f"its decommission has {plural(be.tablets, 'tablet')} left, which then lack a replica"
@@ -75,10 +75,10 @@ def _side_effects(state: DorisState) -> Iterator[Note]:
             yield [be], f"a disk of {format_list(others, 3)} is nearly full: if it refuses loads, they find no majority"
 
 
-def _doubtful_starts(state: DorisState) -> Iterator[Note]:
+def _startup_risks(state: DorisState) -> Iterator[Note]:
     """What a server lives with while it runs, and may fail on at its next start."""
-    frontends, master = state.frontends or (), status.master_figures(state)
-    late = [fe for fe in frontends if not fe.alive or (status.behind(state, fe) or 0) >= status.MAX_BEHIND]
+    frontends, master = state.frontends or (), facts.master_metrics(state)
+    late = [fe for fe in frontends if not fe.alive or (facts.journal_lag(state, fe) or 0) >= facts.MAX_BEHIND]
     for fe in frontends:
         if others := [one.name for one in late if one.joined and one != fe]:
             said = (
@@ -89,7 +89,7 @@ def _doubtful_starts(state: DorisState) -> Iterator[Note]:
     if not (master and master.failed):
         yield frontends, "not told: whether the master writes its images"
     for be in state.backends or ():
-        if offline := [disk.path for disk in status.disks_of(state, be) if not disk.online]:
+        if offline := [disk.path for disk in facts.backend_disks(state, be) if not disk.online]:
             said = (
                 f"its disk {format_list(offline, 3)} is offline, and it may not start again with it. "
                 f"`ignore_broken_disk = "
@@ -102,14 +102,14 @@ def _doubtful_starts(state: DorisState) -> Iterator[Note]:
 
 def _upgrade(state: DorisState) -> Iterator[Note]:
     """All BEs go first, and the master last."""
-    frontends = [fe for fe in state.frontends or () if status.release(fe)]
-    backends = [be for be in state.backends or () if be.alive and status.release(be)]
-    newest = max(map(status.release, (*frontends, *backends)), default=())
-    old = [fe for fe in frontends if status.release(fe) < newest]
-    master, name = status.master_of(state), ".".join(map(str, newest))
-    if master and status.release(master) == newest:
+    frontends = [fe for fe in state.frontends or () if facts.release(fe)]
+    backends = [be for be in state.backends or () if be.alive and facts.release(be)]
+    newest = max(map(facts.release, (*frontends, *backends)), default=())
+    old = [fe for fe in frontends if facts.release(fe) < newest]
+    master, name = facts.find_master(state), ".".join(map(str, newest))
+    if master and facts.release(master) == newest:
         yield old, f"the master runs {name}. Start this FE again only with {name}: it may not read the newer journal"
-    elif behind := [be.name for be in backends if status.release(be) < newest]:
+    elif behind := [be.name for be in backends if facts.release(be) < newest]:
         yield (
             old,
             f"is this its upgrade to {name}? Then upgrade {format_list(behind, 3)} first: all BEs go before any FE",
@@ -119,11 +119,11 @@ def _upgrade(state: DorisState) -> Iterator[Note]:
 
 
 def _lost_settings(state: DorisState) -> Iterator[Note]:
-    master, own = status.master_of(state), status.master_settings(state)
+    master, own = facts.find_master(state), facts.master_settings(state)
     if master is None:
         return
-    heirs, said = status.settings_of_followers(state), []
-    for key, default in OF_THE_MASTER.items():
+    heirs, said = facts.follower_settings(state), []
+    for key, default in MASTER_SETTINGS.items():
         differ = {name: its[key] for name, its in heirs.items() if key in own and its.get(key, own[key]) != own[key]}
         if differ:
             name, value = next(iter(differ.items()))
@@ -136,14 +136,14 @@ def _lost_settings(state: DorisState) -> Iterator[Note]:
 
 
 def _thin_majority(state: DorisState) -> Iterator[Note]:
-    voters = status.voters(state)
+    voters = facts.voters(state)
     if len(voters) == 2:
         said = "the master may end too, as it finds no majority. To take this FE out for good, `DROP FOLLOWER` first"
         yield [fe for fe in voters if not fe.is_master], said
     if len(voters) == 1 and any(fe.alive and not fe.votes for fe in state.frontends or ()):
         yield voters, "the observers stop serving after 5 minutes without it (`meta_delay_toleration_second`)"
     full = {f.name for f in state.figures or () if f.old_heap_max and (f.old_heap or 0) >= FULL_HEAP * f.old_heap_max}
-    for fe in voters if status.quorum_of(state).spare == 1 else ():
+    for fe in voters if facts.follower_quorum(state).spare == 1 else ():
         if others := [voter.name for voter in voters if voter != fe and voter.instance in full]:
             yield (
                 [fe],
@@ -152,30 +152,30 @@ def _thin_majority(state: DorisState) -> Iterator[Note]:
 
 
 def _slow_starts(state: DorisState) -> Iterator[Note]:
-    if gone := [fe.name for fe in state.frontends or () if status.is_long_gone(state, fe)]:
+    if gone := [fe.name for fe in state.frontends or () if facts.is_long_dead(state, fe)]:
         said = (
             f"the journal has grown for a day or more, as {format_list(gone, 3)} is down. So this FE may be slow to "
             "start again, or fail: see the room in its `meta_dir` first"
         )
         yield state.frontends or (), said
-    if status.too_full_for_images(state):
+    if facts.master_skipping_images(state):
         said = (
             "the master's heap may be too full to write images, and a start must replay all since the last one. That "
             "can take an hour: see the age of the newest file in `meta_dir`/image"
         )
         yield state.frontends or (), said
-    master = status.master_figures(state)
-    if master and (size := master.journal_bytes or 0) >= status.LARGE_JOURNAL:
+    master = facts.master_metrics(state)
+    if master and (size := master.journal_bytes or 0) >= facts.LARGE_JOURNAL:
         yield state.frontends or (), f"the journal has {format_size(size)}, so a start may take long: DORIS_FE_IMAGE"
     for be in state.backends or ():
-        if be.tablets >= status.MANY_TABLETS:
+        if be.tablets >= facts.MANY_TABLETS:
             yield [be], f"it has {be.tablets:,} tablets, so its start may take long"
-        if status.is_brimful(state, be):
+        if facts.has_full_disk(state, be):
             yield [be], "a disk of it is full, and it may not start again. Make room while it runs: DORIS_DISK"
 
 
-def _no_way_back(state: DorisState) -> Iterator[Note]:
-    if status.is_on(state, "disable_tablet_scheduler"):
+def _repairs_disabled(state: DorisState) -> Iterator[Note]:
+    if facts.is_on(state, "disable_tablet_scheduler"):
         said = (
             "`disable_tablet_scheduler` is on, so replicas that miss a load meanwhile are not repaired. Turn it off "
             "if tablets are not healthy afterwards"
@@ -183,11 +183,11 @@ def _no_way_back(state: DorisState) -> Iterator[Note]:
         yield _holders(state), said
 
 
-def _weak_others(state: DorisState) -> Iterator[Note]:
+def _weak_replicas(state: DorisState) -> Iterator[Note]:
     """While one BE is down, a load needs both other replicas."""
-    if status.has_no_heartbeats(state):
+    if facts.heartbeats_are_stale(state):
         yield _holders(state), "the master's last heartbeats are not of this minute: it may not see a BE go or return"
-    master = status.master_figures(state)
+    master = facts.master_metrics(state)
     scores = master.compaction if master else {}
     late = [be for be in state.backends or () if be.alive and scores.get(be.instance or be.address, 0) >= NEAR_VERSIONS]
     for be in state.backends or ():
@@ -206,7 +206,7 @@ def _compute_groups(state: DorisState) -> Iterator[Note]:
             yield its, f"users of the resource group {group} need one of its BEs. Alive: {len(its)}"
 
 
-def _work(state: DorisState) -> Iterator[Note]:
+def _open_work(state: DorisState) -> Iterator[Note]:
     master = [fe for fe in state.frontends or () if fe.is_master]
     committed = {commit.database for commit in state.commits or ()}
     for job in state.jobs or ():
@@ -224,7 +224,7 @@ def _work(state: DorisState) -> Iterator[Note]:
             "it may stand still under a new master"
         )
         yield master, said
-    if any(map(_resumes_by_itself, master)):
+    if any(map(_resumes_automatically, master)):
         return
     loads = [load for load in state.routine_loads or () if not load.cancelled_at]
     if paused := [load.name for load in loads if load.paused and load.reason]:
@@ -233,12 +233,12 @@ def _work(state: DorisState) -> Iterator[Note]:
         yield _holders(state), "in this release a routine load may stay paused afterwards: then `RESUME ROUTINE LOAD`"
 
 
-def _resumes_by_itself(master: Member) -> bool:
+def _resumes_automatically(master: Member) -> bool:
     """A release that is not told is taken for a new one."""
-    release, build = status.release(master), re.match(r"\d+\.\d+\.(\d+)", master.version or "")
-    if release in RESUMES_BY_ITSELF:
-        return not build or int(build[1]) >= RESUMES_BY_ITSELF[release]
-    return not release or release > max(RESUMES_BY_ITSELF)
+    release, build = facts.release(master), re.match(r"\d+\.\d+\.(\d+)", master.version or "")
+    if release in AUTO_RESUME_SINCE:
+        return not build or int(build[1]) >= AUTO_RESUME_SINCE[release]
+    return not release or release > max(AUTO_RESUME_SINCE)
 
 
 def _clients(state: DorisState) -> Iterator[Note]:
@@ -256,7 +256,7 @@ def _open_loads(state: DorisState) -> Iterator[Note]:
     """A load ends with the server that leads it. The others go on while their tablets keep a majority."""
     servers: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
     for server in servers:
-        if count := status.loads_led(state, server):
+        if count := facts.coordinated_loads(state, server):
             after = "" if isinstance(server, Frontend) else f" ({WRITER_HANGS})"
             yield [server], f"it leads {plural(count, 'open load')}, which may fail{after}. {SEND_AGAIN}"
     yield from ((_holders(state), said) for said in _loads_at_risk(state))
@@ -266,10 +266,10 @@ def _loads_at_risk(state: DorisState) -> Iterator[str]:
     opened = [(loads.database, loads.oldest_open) for loads in state.loads or () if loads.oldest_open]
     if opened:
         database, one = min(opened, key=lambda pair: pair[1].began_at)
-        age = format_duration(status.age_s(state, one.began_at))
+        age = format_duration(facts.age_s(state, one.began_at))
         yield f"the load {one.label} of {database} is {one.status} for {age}: it fails if it cannot do without this BE"
     if late := [
-        commit.database for commit in state.commits or () if status.age_s(state, commit.committed_at) >= LATE_COMMIT_S
+        commit.database for commit in state.commits or () if facts.age_s(state, commit.committed_at) >= LATE_COMMIT_S
     ]:
         yield f"loads of {format_list(late, 3)} are committed and not visible: they may wait until this BE is back"
     if "loads" in (*state.unread, *state.kept_back):

@@ -7,10 +7,9 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
-from bdops.components.doris.client.quoting import backend
-from bdops.components.doris.facts import colocation
-from bdops.components.doris.facts import status as standing
-from bdops.components.doris.state import Backend, DorisState, Frontend, Member, short
+from bdops.components.doris import facts
+from bdops.components.doris.client.quoting import backend_literal
+from bdops.components.doris.state import Backend, DorisState, Frontend, Member, short_name
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
@@ -28,9 +27,9 @@ SPARE_REPLICA = (
     "`SHOW TABLET id` leads to the replicas. Is one on a BE that `SHOW BACKENDS` lacks? Old releases "
     "may fail to drop it: upgrade. Else an open load may hold it: see `SHOW PROC '/cluster_balance/pending_tablets'`"
 )
-IF_IT_STAYS = {
+TRANSIENT_KINDS = {
     "Redundant": SPARE_REPLICA,
-    standing.SPARE_OR_BAD: f"A replica is spare, or bad (`IsBad`). {SPARE_REPLICA}",
+    facts.SPARE_OR_BAD: f"A replica is spare, or bad (`IsBad`). {SPARE_REPLICA}",
     "ReplicaRelocating": "A replica is on a BE that leaves, and needs another host with room: see DORIS_DRAIN_STUCK",
 }
 """Kinds that are no alarm, as each move has them for a while. One reading cannot tell that they last."""
@@ -45,23 +44,23 @@ def status(state: DorisState) -> Report:
     """Every server that the cluster lists or the inventory has. What a server did not tell is empty."""
     rows = [*(_frontend(state, fe) for fe in state.frontends or ()), *_unlisted(state, "fe")]
     rows += [*(_backend(state, be) for be in state.backends or ()), *_unlisted(state, "be")]
-    master, parts = standing.master_of(state), []
+    master, parts = facts.find_master(state), []
     verdict: Status = "ok" if all(row["state"] in ("alive", "decommissioning") for row in rows) else "warning"
     if state.frontends is not None:
-        quorum = standing.quorum_of(state)
+        quorum = facts.follower_quorum(state)
         parts.append(f"{master.name} is the master" if master else DorisState.NO_LEADER)
         parts.append(f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'follower')} up")
     if state.backends is not None:
         parts.append(f"{sum(be.alive for be in state.backends)} of {plural(len(state.backends), 'BE')} alive")
-    if camps := standing.rival_masters(state):
+    if camps := facts.rival_masters(state):
         verdict, parts = "critical", [f"the FEs name different masters ({format_list(camps)})", *parts[1:]]
-    elif wrong := standing.misled(state):
-        verdict = "warning" if standing.quorum_of(state).has_majority else "critical"
-        parts.append(f"{format_list(map(short, wrong))} names another master")
-    elif master and not standing.voters(state):
+    elif wrong := facts.misdirected_frontends(state):
+        verdict = "warning" if facts.follower_quorum(state).has_majority else "critical"
+        parts.append(f"{format_list(map(short_name, wrong))} names another master")
+    elif master and not facts.voters(state):
         verdict = "unknown"
-        parts.append(standing.NO_VOTER)
-    elif state.frontends is not None and not (master and standing.quorum_of(state).has_majority):
+        parts.append(facts.NO_VOTER)
+    elif state.frontends is not None and not (master and facts.follower_quorum(state).has_majority):
         verdict = "critical"
     elif missing := [name for name in ("frontends", "backends") if getattr(state, name) is None]:
         verdict = "unknown"
@@ -76,7 +75,7 @@ def status(state: DorisState) -> Report:
 
 
 def _member(state: DorisState, member: Member) -> Values:
-    server, up = standing.own_word(state, member.instance), standing.is_up(state, member)
+    server, up = facts.find_server(state, member.instance), facts.is_up(state, member)
     return {
         "server": member.name,
         "state": {True: "alive", False: "down", None: "unknown"}[up],
@@ -91,13 +90,13 @@ def _frontend(state: DorisState, fe: Frontend) -> Values:
     return {
         **_member(state, fe),
         "role": "master" if fe.is_master else "follower" if fe.votes else "observer",
-        "behind": standing.behind(state, fe) if fe.alive else None,
+        "behind": facts.journal_lag(state, fe) if fe.alive else None,
         "connections": next((figure.connections for figure in state.figures or () if figure.name == fe.instance), None),
     }
 
 
 def _backend(state: DorisState, be: Backend) -> Values:
-    master = standing.master_figures(state)
+    master = facts.master_metrics(state)
     return {
         **_member(state, be),
         **({"state": "decommissioning"} if be.alive and be.draining else {}),
@@ -112,11 +111,11 @@ def _backend(state: DorisState, be: Backend) -> Values:
 
 def _unlisted(state: DorisState, role: str) -> Iterator[Values]:
     is_known = (state.frontends if role == "fe" else state.backends) is not None
-    for name in standing.strangers(state, role):
-        server = standing.own_word(state, name)
+    for name in facts.unlisted_instances(state, role):
+        server = facts.find_server(state, name)
         own = {True: "answers", False: "no answer", None: "unknown"}[server.answers if server else None]
         yield {
-            "server": short(name),
+            "server": short_name(name),
             "role": "frontend" if role == "fe" else "backend",
             "state": "not listed" if is_known else own,
             "error": server.error if server else None,
@@ -140,11 +139,11 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
         {
             "database": db.name,
             "tablets": db.tablets,
-            "unhealthy": sum(standing.lacking(db).values()),
-            "unrecoverable": db.counts.get(standing.LOST, 0),
-            "inconsistent": db.counts.get(standing.INCONSISTENT, 0),
+            "unhealthy": sum(facts.under_replicated(db).values()),
+            "unrecoverable": db.counts.get(facts.LOST, 0),
+            "inconsistent": db.counts.get(facts.INCONSISTENT, 0),
             # A tablet that is being cloned is counted under why it is, too.
-            "moving": sum(db.counts.get(kind, 0) for kind in standing.MOVING - {"Cloning"}),
+            "moving": sum(db.counts.get(kind, 0) for kind in facts.MOVING - {"Cloning"}),
         }
         for db in state.databases
     ]
@@ -160,7 +159,7 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
     columns = (Column("database"), Column("kind"), Column("count"), Column("ids", "first tablets"))
     tables.append(Table(name="kinds", title="Not healthy, in Doris's words", columns=columns, rows=kinds))
     steps = [
-        {"kind": kind, "step": step} for kind, step in IF_IT_STAYS.items() if any(k["kind"] == kind for k in kinds)
+        {"kind": kind, "step": step} for kind, step in TRANSIENT_KINDS.items() if any(k["kind"] == kind for k in kinds)
     ]
     if steps:
         columns_of_steps = (Column("kind"), Column("step"))
@@ -186,18 +185,18 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
         ]
         title = "Materialized views: `SHOW REPLICA STATUS FROM name` has their replicas"
         tables.append(Table(name="views", title=title, columns=tuple(map(Column, of_views[0])), rows=of_views))
-    untold = list(filter(None, (*islice(colocation.gaps(state), 2), colocation.untold(state))))
-    if sourceless := colocation.without_a_source(state):
+    untold = list(filter(None, (*islice(facts.colocation_gaps(state), 2), facts.unread_colocations(state))))
+    if sourceless := facts.sourceless_colocated_tablets(state):
         untold.append(f"Doris finds no good replica of the colocated {format_list(map(str, sourceless), 3)}")
-    elif colocation.may_be_lost(state):
+    elif facts.may_hide_lost_colocated_tablets(state):
         untold.append("this release counts no colocated tablet as unrecoverable")
-    wrong = total["unhealthy"] or total["inconsistent"] or views or any(colocation.gaps(state))
+    wrong = total["unhealthy"] or total["inconsistent"] or views or any(facts.colocation_gaps(state))
     lost = total["unrecoverable"] or any(view.lost for view in views) or sourceless
-    unread = standing.has_unread_views(state) or colocation.untold(state)
+    unread = facts.has_unread_views(state) or facts.unread_colocations(state)
     return Report(
         status="critical" if lost else "warning" if wrong else "unknown" if unread else "ok",
         summary=f"{state.cluster}/doris: {plural(total['tablets'], 'tablet')}, {total['unhealthy']} not healthy, "
-        f"{total['unrecoverable']} {'; '.join(('unrecoverable' + standing.of_views(state), *untold))}",
+        f"{total['unrecoverable']} {'; '.join(('unrecoverable' + facts.describe_views(state), *untold))}",
         tables=tuple(tables),
     )
 
@@ -221,10 +220,10 @@ def _single_replicas(state: DorisState) -> Iterator[Values]:
             yield {"database": db.name, "at_least": 2 * db.tablets - replicas[db.name]}
 
 
-def remains(state: DorisState) -> Report:
+def stale_settings(state: DorisState) -> Report:
     """What upgrades, rescues and decommissions left behind, each with what a person can do about it."""
-    found = [dict(zip(("kind", "what", "harm", "remedy"), row, strict=True)) for row in _remains(state)]
-    unread = {f"settings of {short(name)}": why for name, why in standing.unknown_settings(state).items()}
+    found = [dict(zip(("kind", "what", "harm", "remedy"), row, strict=True)) for row in _stale_rows(state)]
+    unread = {f"settings of {short_name(name)}": why for name, why in facts.unknown_settings(state).items()}
     unread |= {n: state.unread.get(n, "not read") for n in ("frontends", "backends") if getattr(state, n) is None}
     rows: list[Values] = [*found]
     rows += [{"kind": "unread", "what": what, "harm": why, "remedy": None} for what, why in unread.items()]
@@ -238,34 +237,34 @@ def remains(state: DorisState) -> Report:
     )
 
 
-def _remains(state: DorisState) -> Iterator[tuple[str, str, str, str]]:
-    master = standing.master_of(state)
-    for name, key in standing.switched_on(state):
+def _stale_rows(state: DorisState) -> Iterator[tuple[str, str, str, str]]:
+    master = facts.find_master(state)
+    for name, key in facts.enabled_switches(state):
         remedy = f'on that FE: ADMIN SET FRONTEND CONFIG ("{key}" = "false"); and look in its fe.conf'
         if key != "ignore_meta_check" and master and master.instance != name:
             # A follower hands that statement to the master, and keeps its own value.
             remedy = "take it out of its fe.conf and fe_custom.conf, ask `bdops doris can-stop`, and restart it"
         if key == "metadata_failure_recovery":
             remedy = "take the line out of its fe.conf before it is started again"
-        yield "setting", f"{short(name)}: {key} = true", standing.SWITCHES[key], remedy
-    for be, key in standing.backends_switched(state):
-        remedy = f'ALTER SYSTEM MODIFY BACKEND {backend(be.address)} SET ("{key}" = "false")'
-        yield "setting", f"{be.name}: {key} = true", standing.BE_SWITCHES[key], remedy
+        yield "setting", f"{short_name(name)}: {key} = true", facts.SWITCHES[key], remedy
+    for be, key in facts.enabled_backend_switches(state):
+        remedy = f'ALTER SYSTEM MODIFY BACKEND {backend_literal(be.address)} SET ("{key}" = "false")'
+        yield "setting", f"{be.name}: {key} = true", facts.BE_SWITCHES[key], remedy
     for be in state.backends or ():
         if be.draining:
-            cancel = f"CANCEL DECOMMISSION BACKEND {backend(be.address)} takes it back"
+            cancel = f"CANCEL DECOMMISSION BACKEND {backend_literal(be.address)} takes it back"
             remedy = "wait for it: DORIS_DRAIN_STUCK says whether it gets on"
-            remedy = remedy if be.tablets else f"drop it from the cluster, but look first: {standing.UNSENT_ROWS}"
+            remedy = remedy if be.tablets else f"drop it from the cluster, but look first: {facts.UNSENT_ROWS}"
             left = plural(be.tablets, "tablet")
             yield "decommission", f"{be.name}: {left} left", "it takes no new replicas", f"{remedy}; {cancel}"
         elif not be.alive and not be.instance:
             keep = f"start it. Do not drop it while it has {plural(be.tablets, 'tablet')}: they may be last replicas"
             remedy = keep if be.tablets else "start it, or drop it"
             yield "member", f"BE {be.address}", "it is down, and not in the inventory", remedy
-    for fe in state.frontends or () if standing.master_of(state) else ():
+    for fe in state.frontends or () if facts.find_master(state) else ():
         if not fe.alive and not (fe.instance and fe.joined):
             harm = "it is down, and not in the inventory" if fe.joined else "it was added, and has not joined"
             yield "member", f"FE {fe.name}", harm, "start it; or stop it, drop it, and then empty its meta_dir"
-        elif standing.is_long_gone(state, fe):
+        elif facts.is_long_dead(state, fe):
             harm = "it is down for a day or more, and the journal of the others grows"
             yield "member", f"FE {fe.name}", harm, "start it; or stop it, drop it, and then empty its meta_dir"

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bdops.checks.engine import with_step
+from bdops.components.doris import facts
 from bdops.components.doris.checks.common import for_failure, in_one_line
 from bdops.components.doris.checks.jobs import described
 from bdops.components.doris.checks.loads import UNKNOWN_FAILURE, how_it_reads, stays_at_the_end, still_open
 from bdops.components.doris.checks.resources import IF_ONE_IS_SLOW, IF_SLOW, runs
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import DorisState, short
+from bdops.components.doris.state import DorisState, short_name
 from bdops.core.units import format_duration, plural
 from bdops.diagnosis.causes import Work
 
@@ -38,7 +38,7 @@ def _jobs(state: DorisState, word: str) -> Iterator[Work]:
 def _loads(state: DorisState, word: str) -> Iterator[Work]:
     for commit in state.commits or ():
         if word in (commit.label, str(commit.transaction)):
-            age = format_duration(status.age_s(state, commit.committed_at))
+            age = format_duration(facts.age_s(state, commit.committed_at))
             said = f"{commit.label} was committed {age} ago, and is not yet visible. Do not load its rows again"
             yield _troubled((commit.label,), said)
     for loads in state.loads or ():
@@ -54,5 +54,5 @@ def _loads(state: DorisState, word: str) -> Iterator[Work]:
 def _queries(state: DorisState, word: str) -> Iterator[Work]:
     for query in state.queries or ():
         if query.longest and query.longest.id == word:
-            said = f"{runs(query.longest)} on {short(query.name)}"
+            said = f"{runs(query.longest)} on {short_name(query.name)}"
             yield _troubled((word,), with_step(said, f"{IF_SLOW}. {IF_ONE_IS_SLOW}"))

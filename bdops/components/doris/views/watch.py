@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.doris.facts import status
-from bdops.components.doris.state import DorisState, Member, short
+from bdops.components.doris import facts
+from bdops.components.doris.state import DorisState, Member, short_name
 from bdops.components.doris.views import lists
 from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 
 def _server(state: DorisState, row: Values) -> list[str]:
-    return [one.name for one in state.expected or () if short(one.name) == row["server"]]
+    return [one.name for one in state.expected or () if short_name(one.name) == row["server"]]
 
 
 LISTS: tuple[Listing[DorisState], ...] = (
@@ -21,16 +21,18 @@ LISTS: tuple[Listing[DorisState], ...] = (
 )
 
 
-def _traits(state: DorisState) -> Iterator[Attributes]:
-    if master := status.master_of(state):
+def _attributes(state: DorisState) -> Iterator[Attributes]:
+    if master := facts.find_master(state):
         yield Attributes("failover", "", {"master": master.name})
         yield Attributes("frontend", "", {fe.address: "" for fe in state.frontends or ()})
     if state.backends is not None:
         yield Attributes("backend", "", {be.address: "" for be in state.backends})
-    yield from (Attributes(SETTING, short(s.name), s.settings) for s in state.servers or () if s.settings is not None)
+    yield from (
+        Attributes(SETTING, short_name(s.name), s.settings) for s in state.servers or () if s.settings is not None
+    )
 
 
-def _dated(state: DorisState) -> Iterator[StartTime]:
+def _start_times(state: DorisState) -> Iterator[StartTime]:
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
     return (
         StartTime(PROCESS, member.instance, member.started_at)
@@ -39,6 +41,6 @@ def _dated(state: DorisState) -> Iterator[StartTime]:
     )
 
 
-TRACES: ChangeTracking[DorisState] = ChangeTracking(
-    traits=_traits, dated=_dated, blind="bdops does not compare tables, and only a few settings of the FEs"
+CHANGES: ChangeTracking[DorisState] = ChangeTracking(
+    traits=_attributes, dated=_start_times, blind="bdops does not compare tables, and only a few settings of the FEs"
 )

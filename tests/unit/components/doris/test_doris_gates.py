@@ -13,7 +13,7 @@ from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.collect.collector import read_state
 from bdops.components.doris.gates.rules import READINGS, RULES, gate_facts
 from bdops.components.doris.state import DorisState
-from bdops.components.doris.views.lists import remains, status
+from bdops.components.doris.views.lists import stale_settings, status
 from bdops.core.gate import evaluate
 from tests.support.doris.answers import Cluster
 from tests.support.doris.stand_in import READER, served
@@ -156,5 +156,7 @@ def test_a_resource_group_keeps_a_replica_for_its_users(tmp_path: Path) -> None:
 
 
 def test_only_the_master_takes_a_setting_back_by_a_statement(tmp_path: Path) -> None:
-    follower, master = remains(seen(tmp_path, set_("fe1 fe2", config={"disable_balance": "true"}))).tables[0].rows
+    follower, master = (
+        stale_settings(seen(tmp_path, set_("fe1 fe2", config={"disable_balance": "true"}))).tables[0].rows
+    )
     assert ("restart it" in follower["remedy"], "ADMIN SET" in master["remedy"]) == (True, True)

@@ -12,9 +12,9 @@ from mysql_mimic.connection import Connection
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
+from bdops.components.doris import facts
 from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.collect import parse
-from bdops.components.doris.facts import colocation
 from bdops.components.doris.state import Repair
 from bdops.components.doris.views import lists
 from tests.unit.components.doris.test_doris_checks import judged, seen, set_, wrong
@@ -157,7 +157,7 @@ def test_an_old_release_counts_no_colocated_tablet_as_lost(tmp_path: Path) -> No
         assert bool(wrong(replace(state, repairs=repairs))) is (due in repairs)
     for groups in ({}, {"g": ""}):
         behind = seen(tmp_path, set_(wrong={"VersionIncomplete": [5]}, groups=groups), release="1.2")
-        assert colocation.may_be_lost(behind) is bool(groups)
+        assert facts.may_hide_lost_colocated_tablets(behind) is bool(groups)
 
 
 def test_a_be_in_its_graceful_stop_is_not_well(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.doris.client.sql import Row, Sql
+from bdops.components.doris.client.sql import Row, SqlSession
 from bdops.components.doris.collect import master, parse
 from tests.support.cli import bdops
 from tests.support.doris.answers import Cluster
@@ -23,7 +23,7 @@ def kept(name: str) -> Any:
     return json.loads(gzip.decompress((DATA / f"{name}.json.gz").read_bytes()))
 
 
-class Recorded(Sql):
+class Recorded(SqlSession):
     """The rows that a master gave, by statement."""
 
     is_late = False
@@ -43,7 +43,7 @@ def test_the_answers_of_a_master_are_read(release: str) -> None:
     frontends = [parse.frontend(row, lambda *_: None, UTC) for row in sql.rows("SHOW FRONTENDS")]
     assert ([be.alive for be in backends], sum(fe.is_master for fe in frontends)) == ([True] * 4, 1)
     assert {disk.free_bytes for disk in master.read_disks(sql, backends)} == {800 * 2**30}
-    replicas = {spread.table: spread.replicas for spread in master.read_spreads(sql)}
+    replicas = {spread.table: spread.replicas for spread in master.read_table_replicas(sql)}
     assert [replicas[f"shop.{name}"] for name in ("orders", "mv", "lone")] == [3, 3, 1]
     assert [view.name for view in master.read_views(sql)] == ["shop.mv"]
     assert [colocation.name for colocation in master.read_colocations(sql)] == ["shop.g1"]

@@ -48,7 +48,7 @@ def test_a_long_round_is_no_trouble(hours: float, every_s: str, tmp_path: Path) 
 @pytest.mark.parametrize(("enabled", "visit"), [("true", "N/A"), ("false", "2020-01-01 00:00:00")])
 def test_a_table_that_need_not_be_visited_is_not_late(enabled: str, visit: str, tmp_path: Path) -> None:
     row = {"TableName": "t", "Enable": enabled, "State": "NORMAL", "LastSchedulerTime": visit}
-    assert not parse_jobs.partitioners("dynamic partition", "d", [row], ZONE, now=visited(0, tmp_path).taken_at)
+    assert not parse_jobs.partition_jobs("dynamic partition", "d", [row], ZONE, now=visited(0, tmp_path).taken_at)
 
 
 @pytest.mark.parametrize(("replicas", "least"), [(320, [320]), (600, [40]), (960, []), (0, [])])
