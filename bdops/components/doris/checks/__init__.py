@@ -1,26 +1,19 @@
-"""The checks of Doris. `checks.md` says what each means and what to do."""
+"""The Doris checks. Their pages are in data/checks.md, and their advice is in data/advice.yaml."""
 
-from bdops.components.doris.checks import (
-    backends,
-    disks,
-    drain,
-    frontends,
-    jobs,
-    loads,
-    maintenance,
-    members,
-    resources,
-    tablets,
-)
+from bdops.components.doris.checks import backends, disks, drain, frontends, jobs, loads, maintenance, members, resources, routine_loads, tablets, versions
 
 CHECKS = (
     *members.CHECKS,
+    *versions.CHECKS,
     *frontends.CHECKS,
     *tablets.CHECKS,
     *drain.CHECKS,
     *disks.CHECKS,
     *backends.CHECKS,
-    *loads.CHECKS,
+    loads.LOADS_STUCK,
+    loads.LOADS_FAILING,
+    routine_loads.ROUTINE_LOADS,
+    loads.QUOTA,
     *jobs.CHECKS,
     *resources.CHECKS,
     *maintenance.CHECKS,

@@ -1,118 +1,94 @@
-"""Do the FEs have one master and a majority?"""
+"""DORIS_FE_QUORUM: the FEs must have one master and a majority of followers."""
 
 from __future__ import annotations
 
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
+from itertools import islice
+from statistics import median, median_high
+from urllib.parse import urlsplit
 
-from bdops.checks.engine import ABSENT
-from bdops.checks.model import Finding, Limits, LowIsBad, Severity, Verdict
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.components.doris import facts
-from bdops.components.doris.state import DorisState, short_name
-from bdops.core.units import format_list, plural
+from bdops.components.doris.state import Queries, Quota
+from bdops.components.doris.log_lines import LOG_RULES
+from bdops.core.quorum import Quorum
+from bdops.components.doris.client.quoting import backend_literal, identifier, literal
+from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
+from bdops.components.doris.checks.common import unknown_verdict
 
-NO_ELECTION = (
-    "enough followers run, and elect no master. They must reach each other at `edit_log_port` (9010), by the addresses "
-    "that the cluster lists, with clocks within 5 s.\n"
-    "`bdops doris log fe.log` and `meta_dir/bdb/je.info.0` say more. One that has just started may still replay its "
-    "journal. `metadata_failure_recovery` is the last resort, and loses the changes that its FE lacks: stop all FEs "
-    "and copy every `meta_dir` first. Use it on one FE alone: `bdops docs DORIS_FE_QUORUM`"
-)
-MISLED = (
-    "there is only one master: leave it and the other FEs alone. Ask again, an election may just have ended.\n"
-    "If it stays, restart only the FE that is mistaken, with its metadata. Ask `bdops doris can-stop` first"
-)
+QUORUM = "the quorum"
 
 
-def _quorum_by_metrics(state: DorisState) -> Verdict:
-    """Without the list of FEs: one that passes the question on to no master may never answer it."""
-    names = {one.name for one in state.expected or () if one.role == "fe"}
-    denying = {figure.name for figure in state.figures or () if not figure.is_master}
-    # An FE that has not let bdops in was not asked: it may follow a master that the inventory lacks.
-    may_follow = any(server.follows or server.error for server in state.servers or () if server.name in names)
-    if not names or names - denying or may_follow:
-        return Verdict(f"not known: frontends: {state.unread.get('frontends', ABSENT)}", severity=Severity.UNKNOWN)
-    finding = Finding("the quorum", Severity.CRITICAL, "no FE of the inventory is the master, by their own metrics")
-    hint = f"is the master missing in the inventory? Else {NO_ELECTION}"
-    return Verdict(DorisState.NO_LEADER, (finding,), hint=hint)
-
-
-def verdict(state: DorisState, limits: Limits) -> Verdict:
-    """DORIS_FE_QUORUM. Two masters are worse than none, so they come first."""
+def check_quorum(state: DorisState, limits: Limits) -> Verdict:
     if state.frontends is None:
-        return _quorum_by_metrics(state)
-    if camps := facts.rival_masters(state):
-        findings = tuple(
-            Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short_name, names))}", tuple(names))
-            for master, names in camps.items()
-        )
-        hint = (
-            "ask again, an election may just have ended. If it stays: stop the FE that should not be master, at once. "
-            "It may tell the BEs to delete tablets. Do not start it again with the metadata that it has now.\n"
-            "Stop only an FE that calls itself the master: run `SHOW FRONTENDS` on each, after `SET "
-            "forward_to_master = false`.\n"
-            "The right one has your newest tables and loads. The wrong one was most often just started empty, or in "
-            "recovery mode. In doubt stop all FEs. Delete no `meta_dir`"
-        )
-        return Verdict(f"the FEs name {len(camps)} different masters", findings, hint=hint)
+        return _verdict_from_metrics(state)
+    if rivals := facts.rival_masters(state):
+        return _split_brain_verdict(rivals)
     quorum, master = facts.follower_quorum(state), facts.find_master(state)
     if not quorum.configured:
         if master:
-            return Verdict(f"not known: {facts.NO_VOTER}", severity=Severity.UNKNOWN)
-        return Verdict(DorisState.NO_LEADER, (Finding("the quorum", Severity.CRITICAL, facts.NO_VOTER),))
-    missing = [fe for fe in facts.voters(state) if fe.address not in quorum.caught_up]
-    counted = f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'follower')} up, {quorum.needed} needed"
-    summary = f"{master.name} is the master; {counted}" if master else f"{DorisState.NO_LEADER}; {counted}"
+            return unknown_verdict(facts.NO_VOTER)
+        return Verdict(DorisState.NO_LEADER, (Finding(QUORUM, Severity.CRITICAL, facts.NO_VOTER),))
+    counts = f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'follower')} up, {quorum.needed} needed"
+    summary = f"{counts}; the master is {master.name}" if master else f"{DorisState.NO_LEADER}; {counts}"
     metrics = (LowIsBad("followers", len(quorum.caught_up), "", None, quorum.needed - 1),)
-    found = partial(Finding, "the quorum", blames=tuple(name for fe in missing for name in fe.blames))
+    findings, advice = _evaluate(state, quorum, master)
+    return Verdict(summary, findings, metrics, advice=[advice])
+
+
+def _evaluate(state: DorisState, quorum: Quorum, master: Frontend | None) -> tuple[tuple[Finding, ...], Advice | None]:
+    missing = [fe for fe in facts.voters(state) if fe.address not in quorum.caught_up]
+    finding = partial(Finding, QUORUM, blames=tuple(name for fe in missing for name in fe.blames))
     if master is None or not quorum.has_majority:
-        finding = found(Severity.CRITICAL, "no loads and no changes of tables")
-        return Verdict(summary, (finding,), metrics, hint=_why_no_master(state) if quorum.has_majority else None)
-    if wrong := facts.misdirected_frontends(state):
+        advice = _diagnose_no_master(state) if quorum.has_majority else None
+        return (finding(Severity.CRITICAL, "loads and schema changes fail"),), advice
+    if misdirected := facts.misdirected_frontends(state):
         findings = tuple(
-            Finding(
-                short_name(name), Severity.WARNING, f"it takes {fe.name} for the master, not {master.name}", (name,)
-            )
-            for name, fe in wrong.items()
+            Finding(short_name(name), Severity.WARNING, f"follows {fe.name}, but the master is {master.name}", (name,))
+            for name, fe in misdirected.items()
         )
-        return Verdict(summary, findings, metrics, hint=MISLED)
+        return findings, Advice("doris.fe_quorum.wrong_master")
     if quorum.spare == 0 and missing:
-        return Verdict(summary, (found(Severity.WARNING, "one more follower down stops all loads"),), metrics)
+        return (finding(Severity.WARNING, "the loss of one more follower stops all loads"),), None
     if len(quorum.configured) == 2:
-        finding = found(Severity.WARNING, "two followers have no spare: either one down stops all loads")
-        return Verdict(summary, (finding,), metrics, hint=_for_two_followers(state))
-    return Verdict(summary, (), metrics)
+        return (finding(Severity.WARNING, "the loss of either follower stops all loads"),), _diagnose_two_followers(state)
+    return (), None
 
 
-def _why_no_master(state: DorisState) -> str:
-    """With enough followers."""
-    named = next((server.follows for server in state.servers or () if server.follows), None)
-    if named is None:
-        return NO_ELECTION
-    own = {fe.instance for fe in state.frontends or () if fe.address == named}
-    if any(server.name in own and server.answers is False for server in state.servers or ()):
-        look = (
-            "Does its process run? Then it may hang: save a `jstack`, and see its fe.gc.log. "
-            "If it stays so, restart that FE alone, with its metadata."
-        )
-    else:
-        look = "Is it in the inventory, and does it take a login? Do the other FEs reach it at `rpc_port` (9020)?"
-    return (
-        f"the FEs still name {named} as master, but bdops got no answer from it.\n{look}\n"
-        "Is it gone, and the others elect no master? Then they must reach each other at `edit_log_port` (9010), "
-        "with clocks within 5 s: `bdops docs DORIS_FE_QUORUM`"
+def _split_brain_verdict(rivals: Mapping[str, Sequence[str]]) -> Verdict:
+    findings = tuple(
+        Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short_name, followers))}", tuple(followers))
+        for master, followers in rivals.items()
     )
+    return Verdict(f"the FEs follow {len(rivals)} different masters", findings, advice=[Advice("doris.fe_quorum.split_brain")])
 
 
-def _for_two_followers(state: DorisState) -> str:
+def _verdict_from_metrics(state: DorisState) -> Verdict:
+    """Evaluate the quorum without the list of FEs, which an FE may never return while it has no master."""
+    names = set(facts.expected_names(state, "fe"))
+    not_master = {metrics.name for metrics in state.figures or () if not metrics.is_master}
+    # An FE that rejected the login may follow a master that is not in the inventory.
+    may_follow = any(server.follows or server.error for server in state.servers or () if server.name in names)
+    if not names or names - not_master or may_follow:
+        return unknown_verdict(f"the list of FEs is unavailable: {state.unread.get('frontends', 'not read')}")
+    finding = Finding(QUORUM, Severity.CRITICAL, "no FE in the inventory reports that it is the master")
+    return Verdict(DorisState.NO_LEADER, (finding,), advice=[Advice("doris.fe_quorum.no_election")])
+
+
+def _diagnose_no_master(state: DorisState) -> Advice:
+    if address := next((server.follows for server in state.servers or () if server.follows), None):
+        return Advice("doris.fe_quorum.master_not_responding", master=address)
+    return Advice("doris.fe_quorum.no_election")
+
+
+def _diagnose_two_followers(state: DorisState) -> Advice:
     voters = facts.voters(state)
-    if added := [fe.name for fe in state.frontends or () if fe.votes and fe not in voters]:
-        return (
-            f"added as a follower, but without a vote until it has joined: {format_list(added, 3)}. Add no other.\n"
-            "Its first start needs an empty `meta_dir` and `--helper MASTER:9010`. If it was started so, `bdops doris "
-            "log fe.log` says why it stays out"
-        )
-    return (
-        "add a third follower, or run the second FE as an observer. For that, `DROP FOLLOWER` the one that is not "
-        "master while both run: if it stops first, the master ends too.\n"
-        "Then stop it, move its `meta_dir` away, `ADD OBSERVER`, and start it with `--helper`"
-    )
+    if not_joined := [fe.name for fe in state.frontends or () if fe.votes and fe not in voters]:
+        return Advice("doris.fe_quorum.not_joined", servers=not_joined)
+    return Advice("doris.fe_quorum.two_followers")

@@ -1,58 +1,68 @@
-"""How a routine load, a job, a load or a query stands that somebody names to `bdops why`. Pure."""
+"""The status of a routine load, job, load or query that the user names in `bdops why`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import islice
+from statistics import median, median_high
+from urllib.parse import urlsplit
 
-from bdops.checks.engine import with_step
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.components.doris import facts
-from bdops.components.doris.checks.common import for_failure, in_one_line
-from bdops.components.doris.checks.jobs import described
-from bdops.components.doris.checks.loads import UNKNOWN_FAILURE, how_it_reads, stays_at_the_end, still_open
-from bdops.components.doris.checks.resources import IF_ONE_IS_SLOW, IF_SLOW, runs
-from bdops.components.doris.state import DorisState, short_name
-from bdops.core.units import format_duration, plural
+from bdops.components.doris.client.quoting import backend_literal, identifier, literal
+from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
+from bdops.components.doris.checks.jobs import describe_job, diagnose_job, job_name
+from bdops.components.doris.checks.loads import describe_failures, diagnose_failures, diagnose_open_load
+from bdops.components.doris.checks.resources import describe_query
+from bdops.components.doris.checks.routine_loads import describe_routine_load, diagnose_routine_load, has_read_nothing
 from bdops.diagnosis.causes import Work
 
 
 def named_work(state: DorisState, word: str) -> list[Work]:
-    """Jobs and tables go by their names, with or without the database; loads by their labels; queries by their ids."""
-    return [*_jobs(state, word), *_loads(state, word), *_queries(state, word)]
+    """Find jobs and tables by name (with or without the database), loads by label, and queries by ID."""
+    return [*_routine_loads(state, word), *_jobs(state, word), *_loads(state, word), *_queries(state, word)]
 
 
-def _troubled(names: tuple[str, ...], said: str) -> Work:
-    return Work(names=names, said=in_one_line(said), is_well=False)
+def _work(name: str, status: str, advice: Iterable[Advice | Hint | None], *, healthy: bool = False) -> Work:
+    hints = (str(item.render() if isinstance(item, Advice) else item) for item in advice if item)
+    return Work(names=(name,), said=" ".join((f"{status.rstrip('.')}.", *hints)), is_well=healthy)
+
+
+def _routine_loads(state: DorisState, word: str) -> Iterator[Work]:
+    for load in state.routine_loads or ():
+        if word in (load.name, load.name.partition(".")[2]):
+            may_be_stuck = has_read_nothing(load) or (load.error and load.lag is None)
+            healthy = not (load.paused or load.cancelled_at or load.lag or may_be_stuck)
+            yield _work(load.name, f"{load.name}: {describe_routine_load(state, load)}", diagnose_routine_load(state, load), healthy=healthy)
 
 
 def _jobs(state: DorisState, word: str) -> Iterator[Work]:
-    for load in state.routine_loads or ():
-        if word in (load.name, load.name.partition(".")[2]):
-            is_well = not (load.paused or load.cancelled_at or load.lag or stays_at_the_end(load))
-            may_be_stuck = bool(load.error) and load.lag is None
-            yield Work(names=(load.name,), said=how_it_reads(state, load), is_well=is_well and not may_be_stuck)
     for job in state.jobs or ():
-        if job.state and word in (name := f"{job.database}.{job.name}", job.name):
-            yield _troubled((name,), described(state, job))
+        if job.state and word in (job_name(job), job.name):
+            yield _work(job_name(job), f"{job_name(job)}: {describe_job(state, job)}", diagnose_job(state, job))
 
 
 def _loads(state: DorisState, word: str) -> Iterator[Work]:
     for commit in state.commits or ():
         if word in (commit.label, str(commit.transaction)):
-            age = format_duration(facts.age_s(state, commit.committed_at))
-            said = f"{commit.label} was committed {age} ago, and is not yet visible. Do not load its rows again"
-            yield _troubled((commit.label,), said)
+            status = f"{commit.label} was committed {format_duration(facts.age_s(state, commit.committed_at))} ago, and is not visible yet"
+            yield _work(commit.label, status, [Advice("doris.loads_stuck.not_published")])
     for loads in state.loads or ():
-        if (one := loads.oldest_open) and word in (one.label, str(one.transaction), loads.database):
-            # A database with steady loads always has one open.
-            said = in_one_line(still_open(state, loads.database, one))
-            yield Work(names=(one.label,), said=said, is_well=word == loads.database)
+        if (load := loads.oldest_open) and word in (load.label, str(load.transaction), loads.database):
+            # A database with steady loads always has an open one.
+            advice = diagnose_open_load(state, loads.database, load)
+            yield _work(load.label, f"{load.label} is {load.status}", [advice], healthy=word == loads.database)
         if loads.failed and word in (loads.label, loads.database):
-            said = f"{plural(loads.failed, 'load')} of {loads.database} failed, such as {loads.label}: {loads.reason}"
-            yield _troubled((word,), with_step(said, for_failure(loads.reason, otherwise=UNKNOWN_FAILURE)))
+            yield _work(word, f"{loads.database}: {describe_failures(loads)}", [diagnose_failures(loads)])
 
 
 def _queries(state: DorisState, word: str) -> Iterator[Work]:
-    for query in state.queries or ():
-        if query.longest and query.longest.id == word:
-            said = f"{runs(query.longest)} on {short_name(query.name)}"
-            yield _troubled((word,), with_step(said, f"{IF_SLOW}. {IF_ONE_IS_SLOW}"))
+    for fe in state.queries or ():
+        if fe.longest and fe.longest.id == word:
+            yield _work(word, f"{describe_query(fe.longest)} on {short_name(fe.name)}", [Advice("doris.queries.profile")])
