@@ -1,1 +1,1 @@
-"""Apache Doris: read, checked and explained, never changed. Not verified on a live cluster."""
+"""Apache Doris. bdops reads, checks and diagnoses it, but never changes it. Not verified on a live cluster."""

@@ -1,11 +1,11 @@
-"""What Doris tells the rest of bdops about itself. It has no actor: bdops changes nothing of it."""
+"""The Doris component. It has no driver, because bdops never changes Doris."""
 
 from __future__ import annotations
 
 from bdops.checks.pages import with_texts
 from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.checks.causation import CAUSATION
-from bdops.components.doris.checks.known_bugs import with_faults
+from bdops.components.doris.checks.common import advise_unknown
 from bdops.components.doris.collect.collector import read_state
 from bdops.components.doris.collect.endpoints import ENDPOINTS
 from bdops.components.doris.facts import serving
@@ -20,7 +20,8 @@ COMPONENT = Component(
     name="doris",
     title="Doris",
     state=DorisState,
-    checks=with_faults(with_texts(CHECKS)),
+    checks=with_texts(CHECKS),
+    advise_unknown=advise_unknown,
     causation=CAUSATION,
     read_state=read_state,
     serving=serving,

@@ -1,4 +1,4 @@
-"""What the inventory may say of Doris. The defaults are those of its own fe.conf and be.conf."""
+"""The inventory keys of Doris. The defaults are those of fe.conf and be.conf."""
 
 from __future__ import annotations
 
@@ -16,37 +16,38 @@ class Settings:
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     query_port: int = 9030
-    """Where an FE speaks MySQL's protocol."""
+    """The MySQL protocol port of an FE."""
     http_port: int = 8030
     """`http_port` of an FE, `webserver_port` of a BE."""
     edit_log_port: int = 9010
-    """By this port the cluster knows an FE. bdops does not connect to it."""
+    """The port that identifies an FE in the cluster. bdops does not connect to it."""
     heartbeat_port: int = 9050
-    """By this port (`heartbeat_service_port`) the cluster knows a BE. bdops does not connect to it."""
+    """The `heartbeat_service_port`, which identifies a BE in the cluster. bdops does not connect to it."""
     known_as: str | None = None
-    """Its host in `SHOW FRONTENDS` or `SHOW BACKENDS`, where its address does not lead there; null: its address."""
+    """The host in `SHOW FRONTENDS` or `SHOW BACKENDS`, if the address does not resolve to it."""
     user: str = "root"
-    """Who bdops is at the FEs. Most checks need ADMIN_PRIV."""
+    """The user that bdops logs in as. Most checks need ADMIN_PRIV."""
     password: SecretRef | None = None
-    """The password of that user; null: it has none."""
+    """The user's password; null: no password."""
     tls: Tls | None = None
     """TLS of the query port (`enable_ssl`); null: plain text."""
     http_tls: Tls | None = None
-    """TLS of `http_port`; null: plain text. An FE with `enable_https` has it on its `https_port`: name that port."""
+    """TLS of `http_port`; null: plain text. For an FE with `enable_https`, set `http_port` to its `https_port`."""
     backup_repositories: tuple[str, ...] = ()
     """The repositories (`SHOW REPOSITORIES`) that must each have a recent backup; none: backups are not checked."""
     job_databases: int | None = None
-    """At most so many databases are asked for their jobs, with eight queries each; null: all. DORIS_JOBS is unknown
-    if any is left out."""
+    """The most databases whose jobs are read, with eight queries each; null: all.
+
+    DORIS_JOBS is unknown if any is skipped.
+    """
     data_dirs: tuple[str, ...] = ()
-    """`meta_dir` of an FE, `storage_root_path` of a BE: whose disks are checked on the host."""
+    """The `meta_dir` of an FE, or the `storage_root_path` of a BE. The host checks cover their disks."""
     LOGS: ClassVar = LogFiles(
         places=("/opt/apache-doris/fe/log", "/opt/apache-doris/be/log", "/var/log/doris"),
         names={"fe": r"^fe\.(log|out)", "be": r"^be\.(INFO|out)"},
     )
     log_dir: str | None = None
-    """The folder on the host with the server's own log files: its disk is checked, and `bdops host look` brings
-    their ends."""
+    """The server's log directory. The host checks cover its disk, and `bdops host look` collects its newest lines."""
 
 
 SETTINGS = ComponentSettings(

@@ -1,4 +1,4 @@
-"""What was seen of a Doris cluster: by each server itself, and by the master. None is "not told"."""
+"""The state of a Doris cluster. None means that a value was not reported."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class _Strict:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer(_Strict):
-    """An instance of the inventory."""
+    """An instance in the inventory."""
 
     name: str
     role: Literal["fe", "be"]
@@ -27,11 +27,11 @@ class ExpectedServer(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server(_Strict):
-    """An instance, asked itself: an FE at its query port, a BE over HTTP.
+    """An instance's own response: an FE's on its query port, a BE's over HTTP.
 
-    answers: None where this machine could not ask. A refused login is an answer. `error` says why it told nothing.
-    is_full: it takes no more connections. follows: the FE (`host:port`) that it takes for the master.
-    settings: those of an FE that bdops looks at.
+    answers: None if this machine could not make the request. A rejected login counts as a response. is_full: it accepts
+    no more connections. follows: the `host:port` of the FE that it regards as master. settings: the FE settings that
+    bdops uses.
     """
 
     name: str
@@ -44,12 +44,11 @@ class Server(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FrontendMetrics(_Strict):
-    """The metrics of one FE. Counters begin at 0 with its process.
+    """The metrics of one FE. Counters start at 0 with its process.
 
-    failed: by step of a checkpoint (`image_write`, ...), how often it failed.
-    compaction: the highest score of each BE, by its instance, or else by `host:port`. Only the master knows them.
-    old_heap: the bytes in the old part of its heap; old_heap_max: what that may have.
-    reports_waiting: the reports of BEs that the master has not worked through.
+    failed: failures by checkpoint step, such as `image_write`. compaction: each BE's highest score, by instance or
+    `host:port` (master only). old_heap, old_heap_max: the used and maximum bytes of the old generation.
+    reports_waiting: the BE reports in the master's queue.
     """
 
     name: str
@@ -66,7 +65,7 @@ class FrontendMetrics(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Query(_Strict):
-    """A statement that runs. `connection` is the id that `KILL QUERY` takes at its FE."""
+    """A running statement. `connection` is the ID that `KILL QUERY` takes on its FE."""
 
     id: str
     connection: int
@@ -76,7 +75,7 @@ class Query(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Queries(_Strict):
-    """How many statements one FE runs, and the one that began first."""
+    """The number of statements that one FE is running, and the oldest of them."""
 
     name: str
     running: int = 0
@@ -85,9 +84,9 @@ class Queries(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Memory(_Strict):
-    """What the process of one BE uses. Its `mem_limit` is in bytes, or a share of its host's memory.
+    """The resource usage of one BE. Its `mem_limit` is in bytes, or a share of the host's memory.
 
-    `open_files` counts its sockets too.
+    `open_files` includes sockets.
     """
 
     name: str
@@ -112,7 +111,7 @@ class Member(_Strict):
 
     @property
     def name(self) -> str:
-        """For people: `node1/fe`, or its address."""
+        """The display name: `node1/fe`, or the address."""
         return short_name(self.instance or self.address)
 
     @property
@@ -122,7 +121,7 @@ class Member(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Frontend(Member):
-    """A row of `SHOW FRONTENDS`. Followers vote, and one of them is the master; observers do not."""
+    """A row of `SHOW FRONTENDS`. Followers vote, and one of them is the master. Observers do not vote."""
 
     votes: bool = True
     is_master: bool = False
@@ -134,12 +133,10 @@ class Frontend(Member):
 class Backend(Member):
     """A row of `SHOW BACKENDS`.
 
-    group: its tag `location`; replicas stay within a group. shares_storage: its data is in an object store (3.x).
-    only_computes: its role is `computation`, so it takes no tablets.
-    has_reported: whether it has ever told this master its tablets; reported_at: when it last did.
-    queries_off, loads_off: whether somebody has set its `disable_query`, `disable_load`.
-    stopping: it is in a graceful stop, and still alive. Only new releases tell it.
-    data_bytes: what its tablets take; trash_bytes: what deleted ones still do.
+    group: its `location` tag, within which replicas stay. shares_storage: its data is in an object store (3.x).
+    only_computes: its role is `computation`, so it takes no tablets. has_reported, reported_at: whether and when it
+    reported its tablets to this master. queries_off, loads_off: `disable_query` and `disable_load`. stopping: it is in
+    a graceful stop (new releases only).
     """
 
     id: int
@@ -162,7 +159,7 @@ class Backend(Member):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Disk(_Strict):
-    """One storage path of the BE with the id `backend`. `other_bytes` is what is used there, and not by its tablets."""
+    """One storage path of the BE with the ID `backend`. `other_bytes` is the space used by files other than tablets."""
 
     backend: int
     path: str
@@ -176,7 +173,7 @@ class Disk(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecycleBin(_Strict):
-    """The dropped tables and partitions that still have their room. `largest` is such as `the table logs`."""
+    """The dropped tables and partitions that still take space. `largest` reads like `the table logs`."""
 
     size_bytes: int
     largest: str
@@ -184,8 +181,11 @@ class RecycleBin(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Database(_Strict):
-    """The tablets of one database. `counts` has how many are of each kind that is not healthy, in Doris's words
-    (`ReplicaMissing`, `Unrecoverable`); `examples` has some of their ids."""
+    """The tablets of one database.
+
+    `counts` has the number of tablets in each unhealthy state, such as `ReplicaMissing`. `examples` has some of their
+    IDs.
+    """
 
     id: int
     name: str
@@ -196,9 +196,9 @@ class Database(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class View(_Strict):
-    """The tablets of an asynchronous materialized view, which Doris leaves out of a database's counts.
+    """The tablets of an asynchronous materialized view, which Doris omits from its database's counts.
 
-    `unhealthy` lack a good replica, and of these `lost` have none. With an `error` they were not counted.
+    `unhealthy` tablets lack a replica, and `lost` of them have none. With an `error`, they were not counted.
     """
 
     name: str
@@ -209,9 +209,9 @@ class View(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Repair(_Strict):
-    """A tablet that the scheduler works on, or did in the last minutes. `state`: PENDING, RUNNING, FINISHED, ...
+    """A current or recent task of the tablet scheduler. `state` is PENDING, RUNNING, FINISHED and so on.
 
-    need: why it was taken up, in Doris's words: REPLICA_RELOCATING, VERSION_INCOMPLETE, ...
+    `need` is Doris's reason for the task, such as REPLICA_RELOCATING.
     """
 
     tablet: int
@@ -222,9 +222,9 @@ class Repair(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Colocation(_Strict):
-    """A colocation group. While it is not stable, some of its tablets are not on the BEs that it has chosen.
+    """A colocation group. While it is not stable, some tablets are not on the BEs that it has chosen.
 
-    backends: the ids of these; None where they were not read.
+    `backends` has the IDs of those BEs, or is None if they were not read.
     """
 
     id: str
@@ -236,12 +236,12 @@ class Colocation(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TableReplicas(_Strict):
-    """How many replicas a table has in its weakest partition, and the ids of the BEs that hold any (None: any may).
+    """The replication of one table.
 
-    most_replicas: those of its strongest partition. leaving: the BEs in a decommission that hold any.
-    loads_need: its `min_load_replica_num`, where it has one and three replicas or more.
-    by_group: the fewest replicas in each resource group, of partitions that lie in several.
-    unhealthy: the tablets of a materialized view that lack a replica. Doris leaves these out of a database's counts.
+    replicas, most_replicas: the lowest and highest replica count of its partitions. backends: the IDs of the BEs that
+    hold a replica, or None for any. leaving: the decommissioning BEs among them. loads_need: `min_load_replica_num`,
+    for tables with three or more replicas. by_group: the fewest replicas in each resource group, for partitions that
+    span groups. unhealthy: the tablets of a materialized view that lack a replica.
     """
 
     table: str
@@ -255,14 +255,14 @@ class TableReplicas(_Strict):
     error: str | None = None
 
     def may_be_on(self, backend: int) -> bool:
-        """Of a BE in a decommission."""
+        """Whether a decommissioning BE may hold a replica of the table."""
         known = self.backends if self.leaving is None else self.leaving
         return known is None or backend in known
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Repository(_Strict):
-    """The newest whole backup in a repository; `error` where it cannot be listed."""
+    """The newest complete backup in a repository. `error` is set if it cannot be listed."""
 
     name: str
     newest: str | None = None
@@ -272,7 +272,7 @@ class Repository(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Commit(_Strict):
-    """The oldest load of a database that is COMMITTED and not yet visible. `waiting`: how many are so."""
+    """A database's oldest load that is COMMITTED but not visible. `waiting` counts all such loads."""
 
     database: str
     transaction: int
@@ -284,13 +284,12 @@ class Commit(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoutineLoad(_Strict):
-    """A routine load that has not ended, or that Doris has cancelled. `name` is `database.job`.
+    """A routine load that is active, or that Doris has cancelled. `name` is `database.job`.
 
-    reason: why it is paused or cancelled. error: the last one of a task, which may be long over.
-    lag: the records that it has not read, in the partitions where that is known.
-    past_the_end: the partitions in which its offset is beyond the last one that Kafka has told.
-    committed, aborted: its tasks that ended so.
-    offsets: each partition with the next record to read: a number, OFFSET_BEGINNING or OFFSET_END.
+    reason: why it is paused or cancelled. error: the last task error, which may be old. lag: its unread records, in the
+    partitions where that is known. past_the_end: the partitions where its offset is beyond Kafka's last known one.
+    committed, aborted: task counts. offsets: the next record of each partition, as a number, OFFSET_BEGINNING or
+    OFFSET_END.
     """
 
     name: str
@@ -307,7 +306,7 @@ class RoutineLoad(_Strict):
 
     @property
     def at_end(self) -> int:
-        """In how many partitions it was to begin at the end, and has read nothing since."""
+        """The number of partitions that were to start at the end, and from which nothing was read since."""
         return sum(offset == OFFSET_END for _, offset in self.offsets)
 
 
@@ -323,11 +322,11 @@ class OpenLoad(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Loads(_Strict):
-    """The loads of a database, of all kinds: those of the last 15 minutes, and the oldest that is open.
+    """A database's loads of the last 15 minutes, and its oldest open load.
 
-    done: None where there was no time to ask. failed: without those that had no rows, or that their client gave up.
-    reason: the most frequent one of these; label: the newest load that has it; failed_at: when that ended.
-    led_by: how many open loads each server leads, in Doris's words: `BE: 10.0.0.7`.
+    done: None if there was no time to query. failed: excludes empty loads and those that the client aborted. reason:
+    the most frequent error. label, failed_at: the newest load with that error. led_by: the open loads of each
+    coordinator, such as `BE: 10.0.0.7`.
     """
 
     database: str
@@ -348,13 +347,14 @@ JobKind = Literal[
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Job(_Strict):
-    """Work of Doris that is under way, or that failed the last time. `name` is that of its table, snapshot or load.
+    """A job that is in progress, or whose last run failed. `name` is that of its table, snapshot or load.
 
-    state: Doris's own, such as WAITING_TXN, RUNNING, CANCELLED; ERROR for partitions that it cannot make or drop.
-    LATE is a table that the scheduler of partitions has not visited for hours: `began_at` is its last visit.
-    None stands for all of that kind in the database, which were not told: `error` says why.
-    A `table state` is what a job has left behind: the table is SCHEMA_CHANGE, ROLLUP, WAITING_STABLE or RESTORE,
-    and none is at work. A `broker load` is PENDING: one that runs is an open load in `Loads`.
+    `state` is Doris's own, such as WAITING_TXN or CANCELLED, with three additions. ERROR: dynamic partitions cannot be
+    created or dropped. LATE: the partition scheduler has not visited the table since `began_at`. None: the jobs of this
+    kind in this database are unknown because of `error`.
+
+    The kind `table state` is a table that stays in SCHEMA_CHANGE, ROLLUP, WAITING_STABLE or RESTORE without a job. A
+    `broker load` is always PENDING, because a running one is an open load in `Loads`.
     """
 
     kind: JobKind
@@ -369,7 +369,7 @@ class Job(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Quota(_Strict):
-    """One limit of a database, and how much of it is used. Data is in bytes."""
+    """One limit of a database, and its usage. Data is in bytes."""
 
     database: str
     kind: Literal["data", "replica", "transaction"]
@@ -379,10 +379,11 @@ class Quota(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DorisState(_Strict):
-    """`servers`, `figures`, `queries` and `memory` are each server's own word. All else is the master's.
+    """A Doris cluster at one moment.
 
-    Where no master answers, `frontends` is what another FE remembers, and none of them `is_master`.
-    `moves` are those of the balance that have ended in the last minutes; they are not among the `repairs`.
+    `servers`, `figures` (metrics), `queries` and `memory` come from each server, and the rest from the master. Without
+    a master, `frontends` is what another FE remembers, and none of them `is_master`. `moves` are the balancer's
+    recently ended tasks, which are not among the `repairs`.
     """
 
     NO_LEADER: ClassVar[str] = "no master answers"
@@ -416,15 +417,15 @@ class DorisState(_Strict):
 
     @property
     def shares_storage(self) -> bool:
-        """Whether the data are in an object store (3.x). Tablets then have no replicas of their own."""
+        """Whether the data is in an object store (3.x), where tablets have no replicas."""
         return any(be.shares_storage for be in self.backends or ())
 
     @property
     def kept_back(self) -> tuple[str, ...]:
-        """Readings that this cluster never tells. With shared storage the FE lists no transactions."""
+        """The fields that this cluster never reports. With shared storage the FE lists no transactions."""
         return ("commits", "loads") if self.shares_storage else ()
 
 
 def short_name(name: str) -> str:
-    """`node1/fe` of `prod/doris/node1/fe`; an address as it is."""
+    """Return `node1/fe` for `prod/doris/node1/fe`. An address is unchanged."""
     return name.split("/", 2)[-1]

@@ -1,26 +1,13 @@
-"""What the checks of Doris can explain, and what explains them."""
+"""Which Doris findings can cause which others."""
 
 from __future__ import annotations
 
 from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
 
-_UNSEEN = """not looked at in Doris:
-- Errors of clients and of catalogs: give them to `bdops doris log`.
-- Who has the memory of a BE: `Process Memory Summary` in be.INFO.
-- The texts of queries: `SHOW PROCESSLIST` on each FE has those that run, fe.audit.log slow and failed ones.
-- Loads that failed earlier: `SHOW LOAD`.
-- Ever more tablets? `SHOW CATALOG RECYCLE BIN` has those of dropped tables.
-- Does a catalog lack a new table or new rows? Doris caches them: `REFRESH CATALOG name`.
-- Is a dynamic partition missing? The scheduler can skip a table without an error: add it by hand.
-- Do queries hang on BEs that are alive? Give the output of `pstack PID` to `bdops doris log`. The BE stands still \
-while that runs, which can take minutes.
-- Is a BE's CPU busy? `top -H -p PID` names its threads. Open loads can cause that without any rows, as those of an \
-idle Flink job since 2.1: pause the writer to see.
-- Are queries slow since an upgrade? Compare the old and new defaults in a BE's `/varz`: 1.2.4 has \
-`disable_storage_page_cache` on, and 1.2.1 not.
-- Slow only the first time after a start? An FE first loads a table's statistics, and a BE's caches are empty.
-- Is a client cut off in long statements? Try it straight at an FE: a load balancer or a firewall ends silent \
-connections."""
+_UNSEEN = (
+    "Not checked in Doris: errors of clients and catalogs, the text of queries, loads that failed more than 15 minutes "
+    "ago, and the CPU of the BEs. `bdops doris log FILE` explains an error or a thread dump."
+)
 
 CAUSATION = Causation(
     tiers={

@@ -18,7 +18,7 @@ from bdops.components.doris import facts
 from bdops.components.doris.client.quoting import backend_literal, identifier, literal
 from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.log_lines import LOG_RULES
-from bdops.logs.matcher import match_error
+from bdops.logs.check import error_hint
 
 LONG_OPEN_S = 600
 """The default timeout of a stream load."""
@@ -28,8 +28,7 @@ NOT_REPORTED = "the server does not report this value"
 
 def advise_error(*errors: str | None) -> Hint | None:
     """Return the advice of the log rule that matches the first recognized server error."""
-    rules = (match_error(error, LOG_RULES) for error in errors if error)
-    return next((rule.hint for rule in rules if rule and not rule.wraps), None)
+    return next(filter(None, (error_hint(error, LOG_RULES) for error in errors)), None)
 
 
 def advise_unknown(state: DorisState, code: str, missing_fields: Sequence[str]) -> Advice | None:

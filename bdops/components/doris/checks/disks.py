@@ -35,12 +35,7 @@ def check_disks(state: DorisState, limits: Limits) -> Verdict | None:
     findings = tuple(finding for be, disk in disks if (finding := _disk_finding(be, disk, limit)))
     usage = [disk.used_percent for _, disk in disks if disk.online and disk.used_percent is not None]
     offline = sum(not disk.online for _, disk in disks)
-    full = [(be, disk) for be, disk in disks if disk.online and limit.severity(disk.used_percent or 0) is not Severity.OK]
-    advice = [
-        Advice("doris.disk.offline") if offline else None,
-        *(_diagnose_full(state, full) if full else ()),
-        Advice("doris.disk.not_reported") if any(finding.cause == "doris.disk.not_reported" for finding in findings) else None,
-    ]
+    advice = list(_diagnose(state, disks, findings, limit))
     if not usage:
         return Verdict("no BE reports a usable disk", findings, severity=None if findings else Severity.UNKNOWN, advice=advice)
     return Verdict(_summary(state, max(usage), offline), findings, (limit.metric(max(usage)),), advice=advice)
@@ -67,6 +62,15 @@ def _disk_finding(be: Backend, disk: Disk, limit: Threshold) -> Finding | None:
         return None
     free = "" if disk.free_bytes is None else f", {format_size(disk.free_bytes)} free"
     return finding(severity, f"{disk.used_percent:.0f} % full{free}{'' if be.alive else ' at its last report'}")
+
+
+def _diagnose(state: DorisState, disks: Sequence[tuple[Backend, Disk]], findings: Sequence[Finding], limit: Threshold) -> Iterator[Advice]:
+    if not all(disk.online for _, disk in disks):
+        yield Advice("doris.disk.offline")
+    if full := [(be, disk) for be, disk in disks if disk.online and limit.severity(disk.used_percent or 0) is not Severity.OK]:
+        yield from _diagnose_full(state, full)
+    if any(finding.cause == "doris.disk.not_reported" for finding in findings):
+        yield Advice("doris.disk.not_reported")
 
 
 def _diagnose_full(state: DorisState, full: Sequence[tuple[Backend, Disk]]) -> Iterator[Advice]:

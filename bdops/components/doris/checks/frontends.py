@@ -50,7 +50,7 @@ def check_lag(state: DorisState, limits: Limits) -> Verdict | None:
 
 
 def check_heap(state: DorisState, limits: Limits) -> Verdict | None:
-    usage = {fe: percent for fe in _heaps(state) if (percent := 100 * fe.used / fe.limit)}
+    usage = {fe: 100 * fe.used / fe.limit for fe in _heaps(state)}
     if not usage:
         return None
     findings = tuple(

@@ -2,26 +2,27 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
 from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.state import Queries, Quota
-from bdops.components.doris.log_lines import LOG_RULES
-from bdops.core.quorum import Quorum
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
-from bdops.components.doris.checks.common import advise_before_start, advise_error, append_error
+from bdops.components.doris.checks.common import advise_before_start, append_error
 from bdops.components.doris.checks.quorum import check_quorum
+from bdops.components.doris.log_lines import LOG_RULES
+from bdops.components.doris.state import (
+    Backend,
+    DorisState,
+    Frontend,
+    Member,
+    Server,
+    short_name,
+)
+from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.check import rule_hint
+from bdops.logs.matcher import first_match
 
 LOOPBACK = ("127.0.0.1:", "127.0.1.1:", "localhost:")
 """Debian maps a host's own name to 127.0.1.1."""
@@ -51,12 +52,22 @@ def check_backends(state: DorisState, limits: Limits) -> Verdict:
         Advice("doris.be_down.stopping") if any(be.alive and be.stopping for be in state.backends) else None,
         _diagnose_unlisted(state, "be", state.backends),
     ]
-    verdict = _membership_verdict(state, "be", state.backends, [*_member_findings(state, state.backends), *overdue], advice)
-    return replace(verdict, notices=[Advice("doris.be_down.stale_heartbeats")]) if facts.heartbeats_are_stale(state) else verdict
+    verdict = _membership_verdict(
+        state, "be", state.backends, [*_member_findings(state, state.backends), *overdue], advice
+    )
+    return (
+        replace(verdict, notices=[Advice("doris.be_down.stale_heartbeats")])
+        if facts.heartbeats_are_stale(state)
+        else verdict
+    )
 
 
 def _membership_verdict(
-    state: DorisState, role: str, members: Sequence[Member], findings: Sequence[Finding], advice: Sequence[Advice | Hint | None]
+    state: DorisState,
+    role: str,
+    members: Sequence[Member],
+    findings: Sequence[Finding],
+    advice: Sequence[Advice | Hint | None],
 ) -> Verdict:
     findings = (*findings, *_unlisted_findings(state, role))
     if not members:
@@ -79,16 +90,22 @@ def _verdict_without_member_list(state: DorisState, role: str, reason: str) -> V
     names = facts.expected_names(state, role)
     down = [server for server in state.servers or () if server.name in names and server.answers is False]
     findings = tuple(
-        Finding(short_name(server.name), Severity.CRITICAL, server.error or "not responding", (server.name,)) for server in down
+        Finding(short_name(server.name), Severity.CRITICAL, server.error or "not responding", (server.name,))
+        for server in down
     )
     if not down:
         return Verdict(f"unknown: the list of {role.upper()}s is unavailable: {reason}", severity=Severity.UNKNOWN)
     advice = None
-    if running := [short_name(metrics.name) for metrics in state.figures or () if any(s.name == metrics.name for s in down)]:
+    if running := [
+        short_name(metrics.name) for metrics in state.figures or () if any(s.name == metrics.name for s in down)
+    ]:
         advice = Advice("doris.fe_down.only_http", servers=running)
     elif role == "fe" and len(down) == len(names) > 1:
         advice = Advice("doris.fe_down.all")
-    summary = f"{len(down)} of {plural(len(names), role.upper())} not responding: {format_list((f.object for f in findings), 3)}"
+    summary = (
+        f"{len(down)} of {plural(len(names), role.upper())} not responding: "
+        f"{format_list((f.object for f in findings), 3)}"
+    )
     return Verdict(summary, findings, advice=[advice])
 
 
@@ -119,7 +136,9 @@ def _is_unreachable(state: DorisState, member: Member) -> bool:
 def _evidence(state: DorisState, member: Member, server: Server | None) -> Iterator[str]:
     if not member.alive:
         silent_s = facts.age_s(state, member.heard_at)
-        yield append_error(f"no heartbeat for {format_duration(silent_s)}" if silent_s >= 1 else "no heartbeat", member.error)
+        yield append_error(
+            f"no heartbeat for {format_duration(silent_s)}" if silent_s >= 1 else "no heartbeat", member.error
+        )
     if server and server.answers:
         yield "it responds to bdops, so the process is running"
     elif server and server.answers is False:
@@ -161,7 +180,7 @@ def _diagnose_dead(state: DorisState, members: Sequence[Member]) -> list[Advice 
 
 
 def _diagnose_dead_member(state: DorisState, member: Member) -> Advice | Hint:
-    if rejection := advise_heartbeat_error(member.error):
+    if rejection := _advise_heartbeat_error(member.error):
         return rejection
     if facts.responds(state, member):
         return Advice("doris.member.heartbeat_blocked", server=member.name)
@@ -174,10 +193,10 @@ def _diagnose_dead_member(state: DorisState, member: Member) -> Advice | Hint:
     return Advice("doris.fe_down.crashed")
 
 
-def advise_heartbeat_error(error: str | None) -> Hint | None:
+def _advise_heartbeat_error(error: str | None) -> Hint | None:
     """Return the advice for an error with which a running server rejects the master's heartbeat."""
-    rules = LOG_RULES.troubles()["not_joining"] if error else ()
-    return next((rule.hint for rule in rules if rule.lines_in(error or "")), None)
+    rule = first_match(error, LOG_RULES.group("not_joining")) if error else None
+    return rule_hint(rule) if rule else None
 
 
 CHECKS = (

@@ -2,23 +2,17 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
+from collections.abc import Sequence
 from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
 from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import MAX_NOTICES, advise_error, append_error
 from bdops.components.doris.checks.loads import MIN_FAILURES
+from bdops.components.doris.client.quoting import identifier
+from bdops.components.doris.state import DorisState, RoutineLoad
+from bdops.core.units import format_duration, plural
 
 PAUSED_BY_USER = "pauses routine load job"
 """Doris writes this after the user's name in the reason of a manual pause."""
@@ -34,19 +28,27 @@ def check_routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
     manual = [load.name for load in loads if load.paused and PAUSED_BY_USER in (load.reason or "")]
     severities = {load: _severity(load, limits["lag"]) for load in loads if load.name not in manual}
     failing = [load for load, severity in severities.items() if severity is not Severity.OK]
-    paused = sum(load.paused for load in loads)
-    slowest = max(loads, key=lambda load: load.lag or 0)
-    summary = f"{paused} of {plural(len(loads), 'routine load')} paused"
-    if slowest.lag:
-        summary += f"; {slowest.name} is {slowest.lag:,} records behind"
     notices = [_notice(load) for load, severity in severities.items() if severity is Severity.OK]
     return Verdict(
-        summary,
+        _summary(loads),
         tuple(Finding(load.name, severities[load], describe_routine_load(state, load)) for load in failing),
-        (Metric("paused", paused), limits["lag"].metric(slowest.lag or 0)),
+        (Metric("paused", sum(load.paused for load in loads)), limits["lag"].metric(max(map(_lag, loads)))),
         advice=[advice for load in failing for advice in diagnose_routine_load(state, load)],
-        notices=[Advice("doris.routine_load.paused_by_user", jobs=manual) if manual else None, *islice(filter(None, notices), MAX_NOTICES)],
+        notices=[
+            Advice("doris.routine_load.paused_by_user", jobs=manual) if manual else None,
+            *islice(filter(None, notices), MAX_NOTICES),
+        ],
     )
+
+
+def _lag(load: RoutineLoad) -> int:
+    return load.lag or 0
+
+
+def _summary(loads: Sequence[RoutineLoad]) -> str:
+    summary = f"{sum(load.paused for load in loads)} of {plural(len(loads), 'routine load')} paused"
+    slowest = max(loads, key=_lag)
+    return f"{summary}; {slowest.name} is {slowest.lag:,} records behind" if slowest.lag else summary
 
 
 def _severity(load: RoutineLoad, lag_limit: Threshold) -> Severity:
@@ -67,10 +69,14 @@ def has_read_nothing(load: RoutineLoad) -> bool:
 
 def describe_routine_load(state: DorisState, load: RoutineLoad) -> str:
     if load.cancelled_at:
-        return append_error(f"cancelled {format_duration(facts.age_s(state, load.cancelled_at))} ago", load.reason or load.error)
+        return append_error(
+            f"cancelled {format_duration(facts.age_s(state, load.cancelled_at))} ago", load.reason or load.error
+        )
     if load.paused:
         paused_s = facts.age_s(state, load.paused_at)
-        return append_error(f"paused for {format_duration(paused_s)}" if paused_s >= 1 else "paused", load.reason or load.error)
+        return append_error(
+            f"paused for {format_duration(paused_s)}" if paused_s >= 1 else "paused", load.reason or load.error
+        )
     status = "running, with unknown lag" if load.lag is None else f"{load.lag:,} records behind"
     if _all_tasks_abort(load):
         status += f", and all {load.aborted} tasks were aborted"
@@ -83,7 +89,11 @@ def diagnose_routine_load(state: DorisState, load: RoutineLoad) -> list[Advice |
     dead = [be.name for be in facts.dead_backends(state)]
     backend_down = Advice("doris.routine_load.backend_down", servers=dead) if dead else None
     if load.paused:
-        return [advise_error(load.reason, load.error), backend_down, Advice("doris.routine_load.paused", job=identifier(load.name))]
+        return [
+            advise_error(load.reason, load.error),
+            backend_down,
+            Advice("doris.routine_load.paused", job=identifier(load.name)),
+        ]
     if _all_tasks_abort(load):
         return [advise_error(load.error) or Advice("doris.routine_load.tasks_abort")]
     if load.lag:
@@ -110,4 +120,9 @@ def _notice(load: RoutineLoad) -> Advice | None:
     return None
 
 
-ROUTINE_LOADS = Check("DORIS_ROUTINE_LOADS", check_routine_loads, needs=("routine_loads",), thresholds=(Threshold("lag", "", 100_000_000, None),))
+ROUTINE_LOADS = Check(
+    "DORIS_ROUTINE_LOADS",
+    check_routine_loads,
+    needs=("routine_loads",),
+    thresholds=(Threshold("lag", "", 100_000_000, None),),
+)

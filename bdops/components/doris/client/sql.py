@@ -1,6 +1,6 @@
-"""Questions to an FE over MySQL's protocol. Answers are rows of text, by the names of their columns.
+"""Statements to an FE over the MySQL protocol. Results are rows of text, keyed by column name.
 
-Doris gives nearly all errors one number (1064 before 1.0, 1105 since), so they are told apart by their words.
+Doris gives nearly all errors the same number (1064 before 1.0, 1105 since), so they are classified by their text.
 """
 
 from __future__ import annotations
@@ -27,28 +27,28 @@ if TYPE_CHECKING:
     import pymysql
 
 Row = Mapping[str, str]
-"""A column that is empty, NULL or Doris's own `\\N` has "" in it."""
+"""An empty or NULL column, and Doris's own null marker, become ""."""
 
 _NULLS = (None, "\\N", "N/A", "NULL")
 _CLIENT_ERRORS = range(2000, 3000)
-"""The numbers of errors that the client makes itself (MySQL's errmsg.h)."""
+"""The numbers of client-side errors (MySQL's errmsg.h)."""
 _NO_TLS = 2026
 
 
 class Rejected(Unreachable):
-    """The FE answers, with an error."""
+    """The FE returned an error."""
 
 
 class TooManyConnections(Rejected):
-    """The FE takes no more connections: of anybody, or of this user."""
+    """The FE accepts no more connections, from anyone or from this user."""
 
 
 class QueryTimeout(Unreachable):
-    """The FE did not answer in time."""
+    """The FE did not respond in time."""
 
 
 class SqlSession:
-    """A session at one FE. Nothing is asked after `until`, a moment of time.monotonic()."""
+    """A session with one FE. No statement is sent after `until`, a value of time.monotonic()."""
 
     def __init__(self, connection: pymysql.Connection[Any], instance: Instance, until: float) -> None:
         self._connection, self._instance, self._until = connection, instance, until
@@ -56,13 +56,13 @@ class SqlSession:
 
     @property
     def is_late(self) -> bool:
-        """Whether half of its time is gone."""
+        """Whether half of the session's time has passed."""
         return self._until - time.monotonic() < self._timeout_s / 2
 
     def rows(self, statement: str, *others: str) -> list[Row]:
-        """The answer to a statement, or to the first of the `others` that this release knows.
+        """Return the result of `statement`, or of the first alternative that this release accepts.
 
-        Raises NotAuthorised for a missing right, Rejected with the first error, Unreachable.
+        Raises NotAuthorised for a missing privilege, Rejected with the first error, or Unreachable.
         """
         errors: list[Rejected] = []
         for one in (statement, *others):
@@ -85,23 +85,23 @@ class SqlSession:
 
 @contextmanager
 def session(instance: Instance, *, until: float, forward_to_master: bool) -> Iterator[SqlSession]:
-    """A session at an FE. `of_master`: the FE passes questions on to the master; else it tells what it knows itself.
+    """Open a session with an FE. Without `forward_to_master`, the FE reports only what it knows itself.
 
-    Raises ConfigError for a secret or TLS file, NotAuthorised for the login, Full, Unreachable.
+    Raises ConfigError for a secret or TLS file, NotAuthorised, TooManyConnections or Unreachable.
     """
     import pymysql
 
     from bdops.transport.mysql import BoundedConnection
 
-    s: Settings = instance.settings
-    password = reveal(s.password).encode() if s.password else b""
-    tls = tls_context(s.tls, where=_address(instance)) if s.tls else None
+    settings: Settings = instance.settings
+    password = reveal(settings.password).encode() if settings.password else b""
+    tls = tls_context(settings.tls, where=_address(instance)) if settings.tls else None
     timeout_s = max(0.05, until - time.monotonic())
     connection = BoundedConnection(
         until=until,
         host=instance.host.address,
-        port=s.query_port,
-        user=s.user,
+        port=settings.query_port,
+        user=settings.user,
         password=password,
         ssl=tls,
         ssl_disabled=tls is None,
@@ -109,12 +109,12 @@ def session(instance: Instance, *, until: float, forward_to_master: bool) -> Ite
         autocommit=None,
         defer_connect=True,
     )
-    channel = connected(instance.host.address, s.query_port, timeout_s=timeout_s)
+    channel = connected(instance.host.address, settings.query_port, timeout_s=timeout_s)
     try:
         with _translate_errors(instance, "the login", timeout_s):
             connection.connect(channel)
         sql = SqlSession(connection, instance, until)
-        # Of this session alone. Its default was false before 0.15, and may be changed for all.
+        # The default was false before 0.15, and can be changed globally.
         sql.rows(f"SET forward_to_master = {str(forward_to_master).lower()}")
         yield sql
     finally:
@@ -132,14 +132,14 @@ def _address(instance: Instance) -> str:
 
 
 @contextmanager
-def _translate_errors(instance: Instance, asked: str, timeout_s: float) -> Iterator[None]:
+def _translate_errors(instance: Instance, request: str, timeout_s: float) -> Iterator[None]:
     try:
         yield
-    except Exception as e:  # The library raises whatever its parser does for what is not MySQL's protocol.
-        raise _translate(e, instance, asked, timeout_s) from None
+    except Exception as e:  # The library's parser can raise anything on another protocol.
+        raise _translate(e, instance, request, timeout_s) from None
 
 
-def _translate(error: Exception, instance: Instance, asked: str, timeout_s: float) -> BdopsError:
+def _translate(error: Exception, instance: Instance, request: str, timeout_s: float) -> BdopsError:
     import pymysql
 
     from bdops.transport.mysql import AnswerTooLarge
@@ -147,23 +147,23 @@ def _translate(error: Exception, instance: Instance, asked: str, timeout_s: floa
     where, user = _address(instance), instance.settings.user
     cause = getattr(error, "original_exception", None) or error.__context__ or error
     if isinstance(cause, ssl.SSLError):
-        return no_answer(cause, asked, where=where, timeout_s=timeout_s)
+        return no_answer(cause, request, where=where, timeout_s=timeout_s)
     if isinstance(cause, AnswerTooLarge):
-        return Unreachable(f"{asked}: {cause}", where=where)
+        return Unreachable(f"{request}: {cause}", where=where)
     if isinstance(cause, TimeoutError):
-        return QueryTimeout(f"no answer to {asked} within {format_duration(timeout_s)}", where=where)
+        return QueryTimeout(f"no answer to {request} within {format_duration(timeout_s)}", where=where)
     number = error.args[0] if isinstance(error, pymysql.Error) and len(error.args) == 2 else None
     if number == _NO_TLS:
-        hint = "the inventory says that this port speaks TLS: see `tls` there, and `enable_ssl` in fe.conf"
+        hint = "Remove `tls` from the inventory, or set `enable_ssl` in fe.conf."
         return Rejected("no TLS: the FE does not offer it", where=where, hint=hint, code=TLS_NOT_AGREED)
     if not number or number in _CLIENT_ERRORS:
-        return Unreachable(f"the answer to {asked} broke off, or is not MySQL's protocol", where=where)
-    said = " ".join(re.sub(r"errCode = \d+, detailMessage = ", "", str(error.args[1])).split())[:SHOWN_CHARS]
-    if "Reach limit of connections" in said:
-        return TooManyConnections(said, where=where)
-    if asked == "the login" and re.search("denied|password|locked", said, re.IGNORECASE):
-        return NotAuthorised(said, where=where, hint="see `user` and `password` in the inventory")
-    if re.search(r"Access denied|command denied to user", said):
-        hint = f"as an administrator: GRANT ADMIN_PRIV ON *.*.* TO {literal(user)} (`ON *.*` before 1.2)"
-        return NotAuthorised(f"the user {user} needs ADMIN_PRIV for it", where=where, hint=hint)
-    return Rejected(f"{asked}: {said}", where=where)
+        return Unreachable(f"the answer to {request} was cut off, or is not the MySQL protocol", where=where)
+    message = " ".join(re.sub(r"errCode = \d+, detailMessage = ", "", str(error.args[1])).split())[:SHOWN_CHARS]
+    if "Reach limit of connections" in message:
+        return TooManyConnections(message, where=where)
+    if request == "the login" and re.search("denied|password|locked", message, re.IGNORECASE):
+        return NotAuthorised(message, where=where, hint="Check `user` and `password` in the inventory.")
+    if re.search(r"Access denied|command denied to user", message):
+        hint = f"As an administrator, run: GRANT ADMIN_PRIV ON *.*.* TO {literal(user)} (`ON *.*` before 1.2)"
+        return NotAuthorised(f"the user {user} needs ADMIN_PRIV", where=where, hint=hint)
+    return Rejected(f"{request}: {message}", where=where)

@@ -1,4 +1,4 @@
-"""The ports of Doris's servers through which bdops goes in."""
+"""The endpoints of Doris servers, and how to probe them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.errors import Unreachable
 from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
 
 QUERY_PORT, FE_HTTP, BE_HTTP = (
-    "a port of MySQL's protocol",
+    "a MySQL protocol port",
     "the HTTP port of a Doris FE",
     "the HTTP port of a Doris BE",
 )
@@ -29,32 +29,32 @@ SIGNATURES = (
 
 
 def endpoints(instance: Instance) -> Sequence[Endpoint]:
-    """The query port and the HTTP port of an FE; the HTTP port of a BE."""
-    s: Settings = instance.settings
+    """Return an FE's query and HTTP ports, or a BE's HTTP port."""
+    settings: Settings = instance.settings
     is_frontend = "fe" in instance.roles
     web = Endpoint(
         name="HTTP",
         probe=partial(_probe_metrics if is_frontend else _probe_health, instance),
         address=instance.host.address,
-        port=s.http_port,
+        port=settings.http_port,
         port_key="http_port",
         usual_ports=(8030, 8050) if is_frontend else (8040,),
         system=FE_HTTP if is_frontend else BE_HTTP,
         is_http=True,
-        tls=s.http_tls,
+        tls=settings.http_tls,
         with_tls="http_tls: {}",
         without_tls="http_tls: null",
     )
-    # No `tls`: this protocol turns to TLS after its greeting, so a look at the port finds plain text in any case.
+    # No `tls`: the protocol switches to TLS after its greeting, so a probe always sees plain text.
     queries = Endpoint(
         name="queries",
         probe=partial(_probe_queries, instance),
         address=instance.host.address,
-        port=s.query_port,
+        port=settings.query_port,
         port_key="query_port",
         usual_ports=(9030,),
         system=QUERY_PORT,
-        login=s.user,
+        login=settings.user,
     )
     return (queries, web) if is_frontend else (web,)
 
@@ -62,7 +62,7 @@ def endpoints(instance: Instance) -> Sequence[Endpoint]:
 def _probe_queries(instance: Instance, timeout_s: float) -> str:
     with session(instance, until=time.monotonic() + timeout_s, forward_to_master=False) as sql:
         sql.rows(*CONFIG_STATEMENTS)
-    return "answers, and the user has ADMIN_PRIV"
+    return "responds, and the user has ADMIN_PRIV"
 
 
 def _probe_metrics(instance: Instance, timeout_s: float) -> str:
@@ -71,12 +71,12 @@ def _probe_metrics(instance: Instance, timeout_s: float) -> str:
         parse.frontend_metrics(instance.name, text, lambda host, port: None)
     except KeyError:
         raise Unreachable("/metrics is not that of an FE") from None
-    return "tells its metrics"
+    return "reports its metrics"
 
 
 def _probe_health(instance: Instance, timeout_s: float) -> str:
     check_health(instance, time.monotonic() + timeout_s)
-    return "says that it is well"
+    return "reports that it is healthy"
 
 
 ENDPOINTS = Endpoints(of=endpoints, signatures=SIGNATURES)

@@ -1,4 +1,7 @@
-"""What only the master knows: disks, tablets, repairs, loads, backups. Each raises BdopsError or KeyError."""
+"""Collect what only the master knows: disks, tablets, repairs, loads and jobs.
+
+Functions raise BdopsError or KeyError.
+"""
 
 from __future__ import annotations
 
@@ -32,14 +35,14 @@ from bdops.errors import StateUnknown
 
 HEALTH_PATHS = ("/cluster_health/tablet_health", "/statistic")
 LISTED_DATABASES = 20
-"""The ids of tablets are asked of so many databases at most: the master walks through all of one for that."""
+"""Tablet IDs are read for at most this many databases, because the master scans a whole database for them."""
 LISTED_TRANSACTIONS = 2000
 FIRST_DATABASES = 50
-"""So many databases are asked for all their jobs before the others are asked for their restores."""
+"""All jobs of this many databases are read before the restores of the others."""
 OPEN = "RunningTransactionNum"
 NO_TABLETS = ("information_schema", "mysql")
-NO_TIME = "there was no time to ask"
-NO_ZONE = "the master tells no heartbeat of the last hours, so the zone of its times is not known"
+NO_TIME = "there was no time to query it"
+NO_ZONE = "the master reports no recent heartbeat, so its time zone is unknown"
 
 JobParser = Callable[[JobKind, str, list[Row], tzinfo], list[Job]]
 
@@ -49,7 +52,7 @@ def read_disks(sql: SqlSession, backends: Iterable[Backend]) -> tuple[Disk, ...]
 
 
 def read_recycle_bin(sql: SqlSession) -> RecycleBin | None:
-    """None too where the release has no such statement: it only sharpens a hint."""
+    """Return None if the release lacks the statement. The recycle bin only refines advice."""
     try:
         return parse.recycle_bin(sql.rows("SHOW CATALOG RECYCLE BIN"))
     except Rejected:
@@ -57,27 +60,27 @@ def read_recycle_bin(sql: SqlSession) -> RecycleBin | None:
 
 
 def read_databases(sql: SqlSession, *, with_examples: bool) -> tuple[Database, ...]:
-    """The health of tablets. `with_examples`: and ids of those that are not healthy."""
-    found = parse.databases(sql.rows(*(f"SHOW PROC '{path}'" for path in HEALTH_PATHS)))
-    wrong = sorted((db for db in found if db.counts), key=lambda db: "Unrecoverable" not in db.counts)
+    """Read the tablet health of each database, optionally with the IDs of unhealthy tablets."""
+    databases = parse.databases(sql.rows(*(f"SHOW PROC '{path}'" for path in HEALTH_PATHS)))
+    unhealthy = sorted((db for db in databases if db.counts), key=lambda db: "Unrecoverable" not in db.counts)
     listed = {
         db.id: parse.examples(row)
-        for db in (wrong[:LISTED_DATABASES] if with_examples else ())
+        for db in (unhealthy[:LISTED_DATABASES] if with_examples else ())
         for row in sql.rows(*(f"SHOW PROC '{path}/{db.id}'" for path in HEALTH_PATHS))
     }
-    return tuple(replace(db, examples=listed.get(db.id, {})) for db in found)
+    return tuple(replace(db, examples=listed.get(db.id, {})) for db in databases)
 
 
 def read_views(sql: SqlSession) -> tuple[View, ...]:
-    """One question for each database, and one for each materialized view, while there is time."""
-    found: list[View] = []
+    """Run one query per database and one per materialized view, while there is time."""
+    views: list[View] = []
     for db in sql.rows("SHOW PROC '/dbs'"):
         name = parse.database_name(db)
         try:
-            found.extend(() if name in NO_TABLETS else _views(sql, db["DbId"], name))
+            views.extend(() if name in NO_TABLETS else _views(sql, db["DbId"], name))
         except Rejected as e:
-            found.append(View(name=f"{name}.*", error=e.message))
-    return tuple(found)
+            views.append(View(name=f"{name}.*", error=e.message))
+    return tuple(views)
 
 
 def _views(sql: SqlSession, number: str, database: str) -> Iterator[View]:
@@ -86,11 +89,11 @@ def _views(sql: SqlSession, number: str, database: str) -> Iterator[View]:
         return
     for table in sql.rows(f"SHOW PROC '/dbs/{number}'"):
         if table["Type"] == "MATERIALIZED_VIEW":
-            untold = View(name=f"{database}.{table['TableName']}", error=NO_TIME)
+            unread = View(name=f"{database}.{table['TableName']}", error=NO_TIME)
             try:
-                yield untold if sql.is_late else _view(sql, (database, table["TableName"]))
+                yield unread if sql.is_late else _view(sql, (database, table["TableName"]))
             except Rejected as e:
-                yield replace(untold, error=e.message)
+                yield replace(unread, error=e.message)
 
 
 def _view(sql: SqlSession, names: tuple[str, str]) -> View:
@@ -99,7 +102,7 @@ def _view(sql: SqlSession, names: tuple[str, str]) -> View:
 
 
 def read_repairs(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
-    """What the scheduler has in hand, then what it ended in the last minutes, the newest last. 1,000 of each."""
+    """Return the scheduler's current tasks, then its recent ones, the newest last. Doris lists 1,000 of each."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
     waiting, running, ended = (
@@ -110,7 +113,7 @@ def read_repairs(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[R
 
 
 def read_moves(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Repair, ...]:
-    """The moves of the balance that have ended in the last minutes, well or not."""
+    """Return the balancer's recently ended tasks, successful or not."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
     ended = sql.rows("SHOW PROC '/cluster_balance/history_tablets'")
@@ -118,10 +121,12 @@ def read_moves(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Rep
 
 
 def read_colocations(sql: SqlSession) -> tuple[Colocation, ...]:
-    """With the BEs of each group, while there is time. A database in the recycle bin keeps its groups: not those."""
+    """Read the colocation groups, and their BEs while there is time. Groups of dropped databases are omitted."""
     groups = [parse.colocation(row) for row in sql.rows("SHOW PROC '/colocation_group'")]
-    there = {"0", *(db["DbId"] for db in sql.rows("SHOW PROC '/dbs'"))} if groups else set()  # 0: of all databases
-    groups = [group for group in groups if group.id.partition(".")[0] in there]
+    database_ids = (
+        {"0", *(db["DbId"] for db in sql.rows("SHOW PROC '/dbs'"))} if groups else set()
+    )  # 0: of all databases
+    groups = [group for group in groups if group.id.partition(".")[0] in database_ids]
     return tuple(group if sql.is_late else _with_backends(sql, group) for group in groups)
 
 
@@ -133,18 +138,18 @@ def _with_backends(sql: SqlSession, group: Colocation) -> Colocation:
 
 
 def read_table_replicas(sql: SqlSession, leaving: Collection[int] = ()) -> tuple[TableReplicas, ...]:
-    """The replicas of every table that has tablets: three questions for each.
+    """Read the replication of every table, with three queries each.
 
-    `leaving`: the ids of BEs in a decommission. With any, each table takes up to five.
+    If `leaving` has the IDs of decommissioning BEs, a table takes up to five queries.
     """
-    found = []
+    tables = []
     for db in sql.rows("SHOW PROC '/dbs'"):
         for table in sql.rows(f"SHOW PROC '/dbs/{db['DbId']}'"):
             if table["Type"] in ("OLAP", "MATERIALIZED_VIEW"):
                 path = f"/dbs/{db['DbId']}/{table['TableId']}"
                 names = parse.database_name(db), table["TableName"]
-                found.append(_table_replicas(sql, path, names, leaving, is_view=table["Type"] != "OLAP"))
-    return tuple(spread for spread in found if spread)
+                tables.append(_table_replicas(sql, path, names, leaving, is_view=table["Type"] != "OLAP"))
+    return tuple(spread for spread in tables if spread)
 
 
 def _table_replicas(
@@ -168,7 +173,7 @@ def _table_replicas(
         if not has_few and not leaving:
             return spread
         statements = [f"SHOW REPLICA DISTRIBUTION FROM {quoted(*names)}"]
-        if temporary:  # They are left out unless they are named.
+        if temporary:  # Temporary partitions are omitted unless they are named.
             named = ", ".join(quoted(row["PartitionName"]) for row in temporary)
             statements.append(f"{statements[0]} TEMPORARY PARTITION ({named})")
         rows = (row for statement in statements for row in sql.rows(f"ADMIN {statement}", statement))
@@ -180,20 +185,20 @@ def _table_replicas(
 
 
 def read_repositories(sql: SqlSession, names: Sequence[str], zone: tzinfo | None) -> tuple[Repository, ...]:
-    """The newest backup in each. The FE lists the remote storage for it."""
+    """Read the newest backup in each repository. The FE lists the remote storage for that."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
-    found = []
+    repositories = []
     for name in names:
         try:
-            found.append(parse.repository(name, sql.rows(f"SHOW SNAPSHOT ON {quoted(name)}"), zone))
+            repositories.append(parse.repository(name, sql.rows(f"SHOW SNAPSHOT ON {quoted(name)}"), zone))
         except Rejected as e:
-            found.append(Repository(name=name, error=e.message))
-    return tuple(found)
+            repositories.append(Repository(name=name, error=e.message))
+    return tuple(repositories)
 
 
 def read_commits(sql: SqlSession, zone: tzinfo | None) -> tuple[Commit, ...]:
-    """Each database is asked: the count in the list of them leaves routine loads out in some releases."""
+    """Query every database, because the overview's count omits routine loads in some releases."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
     return tuple(filter(None, (_oldest_commit(sql, db, zone) for db in _databases(sql))))
@@ -208,7 +213,7 @@ def _oldest_commit(sql: SqlSession, db: Row, zone: tzinfo) -> Commit | None:
 
 
 def _databases(sql: SqlSession, *instead: str) -> list[Row]:
-    """The busiest first: there may be no time for all. Since 2.0 the list ends in a row `Total`, with the id 0."""
+    """List the databases, the busiest first. Since 2.0 the list ends with a `Total` row whose ID is 0."""
     rows = sql.rows("SHOW PROC '/transactions'", *instead)
     return sorted((db for db in rows if db["DbId"] != "0"), key=lambda db: -_count(db, OPEN))
 
@@ -218,7 +223,7 @@ def _count(db: Row, column: str) -> int:
 
 
 def _transactions(sql: SqlSession, db: Row, which: str) -> list[Row]:
-    """None of a database that was dropped meanwhile."""
+    """Return no rows for a database that was just dropped."""
     try:
         return sql.rows(f"SHOW PROC '/transactions/{db['DbId']}/{which}'")
     except Rejected:
@@ -228,7 +233,7 @@ def _transactions(sql: SqlSession, db: Row, which: str) -> list[Row]:
 
 
 def read_routine_loads(sql: SqlSession, zone: tzinfo | None) -> tuple[RoutineLoad, ...]:
-    """The list of all has no states: there is a question for each name, which covers all databases."""
+    """The overview has no states, so each job name needs a query. It covers all databases."""
     names = sorted({row["Name"] for row in sql.rows("SHOW PROC '/routine_loads'")})
     rows = [row for name in names for row in sql.rows(f"SHOW PROC {literal('/routine_loads/' + name)}")]
     return tuple(parse_jobs.routine_loads(rows, zone))
@@ -239,25 +244,25 @@ def read_quotas(sql: SqlSession) -> tuple[Quota, ...]:
 
 
 def read_loads(sql: SqlSession, zone: tzinfo | None, now: datetime) -> tuple[Loads, ...]:
-    """An answer has up to 2,000 rows. So the busiest databases come first, and the others while there is time."""
+    """Read the busiest databases first, and the others while there is time. A result has up to 2,000 rows."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
-    found = []
+    loads = []
     for db in _databases(sql):
         name = parse.database_name(db)
         if sql.is_late:
-            found.append(Loads(database=name))
+            loads.append(Loads(database=name))
         elif name not in NO_TABLETS:
             # The count may leave routine loads out, but these do not stay open for long.
             running = [] if db.get(OPEN) == "0" else _transactions(sql, db, "running")
-            found.append(parse_jobs.loads(name, running, _transactions(sql, db, "finished"), zone, now))
-    return tuple(found)
+            loads.append(parse_jobs.loads(name, running, _transactions(sql, db, "finished"), zone, now))
+    return tuple(loads)
 
 
 def read_jobs(sql: SqlSession, zone: tzinfo | None, now: datetime, at_most: int | None) -> tuple[Job, ...]:
-    """Eight short questions for each database, or for `at_most`: the busiest, then the largest, while there is time.
+    """Read the jobs of up to `at_most` databases while there is time: the busiest first, then the largest.
 
-    The restores of all are asked for early, because the safety check needs them.
+    The restores of all databases are read early, because the safety check needs them.
     """
     if zone is None:
         raise StateUnknown(NO_ZONE)
@@ -269,18 +274,18 @@ def read_jobs(sql: SqlSession, zone: tzinfo | None, now: datetime, at_most: int 
     names = {db["DbId"]: parse.database_name(db) for db in databases}
     partitioners = partial(parse_jobs.partition_jobs, now=now, java_zone=_java_zone(sql))
     jobs = {number: _jobs(sql, number, names[number], zone, partitioners) for number in [*names][:first]}
-    capped = f"only {at_most} of {len(databases)} databases are asked: see `job_databases` in the inventory"
-    for place, (number, name) in [*enumerate(names.items())][first:]:
-        why = capped if at_most is not None and place >= at_most else NO_TIME
+    capped = f"only {at_most} of {len(databases)} databases are queried: see `job_databases` in the inventory"
+    for position, (number, name) in [*enumerate(names.items())][first:]:
+        reason = capped if at_most is not None and position >= at_most else NO_TIME
         restores = _query_jobs(sql, "restore", name, f"SHOW RESTORE FROM {quoted(name)}", parse_jobs.backup_jobs, zone)
-        jobs[number] = [Job(kind="schema change", database=name, name="*", state=None, error=why), *restores]
+        jobs[number] = [Job(kind="schema change", database=name, name="*", state=None, error=reason), *restores]
     for number in [*names][first:at_most]:
-        found = _jobs(sql, number, names[number], zone, partitioners)
+        database_jobs = _jobs(sql, number, names[number], zone, partitioners)
         if sql.is_late:
             break
-        jobs[number] = found
+        jobs[number] = database_jobs
     # A database that was dropped meanwhile has answered with errors.
-    if not sql.is_late and any(not job.state for found in jobs.values() for job in found):
+    if not sql.is_late and any(not job.state for database_jobs in jobs.values() for job in database_jobs):
         jobs = {number: jobs[number] for number in jobs.keys() & {db["DbId"] for db in _job_databases(sql)}}
     return tuple(job for number in names for job in jobs.get(number, ()))
 
@@ -298,7 +303,7 @@ def _java_zone(sql: SqlSession) -> tzinfo | None:
 
 
 def _jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitioners: JobParser) -> list[Job]:
-    """A job may begin or end between two questions. So a table's state counts only if it is so before and after."""
+    """A job may begin or end between two queries, so a table's state counts only if it holds before and after."""
     before = _locked_tables(sql, number)
     jobs = list(_listed_jobs(sql, number, name, zone, partitioners))
     left = {table: state for table, state in before.items() if not parse_jobs.has_active_job(jobs, table, state)}
@@ -307,7 +312,7 @@ def _jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitioners: J
 
 
 def _locked_tables(sql: SqlSession, number: str) -> dict[str, str]:
-    """Nothing where it is late, or the database is gone: its other questions then say so."""
+    """Return nothing if time is up or the database is gone. The other queries then report that."""
     try:
         return {} if sql.is_late else parse_jobs.locked_tables(sql.rows(f"SHOW PROC '/dbs/{number}'"))
     except Rejected:
@@ -315,8 +320,8 @@ def _locked_tables(sql: SqlSession, number: str) -> dict[str, str]:
 
 
 def _listed_jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitioners: JobParser) -> Iterator[Job]:
-    """A database may be dropped meanwhile, and a cluster with shared storage may know no backups."""
-    questions: dict[JobKind, tuple[str, JobParser]] = {
+    """The database may just have been dropped, and a cluster with shared storage may not support backups."""
+    queries: dict[JobKind, tuple[str, JobParser]] = {
         "schema change": (f"SHOW PROC '/jobs/{number}/schema_change'", parse_jobs.alter_jobs),
         "rollup": (f"SHOW PROC '/jobs/{number}/rollup'", parse_jobs.alter_jobs),
         "index build": (f"SHOW BUILD INDEX FROM {quoted(name)}", parse_jobs.index_builds),
@@ -325,16 +330,16 @@ def _listed_jobs(sql: SqlSession, number: str, name: str, zone: tzinfo, partitio
         "dynamic partition": (f"SHOW DYNAMIC PARTITION TABLES FROM {quoted(name)}", partitioners),
         "broker load": (f"SHOW LOAD FROM {quoted(name)} WHERE STATE = 'PENDING'", parse_jobs.waiting_loads),
     }
-    for kind, (statement, jobs_of) in questions.items():
-        yield from _query_jobs(sql, kind, name, statement, jobs_of, zone)
+    for kind, (statement, parser) in queries.items():
+        yield from _query_jobs(sql, kind, name, statement, parser, zone)
 
 
 def _query_jobs(
-    sql: SqlSession, kind: JobKind, name: str, statement: str, jobs_of: JobParser, zone: tzinfo
+    sql: SqlSession, kind: JobKind, name: str, statement: str, parser: JobParser, zone: tzinfo
 ) -> Iterator[Job]:
-    untold = Job(kind=kind, database=name, name="*", state=None, error=NO_TIME)
+    unread = Job(kind=kind, database=name, name="*", state=None, error=NO_TIME)
     try:
-        yield from [untold] if sql.is_late else jobs_of(kind, name, sql.rows(statement), zone)
+        yield from [unread] if sql.is_late else parser(kind, name, sql.rows(statement), zone)
     except Rejected as e:
         if kind != "index build" or "Syntax error" not in e.message:  # There are none before 2.0.
-            yield replace(untold, error=e.message)
+            yield replace(unread, error=e.message)

@@ -1,13 +1,13 @@
-"""Doris's answers as data. Pure. Columns are read by name: releases add and drop some, and move others.
+"""Parse Doris's results. Columns are read by name, because releases add, drop and move them.
 
 | what | 0.15, 1.x | 2.x, 3.x |
 | --- | --- | --- |
 | a server's host | `IP` | `Host` |
 | a database | `default_cluster:shop` | `shop` (2.1) |
-| what is used of quotas | not told (to 1.1) | `Size`, `ReplicaCount` |
+| quota usage | not reported (to 1.1) | `Size`, `ReplicaCount` |
 | the health of tablets | `/statistic` (to 1.0) | `/cluster_health/tablet_health` |
 
-A column that is needed and missing is a KeyError, which the reader tells as an answer that bdops does not know.
+A missing required column raises KeyError, which the collector reports as an unexpected response.
 """
 
 from __future__ import annotations
@@ -37,14 +37,14 @@ from bdops.components.doris.state import (
 from bdops.core.times import java_zone
 
 Finder = Callable[[str, str], str | None]
-"""The instance of a host and port that the cluster lists; None where the inventory has none."""
+"""Maps a listed host and port to its instance, or to None if the inventory lacks it."""
 
 EXAMPLES = 10
 CHECKPOINT_STEPS = ("image_write", "image_push", "image_clean", "edit_log_clean")
 _UNITS = ("B", "KB", "MB", "GB", "TB", "PB")
 _TIME = "%Y-%m-%d %H:%M:%S"
 _NO_KINDS = ("Tablet", "Healthy", "Table", "Partition", "Index", "Replica")
-"""Columns that end in `Num`, and count nothing that is wrong."""
+"""Columns that end in `Num` but count no unhealthy state."""
 _REPORT = re.compile(r'"lastSuccessReportTabletsTime" *: *"([^"]+)"')
 _SAMPLE = re.compile(r"^(doris_fe_\w+|node_info|jvm_(?:old|heap)_size_bytes)(\{.*\})? +([-+\d.eE]+) *$", re.MULTILINE)
 
@@ -54,37 +54,37 @@ def row_host(row: Row) -> str:
 
 
 def row_address(row: Row, port: str) -> str:
-    """As Doris's statements take it."""
+    """Return `host:port` as Doris's statements expect it."""
     host = row_host(row).strip("[]")
     return f"[{host}]:{row[port]}" if ":" in host else f"{host}:{row[port]}"
 
 
 def configured_zone(rows: Iterable[Row]) -> tzinfo | None:
-    """Of `SHOW VARIABLES LIKE 'time_zone'`. For Doris, CST is China's time (its TimeUtils)."""
+    """Parse `SHOW VARIABLES LIKE 'time_zone'`. For Doris, CST is China Standard Time (TimeUtils)."""
     name = next((row.get("Value", "") for row in rows), "")
     return java_zone("+08:00" if name.upper() in ("CST", "PRC") else name)
 
 
-def infer_zone(rows: Iterable[Row], now: datetime, told: tzinfo | None = None) -> tzinfo | None:
-    """The zone of the cluster's times: the one in which the last heartbeat was some seconds ago.
+def infer_zone(rows: Iterable[Row], now: datetime, configured: tzinfo | None = None) -> tzinfo | None:
+    """Return the time zone in which the newest heartbeat was seconds ago.
 
-    `told` is its `time_zone`. That counts where heartbeats are old, unless they are ahead by it, or old by whole or
-    half hours: then the times are in another zone.
+    If the heartbeats are old, the configured zone is used, unless they are in the future or old by a multiple of half
+    an hour.
     """
-    heard = [at for row in rows if row["Alive"] == "true" and (at := timestamp(row.get("LastHeartbeat", ""), UTC))]
-    if not heard:
+    heartbeats = [at for row in rows if row["Alive"] == "true" and (at := timestamp(row.get("LastHeartbeat", ""), UTC))]
+    if not heartbeats:
         return None
-    if told:
-        age_s = (now - max(heard).replace(tzinfo=told)).total_seconds()
+    if configured:
+        age_s = (now - max(heartbeats).replace(tzinfo=configured)).total_seconds()
         halves = round(age_s / 1800)
         if age_s > -FRESH_S and (halves == 0 or abs(age_s - 1800 * halves) > FRESH_S):
-            return told
-    quarters = round((max(heard) - now) / timedelta(minutes=15))
+            return configured
+    quarters = round((max(heartbeats) - now) / timedelta(minutes=15))
     return timezone(timedelta(minutes=15 * quarters)) if abs(quarters) <= 14 * 4 else None
 
 
 def frontend(row: Row, find: Finder, zone: tzinfo | None) -> Frontend:
-    # Doris calls each FE on its own host alive. One that only times out may still vote.
+    # Doris reports every FE on the master's host as alive. One that only times out may still vote.
     if "Connection refused" in row.get("ErrMsg", "") and row["IsMaster"] != "true":
         row = {**row, "Alive": "false"}
     return Frontend(
@@ -115,20 +115,20 @@ def backend(row: Row, find: Finder, zone: tzinfo | None) -> Backend:
         loads_off=_flag(row, "isLoadDisabled"),
         stopping=_flag(row, "isShutdown"),
         data_bytes=size_bytes(row.get("DataUsedCapacity", "")),
-        # So it is spelled in 2.0.
+        # Doris 2.0 misspells this column.
         trash_bytes=size_bytes(row.get("TrashUsedCapacity") or row.get("TrashUsedCapcacity", "")),
         host_memory_bytes=size_bytes(row.get("Memory", "")) or None,
     )
 
 
 def _flag(row: Row, name: str) -> bool | None:
-    """Of a BE's `Status`. Old releases do not have it."""
-    found = re.search(rf'"{name}" *: *(true|false)', row.get("Status", ""))
-    return found[1] == "true" if found else None
+    """Read a flag from a BE's `Status`. Old releases lack it."""
+    match = re.search(rf'"{name}" *: *(true|false)', row.get("Status", ""))
+    return match[1] == "true" if match else None
 
 
 def _has_reported(row: Row) -> bool:
-    """A BE that has not told its disks yet has a capacity of 0, and 0 % of it used."""
+    """A BE that has not reported its disks yet shows a capacity of 0, and 0 % used."""
     return bool(size_bytes(row.get("TotalCapacity", "")))
 
 
@@ -158,23 +158,25 @@ def disk(row: Row, backend_id: int) -> Disk:
 
 
 def databases(rows: Iterable[Row]) -> list[Database]:
-    """Without the row `Total`: some releases add it up wrongly, to 0 unrecoverable tablets."""
-    found = []
+    """Skip the `Total` row, which some releases sum wrongly to 0 unrecoverable tablets."""
+    parsed = []
     for row in rows:
         if "HealthyNum" not in row and "UnhealthyTabletNum" not in row:
             raise KeyError("HealthyNum")
         if row["DbId"].isdigit():
             counts = {_kind(column): int(n) for column, n in row.items() if column.endswith("Num") and n}
-            wrong = {kind: n for kind, n in counts.items() if n and kind not in _NO_KINDS}
-            found.append(Database(id=int(row["DbId"]), name=database_name(row), tablets=counts["Tablet"], counts=wrong))
-    return found
+            unhealthy = {kind: n for kind, n in counts.items() if n and kind not in _NO_KINDS}
+            parsed.append(
+                Database(id=int(row["DbId"]), name=database_name(row), tablets=counts["Tablet"], counts=unhealthy)
+            )
+    return parsed
 
 
 def view(name: str, replicas: Sequence[Row]) -> View:
-    """Of `SHOW REPLICA STATUS`. A replica that a person has marked to go (DROP) is still whole."""
+    """Parse `SHOW REPLICA STATUS`. A replica that an operator marked as DROP is still intact."""
     bad = {row["TabletId"] for row in replicas if row["Status"] != "OK"}
-    whole = {row["TabletId"] for row in replicas if row["Status"] in ("OK", "DROP")}
-    return View(name=name, unhealthy=len(bad), lost=len(bad - whole))
+    intact = {row["TabletId"] for row in replicas if row["Status"] in ("OK", "DROP")}
+    return View(name=name, unhealthy=len(bad), lost=len(bad - intact))
 
 
 def database_name(row: Row) -> str:
@@ -182,13 +184,13 @@ def database_name(row: Row) -> str:
 
 
 def examples(row: Row) -> dict[str, tuple[int, ...]]:
-    """Some ids of each kind, of the one row that lists a database's tablets."""
+    """Return some tablet IDs for each state, from the single row that lists a database's tablets."""
     ids = {_kind(column): re.findall(r"\d+", text) for column, text in row.items()}
-    return {kind: tuple(sorted(map(int, found))[:EXAMPLES]) for kind, found in ids.items() if found}
+    return {kind: tuple(sorted(map(int, numbers))[:EXAMPLES]) for kind, numbers in ids.items() if numbers}
 
 
 def _kind(column: str) -> str:
-    """`Unrecoverable` of `UnrecoverableNum`, `UnrecoverableTablets` and the older `BadTabletNum`."""
+    """Return `Unrecoverable` for `UnrecoverableNum`, `UnrecoverableTablets` and the older `BadTabletNum`."""
     kind = re.sub(r"(?<=.)(TabletNum|Tablets)$|Num$", "", column)
     return {"Bad": "Unrecoverable", "CompactionTooSlow": "ReplicaCompactionTooSlow"}.get(kind, kind)
 
@@ -196,15 +198,15 @@ def _kind(column: str) -> str:
 def repairs(
     rows: Iterable[Row], zone: tzinfo | None = None, since: datetime | None = None, *, kind: str = "REPAIR"
 ) -> list[Repair]:
-    """Those of the scheduler's tablets that are of a `kind`; with `since`, that it ended since then.
+    """Return the scheduler's tasks of one kind, optionally only those that ended after `since`.
 
-    REPAIR includes moves off a BE that leaves. The other kind is BALANCE.
+    The kind REPAIR includes the moves of a decommission. The other kind is BALANCE.
     """
     return [
         Repair(
             tablet=int(row["TabletId"]),
             state=row["State"],
-            # One that has ended well keeps the last reason for which it waited.
+            # A finished task keeps the last reason for which it waited.
             error=None if row["State"] == "FINISHED" and "waiting" in row["ErrMsg"] else row["ErrMsg"] or None,
             need=row.get("Status") or None,
         )
@@ -221,13 +223,13 @@ def colocation(row: Row) -> Colocation:
 
 
 def bucket_backends(rows: Iterable[Row]) -> tuple[int, ...]:
-    """The ids of the BEs in a group's buckets. They are in `BackendIds`, or in a column for each tag."""
+    """Return the BE IDs of a group's buckets. They are in `BackendIds`, or in one column per tag."""
     cells = (text for row in rows for column, text in row.items() if column != "BucketIndex")
     return tuple(sorted({int(id) for text in cells for id in re.findall(r"\d+", text)}))
 
 
 def repository(name: str, rows: Iterable[Row], zone: tzinfo) -> Repository:
-    """Of `SHOW SNAPSHOT`. A snapshot has a line for each time it was made; one that is not whole has no time."""
+    """Parse `SHOW SNAPSHOT`. A snapshot has one line per run, and an incomplete one has no time."""
     made = [
         (at, row["Snapshot"])
         for row in rows
@@ -240,49 +242,49 @@ def repository(name: str, rows: Iterable[Row], zone: tzinfo) -> Repository:
 
 
 def quotas(row: Row) -> list[Quota]:
-    """Of a row of `/dbs`. Old releases tell limits, and not what is used of them. One that is not above 0 is none."""
+    """Parse a row of `/dbs`. Old releases report limits without usage. A limit of 0 or less means none."""
     if "Size" not in row and "Quota" in row:
         return []
     data = size_bytes(row["Size"]), size_bytes(row["Quota"])
     if data[0] is None or data[1] is None:
         raise ValueError(f"no sizes: {row['Size']!r}, {row['Quota']!r}")
     quota = partial(Quota, database=database_name(row))
-    found = [quota(kind="data", used=data[0], limit=data[1])]
+    parsed = [quota(kind="data", used=data[0], limit=data[1])]
     if "ReplicaQuota" in row and "ReplicaCount" in row:
-        found.append(quota(kind="replica", used=int(row["ReplicaCount"]), limit=int(row["ReplicaQuota"])))
+        parsed.append(quota(kind="replica", used=int(row["ReplicaCount"]), limit=int(row["ReplicaQuota"])))
     if "TransactionQuota" in row and "RunningTransactionNum" in row:
         used, limit = int(row["RunningTransactionNum"]), int(row["TransactionQuota"])
-        found.append(quota(kind="transaction", used=used, limit=limit))
-    return [one for one in found if one.limit > 0]
+        parsed.append(quota(kind="transaction", used=used, limit=limit))
+    return [limited for limited in parsed if limited.limit > 0]
 
 
 def frontend_metrics(name: str, page: str, find: Finder) -> FrontendMetrics:
-    """Of an FE's `/metrics`. Raises KeyError for a page that has none of an FE."""
+    """Parse an FE's `/metrics`. Raises KeyError for any other page."""
     samples: dict[str, list[tuple[Mapping[str, str], int]]] = {}
     for metric, labels, value in _SAMPLE.findall(page):
-        found = dict(re.findall(r'(\w+)="([^"]*)"', labels))
-        samples.setdefault(metric.removeprefix("doris_fe_"), []).append((found, round(float(value))))
+        label_values = dict(re.findall(r'(\w+)="([^"]*)"', labels))
+        samples.setdefault(metric.removeprefix("doris_fe_"), []).append((label_values, round(float(value))))
     if all(metric.startswith("jvm_") for metric in samples):
         raise KeyError("doris_fe_connection_total")
 
-    def one(metric: str, **labels: str) -> int | None:
-        return next((value for has, value in samples.get(metric, ()) if has == labels), None)
+    def sample(metric: str, **labels: str) -> int | None:
+        return next((value for sample_labels, value in samples.get(metric, ()) if sample_labels == labels), None)
 
-    is_master = bool(one("node_info", type="is_master"))
+    is_master = bool(sample("node_info", type="is_master"))
     scores: Sequence[tuple[Mapping[str, str], int]] = samples.get("tablet_max_compaction_score", ())
     by_address = {labels["backend"]: score for labels, score in scores if is_master and "backend" in labels}
     return FrontendMetrics(
         name=name,
         is_master=is_master,
-        connections=one("connection_total"),
-        images_written=one("image_write", type="success"),
-        failed={step: n for step in CHECKPOINT_STEPS if (n := one(step, type="failed")) is not None},
-        journal_bytes=one("edit_log", type="current_bytes"),
+        connections=sample("connection_total"),
+        images_written=sample("image_write", type="success"),
+        failed={step: n for step in CHECKPOINT_STEPS if (n := sample(step, type="failed")) is not None},
+        journal_bytes=sample("edit_log", type="current_bytes"),
         compaction={find(*at.rsplit(":", 1)) or at: score for at, score in by_address.items()},
-        old_heap=one("jvm_old_size_bytes", type="used"),
-        # Some collectors give the old part no limit of its own.
-        old_heap_max=max(0, one("jvm_old_size_bytes", type="max") or 0) or one("jvm_heap_size_bytes", type="max"),
-        reports_waiting=one("report_queue_size"),
+        old_heap=sample("jvm_old_size_bytes", type="used"),
+        # Some garbage collectors report no limit for the old generation.
+        old_heap_max=max(0, sample("jvm_old_size_bytes", type="max") or 0) or sample("jvm_heap_size_bytes", type="max"),
+        reports_waiting=sample("report_queue_size"),
     )
 
 
@@ -294,7 +296,7 @@ def timestamp(text: str, zone: tzinfo | None, form: str = _TIME) -> datetime | N
 
 
 def recycle_bin(rows: Iterable[Row]) -> RecycleBin | None:
-    """None where it is empty, or the release tells no sizes. A database's row repeats those of its tables."""
+    """Return None if it is empty or has no sizes. A database's row repeats the sizes of its tables."""
     sizes = [(size_bytes(row.get("DataSize", "")) or 0, row) for row in rows if row["Type"] != "Database"]
     if not (total := sum(size for size, _ in sizes)):
         return None
@@ -303,18 +305,18 @@ def recycle_bin(rows: Iterable[Row]) -> RecycleBin | None:
 
 
 def size_bytes(text: str) -> int | None:
-    """`1.234 TB`, in powers of 1024. Zero is `0.000 ` or `.000 `. The comma is that of the FE's locale."""
-    found = re.fullmatch(r"(\d*[.,]?\d+) *([KMGTP]?B)?", text.strip())
-    return round(float(found[1].replace(",", ".")) * 1024 ** _UNITS.index(found[2] or "B")) if found else None
+    """Parse `1.234 TB`, in powers of 1024. Zero is `0.000 ` or `.000 `. The FE's locale may use a comma."""
+    match = re.fullmatch(r"(\d*[.,]?\d+) *([KMGTP]?B)?", text.strip())
+    return round(float(match[1].replace(",", ".")) * 1024 ** _UNITS.index(match[2] or "B")) if match else None
 
 
 def _percent(text: str) -> float | None:
-    found = re.fullmatch(r"(\d+[.,]?\d*) *%", text.strip())
-    return float(found[1].replace(",", ".")) if found else None
+    match = re.fullmatch(r"(\d+[.,]?\d*) *%", text.strip())
+    return float(match[1].replace(",", ".")) if match else None
 
 
 def replicas_by_group(partitions: Iterable[Row]) -> dict[str, int]:
-    """See `Spread.by_group`. A `ReplicaAllocation` is such as `tag.location.a: 2, tag.location.b: 1`."""
+    """Parse `ReplicaAllocation`, such as `tag.location.a: 2, tag.location.b: 1`. See `TableReplicas`."""
     fewest: dict[str, int] = {}
     for allocation in {row.get("ReplicaAllocation", "") for row in partitions}:
         groups = re.findall(r"tag\.location\.([^:, ]+) *: *([1-9]\d*)", allocation)
@@ -324,6 +326,6 @@ def replicas_by_group(partitions: Iterable[Row]) -> dict[str, int]:
 
 
 def min_load_replicas(rows: Sequence[Row]) -> int | None:
-    """A table's `min_load_replica_num`, from SHOW CREATE TABLE. It is -1 where it is not set, and absent before 2.1."""
-    found = re.search(r'(?m)^"min_load_replica_num" = "(\d+)"', "".join(row["Create Table"] for row in rows))
-    return int(found[1]) if found else None
+    """Read `min_load_replica_num` from SHOW CREATE TABLE. It is -1 if unset, and absent before 2.1."""
+    match = re.search(r'(?m)^"min_load_replica_num" = "(\d+)"', "".join(row["Create Table"] for row in rows))
+    return int(match[1]) if match else None

@@ -1,4 +1,4 @@
-"""Doris's answers on loads and jobs as data. Pure. Columns are read by name, as in `parse.py`."""
+"""Parse Doris's results on loads and jobs. Columns are read by name, as in `parse.py`."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ LOCKING_JOBS: dict[str, tuple[JobKind, ...]] = {
     "RESTORE": ("restore",),
     "RESTORE_WITH_LOAD": ("restore",),
 }
-"""The states of a table other than NORMAL, each with the kinds of jobs that set it."""
+"""The table states other than NORMAL, with the kinds of job that set each."""
 MAX_SCHEDULER_ROUND = timedelta(hours=3)
-"""The scheduler of partitions visits each table every ten minutes, but at midnight a round can take much longer."""
+"""The partition scheduler visits each table every ten minutes, but a round at midnight can take much longer."""
 HEAD_CHARS, TAIL_CHARS = 250, 350
-"""Of a long error. Each server that passes one on puts its words in front, so the cause is at the end."""
+"""A long error keeps both ends. Each server that forwards it adds a prefix, so the cause is at the end."""
 _STACK = re.compile(r"\s0# .*|\n[ \t]+@ +0x.*", re.DOTALL)
 _FRAME = re.compile(r"\n[ \t]*(?:at |\.{3} \d+ more)[^\n]*")
 _NO_FAILURE = re.compile(
     r"no load data|no partitions have data|user (?:abort|cancel|rollback)|cancell?ed by user", re.IGNORECASE
 )
-"""A routine load of a quiet topic ends so all the time, and Flink gives up what it had begun at each start."""
+"""A routine load of an idle topic always ends like this, and Flink aborts its open loads at each start."""
 
 
 def one_line(text: str) -> str | None:
-    """An error without its stack, and without secrets."""
+    """Return an error without its stack trace and secrets."""
     line = redact(" ".join(_STACK.sub("", _FRAME.sub("", text)).split()))
     if len(line) > HEAD_CHARS + TAIL_CHARS:
         return f"{line[:HEAD_CHARS]} ... {line[-TAIL_CHARS:]}"
@@ -43,11 +43,11 @@ def one_line(text: str) -> str | None:
 
 
 def oldest_commit(database: str, rows: Iterable[Row], zone: tzinfo) -> Commit | None:
-    """Of a database's running transactions. Raises ValueError for a time that cannot be read."""
+    """Find the oldest COMMITTED transaction. Raises ValueError for an unreadable time."""
     committed = [row for row in rows if row["TransactionStatus"] == "COMMITTED"]
     if not committed:
         return None
-    row = min(committed, key=lambda one: (one["CommitTime"], int(one["TransactionId"])))
+    row = min(committed, key=lambda candidate: (candidate["CommitTime"], int(candidate["TransactionId"])))
     if (at := timestamp(row["CommitTime"], zone)) is None:
         raise ValueError(f"no time: {row['CommitTime']!r}")
     return Commit(
@@ -61,24 +61,24 @@ def oldest_commit(database: str, rows: Iterable[Row], zone: tzinfo) -> Commit | 
 
 
 def loads(database: str, running: Sequence[Row], ended: Iterable[Row], zone: tzinfo, now: datetime) -> Loads:
-    """Of a database's transactions. The master lists the newest first."""
+    """Summarize a database's transactions. The master lists the newest first."""
     since = (now - LOADS_WINDOW).astimezone(zone).strftime("%Y-%m-%d %H:%M:%S")
     recent = [row for row in ended if row["FinishTime"] >= since]
     failed = [row for row in recent if row["TransactionStatus"] == "ABORTED" and not _NO_FAILURE.search(row["Reason"])]
-    alike: dict[str, list[Row]] = {}
+    by_reason: dict[str, list[Row]] = {}
     for row in failed:
-        alike.setdefault(re.sub(r"[\da-f-]*\d[\da-f-]*", "", row["Reason"][:HEAD_CHARS]), []).append(row)
-    leaders = Counter(row.get("Coordinator", "") for row in running if row["TransactionStatus"] != "COMMITTED")
-    chief = max(alike.values(), key=len)[0] if alike else None
+        by_reason.setdefault(re.sub(r"[\da-f-]*\d[\da-f-]*", "", row["Reason"][:HEAD_CHARS]), []).append(row)
+    coordinators = Counter(row.get("Coordinator", "") for row in running if row["TransactionStatus"] != "COMMITTED")
+    typical = max(by_reason.values(), key=len)[0] if by_reason else None
     return Loads(
         database=database,
         done=sum(row["TransactionStatus"] == "VISIBLE" for row in recent),
         failed=len(failed),
-        reason=one_line(chief["Reason"]) if chief else None,
-        label=chief["Label"] if chief else None,
-        failed_at=timestamp(chief["FinishTime"], zone) if chief else None,
-        oldest_open=next(iter(sorted(_open_loads(running, zone), key=lambda one: one.began_at)), None),
-        led_by=None if "" in leaders else tuple(sorted(leaders.items())),
+        reason=one_line(typical["Reason"]) if typical else None,
+        label=typical["Label"] if typical else None,
+        failed_at=timestamp(typical["FinishTime"], zone) if typical else None,
+        oldest_open=next(iter(sorted(_open_loads(running, zone), key=lambda load: load.began_at)), None),
+        led_by=None if "" in coordinators else tuple(sorted(coordinators.items())),
     )
 
 
@@ -89,10 +89,10 @@ def _open_loads(rows: Iterable[Row], zone: tzinfo) -> Iterator[OpenLoad]:
 
 
 def routine_loads(rows: Sequence[Row], zone: tzinfo | None) -> list[RoutineLoad]:
-    """Without their properties, which may hold passwords. One that was cancelled counts until it is made anew."""
+    """Omit the properties, which may hold passwords. A cancelled job counts until it is recreated."""
     newest = {f"{database_name(row)}.{row['Name']}": row for row in sorted(rows, key=_recency)}
-    found = {name: _routine_load(name, row, zone) for name, row in newest.items() if row["State"] != "STOPPED"}
-    return [one for name, one in found.items() if one.cancelled_at or newest[name]["State"] != "CANCELLED"]
+    parsed = {name: _routine_load(name, row, zone) for name, row in newest.items() if row["State"] != "STOPPED"}
+    return [load for name, load in parsed.items() if load.cancelled_at or newest[name]["State"] != "CANCELLED"]
 
 
 def _recency(row: Row) -> tuple[bool, str]:
@@ -102,8 +102,8 @@ def _recency(row: Row) -> tuple[bool, str]:
 def _routine_load(name: str, row: Row, zone: tzinfo | None) -> RoutineLoad:
     offsets = {int(n): _next_offset(last) for n, last in re.findall(r'"(\d+)" *: *"(\w+)"', row.get("Progress", ""))}
     # Doris writes -1 where it does not know the end of a partition. At OFFSET_END it counts all records as lag.
-    told = re.findall(r'"(\d+)" *: *(-?\d+)', row.get("Lag", ""))
-    known = ((offsets.get(int(partition)), int(lag)) for partition, lag in told if int(lag) >= 0)
+    reported = re.findall(r'"(\d+)" *: *(-?\d+)', row.get("Lag", ""))
+    known = ((offsets.get(int(partition)), int(lag)) for partition, lag in reported if int(lag) >= 0)
     # It counts from -2 at OFFSET_BEGINNING (KafkaProgress.getLag).
     lags = [max(0, lag - 2) if at == "OFFSET_BEGINNING" else lag for at, lag in known if at != OFFSET_END]
     tasks = dict(re.findall(r'"(committed|aborted)TaskNum" *: *(\d+)', row.get("Statistic", "")))
@@ -115,7 +115,7 @@ def _routine_load(name: str, row: Row, zone: tzinfo | None) -> RoutineLoad:
         cancelled_at=timestamp(row.get("EndTime", ""), zone) if row["State"] == "CANCELLED" else None,
         error=one_line(row.get("OtherMsg", "")),
         lag=sum(lags) if lags else None,
-        past_the_end=tuple(int(partition) for partition, lag in told if int(lag) < -1),
+        past_the_end=tuple(int(partition) for partition, lag in reported if int(lag) < -1),
         committed=int(tasks["committed"]) if "committed" in tasks else None,
         aborted=int(tasks["aborted"]) if "aborted" in tasks else None,
         offsets=tuple(sorted(offsets.items())),
@@ -128,7 +128,7 @@ def _next_offset(last: str) -> str:
 
 
 def alter_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
-    """The last change of each table, and any that runs. A job has a row for each index."""
+    """Return the running jobs, and each table's last job if it failed. A job has one row per index."""
     by_id = {int(row["JobId"]): row for row in rows}
     last = {by_id[number]["TableName"]: number for number in sorted(by_id)}
     return [
@@ -148,32 +148,32 @@ def alter_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) 
 
 
 def index_builds(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
-    """Each partition has a job of its own. Of a table: the oldest in each state, and the newest that failed."""
-    alike: dict[tuple[str, str], list[Row]] = {}
+    """Each partition has its own job. Keep a table's oldest job in each state, and its newest failed one."""
+    by_partition: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
-        alike.setdefault((row["PartitionName"], row["AlterInvertedIndexes"]), []).append(row)
-    jobs = [job for some in alike.values() for job in alter_jobs(kind, database, some, zone)]
-    found: dict[tuple[str, str | None], Job] = {}
-    for job in sorted(jobs, key=lambda one: one.began_at.timestamp() if one.began_at else 0):
-        if job.state == "CANCELLED" or (job.name, job.state) not in found:
-            found[job.name, job.state] = job
-    return list(found.values())
+        by_partition.setdefault((row["PartitionName"], row["AlterInvertedIndexes"]), []).append(row)
+    jobs = [job for partition_rows in by_partition.values() for job in alter_jobs(kind, database, partition_rows, zone)]
+    selected: dict[tuple[str, str | None], Job] = {}
+    for job in sorted(jobs, key=lambda build: build.began_at.timestamp() if build.began_at else 0):
+        if job.state == "CANCELLED" or (job.name, job.state) not in selected:
+            selected[job.name, job.state] = job
+    return list(selected.values())
 
 
 def locked_tables(rows: Iterable[Row]) -> dict[str, str]:
-    """The states of those of a database's tables that take no change now."""
+    """Return the state of each table that currently accepts no ALTER."""
     return {row["TableName"]: row["State"] for row in rows if row["State"] in LOCKING_JOBS}
 
 
 def has_active_job(jobs: Iterable[Job], table: str, state: str) -> bool:
-    """Whether a job may be why a table is in that state. A restore does not tell its tables."""
-    alike = (job for job in jobs if job.kind in LOCKING_JOBS[state] and job.state != "CANCELLED")
-    return any(job.kind == "restore" or job.name in (table, "*") for job in alike)
+    """Whether a job can explain the table's state. A restore does not report its tables."""
+    active = (job for job in jobs if job.kind in LOCKING_JOBS[state] and job.state != "CANCELLED")
+    return any(job.kind == "restore" or job.name in (table, "*") for job in active)
 
 
 def backup_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
-    """The last backup or restore, unless it has ended well."""
-    row = max(rows, key=lambda one: int(one["JobId"]), default=None)
+    """Return the last backup or restore, unless it succeeded."""
+    row = max(rows, key=lambda candidate: int(candidate["JobId"]), default=None)
     if row is None or row["State"] == "FINISHED":
         return []
     job = Job(
@@ -189,7 +189,7 @@ def backup_jobs(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo)
 
 
 def waiting_loads(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
-    """The broker load that has waited longest. It may have no transaction yet."""
+    """Return the broker load that has waited longest. It may have no transaction yet."""
     waiting = sorted((row for row in rows if row["Type"] == "BROKER"), key=lambda row: row["CreateTime"])
     return [
         Job(
@@ -206,21 +206,21 @@ def waiting_loads(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinf
 def partition_jobs(
     kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo, *, now: datetime, java_zone: tzinfo | None = None
 ) -> list[Job]:
-    """The tables whose partitions Doris should make or drop, and cannot, or has long not tried to.
+    """Return the tables whose dynamic partitions fail, or have not been maintained for long.
 
-    `LastSchedulerTime` is N/A until this master first visits a table, and for good where CCR makes its partitions.
-    New releases write it in `java_zone`. Making and dropping share one `State`, so a drop can hide an error there.
+    `LastSchedulerTime` is N/A until this master first visits a table, and always where CCR creates the partitions. New
+    releases write it in `java_zone`. Creating and dropping share one `State`, so a drop can hide an error.
     """
-    found = []
+    jobs = []
     for row in (row for row in rows if row["Enable"] == "true"):
         job = Job(kind=kind, database=database, name=row["TableName"], state=row["State"])
         either = (timestamp(row.get("LastSchedulerTime", ""), one) for one in (zone, java_zone))
         visit = max((at for at in either if at and at - now < timedelta(seconds=FRESH_S)), default=None)
-        acts = ("Create", "Drop") if job.state == "ERROR" else ("Create",)  # The error of a drop may be long over.
-        said = (row.get(f"Last{act}PartitionMsg", "") for act in acts)
-        error = one_line(" ".join(one for one in said if one != "N/A"))
+        actions = ("Create", "Drop") if job.state == "ERROR" else ("Create",)  # The error of a drop may be long over.
+        messages = (row.get(f"Last{action}PartitionMsg", "") for action in actions)
+        error = one_line(" ".join(one for one in messages if one != "N/A"))
         if job.state == "ERROR" or (error and "state is not NORMAL" not in error):
-            found.append(replace(job, state="ERROR", error=error))
+            jobs.append(replace(job, state="ERROR", error=error))
         elif visit and now - visit >= MAX_SCHEDULER_ROUND:
-            found.append(replace(job, state=LATE, began_at=visit))
-    return found
+            jobs.append(replace(job, state=LATE, began_at=visit))
+    return jobs

@@ -1,4 +1,4 @@
-"""What a server says it is busy with: the queries of an FE, the memory and files of a BE. Each raises BdopsError."""
+"""Collect the running queries of an FE, and the memory and open files of a BE. Functions raise BdopsError."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ from bdops.errors import BdopsError, StateUnknown
 _USED = re.compile(rb"^doris_be_(memory_allocated_bytes|process_fd_num_\w+) +(\d+)\s*$", re.MULTILINE)
 _LIMIT = re.compile(r"(\d+(?:\.\d+)?)([KMGTB%]?)")
 MIN_STATEMENT_S = 10
-"""Other statements than queries count from then on: bdops's own are in that list too."""
+"""Shorter statements in the process list are ignored, because those of bdops are in it too."""
 
 
 def read_queries(instance: Instance, until: float) -> Queries:
-    """Without their texts, which may quote data. Unlike `/current_queries` these lists ask no BE."""
+    """Read the running queries without their text, which may quote data.
+
+    Unlike `/current_queries`, this calls no BE.
+    """
     with session(instance, until=until, forward_to_master=False) as sql:
         running = [
             Query(
@@ -33,16 +36,16 @@ def read_queries(instance: Instance, until: float) -> Queries:
             )
             for row in sql.rows("SHOW PROC '/current_query_stmts'")
         ]
-        busy = {one.connection for one in running}
+        busy = {query.connection for query in running}
         with suppress(Rejected):
-            running += (one for one in _process_list(sql) if one.connection not in busy)
-    longest = max(running, key=lambda one: one.running_s, default=None)
+            running += (query for query in _process_list(sql) if query.connection not in busy)
+    longest = max(running, key=lambda query: query.running_s, default=None)
     return Queries(name=instance.name, running=len(running), longest=longest)
 
 
 def _process_list(sql: SqlSession) -> Iterator[Query]:
-    """Only this list has a statement that runs on no BE, such as an ALTER that waits. Before 2.0 it tells no id."""
-    # With these settings it asks all other FEs, and waits for one that hangs.
+    """Only this list has statements that run on no BE, such as a waiting ALTER. It has no IDs before 2.0."""
+    # With these settings the FE queries all other FEs, and waits for one that hangs.
     for row in sql.rows("SHOW VARIABLES LIKE '%all_fe%'"):
         if row["Variable_name"] in ("fetch_all_fe_for_system_table", "show_all_fe_connection"):
             sql.rows(f"SET {row['Variable_name']} = false")
@@ -53,15 +56,15 @@ def _process_list(sql: SqlSession) -> Iterator[Query]:
 
 
 def read_memory(instance: Instance, until: float) -> Memory:
-    """Its limit is left out where the BE does not tell it."""
-    told = {name.decode(): int(value) for name, value in _USED.findall(fetch_page(instance, "/metrics", until))}
-    if "memory_allocated_bytes" not in told:
-        raise StateUnknown("/metrics does not have the memory of a BE")
-    found = Memory(
+    """Read a BE's memory usage, and its limit if the BE reports one."""
+    metrics = {name.decode(): int(value) for name, value in _USED.findall(fetch_page(instance, "/metrics", until))}
+    if "memory_allocated_bytes" not in metrics:
+        raise StateUnknown("/metrics does not report the memory of a BE")
+    memory = Memory(
         name=instance.name,
-        used_bytes=told["memory_allocated_bytes"],
-        open_files=told.get("process_fd_num_used"),
-        max_open_files=told.get("process_fd_num_limit_soft"),
+        used_bytes=metrics["memory_allocated_bytes"],
+        open_files=metrics.get("process_fd_num_used"),
+        max_open_files=metrics.get("process_fd_num_limit_soft"),
     )
     limit = None
     with suppress(BdopsError, ValueError, TypeError, LookupError):
@@ -69,14 +72,14 @@ def read_memory(instance: Instance, until: float) -> Memory:
         limit = _LIMIT.fullmatch({row[0]: row[2] for row in rows}["mem_limit"].upper())
     number, unit = (float(limit[1]), limit[2] or "B") if limit else (0.0, "B")
     if unit == "%":
-        return replace(found, limit_percent=number, limit_bytes=_printed_limit(instance, until))
+        return replace(memory, limit_percent=number, limit_bytes=_printed_limit(instance, until))
     limit_bytes = round(number * 1024 ** "BKMGT".index(unit))
-    return replace(found, limit_bytes=limit_bytes or None)
+    return replace(memory, limit_bytes=limit_bytes or None)
 
 
 def _printed_limit(instance: Instance, until: float) -> int | None:
-    """For releases before April 2024, which do not tell the memory of the host (default_path_handlers.cpp)."""
+    """Releases before April 2024 do not report the host's memory, but print the limit (default_path_handlers.cpp)."""
     with suppress(BdopsError):
-        if found := re.search(rb"Mem Limit: ([\d.]+ [KMGT]B)", fetch_page(instance, "/memz", until)):
-            return size_bytes(found[1].decode())
+        if match := re.search(rb"Mem Limit: ([\d.]+ [KMGT]B)", fetch_page(instance, "/memz", until)):
+            return size_bytes(match[1].decode())
     return None

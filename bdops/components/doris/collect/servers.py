@@ -1,4 +1,4 @@
-"""What each server says of itself: an FE at its query port and in its metrics, a BE over HTTP."""
+"""Probe each server directly: an FE on its query port, and a BE over HTTP."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ CONFIG_STATEMENTS = ("ADMIN SHOW FRONTEND CONFIG", "SHOW FRONTEND CONFIG")
 
 @dataclass(frozen=True, slots=True)
 class ServerResponse:
-    """One server's word. `frontends` is an FE's own list; `no_settings` says why it did not tell those.
+    """One server's response. `frontends` is an FE's own list of FEs.
 
-    `if_hung`: set if it took the login and then gave no answer. It replaces `server` if another FE names a master.
-    Else it may only wait for an election.
+    `if_hung` is set if the FE accepted the login and then timed out. It replaces `server` if another FE names a master.
+    Otherwise the FE may only be waiting for an election.
     """
 
     server: Server
@@ -37,7 +37,7 @@ class ServerResponse:
 
     @property
     def is_master(self) -> bool:
-        """`CurrentConnected` goes by the host: of several FEs on one it cannot tell."""
+        """`CurrentConnected` compares hosts, so it cannot identify one of several FEs on a host."""
         here = [row for row in self.frontends or () if row.get("CurrentConnected") == "Yes"]
         return len(here) == 1 and here[0]["IsMaster"] == "true"
 
@@ -47,7 +47,7 @@ class ServerResponse:
 
 
 def probe_frontend(instance: Instance, until: float) -> ServerResponse:
-    """Whether it answers, whom it takes for the master, and its settings. Raises nothing of ours."""
+    """Return whether the FE responds, which master it follows, and its settings. Never raises BdopsError."""
     server, rows, no_settings = Server(name=instance.name, answers=True), None, None
     try:
         with session(instance, until=until, forward_to_master=False) as sql:
@@ -58,7 +58,7 @@ def probe_frontend(instance: Instance, until: float) -> ServerResponse:
             except QueryTimeout as e:
                 return ServerResponse(server, settings_error=describe_error(e), if_hung=_failed_server(instance, e))
             except (BdopsError, KeyError):
-                rows = None  # The master is asked the same, and that tells why.
+                rows = None  # The same query to the master will report the error.
             try:
                 config = {row["Key"]: row["Value"] for row in sql.rows(*CONFIG_STATEMENTS)}
                 server = replace(server, settings={key: config[key] for key in WATCHED_SETTINGS if key in config})
@@ -70,7 +70,7 @@ def probe_frontend(instance: Instance, until: float) -> ServerResponse:
 
 
 def probe_backend(instance: Instance, until: float) -> ServerResponse:
-    """Whether it answers. Raises nothing of ours."""
+    """Return whether the BE responds. Never raises BdopsError."""
     try:
         check_health(instance, until)
     except BdopsError as e:
@@ -79,33 +79,40 @@ def probe_backend(instance: Instance, until: float) -> ServerResponse:
 
 
 def check_health(instance: Instance, until: float) -> None:
-    """Raises BdopsError unless a BE says that it is well."""
+    """Raise BdopsError unless the BE reports that it is healthy."""
     body = fetch_page(instance, "/api/health", until)
     if _json(body).get("status") != "OK":
-        raise Unreachable(f"/api/health is not that of a BE that serves: {body_excerpt(body)}")
+        raise Unreachable(f"/api/health does not show a healthy BE: {body_excerpt(body)}")
 
 
 def fetch_page(instance: Instance, path: str, until: float) -> bytes:
-    """A page of the HTTP port. The password is sent only to a server that asks for it (`enable_all_http_auth`).
+    """Fetch a page from the HTTP port. Raises BdopsError.
 
-    Raises BdopsError.
+    The password is sent only to a server that demands it (`enable_all_http_auth`).
     """
     try:
         return _fetch(instance, path, until, None)
     except LoginRefused:
-        s: Settings = instance.settings
-        bare = "Basic " + base64.b64encode(f"{s.user}:".encode()).decode()
-        return _fetch(instance, path, until, basic(s.user, s.password) if s.password else lambda address: bare)
+        settings: Settings = instance.settings
+        bare = "Basic " + base64.b64encode(f"{settings.user}:".encode()).decode()
+        return _fetch(
+            instance,
+            path,
+            until,
+            basic(settings.user, settings.password) if settings.password else lambda address: bare,
+        )
 
 
 def _fetch(instance: Instance, path: str, until: float, login: Login | None) -> bytes:
-    s: Settings = instance.settings
+    settings: Settings = instance.settings
     timeout_s = max(0.05, until - time.monotonic())
-    with Http(instance.host.address, s.http_port, timeout_s=timeout_s, tls=s.http_tls, login=login) as http:
+    with Http(
+        instance.host.address, settings.http_port, timeout_s=timeout_s, tls=settings.http_tls, login=login
+    ) as http:
         body = http.ask(path).expect().body
     # An FE has the status in the body, under an HTTP 200.
-    if (said := _json(body)).get("code") in (401, 403):
-        raise LoginRefused(f"{path}: {said.get('data') or said.get('msg')}", where=http.where)
+    if (document := _json(body)).get("code") in (401, 403):
+        raise LoginRefused(f"{path}: {document.get('data') or document.get('msg')}", where=http.where)
     return body
 
 
@@ -117,7 +124,7 @@ def _json(body: bytes) -> dict[str, object]:
 
 
 def _failed_server(instance: Instance, error: BdopsError) -> Server:
-    """A server that told nothing. It is not down where it turned us away, or where the fault is on this machine."""
+    """Record a failed probe. A rejected login, or a fault on this machine, does not mean that the server is down."""
     no_name = isinstance(getattr(error, "cause", None), socket.gaierror) and error.message != NO_POD
     answers: bool | None = isinstance(error, NotAuthorised | Rejected)
     if no_name or isinstance(error, ConfigError | TlsFailed) or error.code == TLS_NOT_AGREED:

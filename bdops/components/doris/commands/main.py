@@ -1,4 +1,4 @@
-"""bdops doris: what there is to see of a cluster. Nothing here changes one."""
+"""The `bdops doris` commands. None of them changes a cluster."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from bdops.cli.session import get_session
 UNVERIFIED = "Not verified on a live cluster."
 
 app = component_app("doris")
-app.info.help = f"Look at Doris. {UNVERIFIED} No command here changes anything: there is no restart, stop or start."
+app.info.help = f"Inspect and check Doris.\n\n{UNVERIFIED} No command changes the cluster."
 for shared in app.registered_commands:
     shared.help = (shared.help or "").replace("\n\nExample:", f"\n\n{UNVERIFIED}\n\nExample:")
 
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each FE and BE: who is master, who is alive or behind, tablets, disks, compaction.
+    """Show the status of each FE and BE.
 
     Not verified on a live cluster.
 
@@ -36,12 +36,10 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 def tablets(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    problems: Annotated[
-        bool, typer.Option("--problems", help="Only databases with tablets that are not healthy.")
-    ] = False,
+    problems: Annotated[bool, typer.Option("--problems", help="Show only databases with unhealthy tablets.")] = False,
     state: StateOption = None,
 ) -> None:
-    """The health of tablets by database, the first that are not healthy, and what Doris does about them.
+    """Show tablet health and repairs by database.
 
     Not verified on a live cluster.
 
@@ -52,13 +50,15 @@ def tablets(
 
     session = get_session(ctx)
     readings = frozenset({"databases", "repairs", "quotas", "views", "colocations", EXAMPLES})
-    found = session.state("doris", selector, state, readings)
-    session.show(lists.tablets(found, only_problems=problems))
+    cluster = session.state("doris", selector, state, readings)
+    session.show(lists.tablets(cluster, only_problems=problems))
 
 
 @app.command(reads=True)
 def doctor(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Settings left on, open decommissions and forgotten members; exits 6 when it finds any. It mends nothing.
+    """List settings and members left by maintenance.
+
+    Changes nothing, and exits 6 if it finds any.
 
     Not verified on a live cluster.
 

@@ -1,18 +1,18 @@
-"""What `bdops watch` lists of Doris, and what `bdops changes` compares. Pure."""
+"""The Doris tables of `bdops watch`, and the attributes that `bdops changes` compares."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from bdops.components.doris import facts
-from bdops.components.doris.state import DorisState, Member, short_name
+from bdops.components.doris.state import DorisState, short_name
 from bdops.components.doris.views import lists
 from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 
 def _server(state: DorisState, row: Values) -> list[str]:
-    return [one.name for one in state.expected or () if short_name(one.name) == row["server"]]
+    return [server.name for server in state.expected or () if short_name(server.name) == row["server"]]
 
 
 LISTS: tuple[Listing[DorisState], ...] = (
@@ -33,7 +33,7 @@ def _attributes(state: DorisState) -> Iterator[Attributes]:
 
 
 def _start_times(state: DorisState) -> Iterator[StartTime]:
-    members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
+    members = facts.all_members(state)
     return (
         StartTime(PROCESS, member.instance, member.started_at)
         for member in members

@@ -1,4 +1,4 @@
-"""Tables that Doris calls normal: nobody makes their partitions, or they have one replica."""
+"""Tables that Doris reports as normal: stalled dynamic partitions, single replicas, and materialized views."""
 
 from __future__ import annotations
 
@@ -11,9 +11,8 @@ from bdops.checks.model import Severity
 from bdops.components.doris.collect import parse, parse_jobs
 from bdops.components.doris.state import DorisState
 from bdops.components.doris.views import lists
-from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
-from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import ZONE, Cluster
+from tests.support.doris.builders import causes, read, result
 
 HOUR = 3600
 
@@ -27,22 +26,21 @@ def visited(hours: float, folder: Path, **settings: str) -> DorisState:
     return replace(state, servers=tuple(servers))
 
 
-def test_a_scheduler_that_stands_still_is_named(tmp_path: Path) -> None:
-    found = result(visited(30, tmp_path), "DORIS_JOBS")
-    assert (found.severity, [one.object for one in found.objects]) == (Severity.WARNING, ["shop.orders"])
-    assert "DynamicPartitionScheduler" in (found.hint or "")
+def test_a_scheduler_that_stalls_is_a_warning(tmp_path: Path) -> None:
+    outcome = result(visited(30, tmp_path), "DORIS_JOBS")
+    assert (outcome.severity, [finding.object for finding in outcome.objects]) == (Severity.WARNING, ["shop.orders"])
+    assert outcome.cause == "doris.jobs.partition_scheduler_stalled"
 
 
 def test_a_scheduler_that_is_switched_off_does_not_hang(tmp_path: Path) -> None:
-    hint = result(visited(30, tmp_path, dynamic_partition_enable="false"), "DORIS_JOBS").hint or ""
-    assert "is false on the master" in hint
-    assert "jstack" not in hint
+    state = visited(30, tmp_path, dynamic_partition_enable="false")
+    assert causes(state, "DORIS_JOBS") == ("doris.settings.dynamic_partitions_disabled",)
 
 
 @pytest.mark.parametrize(("hours", "every_s"), [(0.1, "600"), (2, "600"), (20, "86400")])
-def test_a_long_round_is_no_trouble(hours: float, every_s: str, tmp_path: Path) -> None:
-    found = result(visited(hours, tmp_path, dynamic_partition_check_interval_seconds=every_s), "DORIS_JOBS")
-    assert (found.severity, found.summary) == (Severity.OK, "0 jobs under way, 0 failed")
+def test_a_long_round_is_no_problem(hours: float, every_s: str, tmp_path: Path) -> None:
+    outcome = result(visited(hours, tmp_path, dynamic_partition_check_interval_seconds=every_s), "DORIS_JOBS")
+    assert (outcome.severity, outcome.causes) == (Severity.OK, ())
 
 
 @pytest.mark.parametrize(("enabled", "visit"), [("true", "N/A"), ("false", "2020-01-01 00:00:00")])
@@ -65,17 +63,17 @@ def test_tablets_with_one_replica_are_counted(replicas: int, least: list[int], t
         (None, "unknown", "not read: shop.orders"),
     ],
 )
-def test_the_tablets_of_a_view_are_looked_at(replica: str | None, status: str, said: str, tmp_path: Path) -> None:
+def test_the_tablets_of_a_view_are_checked(replica: str | None, status: str, text: str, tmp_path: Path) -> None:
     state = read(Cluster("3.0", views={"orders": replica}), tmp_path)
     checked, listed = result(state, "DORIS_TABLETS_UNHEALTHY"), lists.tablets(state)
     assert (checked.severity.name.lower(), listed.status) == (status, status)
-    assert said in checked.summary
-    assert said in listed.summary
+    assert text in checked.summary
+    assert text in listed.summary
 
 
 def test_a_view_without_a_good_replica_is_critical(tmp_path: Path) -> None:
     replicas = [("1", "DEAD"), ("1", "MISSING"), ("2", "DROP"), ("3", "OK"), ("3", "DEAD"), ("4", "OK")]
     view = parse.view("shop.sums", [{"TabletId": tablet, "Status": status} for tablet, status in replicas])
     assert (view.unhealthy, view.lost) == (3, 1)
-    found = result(replace(read(Cluster("3.0"), tmp_path), views=(view,)), "DORIS_TABLETS_UNHEALTHY")
-    assert (found.severity, "REFRESH" in (found.hint or "")) == (Severity.CRITICAL, True)
+    outcome = result(replace(read(Cluster("3.0"), tmp_path), views=(view,)), "DORIS_TABLETS_UNHEALTHY")
+    assert (outcome.severity, outcome.cause) == (Severity.CRITICAL, "doris.tablets.view")

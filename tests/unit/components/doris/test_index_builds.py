@@ -9,30 +9,26 @@ import pytest
 
 from bdops.components.doris.collect.parse_jobs import index_builds
 from tests.support.doris.answers import Cluster
+from tests.support.doris.builders import results_by_code
 from tests.support.doris.stand_in import served
-from tests.unit.components.doris.test_doris_checks import judged
 
 
 @pytest.mark.parametrize(
-    ("error", "says"),
-    [
-        ("", "CANCEL BUILD INDEX ON shop.orders"),  # https://github.com/apache/doris/issues/60746
-        ("table is unstable", "tablets --problems"),
-    ],
+    ("error", "cause"), [("", "doris.jobs.waits_for_loads"), ("table is unstable", "doris.jobs.waits_for_tablets")]
 )
-def test_builds_that_wait_are_one_finding_for_their_table(error: str, says: str, tmp_path: Path) -> None:
+def test_builds_that_wait_are_one_finding_for_their_table(error: str, cause: str, tmp_path: Path) -> None:
     with served(
         Cluster("3.0", jobs={"BUILD INDEX": [("WAITING_TXN", 7200 - n, error) for n in range(9)]}), tmp_path
     ) as doris:
-        jobs = judged(doris.state())["JOBS"]
-    assert (jobs.summary, says in (jobs.hint or "")) == ("1 job under way, 0 failed", True)
+        jobs = results_by_code(doris.state())["JOBS"]
+    assert ([finding.object for finding in jobs.objects], jobs.cause) == (["shop.orders"], cause)
 
 
-def test_a_release_without_them_has_none_and_a_refusal_is_not_told(tmp_path: Path) -> None:
+def test_a_release_without_them_has_none_and_a_rejected_query_is_unknown(tmp_path: Path) -> None:
     with served(Cluster("0.15"), tmp_path) as doris:
         assert doris.state().jobs == ()
     with served(Cluster("3.0", jobs={"BUILD INDEX": None}), tmp_path) as doris:
-        assert "not told" in judged(doris.state())["JOBS"].summary
+        assert results_by_code(doris.state())["JOBS"].cause == "doris.jobs.unread"
 
 
 @pytest.mark.parametrize(("then_built", "failed"), [("p1", 0), ("p2", 1)])

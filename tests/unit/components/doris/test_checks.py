@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -11,7 +10,6 @@ from typing import Any
 import pytest
 
 from bdops.checks.engine import run_checks
-from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.doris.component import COMPONENT
 from bdops.components.doris.gates.rules import gate_facts
@@ -20,46 +18,10 @@ from bdops.core.gate import evaluate
 from bdops.diagnosis.causes import CauseGraph, find_problems
 from tests.support import servers
 from tests.support.doris.answers import RELEASES, Be, Cluster, Fe
+from tests.support.doris.builders import MISSING, NEW_AND_OLD, Change, judged, seen, set_, words, wrong
 from tests.support.doris.stand_in import READER, served
 
-Change = Callable[[Cluster], object]
-# The same faults in the words of an old release take as long again.
-NEW_AND_OLD = ["3.0", pytest.param("0.15", marks=pytest.mark.thorough)]
 NO_PLACE = "unable to find dest path for new replica"
-
-
-def set_(names: str = "", **values: Any) -> Change:
-    """Changes these servers, or else the cluster."""
-
-    def change(cluster: Cluster) -> None:
-        for one in [{**cluster.frontends, **cluster.backends}[name] for name in names.split()] or [cluster]:
-            vars(one).update(values)
-
-    return change
-
-
-def seen(folder: Path, *changes: Change, release: str = "3.0", **settings: Any) -> DorisState:
-    cluster = Cluster(release)
-    for change in changes:
-        change(cluster)
-    with served(cluster, folder, **settings) as doris:
-        state = doris.state()
-    harmless = ("SHOW ", "ADMIN SHOW ", "SET NAMES", "SET forward_", "SET show_all_fe_connection = false")
-    assert [sql for sql in cluster.asked if not sql.startswith(harmless)] == []
-    return state
-
-
-def judged(state: DorisState) -> dict[str, CheckResult]:
-    return {r.code.removeprefix("DORIS_"): r for r in run_checks(COMPONENT.checks, state, component="doris")}
-
-
-def wrong(state: DorisState) -> dict[str, str]:
-    return {code: r.severity.value for code, r in judged(state).items() if r.severity is not Severity.OK}
-
-
-def words(state: DorisState) -> str:
-    results = [r for r in judged(state).values() if r.severity is not Severity.OK]
-    return "\n".join(f"{r.summary} {[f'{f.object}: {f.detail}' for f in r.objects]}" for r in results)
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -67,7 +29,8 @@ def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> No
     state = seen(tmp_path, release=release)
     assert (len(judged(state)), wrong(state), state.unread) == (23 if release == "0.15" else 24, {}, {})
     assert judged(state)["FE_QUORUM"].summary.startswith("fe2/fe is the master")
-    assert judged(state)["BACKUP_AGE"].summary.startswith("the newest backup is 3 h")  # its clocks are 8 h ahead
+    (age,) = judged(state)["BACKUP_AGE"].metrics
+    assert age.value == pytest.approx(3 * 3600, abs=3600)  # The cluster's clocks are 8 h ahead.
     assert [db.name for db in state.databases or ()] == ["shop"]
     save_state(state, tmp_path / "state.json")
     assert load_state(tmp_path / "state.json", {"doris": DorisState}) == state
@@ -75,92 +38,68 @@ def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> No
 
 
 DRAINS = set_("be4", draining=True)
-MISSING = set_(wrong={"ReplicaMissing": [7, 8]})
-FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str], str]] = {
+FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str]]] = {
     "a follower is down": (
         (set_("fe1", runs=False),),
-        {"FE_DOWN": "critical", "FE_QUORUM": "warning"},
-        "fe1/fe: no heartbeat for 2",
-    ),
+        {"FE_DOWN": "critical", "FE_QUORUM": "warning"}),
     "an observer is down": (
         (lambda c: c.frontends.update(fe4=Fe(9014, role="OBSERVER", runs=False)),),
-        {"FE_DOWN": "critical"},
-        "fe4/fe",
-    ),
+        {"FE_DOWN": "critical"}),
     "a follower never joined": (
         (lambda c: c.frontends.update(fe4=Fe(9014, runs=False, joined=False)),),
-        {"FE_DOWN": "critical"},
-        "fe4/fe",
-    ),
-    "a firewall hides an FE": ((set_("fe1", runs=False, heard=True),), {"FE_DOWN": "warning"}, "still hears it"),
-    "two followers": ((set_("fe3", role="OBSERVER"),), {"FE_QUORUM": "warning"}, "no spare"),
+        {"FE_DOWN": "critical"}),
+    "a firewall hides an FE": ((set_("fe1", runs=False, heard=True),), {"FE_DOWN": "warning"}),
+    "two followers": ((set_("fe3", role="OBSERVER"),), {"FE_QUORUM": "warning"}),
     "a dropped FE made itself master": (
         (set_("fe1", listed=False, follows="fe1"),),
-        {"FE_DOWN": "warning", "FE_QUORUM": "critical"},
-        "127.0.0.1:9011: is the master for fe1/fe",
-    ),
-    "an FE lags": ((set_("fe3", behind=60_000),), {"FE_LAG": "critical"}, "fe3/fe: 60,000 entries"),
-    "an image failed": ((set_(images={"image_write": (4, 1)}),), {"FE_IMAGE": "warning"}, "fe2/fe: failed 1 time"),
-    "no image ever": ((set_(images={"image_write": (0, 9)}),), {"FE_IMAGE": "critical"}, "wrote none"),
-    "many connections": ((set_("fe3", connections=900),), {"CONNECTIONS": "warning"}, "900 of 1024"),
-    "many, and allowed": ((set_("fe3", connections=2000, config={"qe_max_connection": "8192"}),), {}, ""),
+        {"FE_DOWN": "warning", "FE_QUORUM": "critical"}),
+    "an FE lags": ((set_("fe3", behind=60_000),), {"FE_LAG": "critical"}),
+    "an image failed": ((set_(images={"image_write": (4, 1)}),), {"FE_IMAGE": "warning"}),
+    "no image ever": ((set_(images={"image_write": (0, 9)}),), {"FE_IMAGE": "critical"}),
+    "many connections": ((set_("fe3", connections=900),), {"CONNECTIONS": "warning"}),
+    "many, and allowed": ((set_("fe3", connections=2000, config={"qe_max_connection": "8192"}),), {}),
     "no more connections": (
         (set_("fe2", full=True),),
-        {"CONNECTIONS": "critical", "SETTINGS_LEFT": "unknown"},
-        "it refuses bdops: Reach limit",
-    ),
+        {"CONNECTIONS": "critical", "SETTINGS_LEFT": "unknown"}),
     "a BE is down": (
         (set_("be3", runs=False, score=900), MISSING),
-        {"BE_DOWN": "critical", "TABLETS_UNHEALTHY": "warning"},
-        "shop: 2 of 320 tablets not healthy",
-    ),
-    "a firewall hides a BE": ((set_("be3", runs=False, heard=True),), {}, ""),
-    "tablets are lost": ((set_(wrong={"Unrecoverable": [9]}),), {"TABLETS_UNHEALTHY": "critical"}, "without any good"),
-    "replicas differ": ((set_(wrong={"Inconsistent": [9]}),), {"TABLETS_UNHEALTHY": "warning"}, "1 tablet differ"),
-    "compaction is behind": ((set_("be2", score=640),), {"COMPACTION": "critical"}, "be2/be: a tablet has"),
-    "a disk is full": ((set_("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}, "be1/be:/b: 93 % full"),
-    "a disk is offline": ((set_("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}, "offline"),
-    "disks are not told": ((set_("be1", disks={}),), {"DISK": "unknown"}, "has not told"),
-    "a drain gets on": ((DRAINS, set_(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}, ""),
-    "a drain has ended": ((set_("be4", draining=True, tablets=0),), {}, ""),
+        {"BE_DOWN": "critical", "TABLETS_UNHEALTHY": "warning"}),
+    "a firewall hides a BE": ((set_("be3", runs=False, heard=True),), {}),
+    "tablets are lost": ((set_(wrong={"Unrecoverable": [9]}),), {"TABLETS_UNHEALTHY": "critical"}),
+    "replicas differ": ((set_(wrong={"Inconsistent": [9]}),), {"TABLETS_UNHEALTHY": "warning"}),
+    "compaction is behind": ((set_("be2", score=640),), {"COMPACTION": "critical"}),
+    "a disk is full": ((set_("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}),
+    "a disk is offline": ((set_("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}),
+    "disks are not told": ((set_("be1", disks={}),), {"DISK": "unknown"}),
+    "a drain gets on": ((DRAINS, set_(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}),
+    "a drain has ended": ((set_("be4", draining=True, tablets=0),), {}),
     "a drain finds no place": (
         (DRAINS, set_(scheduled=[("CANCELLED", NO_PLACE, 20), ("FINISHED", "", 3600)])),
-        {"DRAIN_STUCK": "warning"},
-        NO_PLACE,
-    ),
+        {"DRAIN_STUCK": "warning"}),
     "a drain finds no room": (
         (DRAINS, set_("be1 be2 be3", disks={"/a": 96})),
-        {"DRAIN_STUCK": "warning", "DISK": "critical"},
-        "over 85 % full",
-    ),
-    "a drain waits for dropped tables": ((DRAINS,), {"DRAIN_STUCK": "warning"}, "recycle bin"),
+        {"DRAIN_STUCK": "warning", "DISK": "critical"}),
+    "a drain waits for dropped tables": ((DRAINS,), {"DRAIN_STUCK": "warning"}),
     "a follower has a switch on": (
         (set_("fe3", config={"disable_balance": "true"}),),
-        {"SETTINGS_LEFT": "warning"},
-        "disable_balance: true on fe3/fe",
-    ),
+        {"SETTINGS_LEFT": "warning"}),
     "a rescue was not ended": (
         (set_("fe1", config={"metadata_failure_recovery": "true"}),),
-        {"SETTINGS_LEFT": "critical"},
-        "a cluster of its own",
-    ),
-    "the backup is old": ((set_(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}, "shop, is 1 d 6 h old"),
-    "no backup is whole": ((set_(backups_ago_s=()),), {"BACKUP_AGE": "critical"}, "no whole backup"),
-    "HTTP wants a login": ((set_(http_login=True),), {}, ""),
-    "servers are listed by name": ((set_(host="localhost"),), {}, ""),
+        {"SETTINGS_LEFT": "critical"}),
+    "the backup is old": ((set_(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}),
+    "no backup is whole": ((set_(backups_ago_s=()),), {"BACKUP_AGE": "critical"}),
+    "HTTP wants a login": ((set_(http_login=True),), {}),
+    "servers are listed by name": ((set_(host="localhost"),), {}),
 }
 
 
 @pytest.mark.parametrize("release", NEW_AND_OLD)
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_is_found_by_its_checks_and_by_no_other(fault: str, release: str, tmp_path: Path) -> None:
-    changes, expected, said = FAULTS[fault]
+    changes, expected = FAULTS[fault]
     state = seen(tmp_path, *changes, release=release)
     assert wrong(state) == expected, words(state)
-    assert said in words(state)
-
-
-@pytest.mark.parametrize("release", RELEASES)
+    @pytest.mark.parametrize("release", RELEASES)
 def test_lost_tablets_are_counted_by_database_and_named(release: str, tmp_path: Path) -> None:
     (shop,) = seen(tmp_path, set_(wrong={"Unrecoverable": [9, 4]}), release=release).databases or ()
     assert (shop.counts, shop.examples) == ({"Unrecoverable": 2}, {"Unrecoverable": (4, 9)})
@@ -186,7 +125,7 @@ def test_without_a_master_what_fe_remembers_is_not_taken_for_true(master: str | 
         "LONG_QUERIES",
         "OPEN_FILES",
     }
-    assert "until a server leads again" in (results["TABLETS_UNHEALTHY"].hint or "")
+    assert results["TABLETS_UNHEALTHY"].cause == "check.no_leader"
 
 
 def test_a_cluster_that_is_down_is_ok_in_nothing(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""What real FEs of 2.1.11 and 4.0.8 have answered, and the faults that they showed. Their BEs were simulated."""
+"""Recorded responses of real FEs (2.1.11 and 4.0.8), and the faults that they showed. Their BEs were simulated."""
 
 from __future__ import annotations
 
@@ -9,17 +9,21 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from pydantic import TypeAdapter
 
+from bdops.checks.model import CheckResult
 from bdops.components.doris.client.sql import Row, SqlSession
 from bdops.components.doris.collect import master, parse
+from bdops.components.doris.state import DorisState
 from tests.support.cli import bdops
 from tests.support.doris.answers import Cluster
+from tests.support.doris.builders import result
 from tests.support.doris.stand_in import served
 
 DATA = Path(__file__).with_name("data")
 
 
-def kept(name: str) -> Any:
+def recording(name: str) -> Any:
     return json.loads(gzip.decompress((DATA / f"{name}.json.gz").read_bytes()))
 
 
@@ -37,8 +41,8 @@ class Recorded(SqlSession):
 
 @pytest.mark.parametrize("release", ["2.1.11", "4.0.8"])
 def test_the_answers_of_a_master_are_read(release: str) -> None:
-    told = kept(f"{release}-answers")
-    sql, now = Recorded(told["answers"]), datetime.fromisoformat(told["taken_at"])
+    recorded = recording(f"{release}-answers")
+    sql, now = Recorded(recorded["answers"]), datetime.fromisoformat(recorded["taken_at"])
     backends = [parse.backend(row, lambda *_: None, UTC) for row in sql.rows("SHOW BACKENDS")]
     frontends = [parse.frontend(row, lambda *_: None, UTC) for row in sql.rows("SHOW FRONTENDS")]
     assert ([be.alive for be in backends], sum(fe.is_master for fe in frontends)) == ([True] * 4, 1)
@@ -57,46 +61,48 @@ def test_the_answers_of_a_master_are_read(release: str) -> None:
     assert not [error for error in finished if "waiting" in error]
 
 
-def said(name: str, home: Path, *words: str, **changes: object) -> tuple[int, str]:
-    (file := home / "state.json").write_text(json.dumps(kept(name) | changes))
+def run_on_state(name: str, home: Path, *words: str, **changes: object) -> tuple[int, str]:
+    (file := home / "state.json").write_text(json.dumps(recording(name) | changes))
     done = bdops(*words, "--state", str(file), home=home)
     return done.returncode, " ".join(done.stdout.split())
 
 
 def test_the_audit_log_is_a_risk_of_its_own(tmp_path: Path) -> None:
-    code, text = said("4.0.8-new", tmp_path, "doris", "can-stop", "be1")
+    code, text = run_on_state("4.0.8-new", tmp_path, "doris", "can-stop", "be1")
     assert (code, "DORIS_OWN_TABLES" in text, "DORIS_LAST_REPLICA" in text) == (2, True, False), text
     accept = ("--accept-risk", "DORIS_OWN_TABLES")
-    assert said("4.0.8-new", tmp_path, "doris", "can-stop", "be1", *accept)[0] == 0
-    assert said("4.0.8-new", tmp_path, "doris", "can-stop", "be1", "be2", *accept)[0] == 2
+    assert run_on_state("4.0.8-new", tmp_path, "doris", "can-stop", "be1", *accept)[0] == 0
+    assert run_on_state("4.0.8-new", tmp_path, "doris", "can-stop", "be1", "be2", *accept)[0] == 2
+
+
+def check_result(name: str, code: str) -> CheckResult:
+    return result(TypeAdapter(DorisState).validate_json(json.dumps(recording(name))), code)
+
+
+@pytest.mark.parametrize("name", ["4.0.8-bad-rows-and-a-dead-be", "2.1.11-failures-before-a-death"])
+def test_a_dead_backend_is_not_blamed_for_unrelated_load_failures(name: str) -> None:
+    assert check_result(name, "DORIS_BE_DOWN").objects
+    assert [finding.blames for finding in check_result(name, "DORIS_LOADS_FAILING").objects] == [()]
 
 
 @pytest.mark.parametrize(
-    ("name", "step"), [("4.0.8-bad-rows-and-a-dead-be", "ErrorURL"), ("2.1.11-failures-before-a-death", "less often")]
+    ("name", "cause"),
+    [("4.0.8-all-fes-down", "doris.fe_down.all"), ("2.1.11-no-query-port", "doris.fe_down.only_http")],
 )
-def test_a_dead_backend_is_not_why_all_loads_fail(name: str, step: str, tmp_path: Path) -> None:
-    text = said(name, tmp_path, "why")[1]
-    assert ("2 last causes" in text or "3 last causes" in text, step in text) == (True, True), text
+def test_the_cause_of_frontends_that_are_down(name: str, cause: str) -> None:
+    assert check_result(name, "DORIS_FE_DOWN").cause == cause
 
 
-@pytest.mark.parametrize(
-    ("name", "there", "absent"),
-    [
-        ("4.0.8-followers-without-a-helper", "without `--helper", "`cluster_id` file"),
-        ("4.0.8-all-fes-down", "opens no port until a majority runs", "needs no start"),
-        ("2.1.11-no-query-port", "fe1/fe: its HTTP port answers", "start all followers"),
-        ("2.1.11-no-query-port", "fe2/fe, fe3/fe, and start", "start all followers"),
-    ],
-)
-def test_the_step_for_frontends_that_are_down(name: str, there: str, absent: str, tmp_path: Path) -> None:
-    text = said(name, tmp_path, "doris", "check")[1]
-    assert (there in text, absent in text) == (True, False), text
+def test_a_follower_without_a_helper_gets_the_advice_of_its_log_rule() -> None:
+    assert "--helper" in (check_result("4.0.8-followers-without-a-helper", "DORIS_FE_DOWN").hint or "")
 
 
 def test_only_the_frontend_of_another_cluster_may_stop(tmp_path: Path) -> None:
-    codes = [said("2.1.11-empty-meta-dir", tmp_path, "doris", "can-stop", name)[0] for name in ("fe1", "fe2", "be1")]
+    codes = [
+        run_on_state("2.1.11-empty-meta-dir", tmp_path, "doris", "can-stop", name)[0] for name in ("fe1", "fe2", "be1")
+    ]
     assert codes == [0, 2, 2]
-    assert said("2.1.11-empty-meta-dir", tmp_path, "doris", "can-stop", "fe1", backends=[])[0] == 2, (
+    assert run_on_state("2.1.11-empty-meta-dir", tmp_path, "doris", "can-stop", "fe1", backends=[])[0] == 2, (
         "who is the empty one?"
     )
 

@@ -1,4 +1,4 @@
-"""Limits that are not the usual ones: a table's own quorum, the flood stage, the memory of an old BE."""
+"""Unusual limits: a table's own write quorum, the flood stage, and the memory limit of an old BE."""
 
 from __future__ import annotations
 
@@ -8,12 +8,11 @@ from pathlib import Path
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.doris.checks.resources import runs
+from bdops.components.doris.checks.resources import describe_query
 from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Query, Repair
-from tests.field.test_hive_doris_mutual_waits_and_lost_reasons import hint, read
-from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
+from tests.support.doris.builders import causes, read, result
 
 
 @pytest.mark.parametrize(("least", "spare"), [(-1, 1), (1, 1), (2, 1), (3, 0), (5, 0)])
@@ -23,18 +22,18 @@ def test_a_table_may_need_more_than_a_majority(tmp_path: Path, least: int, spare
     assert (loads.spare, "min_load_replica_num" in loads.harm) == (spare, not spare)
 
 
-@pytest.mark.parametrize(("percent", "goes_on"), [(87.0, True), (96.0, False)])
-def test_a_drain_fills_disks_beyond_the_watermark(tmp_path: Path, percent: float, goes_on: bool) -> None:
+@pytest.mark.parametrize("percent", [87.0, 96.0])
+def test_a_drain_to_disks_above_the_watermark_is_a_warning(tmp_path: Path, percent: float) -> None:
     cluster = Cluster("3.0")
     for be in cluster.backends.values():
         be.disks = {"/data/1": percent}
     cluster.backends["be4"].draining = True
     state = replace(read(cluster, tmp_path), repairs=(Repair(tablet=1, state="FINISHED"),))
-    assert ("goes on filling" in hint(state, "DORIS_DRAIN_STUCK")) == goes_on
+    assert causes(state, "DORIS_DRAIN_STUCK") == ("doris.drain.no_space",)
 
 
 @pytest.mark.parametrize(("used_gb", "severity"), [(20, Severity.OK), (50, Severity.WARNING)])
-def test_an_old_backend_tells_its_limit_on_a_page(tmp_path: Path, used_gb: int, severity: Severity) -> None:
+def test_an_old_backend_reports_its_limit_on_a_page(tmp_path: Path, used_gb: int, severity: Severity) -> None:
     cluster = Cluster("1.2")
     be = cluster.backends["be1"]
     be.mem_limit, be.memz, be.memory_gb = "80%", "<pre>Mem Limit: 51.20 GB\n", used_gb
@@ -42,4 +41,4 @@ def test_an_old_backend_tells_its_limit_on_a_page(tmp_path: Path, used_gb: int, 
 
 
 def test_a_forwarded_statement_has_no_connection_to_kill() -> None:
-    assert "connection 0" not in runs(Query(id="a-b", connection=0, user="etl", running_s=20_000))
+    assert "connection 0" not in describe_query(Query(id="a-b", connection=0, user="etl", running_s=20_000))

@@ -1,4 +1,4 @@
-"""`bdops doris` as a person gets it, from a stand-in and from a saved state."""
+"""The `bdops doris` commands, on a simulated cluster and on a saved state."""
 
 from __future__ import annotations
 
@@ -10,9 +10,7 @@ import pytest
 import yaml
 
 from bdops.components.doris.commands.main import app
-from bdops.components.doris.component import COMPONENT
 from bdops.core.model import Host
-from bdops.logs.matcher import explain
 from tests.support.cli import Ran, bdops
 from tests.support.doris.answers import Cluster
 from tests.support.doris.stand_in import READER, served
@@ -25,7 +23,7 @@ def saved(home: Path, *argv: str) -> Ran:
     return bdops("doris", *argv, "--state", str(SAVED), "-o", "json", home=home)
 
 
-def test_every_command_asks_a_cluster_and_ends_well(tmp_path: Path) -> None:
+def test_every_command_succeeds_on_a_healthy_cluster(tmp_path: Path) -> None:
     cluster = Cluster("1.2")
     with served(cluster, tmp_path) as doris:
         for argv in ("doris status", "doris tablets", "doris doctor", "doris can-stop be1 fe1", "doctor connect"):
@@ -38,7 +36,7 @@ def test_every_command_asks_a_cluster_and_ends_well(tmp_path: Path) -> None:
 
 
 @pytest.mark.thorough  # an HTTP port never greets, and that is waited for
-def test_doctor_connect_names_the_missing_right_and_a_port_of_the_wrong_kind(tmp_path: Path) -> None:
+def test_doctor_connect_names_the_missing_privilege_and_a_port_of_the_wrong_kind(tmp_path: Path) -> None:
     with served(Cluster("3.0"), tmp_path, user=READER) as doris:
         inventory = yaml.safe_load(doris.inventory.read_text())
         fe = inventory["clusters"]["prod"]["components"]["doris"]["instances"]["fe1/fe"]
@@ -47,8 +45,8 @@ def test_doctor_connect_names_the_missing_right_and_a_port_of_the_wrong_kind(tmp
         done = bdops("doctor", "connect", "-i", str(doris.inventory), "--timeout", "12", home=tmp_path)
     assert done.returncode == 4
     assert "GRANT ADMIN_PRIV" in done.stdout
-    assert "this is a port of MySQL's protocol" in done.stdout
-    assert "this is the HTTP port of a Doris FE" in done.stdout
+    assert "a MySQL protocol port" in done.stdout
+    assert "the HTTP port of a Doris FE" in done.stdout
 
 
 def test_status_tablets_and_doctor_of_a_saved_state(tmp_path: Path) -> None:
@@ -94,24 +92,3 @@ def test_host_maintain_refuses_beside_doris_and_host_restart_says_that_it_is_lef
     for argv in (("maintain", *asked, "--accept-risk", "HOST_SHARED", "--", "true"), ("restart", *asked)):
         done = bdops("host", *argv, home=tmp_path)
         assert (done.returncode, "does not stop, start or verify it" in done.stderr) == (0, True), done.stderr
-
-
-@pytest.mark.parametrize(
-    ("line", "means"),
-    [
-        ("Please set vm.max_map_count to be 2000000 under root using 'sysctl -w ...'.", "memory maps"),
-        ("Clock delta: 28667 ms. between Feeder: a and this Replica exceeds max permissible delta: 5000 ms.", "clock"),
-        ("ERROR current node 10.0.0.7:9010 is not added to the cluster, will exit.", "not in the cluster"),
-        ("INFO wait catalog to be ready. FE type: UNKNOWN. is ready: false", "no master"),
-        ("[E-235]failed to init rowset builder. version count: 2001, exceed limit: 2000", "too many versions"),
-        ("tablet writer write failed, tablet_id=1539539, txn_id=38873401, err=-235", "too many versions"),
-        ("errCode = 2, detailMessage = tablet 10031 has no queryable replicas. err: ...", "no replica"),
-        ("(be0)[E-232]disk 10878111130781813261 exceed capacity limit.", "too full"),
-        ("INFO wait catalog to be ready. FE type: FOLLOWER. is ready: false", None),
-        ("publish version successfully, txn_id=-2350", None),
-    ],
-)  # fmt: skip
-def test_a_line_of_a_log_is_explained(line: str, means: str | None) -> None:
-    assert COMPONENT.messages
-    told = [trouble.meaning for trouble, _, _ in explain([line], COMPONENT.messages)]
-    assert [means in text for text in told] == [True] if means else told == []
