@@ -110,11 +110,14 @@ def responds(state: DorisState, member: Member) -> bool | None:
 
 
 def lacks_master(state: DorisState) -> bool:
-    """Whether FEs respond, and none of them leads to a master."""
+    """Whether it is known that no FE is the master. Without the list of FEs, their own metrics decide."""
     if state.frontends is not None:
         return find_master(state) is None
-    frontends = [server for server in state.servers or () if server.name in expected_names(state, "fe")]
-    return any(fe.settings is not None for fe in frontends) and not any(fe.follows for fe in frontends)
+    names = set(expected_names(state, "fe"))
+    not_master = {metrics.name for metrics in state.figures or () if not metrics.is_master}
+    # An FE that rejected the login may follow a master that is not in the inventory.
+    may_follow = any(server.follows or server.error for server in state.servers or () if server.name in names)
+    return bool(names) and names <= not_master and not may_follow
 
 
 def find_master(state: DorisState) -> Frontend | None:

@@ -71,11 +71,7 @@ def _split_brain_verdict(rivals: Mapping[str, Sequence[str]]) -> Verdict:
 
 def _verdict_from_metrics(state: DorisState) -> Verdict:
     """Evaluate the quorum without the list of FEs, which an FE may never return while it has no master."""
-    names = set(facts.expected_names(state, "fe"))
-    not_master = {metrics.name for metrics in state.figures or () if not metrics.is_master}
-    # An FE that rejected the login may follow a master that is not in the inventory.
-    may_follow = any(server.follows or server.error for server in state.servers or () if server.name in names)
-    if not names or names - not_master or may_follow:
+    if not facts.lacks_master(state):
         return unknown_verdict(f"the list of FEs is unavailable: {state.unread.get('frontends', 'not read')}")
     finding = Finding(QUORUM, Severity.CRITICAL, "no FE in the inventory reports that it is the master")
     return Verdict(DorisState.NO_LEADER, (finding,), advice=[Advice("doris.fe_quorum.no_election")])

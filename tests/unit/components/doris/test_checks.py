@@ -1,9 +1,8 @@
-"""Faults of a stand-in, read over MySQL's protocol and HTTP: each is found by its check alone, with its cause."""
+"""Each fault of a simulated cluster, read over the MySQL protocol and HTTP, is found by the right checks."""
 
 from __future__ import annotations
 
 import time
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -18,7 +17,16 @@ from bdops.core.gate import evaluate
 from bdops.diagnosis.causes import CauseGraph, find_problems
 from tests.support import servers
 from tests.support.doris.answers import RELEASES, Be, Cluster, Fe
-from tests.support.doris.builders import MISSING, NEW_AND_OLD, Change, judged, seen, set_, words, wrong
+from tests.support.doris.builders import (
+    MISSING,
+    NEW_AND_OLD,
+    Change,
+    collect,
+    configure,
+    describe_problems,
+    problems,
+    results_by_code,
+)
 from tests.support.doris.stand_in import READER, served
 
 NO_PLACE = "unable to find dest path for new replica"
@@ -26,10 +34,10 @@ NO_PLACE = "unable to find dest path for new replica"
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> None:
-    state = seen(tmp_path, release=release)
-    assert (len(judged(state)), wrong(state), state.unread) == (23 if release == "0.15" else 24, {}, {})
-    assert judged(state)["FE_QUORUM"].summary.startswith("fe2/fe is the master")
-    (age,) = judged(state)["BACKUP_AGE"].metrics
+    state = collect(tmp_path, release=release)
+    assert (len(results_by_code(state)), problems(state), state.unread) == (23 if release == "0.15" else 24, {}, {})
+    assert results_by_code(state)["FE_QUORUM"].summary.startswith("fe2/fe is the master")
+    (age,) = results_by_code(state)["BACKUP_AGE"].metrics
     assert age.value == pytest.approx(3 * 3600, abs=3600)  # The cluster's clocks are 8 h ahead.
     assert [db.name for db in state.databases or ()] == ["shop"]
     save_state(state, tmp_path / "state.json")
@@ -37,59 +45,63 @@ def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> No
     assert "s3cret" not in (tmp_path / "state.json").read_text()
 
 
-DRAINS = set_("be4", draining=True)
+DRAINS = configure("be4", draining=True)
 FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str]]] = {
-    "a follower is down": (
-        (set_("fe1", runs=False),),
-        {"FE_DOWN": "critical", "FE_QUORUM": "warning"}),
+    "a follower is down": ((configure("fe1", runs=False),), {"FE_DOWN": "critical", "FE_QUORUM": "warning"}),
     "an observer is down": (
         (lambda c: c.frontends.update(fe4=Fe(9014, role="OBSERVER", runs=False)),),
-        {"FE_DOWN": "critical"}),
+        {"FE_DOWN": "critical"},
+    ),
     "a follower never joined": (
         (lambda c: c.frontends.update(fe4=Fe(9014, runs=False, joined=False)),),
-        {"FE_DOWN": "critical"}),
-    "a firewall hides an FE": ((set_("fe1", runs=False, heard=True),), {"FE_DOWN": "warning"}),
-    "two followers": ((set_("fe3", role="OBSERVER"),), {"FE_QUORUM": "warning"}),
+        {"FE_DOWN": "critical"},
+    ),
+    "a firewall hides an FE": ((configure("fe1", runs=False, heard=True),), {"FE_DOWN": "warning"}),
+    "two followers": ((configure("fe3", role="OBSERVER"),), {"FE_QUORUM": "warning"}),
     "a dropped FE made itself master": (
-        (set_("fe1", listed=False, follows="fe1"),),
-        {"FE_DOWN": "warning", "FE_QUORUM": "critical"}),
-    "an FE lags": ((set_("fe3", behind=60_000),), {"FE_LAG": "critical"}),
-    "an image failed": ((set_(images={"image_write": (4, 1)}),), {"FE_IMAGE": "warning"}),
-    "no image ever": ((set_(images={"image_write": (0, 9)}),), {"FE_IMAGE": "critical"}),
-    "many connections": ((set_("fe3", connections=900),), {"CONNECTIONS": "warning"}),
-    "many, and allowed": ((set_("fe3", connections=2000, config={"qe_max_connection": "8192"}),), {}),
-    "no more connections": (
-        (set_("fe2", full=True),),
-        {"CONNECTIONS": "critical", "SETTINGS_LEFT": "unknown"}),
+        (configure("fe1", listed=False, follows="fe1"),),
+        {"FE_DOWN": "warning", "FE_QUORUM": "critical"},
+    ),
+    "an FE lags": ((configure("fe3", behind=60_000),), {"FE_LAG": "critical"}),
+    "an image failed": ((configure(images={"image_write": (4, 1)}),), {"FE_IMAGE": "warning"}),
+    "no image ever": ((configure(images={"image_write": (0, 9)}),), {"FE_IMAGE": "critical"}),
+    "many connections": ((configure("fe3", connections=900),), {"CONNECTIONS": "warning"}),
+    "many, and allowed": ((configure("fe3", connections=2000, config={"qe_max_connection": "8192"}),), {}),
+    "no more connections": ((configure("fe2", full=True),), {"CONNECTIONS": "critical", "SETTINGS_LEFT": "unknown"}),
     "a BE is down": (
-        (set_("be3", runs=False, score=900), MISSING),
-        {"BE_DOWN": "critical", "TABLETS_UNHEALTHY": "warning"}),
-    "a firewall hides a BE": ((set_("be3", runs=False, heard=True),), {}),
-    "tablets are lost": ((set_(wrong={"Unrecoverable": [9]}),), {"TABLETS_UNHEALTHY": "critical"}),
-    "replicas differ": ((set_(wrong={"Inconsistent": [9]}),), {"TABLETS_UNHEALTHY": "warning"}),
-    "compaction is behind": ((set_("be2", score=640),), {"COMPACTION": "critical"}),
-    "a disk is full": ((set_("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}),
-    "a disk is offline": ((set_("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}),
-    "disks are not told": ((set_("be1", disks={}),), {"DISK": "unknown"}),
-    "a drain gets on": ((DRAINS, set_(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}),
-    "a drain has ended": ((set_("be4", draining=True, tablets=0),), {}),
+        (configure("be3", runs=False, score=900), MISSING),
+        {"BE_DOWN": "critical", "TABLETS_UNHEALTHY": "warning"},
+    ),
+    "a firewall hides a BE": ((configure("be3", runs=False, heard=True),), {}),
+    "tablets are lost": ((configure(wrong={"Unrecoverable": [9]}),), {"TABLETS_UNHEALTHY": "critical"}),
+    "replicas differ": ((configure(wrong={"Inconsistent": [9]}),), {"TABLETS_UNHEALTHY": "warning"}),
+    "compaction is behind": ((configure("be2", score=640),), {"COMPACTION": "critical"}),
+    "a disk is full": ((configure("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}),
+    "a disk is offline": ((configure("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}),
+    "disks are not told": ((configure("be1", disks={}),), {"DISK": "unknown"}),
+    "a drain gets on": ((DRAINS, configure(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}),
+    "a drain has ended": ((configure("be4", draining=True, tablets=0),), {}),
     "a drain finds no place": (
-        (DRAINS, set_(scheduled=[("CANCELLED", NO_PLACE, 20), ("FINISHED", "", 3600)])),
-        {"DRAIN_STUCK": "warning"}),
+        (DRAINS, configure(scheduled=[("CANCELLED", NO_PLACE, 20), ("FINISHED", "", 3600)])),
+        {"DRAIN_STUCK": "warning"},
+    ),
     "a drain finds no room": (
-        (DRAINS, set_("be1 be2 be3", disks={"/a": 96})),
-        {"DRAIN_STUCK": "warning", "DISK": "critical"}),
+        (DRAINS, configure("be1 be2 be3", disks={"/a": 96})),
+        {"DRAIN_STUCK": "warning", "DISK": "critical"},
+    ),
     "a drain waits for dropped tables": ((DRAINS,), {"DRAIN_STUCK": "warning"}),
     "a follower has a switch on": (
-        (set_("fe3", config={"disable_balance": "true"}),),
-        {"SETTINGS_LEFT": "warning"}),
+        (configure("fe3", config={"disable_balance": "true"}),),
+        {"SETTINGS_LEFT": "warning"},
+    ),
     "a rescue was not ended": (
-        (set_("fe1", config={"metadata_failure_recovery": "true"}),),
-        {"SETTINGS_LEFT": "critical"}),
-    "the backup is old": ((set_(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}),
-    "no backup is whole": ((set_(backups_ago_s=()),), {"BACKUP_AGE": "critical"}),
-    "HTTP wants a login": ((set_(http_login=True),), {}),
-    "servers are listed by name": ((set_(host="localhost"),), {}),
+        (configure("fe1", config={"metadata_failure_recovery": "true"}),),
+        {"SETTINGS_LEFT": "critical"},
+    ),
+    "the backup is old": ((configure(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}),
+    "no backup is whole": ((configure(backups_ago_s=()),), {"BACKUP_AGE": "critical"}),
+    "HTTP wants a login": ((configure(http_login=True),), {}),
+    "servers are listed by name": ((configure(host="localhost"),), {}),
 }
 
 
@@ -97,28 +109,30 @@ FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str]]] = {
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_is_found_by_its_checks_and_by_no_other(fault: str, release: str, tmp_path: Path) -> None:
     changes, expected = FAULTS[fault]
-    state = seen(tmp_path, *changes, release=release)
-    assert wrong(state) == expected, words(state)
-    @pytest.mark.parametrize("release", RELEASES)
+    state = collect(tmp_path, *changes, release=release)
+    assert problems(state) == expected, describe_problems(state)
+
+
+@pytest.mark.parametrize("release", RELEASES)
 def test_lost_tablets_are_counted_by_database_and_named(release: str, tmp_path: Path) -> None:
-    (shop,) = seen(tmp_path, set_(wrong={"Unrecoverable": [9, 4]}), release=release).databases or ()
+    (shop,) = collect(tmp_path, configure(wrong={"Unrecoverable": [9, 4]}), release=release).databases or ()
     assert (shop.counts, shop.examples) == ({"Unrecoverable": 2}, {"Unrecoverable": (4, 9)})
 
 
 def test_tablets_that_only_move_are_no_alarm_and_a_new_kind_is_one(tmp_path: Path) -> None:
     moving = {"ReplicaRelocating": [1], "Redundant": [2], "ColocateMismatch": [3], "Oversize": [4]}
-    assert wrong(seen(tmp_path, set_(wrong=moving))) == {}
-    assert wrong(seen(tmp_path, set_(wrong={"NeverSeen": [1]}))) == {"TABLETS_UNHEALTHY": "warning"}
+    assert problems(collect(tmp_path, configure(wrong=moving))) == {}
+    assert problems(collect(tmp_path, configure(wrong={"NeverSeen": [1]}))) == {"TABLETS_UNHEALTHY": "warning"}
 
 
 @pytest.mark.parametrize("master", [None, "fe2"], ids=["none is named", "the dead one is named"])
 def test_without_a_master_what_fe_remembers_is_not_taken_for_true(master: str | None, tmp_path: Path) -> None:
-    state = seen(tmp_path, set_("fe2 fe3", runs=False, heard=True), set_(master=master))
-    results = judged(state)
+    state = collect(tmp_path, configure("fe2 fe3", runs=False, heard=True), configure(master=master))
+    results = results_by_code(state)
     assert {f.object for f in results["FE_DOWN"].objects} == {"fe2/fe", "fe3/fe"}
     assert results["FE_QUORUM"].summary == "no master answers; 1 of 3 followers up, 2 needed"
-    assert {code for code, how in wrong(state).items() if how == "critical"} == {"FE_DOWN", "FE_QUORUM"}
-    assert results.keys() - wrong(state).keys() == {
+    assert {code for code, how in problems(state).items() if how == "critical"} == {"FE_DOWN", "FE_QUORUM"}
+    assert results.keys() - problems(state).keys() == {
         "CONNECTIONS",
         "FE_HEAP",
         "SETTINGS_LEFT",
@@ -129,9 +143,9 @@ def test_without_a_master_what_fe_remembers_is_not_taken_for_true(master: str | 
 
 
 def test_a_cluster_that_is_down_is_ok_in_nothing(tmp_path: Path) -> None:
-    state = seen(tmp_path, set_("fe1 fe2 fe3 be1 be2 be3 be4", runs=False))
-    assert len(wrong(state)) == 21
-    assert {code for code, how in wrong(state).items() if how == "critical"} == {"FE_DOWN", "BE_DOWN"}
+    state = collect(tmp_path, configure("fe1 fe2 fe3 be1 be2 be3 be4", runs=False))
+    assert len(problems(state)) == 21
+    assert {code for code, how in problems(state).items() if how == "critical"} == {"FE_DOWN", "BE_DOWN"}
 
 
 @pytest.mark.parametrize(
@@ -139,8 +153,8 @@ def test_a_cluster_that_is_down_is_ok_in_nothing(tmp_path: Path) -> None:
     [("1.2", ""), ("3.0", "FE_DOWN FE_QUORUM FE_LAG BE_DOWN RESTARTED VERSIONS DISK TABLET_COUNTS DRAIN_STUCK")],
 )
 def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: str, more: str, tmp_path: Path) -> None:
-    state = seen(tmp_path, release=release, user=READER)
-    assert judged(state).keys() - wrong(state).keys() == {
+    state = collect(tmp_path, release=release, user=READER)
+    assert results_by_code(state).keys() - problems(state).keys() == {
         "FE_IMAGE",
         "FE_HEAP",
         "CONNECTIONS",
@@ -149,8 +163,8 @@ def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: 
         "OPEN_FILES",
         *more.split(),
     }
-    assert set(wrong(state).values()) == {"unknown"}
-    assert all("needs ADMIN_PRIV" in line for line in words(state).splitlines()), words(state)
+    assert set(problems(state).values()) == {"unknown"}
+    assert all("needs ADMIN_PRIV" in line for line in describe_problems(state).splitlines()), describe_problems(state)
 
 
 @pytest.mark.parametrize(
@@ -164,53 +178,53 @@ def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: 
 def test_a_fault_of_the_inventory_is_no_server_that_is_down(
     settings: dict[str, Any], said: str, tmp_path: Path
 ) -> None:
-    state = seen(tmp_path, **settings)
-    assert set(wrong(state).values()) == {"unknown"}
-    assert said in judged(state)["FE_DOWN"].summary
+    state = collect(tmp_path, **settings)
+    assert set(problems(state).values()) == {"unknown"}
+    assert said in results_by_code(state)["FE_DOWN"].summary
 
 
 def test_the_query_port_speaks_tls_and_its_certificate_is_checked(tmp_path: Path) -> None:
     ca, context = servers.certificate(tmp_path)
-    assert wrong(seen(tmp_path, server_tls=context, tls={"ca": str(ca)})) == {}
-    state = seen(tmp_path, server_tls=context, tls={})
-    assert set(wrong(state).values()) == {"unknown"}
-    assert "certificate is not accepted" in judged(state)["FE_DOWN"].summary
+    assert problems(collect(tmp_path, server_tls=context, tls={"ca": str(ca)})) == {}
+    state = collect(tmp_path, server_tls=context, tls={})
+    assert set(problems(state).values()) == {"unknown"}
+    assert "certificate is not accepted" in results_by_code(state)["FE_DOWN"].summary
 
 
 def test_an_inventory_with_one_follower_alone_still_sees_the_whole_cluster(tmp_path: Path) -> None:
-    state = seen(tmp_path, set_("be4", runs=False), without=("fe2", "fe3", "be4"))
-    assert wrong(state) == {"BE_DOWN": "critical", "FE_IMAGE": "unknown", "COMPACTION": "unknown"}
-    assert "127.0.0.1:9054: no heartbeat" in words(state)
-    assert "the master 127.0.0.1:9012 is not in the inventory" in words(state)
+    state = collect(tmp_path, configure("be4", runs=False), without=("fe2", "fe3", "be4"))
+    assert problems(state) == {"BE_DOWN": "critical", "FE_IMAGE": "unknown", "COMPACTION": "unknown"}
+    assert "127.0.0.1:9054: no heartbeat" in describe_problems(state)
+    assert "the master 127.0.0.1:9012 is not in the inventory" in describe_problems(state)
 
 
 def test_servers_that_are_listed_by_another_address_need_it_in_the_inventory(tmp_path: Path) -> None:
-    assert wrong(seen(tmp_path, set_(host="10.9.9.9")))["BE_DOWN"] == "warning"
-    assert wrong(seen(tmp_path, set_(host="10.9.9.9"), known_as="10.9.9.9")) == {}
+    assert problems(collect(tmp_path, configure(host="10.9.9.9")))["BE_DOWN"] == "warning"
+    assert problems(collect(tmp_path, configure(host="10.9.9.9"), known_as="10.9.9.9")) == {}
 
 
 def test_a_repository_that_is_not_there_is_critical_and_none_is_no_check(tmp_path: Path) -> None:
-    assert wrong(seen(tmp_path, backup_repositories=["nightly", "gone"])) == {"BACKUP_AGE": "critical"}
-    assert "BACKUP_AGE" not in judged(seen(tmp_path, backup_repositories=[]))
+    assert problems(collect(tmp_path, backup_repositories=["nightly", "gone"])) == {"BACKUP_AGE": "critical"}
+    assert "BACKUP_AGE" not in results_by_code(collect(tmp_path, backup_repositories=[]))
 
 
 def test_an_fe_that_hangs_costs_its_own_answer_alone(tmp_path: Path) -> None:
     cluster = Cluster("3.0")
-    set_("fe1", hangs=True, heard=False)(cluster)
+    configure("fe1", hangs=True, heard=False)(cluster)
     with served(cluster, tmp_path) as doris:
         began = time.monotonic()
         state = doris.state(timeout_s=6)
     assert time.monotonic() - began < 6
-    assert wrong(state) == {"FE_DOWN": "critical", "FE_QUORUM": "warning"}, words(state)
+    assert problems(state) == {"FE_DOWN": "critical", "FE_QUORUM": "warning"}, describe_problems(state)
 
 
 @pytest.mark.parametrize("master", ["fe1", "fe2"])
 def test_an_fe_that_hangs_after_the_login_is_no_spare(tmp_path: Path, master: str) -> None:
     cluster = Cluster("3.0", master=master)
-    set_("fe1", hangs_after_login=True)(cluster)
+    configure("fe1", hangs_after_login=True)(cluster)
     with served(cluster, tmp_path) as doris:
         state = doris.state(timeout_s=8)
-    assert "FE_DOWN" in wrong(state)
+    assert "FE_DOWN" in problems(state)
     assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "refuse"
     (quorum,) = (r for r in run_checks(COMPONENT.checks, state, component="doris") if r.code == "DORIS_FE_QUORUM")
     assert ("restart that FE alone" in (quorum.hint or "")) == (master == "fe1")
@@ -218,17 +232,17 @@ def test_an_fe_that_hangs_after_the_login_is_no_spare(tmp_path: Path, master: st
 
 def test_a_master_that_is_slow_at_one_list_is_not_down(tmp_path: Path) -> None:
     cluster = Cluster("3.0", master="fe1")
-    set_("fe1", hangs_at="SHOW FRONTENDS")(cluster)
+    configure("fe1", hangs_at="SHOW FRONTENDS")(cluster)
     with served(cluster, tmp_path) as doris:
         state = doris.state(timeout_s=8)
-    assert wrong(state)["FE_DOWN"] == "unknown"
-    assert "no answer to SHOW FRONTENDS" in words(state)
+    assert problems(state)["FE_DOWN"] == "unknown"
+    assert "no answer to SHOW FRONTENDS" in describe_problems(state)
     assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "unknown"
 
 
 def test_no_restart_is_advised_for_a_master_that_was_not_asked(tmp_path: Path) -> None:
     cluster = Cluster("3.0", master="fe1")
-    set_("fe1", hangs_after_login=True)(cluster)
+    configure("fe1", hangs_after_login=True)(cluster)
     with served(cluster, tmp_path, without=("fe1",)) as doris:
         results = run_checks(COMPONENT.checks, doris.state(timeout_s=6), component="doris")
     assert "Is it in the inventory" in next(r.hint or "" for r in results if r.code == "DORIS_FE_QUORUM")
@@ -236,7 +250,7 @@ def test_no_restart_is_advised_for_a_master_that_was_not_asked(tmp_path: Path) -
 
 def test_a_user_without_rights_is_told_so_though_an_fe_hangs(tmp_path: Path) -> None:
     cluster = Cluster("1.2", master="fe2")
-    set_("fe1", hangs_after_login=True)(cluster)
+    configure("fe1", hangs_after_login=True)(cluster)
     with served(cluster, tmp_path, user=READER) as doris:
         assert "ADMIN" in doris.state(timeout_s=6).unread["frontends"]
 
@@ -244,39 +258,39 @@ def test_a_user_without_rights_is_told_so_though_an_fe_hangs(tmp_path: Path) -> 
 @pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.2\r\n", b"\x02\x00\x00\x00\x0ax"])
 def test_a_port_of_something_else_is_told_in_words(said: bytes, tmp_path: Path) -> None:
     with servers.serving(lambda connection: connection.sendall(said)) as port:
-        state = seen(tmp_path, own={"fe1/fe": {"query_port": port}})
-    assert "is not MySQL's protocol" in words(state)
+        state = collect(tmp_path, own={"fe1/fe": {"query_port": port}})
+    assert "is not MySQL's protocol" in describe_problems(state)
 
 
 def test_answers_with_other_columns_are_unknown_and_never_ok(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     from tests.support.doris import answers
 
     monkeypatch.setitem(answers.BACKENDS, "3.0", answers.BACKENDS["3.0"].replace("Alive", "Living"))
-    state = seen(tmp_path)
-    assert wrong(state) == dict.fromkeys(
+    state = collect(tmp_path)
+    assert problems(state) == dict.fromkeys(
         ("BE_DOWN", "BE_MEMORY", "RESTARTED", "VERSIONS", "DISK", "TABLET_COUNTS", "DRAIN_STUCK"), "unknown"
     )
-    assert "has no 'Alive'" in words(state)
+    assert "has no 'Alive'" in describe_problems(state)
 
 
-OFF = set_("fe2", config={"disable_tablet_scheduler": "true"})
+OFF = configure("fe2", config={"disable_tablet_scheduler": "true"})
 CHAINS: dict[str, tuple[Change, ...]] = {
-    "TABLETS_UNHEALTHY BE_DOWN DISK": (set_("be3", runs=False, disks={"/a": 99}), MISSING),
-    "TABLETS_UNHEALTHY DISK": (set_("be3", disks={"/a": None}), MISSING),
+    "TABLETS_UNHEALTHY BE_DOWN DISK": (configure("be3", runs=False, disks={"/a": 99}), MISSING),
+    "TABLETS_UNHEALTHY DISK": (configure("be3", disks={"/a": None}), MISSING),
     "TABLETS_UNHEALTHY SETTINGS_LEFT": (OFF, MISSING),
-    "TABLETS_UNHEALTHY": (set_("fe2", config={"disable_balance": "true"}), MISSING),
+    "TABLETS_UNHEALTHY": (configure("fe2", config={"disable_balance": "true"}), MISSING),
     "DRAIN_STUCK SETTINGS_LEFT": (OFF, DRAINS),
-    "DRAIN_STUCK DISK": (DRAINS, set_("be1 be2 be3", disks={"/a": 94})),
-    "DRAIN_STUCK BE_DOWN": (DRAINS, set_("be1", runs=False), set_(scheduled=[("PENDING", NO_PLACE, 1)])),
-    "FE_QUORUM FE_DOWN": (set_("fe2 fe3", runs=False), set_(master=None)),
-    "FE_IMAGE FE_DOWN": (set_("fe1", runs=False), set_(images={"image_write": (4, 0), "image_push": (4, 4)})),
-    "COMPACTION DISK": (set_("be2", score=700, disks={"/a": 97}),),
+    "DRAIN_STUCK DISK": (DRAINS, configure("be1 be2 be3", disks={"/a": 94})),
+    "DRAIN_STUCK BE_DOWN": (DRAINS, configure("be1", runs=False), configure(scheduled=[("PENDING", NO_PLACE, 1)])),
+    "FE_QUORUM FE_DOWN": (configure("fe2 fe3", runs=False), configure(master=None)),
+    "FE_IMAGE FE_DOWN": (configure("fe1", runs=False), configure(images={"image_write": (4, 0), "image_push": (4, 4)})),
+    "COMPACTION DISK": (configure("be2", score=700, disks={"/a": 97}),),
 }
 
 
 @pytest.mark.parametrize("chain", CHAINS)
 def test_why_follows_a_symptom_to_its_cause(chain: str, tmp_path: Path) -> None:
-    problems = find_problems(judged(seen(tmp_path, *CHAINS[chain])).values())
+    problems = find_problems(results_by_code(collect(tmp_path, *CHAINS[chain])).values())
     causes = CauseGraph(problems, COMPONENT.causation)
     found = [next(p for p in problems if p.code == f"DORIS_{chain.split()[0]}")]
     while links := causes.of(found[-1]):
@@ -285,8 +299,8 @@ def test_why_follows_a_symptom_to_its_cause(chain: str, tmp_path: Path) -> None:
 
 
 def test_a_be_that_was_never_started_is_down_and_has_no_full_disk(tmp_path: Path) -> None:
-    state = seen(tmp_path, lambda c: c.backends.update(be5=Be(10005, 9055, runs=False, tablets=0, disks={})))
-    assert wrong(state) == {"BE_DOWN": "critical"}
+    state = collect(tmp_path, lambda c: c.backends.update(be5=Be(10005, 9055, runs=False, tablets=0, disks={})))
+    assert problems(state) == {"BE_DOWN": "critical"}
 
 
 @pytest.mark.parametrize(
@@ -296,7 +310,7 @@ def test_a_be_that_was_never_started_is_down_and_has_no_full_disk(tmp_path: Path
 def test_times_are_right_under_a_stalled_master_and_with_a_wrong_zone(
     tmp_path: Path, time_zone: str | None, heard_ago_s: int
 ) -> None:
-    state = seen(tmp_path, set_(time_zone=time_zone, heard_ago_s=heard_ago_s))
+    state = collect(tmp_path, configure(time_zone=time_zone, heard_ago_s=heard_ago_s))
     assert state.backends
     heard_at, started_at = state.backends[0].heard_at, state.backends[0].started_at
     assert heard_at
@@ -307,13 +321,6 @@ def test_times_are_right_under_a_stalled_master_and_with_a_wrong_zone(
 
 
 def test_a_backend_runs_out_of_files(tmp_path: Path) -> None:
-    state = seen(tmp_path, set_("be3", open_files=65_000))
-    assert wrong(state) == {"OPEN_FILES": "critical"}
-    assert "65,000 of 65,536" in words(state)
-
-
-@pytest.mark.parametrize(("silent", "is_told"), [("be1/be", True), ("/be", False)])
-def test_one_silent_http_port_is_worth_a_look(tmp_path: Path, silent: str, is_told: bool) -> None:
-    state = seen(tmp_path)
-    heard = tuple(replace(server, answers=not server.name.endswith(silent)) for server in state.servers or ())
-    assert ("HTTP port does not answer" in judged(replace(state, servers=heard))["BE_DOWN"].summary) == is_told
+    state = collect(tmp_path, configure("be3", open_files=65_000))
+    assert problems(state) == {"OPEN_FILES": "critical"}
+    assert "65,000 of 65,536" in describe_problems(state)

@@ -56,7 +56,7 @@ def test_tablets_with_one_replica_are_counted(replicas: int, least: list[int], t
 
 
 @pytest.mark.parametrize(
-    ("replica", "status", "said"),
+    ("replica", "status", "text"),
     [
         ("OK", "ok", "0 unrecoverable"),
         ("DEAD", "warning", "replica: shop.orders"),
