@@ -1,0 +1,15 @@
+description: 'be1/be: a tablet has a compaction score of 600.'
+state: healthy
+changes:
+  figures:
+  - name: prod/doris/fe2/fe
+    is_master: true
+    compaction: {prod/doris/be1/be: 600}
+  loads:
+  - {database: shop, done: 2000}
+  jobs: []
+checks:
+  DORIS_COMPACTION:
+    severity: critical
+    objects: [be1/be]
+    causes: [doris.compaction.many_loads]

@@ -1,0 +1,40 @@
+description: 'be3/be:/data/1: 96 % full, 120.0 GiB free.'
+source: https://github.com/apache/doris/issues/55754
+state: healthy
+changes:
+  servers:
+    0:
+      settings: {disable_balance: 'false', qe_max_connection: '1024'}
+    1:
+      settings: {disable_balance: 'true', qe_max_connection: '1024'}
+    2:
+      settings: {disable_balance: 'false', qe_max_connection: '1024'}
+    3: {settings: $remove}
+    4: {settings: $remove}
+    5: {settings: $remove, answers: false, error: 'connection refused: nothing listens there (http://127.0.0.1:37401)'}
+    6: {settings: $remove}
+  backends:
+    0: {address: '127.0.0.1:9051', fullest_percent: 41.5}
+    1: {address: '127.0.0.1:9052', fullest_percent: 41.5}
+    2: {address: '127.0.0.1:9053', fullest_percent: 96.0}
+    3: {address: '127.0.0.1:9054', draining: true, fullest_percent: 41.5}
+  disks:
+    0: {used_percent: 41.5}
+    1: {used_percent: 38.0}
+    2: {used_percent: 41.5}
+    3: {used_percent: 38.0}
+    4: {used_percent: 96.0}
+    5: {used_percent: 41.5}
+    6: {used_percent: 38.0}
+  databases:
+    0:
+      id: 11
+      counts: {Unrecoverable: 2}
+  repairs:
+  - {tablet: 500, state: PENDING, error: unable to find dest path for new replica}
+  jobs: []
+checks:
+  DORIS_DISK:
+    severity: critical
+    objects: ['be3/be:/data/1']
+    causes: [doris.balance.disabled, doris.disk.full]
