@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.sax.saxutils import escape
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.lab.recipe import ProgressCallback
+from bdops.lab.model import ProgressCallback
 from bdops.storage.directories import private_folder
 
 COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.lab.recipe import Program
+from bdops.lab.model import Program
 from bdops.lab.security import OPERATOR
 from bdops.storage.directories import private_folder
 

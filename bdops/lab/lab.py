@@ -17,8 +17,8 @@ from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
 from bdops.lab import class_data, jars, java, kdc, processes, recipes, store, volumes
 from bdops.lab.hosts import LabHost
+from bdops.lab.model import Program, ProgressCallback, Release
 from bdops.lab.network import address
-from bdops.lab.recipe import Program, ProgressCallback, Release
 from bdops.lab.store import RunningLab, running_labs
 from bdops.storage import directories
 

@@ -19,8 +19,9 @@ from bdops.lab import class_data, kdc, preflight, processes, recipes, security, 
 from bdops.lab.hosts import LabHost, prepare_hosts
 from bdops.lab.inventory import write_inventory
 from bdops.lab.lab import Lab
+from bdops.lab.model import Program, ProgressCallback, Release
 from bdops.lab.network import choose_network
-from bdops.lab.recipe import Program, ProgressCallback, Recipe, Release
+from bdops.lab.recipe import Recipe
 from bdops.storage import directories
 
 SUPERVISORD_STOP_S = 15.0

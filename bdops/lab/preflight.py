@@ -15,8 +15,9 @@ from bdops.errors import ConfigError, ConfigErrors
 from bdops.lab import jars, java, processes
 from bdops.lab.hosts import find_sshd
 from bdops.lab.lab import Lab
+from bdops.lab.model import Release
 from bdops.lab.network import SSH_PORT, busy_ports
-from bdops.lab.recipe import Recipe, Release
+from bdops.lab.recipe import Recipe
 from bdops.lab.recipes import recipe
 
 MINIMUM_OPEN_FILES = 4096

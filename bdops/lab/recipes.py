@@ -8,7 +8,8 @@ from importlib.util import find_spec
 from typing import cast
 
 from bdops.errors import UsageError
-from bdops.lab.recipe import Recipe, Release
+from bdops.lab.model import Release
+from bdops.lab.recipe import Recipe
 from bdops.registry import COMPONENTS
 
 

@@ -17,8 +17,8 @@ from typing import Any
 
 from bdops.errors import OperationFailed, Unreachable
 from bdops.lab.hosts import LabHost, find_sshd
+from bdops.lab.model import Program
 from bdops.lab.processes import MARKER, Process, from_pid_file
-from bdops.lab.recipe import Program
 
 CALL_TIMEOUT_S = 20.0
 # Fault codes of supervisor.xmlrpc.Faults

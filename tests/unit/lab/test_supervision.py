@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bdops.lab.hosts import LabHost
-from bdops.lab.recipe import Program
+from bdops.lab.model import Program
 from bdops.lab.supervision import program_config, supervisor_config
 from bdops.lab.supervisord import Poller
 

@@ -15,7 +15,7 @@ from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import ProgressCallback
+    from bdops.lab.model import ProgressCallback
 
 REPOSITORY = "lab-backups"
 INDICES = {"logs-2026.10": 3, "logs-2026.11": 3, "orders": 2, "customers": 1}

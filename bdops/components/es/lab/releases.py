@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, cast
 
-from bdops.lab.recipe import Release
+from bdops.lab.model import Release
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

@@ -23,7 +23,7 @@ from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.releases import release_of
 from bdops.lab import java
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 
 HOSTS = ("node1", "node2", "node3")
 PROGRAM = "elasticsearch"

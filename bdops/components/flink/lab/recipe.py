@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from bdops.components.flink.lab.faults import FAULTS
 from bdops.components.flink.lab.servers import HOSTS, PORTS, healthy, inventory, prepare, programs, start
-from bdops.lab.recipe import Recipe, Release
+from bdops.lab.model import Release
+from bdops.lab.recipe import Recipe
 
 
 def _release(version: str) -> Release:

@@ -14,7 +14,7 @@ from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
 from bdops.errors import BdopsError
 from bdops.lab import class_data, java
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 
 HOSTS = {JOBMANAGER: ("node1", "node2"), TASKMANAGER: ("node2", "node3", "node4")}
 PORTS = {JOBMANAGER: (8081, 6123, 6124), TASKMANAGER: (6121, 6122)}

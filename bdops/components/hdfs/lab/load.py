@@ -13,7 +13,7 @@ from bdops.core.units import format_size, plural
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import ProgressCallback
+    from bdops.lab.model import ProgressCallback
 
 EC_POLICY = "XOR-2-1-1024k"
 """This is the only built-in policy for which four DataNodes on two racks are enough."""

@@ -19,7 +19,7 @@ from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab.releases import release_of
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.lab import kdc, security
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
 from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.rpc import Connection

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import TYPE_CHECKING, cast
 
-from bdops.lab.recipe import Release
+from bdops.lab.model import Release
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

@@ -30,7 +30,7 @@ from bdops.lab import security
 from bdops.lab.hosts import user
 from bdops.lab.java import LEGACY, require
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 
 HOSTS = {METASTORE: ("node1", "node2"), SERVER: ("node3", "node4")}
 POSTGRES, POSTGRES_HOST = "postgres", "node1"

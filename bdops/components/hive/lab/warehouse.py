@@ -15,7 +15,7 @@ from bdops.components.hive.lab import servers
 from bdops.components.hive.lab.releases import release_of
 from bdops.components.hive.settings import SERVER
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import ProgressCallback
+from bdops.lab.model import ProgressCallback
 
 DATABASE, CROWD = "shop", "crowd"
 ROWS, DAYS, USERS = 300_000, 30, 100_000

@@ -12,7 +12,7 @@ from bdops.components.kafka.lab import client
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import ProgressCallback
+    from bdops.lab.model import ProgressCallback
 
 BROKERS = 4
 

@@ -22,7 +22,7 @@ from bdops.components.kafka.lab.releases import Quorum, release_of
 from bdops.core.units import format_list
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 
 CONTROLLERS = ("node1", "node2", "node3")
 HOSTS = (*CONTROLLERS, "node4")

@@ -18,7 +18,7 @@ from bdops.components.trino.collect.collector import read_state
 from bdops.components.trino.facts.servers import Standing, members
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback, Release
+from bdops.lab.model import Program, ProgressCallback, Release
 from bdops.lab.security import OPERATOR, READER
 
 VERSION, JAVA = "476", 25

@@ -10,7 +10,7 @@ from bdops.components.yarn.client import CLUSTER
 from bdops.components.yarn.lab.servers import HOSTS, START_S, active, argv, managers_of, request
 from bdops.core.model import Instance
 from bdops.lab import java
-from bdops.lab.recipe import ProgressCallback
+from bdops.lab.model import ProgressCallback
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

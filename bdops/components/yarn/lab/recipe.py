@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from bdops.components.yarn.lab import applications, faults, servers
-from bdops.lab.recipe import Recipe, Release
+from bdops.lab.model import Release
+from bdops.lab.recipe import Recipe
 
 _PARTS = (
     "common",

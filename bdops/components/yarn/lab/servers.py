@@ -13,7 +13,7 @@ from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, StateUnknown
 from bdops.lab import kdc
-from bdops.lab.recipe import Program, ProgressCallback
+from bdops.lab.model import Program, ProgressCallback
 from bdops.transport.hadoop import connections
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING, cast
 
-from bdops.lab.recipe import Release
+from bdops.lab.model import Release
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

@@ -18,8 +18,8 @@ from bdops.components.zk.settings import Tls
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
+from bdops.lab.model import Program, ProgressCallback
 from bdops.lab.network import address
-from bdops.lab.recipe import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
 
 HOSTS = ("node1", "node2", "node3")

@@ -10,7 +10,8 @@ from typing import Any
 
 from bdops.components.beacon.collect import read_state
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, ProgressCallback, Recipe
+from bdops.lab.model import Program, ProgressCallback
+from bdops.lab.recipe import Recipe
 
 HOSTS, PORT = ("node1", "node2", "node3"), 7070
 
