@@ -1,1 +1,1 @@
-"""Real clusters of real servers on this machine, for demos, drills and tests."""
+"""Real clusters on this machine, for demos and tests."""

@@ -1,7 +1,7 @@
-"""Class data archives (JEP 350): a server starts with the classes as an earlier one has loaded them.
+"""Class data archives (JEP 350), with which a server starts from the classes that an earlier run loaded.
 
-That is a third of the CPU that a start costs, and more of its time. An archive is made once on a machine, of the first
-server that runs, and is kept with the jars. Java leaves out one that does not fit.
+This saves a third of the CPU time of a start. The archive is made once per machine, and cached with the jars. Java
+ignores an archive that does not fit.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ from bdops.storage.atomic import atomic_replace
 from bdops.storage.directories import private_folder
 
 RECORD = "-XX:+RecordDynamicDumpInfo\n"
-"""What a server is started with whose classes may be archived."""
+"""The option that allows a running server's classes to be archived."""
 DUMP_TIMEOUT_S = 60
 
 
 def options(cache: Path, class_path: str, main: str) -> str:
-    """The argument of `java` that names a file of options: those that make an archive, then those that use it."""
+    """Return the `@file` argument whose options first record an archive, and later use it."""
     home = Path(java.require()).resolve().parents[1]
     release = home / "release"
     build = release.read_bytes() if release.exists() else str(home).encode()
@@ -34,29 +34,29 @@ def options(cache: Path, class_path: str, main: str) -> str:
 
 
 def archive(argv: Iterable[str], pid: int) -> None:
-    """Archive the classes of a server that serves, unless that is done. What fails is left: it is no need."""
-    named = next((Path(word[1:]) for word in argv if word.startswith("@")), None)
+    """Archive the classes of a running server, unless that is done. Failures are ignored, because it is optional."""
+    options_file = next((Path(word[1:]) for word in argv if word.startswith("@")), None)
     jcmd = java.find("jcmd")
-    if named is None or jcmd is None:
+    if options_file is None or jcmd is None:
         return
-    made = named.with_name(f"{named.name}.jsa")
-    part = made.with_name(f".{made.name}.{os.getpid()}")
+    target = options_file.with_name(f"{options_file.name}.jsa")
+    part = target.with_name(f".{target.name}.{os.getpid()}")
     try:
-        if named.read_text() != RECORD:
+        if options_file.read_text() != RECORD:
             return
-        for left in made.parent.glob(f".{made.name}.*"):
-            if not Path("/proc", left.suffix[1:]).exists():  # whoever made it was killed
-                left.unlink(missing_ok=True)
+        for stale in target.parent.glob(f".{target.name}.*"):
+            if not Path("/proc", stale.suffix[1:]).exists():  # Its writer was killed.
+                stale.unlink(missing_ok=True)
         argv = [jcmd, str(pid), "VM.cds", "dynamic_dump", str(part)]
         subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, timeout=DUMP_TIMEOUT_S)
         if part.exists():
-            part.replace(made)
-            _write(named, f'"-XX:SharedArchiveFile={made}"\n')
+            part.replace(target)
+            _write(options_file, f'"-XX:SharedArchiveFile={target}"\n')
     except (OSError, subprocess.TimeoutExpired):
         pass
     finally:
         part.unlink(missing_ok=True)
-        # What jcmd has made the server listen on stays where a server is killed.
+        # The attach socket that jcmd caused would remain after the server is killed.
         Path(f"/tmp/.java_pid{pid}").unlink(missing_ok=True)
 
 

@@ -1,4 +1,4 @@
-"""Faults on demand: found by name among the recipes of a lab, remembered while they are in."""
+"""Inject and heal faults by name. lab.json records the active ones."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ class KnownFault:
 
 
 def known(components: tuple[str, ...] | None = None) -> list[KnownFault]:
-    """The faults of these components; None: of all."""
+    """Return the faults of these components, or of all."""
     names = recipes.available() if components is None else components
     return [KnownFault(c, fault) for c in names for fault in recipes.recipe(c).faults]
 
 
 def find(lab: Lab, name: str) -> Fault:
-    """One fault of a lab's components by its name. Raises UsageError when there is none."""
+    """Return a fault of the lab's components. Raises UsageError for an unknown name."""
     faults = {k.fault.name: k.fault for k in known(lab.components)}
     if name not in faults:
         import difflib
@@ -35,41 +35,41 @@ def find(lab: Lab, name: str) -> Fault:
 
 
 def inject(lab: Lab, name: str, target: str | None) -> Fault:
-    """Put a fault in; returns when the server shows it. It is remembered before it begins."""
+    """Record a fault as active, and inject it. Returns when the server shows it."""
     fault = find(lab, name)
     entry = f"{name} {target}" if target else name
     with store.locked(lab.name):
         record = store.read(lab.name)
         if record and entry not in record.faults:
             store.change(lab.name, faults=(*record.faults, entry))
-    lab.say(f"breaking: {fault.help}")
+    lab.say(f"injecting: {fault.help}")
     fault.inject(lab, target)
     return fault
 
 
 def heal(lab: Lab, name: str | None, target: str | None) -> list[str]:
-    """Heal one fault, or all that are in where no name is given; their names."""
+    """Heal one fault, or all active ones without a name. Returns their entries."""
     record = store.read(lab.name)
     entries = record.faults if record else ()
     if name:
         find(lab, name)
-        mine = [e for e in entries if e.split()[0] == name and (target is None or e == f"{name} {target}")]
-        # One that is not remembered (another version's, say) is healed all the same.
-        mine = mine or [f"{name} {target}" if target else name]
+        selected = [e for e in entries if e.split()[0] == name and (target is None or e == f"{name} {target}")]
+        # A fault that is not recorded is healed all the same.
+        selected = selected or [f"{name} {target}" if target else name]
     else:
-        mine = list(entries)
-    for entry in mine:
-        fault_name, _, at = entry.partition(" ")
+        selected = list(entries)
+    for entry in selected:
+        fault_name, _, fault_target = entry.partition(" ")
         lab.say(f"healing {entry}")
-        find(lab, fault_name).heal(lab, at or None)
+        find(lab, fault_name).heal(lab, fault_target or None)
         with store.locked(lab.name):
-            now = store.read(lab.name)
-            if now:
-                store.change(lab.name, faults=tuple(f for f in now.faults if f != entry))
-    return mine
+            current = store.read(lab.name)
+            if current:
+                store.change(lab.name, faults=tuple(f for f in current.faults if f != entry))
+    return selected
 
 
 def active(name: str) -> tuple[str, ...]:
-    """The faults that are in a lab now; none where there is no such lab."""
+    """Return a lab's active faults, or nothing if the lab does not exist."""
     record = store.read(name)
     return record.faults if record else ()

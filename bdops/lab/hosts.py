@@ -18,7 +18,7 @@ from bdops.storage.directories import private_folder
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabHost:
-    """One host. `runtime` is the short folder of the sockets and pid files of the lab's hosts."""
+    """One host. `runtime` is a short path for the sockets and pid files of all hosts."""
 
     name: str
     address: str
@@ -57,7 +57,7 @@ class LabHost:
 
 
 def find_sshd() -> str | None:
-    """The path of sshd, which is often not on the PATH of ordinary users."""
+    """Return the path of sshd, which is often not on an ordinary user's PATH."""
     path = os.pathsep.join([os.environ.get("PATH", ""), "/usr/sbin", "/usr/local/sbin", "/sbin"])
     return shutil.which("sshd", path=path)
 
@@ -71,7 +71,7 @@ def known_hosts(lab_folder: Path) -> Path:
 
 
 def user() -> str:
-    """The user whose processes the lab's are. Not by USER or LOGNAME, which sudo and containers leave as they were."""
+    """Return the owner of the lab's processes. USER and LOGNAME can be stale under sudo and in containers."""
     return pwd.getpwuid(os.getuid()).pw_name
 
 
@@ -90,7 +90,7 @@ def prepare_hosts(lab_folder: Path, hosts: Sequence[LabHost]) -> None:
         lines.append(f"[{host.address}]:{SSH_PORT} {' '.join(key.with_suffix('.pub').read_text().split()[:2])}")
     known_hosts(lab_folder).write_text("\n".join(lines) + "\n")
     if os.getuid() == 0:
-        # sshd as root wants its empty folder, which the distribution's service would make at boot.
+        # As root, sshd needs its privilege separation directory, which the system's service creates at boot.
         Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)
 
 
@@ -107,12 +107,12 @@ def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
             "KbdInteractiveAuthentication no",
             f"UsePAM {'yes' if _root_is_locked() else 'no'}",
             "UseDNS no",
-            # The folders above the lab may be of any mode; those of the lab are 0700.
+            # The directories above the lab may have any mode. The lab's own are 0700.
             "StrictModes no",
             "MaxStartups 200",
             "MaxSessions 200",
             "PrintMotd no",
-            # At the first level (SHLVL) under sshd bash reads the person's ~/.bashrc, for every command.
+            # At SHLVL 0 under sshd, bash would read the user's ~/.bashrc for every command.
             f"SetEnv {MARKER}={lab_folder} SHLVL=1",
             "Subsystem sftp internal-sftp",
             "",
@@ -121,7 +121,7 @@ def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
 
 
 def _root_is_locked() -> bool:
-    """Whether this is a root account locked by `!`, which sshd lets in with a key only through PAM."""
+    """Whether this is a root account locked with `!`, which sshd accepts only through PAM."""
     if os.getuid() != 0:
         return False
     try:

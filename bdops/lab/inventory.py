@@ -16,11 +16,10 @@ HEADER = "# Written by `bdops lab up`; every `up` writes it again.\n"
 
 
 def inventory(lab: Lab) -> dict[str, Any]:
-    """The inventory as plain data.
+    """Return the inventory as plain data.
 
-    The cluster's `service` holds for every instance whose supervisord program has the name of its process
-    (`namenode`), or of its component where that has one process on a host (`kafka`); {host} and {process}
-    are filled in by the inventory.
+    The cluster's `service` applies to every instance whose supervisord program is named after its process (`namenode`)
+    or its component (`kafka`). The inventory loader fills in {host} and {process}.
     """
     return {
         "version": 1,
@@ -40,7 +39,7 @@ def inventory(lab: Lab) -> dict[str, Any]:
                     "supervisorctl": str(Path(sys.executable).parent / "supervisorctl"),
                     "unit": "{process}",
                 },
-                # How full this machine is says nothing of the lab; a volume that a fault fills is over these limits.
+                # This machine's disk usage is irrelevant to the lab. A volume that a fault fills exceeds these limits.
                 # All hosts of a lab are one machine, and tests keep it busy.
                 "checks": {
                     "HOST_DISK_USE": {"warning": "97%", "critical": "99%"},
@@ -54,7 +53,7 @@ def inventory(lab: Lab) -> dict[str, Any]:
 
 
 def write_inventory(lab: Lab) -> None:
-    """Replace the lab's inventory in one step."""
+    """Replace the lab's inventory atomically."""
     import yaml
 
     temporary = lab.folder / f".inventory.yaml.{os.getpid()}"

@@ -22,9 +22,9 @@ RESOLVE_TIMEOUT_S = 1800
 
 @dataclass(frozen=True, slots=True)
 class Coordinate:
-    """`group:artifact:version[:type[:classifier]]`; the type is `jar` where none is given.
+    """A Maven coordinate, `group:artifact:version[:type[:classifier]]`. The default type is `jar`.
 
-    Each ` -GROUP` behind it leaves out its dependencies of that group.
+    Each trailing ` -GROUP` excludes the dependencies in that group.
     """
 
     group: str
@@ -49,7 +49,7 @@ class Coordinate:
 
 
 def cache_directory(name: str, artifacts: Sequence[str], cache: Path) -> Path:
-    """The cache folder of these artifacts, whether it is there or not; another version is another folder."""
+    """Return the cache directory of these artifacts, which may not exist yet. Each version has its own."""
     key = hashlib.sha256("\n".join([COPY, *sorted(artifacts)]).encode()).hexdigest()[:12]
     return cache / "jars" / f"{name}-{key}"
 
@@ -59,18 +59,19 @@ def is_resolved(name: str, artifacts: Sequence[str], cache: Path) -> bool:
 
 
 def pom(name: str, artifacts: Sequence[str]) -> str:
-    """A project that depends on these artifacts and nothing else. What is no jar comes without dependencies."""
+    """Return a project that depends on exactly these artifacts. Artifacts other than jars come without dependencies."""
     dependencies = []
-    for one in map(Coordinate.parse, artifacts):
-        left_out = "".join(
+    for coordinate in map(Coordinate.parse, artifacts):
+        exclusions = "".join(
             f"<exclusion><groupId>{escape(group)}</groupId><artifactId>*</artifactId></exclusion>"
-            for group in (one.without if one.type == "jar" else ("*",))
+            for group in (coordinate.without if coordinate.type == "jar" else ("*",))
         )
-        alone = f"<exclusions>{left_out}</exclusions>" if left_out else ""
-        alone += f"<classifier>{escape(one.classifier)}</classifier>" if one.classifier else ""
+        extra = f"<exclusions>{exclusions}</exclusions>" if exclusions else ""
+        extra += f"<classifier>{escape(coordinate.classifier)}</classifier>" if coordinate.classifier else ""
         dependencies.append(
-            f"    <dependency><groupId>{escape(one.group)}</groupId><artifactId>{escape(one.artifact)}</artifactId>"
-            f"<version>{escape(one.version)}</version><type>{escape(one.type)}</type>{alone}</dependency>"
+            f"    "
+            f"<dependency><groupId>{escape(coordinate.group)}</groupId><artifactId>{escape(coordinate.artifact)}</artifactId>"
+            f"<version>{escape(coordinate.version)}</version><type>{escape(coordinate.type)}</type>{extra}</dependency>"
         )
     return "\n".join(
         [
@@ -88,10 +89,10 @@ def pom(name: str, artifacts: Sequence[str]) -> str:
 
 
 def resolve(name: str, artifacts: Sequence[str], *, cache: Path, say: ProgressCallback) -> Path:
-    """The folder with these artifacts and their runtime dependencies; fetched when it is not there yet.
+    """Return the directory with these artifacts and their runtime dependencies. Fetch them if necessary.
 
-    Safe to call from several processes at once; a killed call leaves nothing that looks finished.
-    Raises ConfigError when mvn is needed and missing, OperationFailed with mvn's last lines when it fails.
+    Several processes may call this at once, and a killed call leaves nothing that looks finished. Raises ConfigError if
+    mvn is missing, and OperationFailed with mvn's last lines if it fails.
     """
     from filelock import FileLock
 
@@ -99,7 +100,7 @@ def resolve(name: str, artifacts: Sequence[str], *, cache: Path, say: ProgressCa
     if folder.is_dir():
         return folder
     jars = private_folder(folder.parent)
-    # One lock for all: maven's own repository does not like two downloads of one file either.
+    # One lock covers all artifacts, because Maven's local repository is not safe for concurrent downloads.
     with FileLock(jars / ".lock"):
         if folder.is_dir():
             return folder
@@ -135,17 +136,18 @@ def _run_mvn(mvn: str, name: str, work: Path) -> None:
         )
     except subprocess.TimeoutExpired as e:
         raise OperationFailed(
-            f"mvn did not fetch the jars of {name} within {RESOLVE_TIMEOUT_S} s", hint="is Maven Central reachable?"
+            f"mvn did not fetch the jars of {name} within {RESOLVE_TIMEOUT_S} s",
+            hint="Check that Maven Central is reachable.",
         ) from e
     if done.returncode != 0 or not (work / "jars").is_dir():
         lines = [line for line in done.stdout.splitlines() if line.strip()]
         raise OperationFailed(
             f"mvn could not fetch the jars of {name}:\n  " + "\n  ".join(lines[-15:]),
-            hint="is Maven Central, or the mirror of ~/.m2/settings.xml, reachable?",
+            hint="Check that Maven Central, or the mirror in ~/.m2/settings.xml, is reachable.",
             code="LAB_JARS",
         )
 
 
 def class_path(folder: Path) -> str:
-    """All jars of a folder, in a stable order, as a Java class path."""
+    """Return all jars of a directory, in a stable order, as a Java class path."""
     return ":".join(str(jar) for jar in sorted(folder.glob("*.jar")))

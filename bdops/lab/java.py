@@ -15,11 +15,11 @@ from bdops.storage.directories import cache_dir
 
 MINIMUM = 17
 LEGACY = 8
-"""A server that asks for this Java runs on no later one."""
+"""A server that needs this Java version runs on no later one."""
 JVMS = Path("/usr/lib/jvm")
 INSTALL = "apt-get install openjdk-17-jdk-headless (Fedora: dnf install java-17-openjdk-devel), or set JAVA_HOME"
 
-# One thread collects, the quick compiler compiles: half the memory and half the start-up time of the defaults.
+# The serial collector and the C1 compiler halve the memory and the startup time.
 SMALL = (
     "-XX:+UseSerialGC",
     "-XX:TieredStopAtLevel=1",
@@ -33,7 +33,7 @@ SMALL = (
 
 
 def find(program: str = "java") -> str | None:
-    """`java` or `javac` of JAVA_HOME, else of the PATH."""
+    """Return `java` or `javac` from JAVA_HOME, or else from the PATH."""
     home = os.environ.get("JAVA_HOME")
     if home:
         candidate = Path(home) / "bin" / program
@@ -42,9 +42,9 @@ def find(program: str = "java") -> str | None:
 
 
 def newer(than: int) -> str | None:
-    """A `java` of at least this version among those that Linux distributions install, or in the lab's cache.
+    """Return a `java` of at least this version from /usr/lib/jvm or the lab's cache.
 
-    In the cache's folder `java`, each folder is the home of a JDK, or a conda environment that has one.
+    Each directory under `java` in the cache is a JDK home, or a conda environment with one.
     """
     own = cache_dir() / "java"
     for home in (*sorted(JVMS.glob("*/release")), *sorted([*own.glob("*/release"), *own.glob("*/lib/jvm/release")])):
@@ -56,9 +56,9 @@ def newer(than: int) -> str | None:
 
 
 def require_legacy() -> str:
-    """A `java` of version 8, from the places of `newer`. Not every build of it has a file `release`.
+    """Return a Java 8 from the same places as `newer`. Raises ConfigError if there is none.
 
-    Raises ConfigError when there is none.
+    Not every build has a `release` file, so each candidate is run.
     """
     own = cache_dir() / "java"
     for java in (*sorted(JVMS.glob("*/jre/bin/java")), *sorted(own.glob("*/jre/bin/java"))):
@@ -72,25 +72,22 @@ def require_legacy() -> str:
 
 
 def require(program: str = "java") -> str:
-    """The path of `java` or `javac`. Raises ConfigError when it is missing."""
-    found = find(program)
-    if found is None:
+    """Return the path of `java` or `javac`. Raises ConfigError if it is missing."""
+    path = find(program)
+    if path is None:
         where = f"JAVA_HOME ({os.environ['JAVA_HOME']})" if os.environ.get("JAVA_HOME") else "the PATH"
         raise ConfigError(f"no {program} in {where}", hint=INSTALL, code="LAB_NO_JAVA")
-    return found
+    return path
 
 
 def parse_version(text: str) -> int | None:
-    """17 of `openjdk version "17.0.15" 2025-04-15`, 8 of `java version "1.8.0_402"`."""
+    """Return 17 for `openjdk version "17.0.15" 2025-04-15`, and 8 for `java version "1.8.0_402"`."""
     match = re.search(r'version "(?:1\.)?(\d+)', text)
     return int(match[1]) if match else None
 
 
 def require_version(minimum: int = MINIMUM) -> str:
-    """A `java` that runs and is at least of this version: the usual one, else a newer one beside it. See LEGACY.
-
-    Raises ConfigError when there is none.
-    """
+    """Return the default `java` if it is new enough, or else another one. Raises ConfigError if there is none."""
     if minimum == LEGACY:
         return require_legacy()
     java = require()
@@ -110,7 +107,7 @@ def require_version(minimum: int = MINIMUM) -> str:
 
 @cache
 def version_of(java: str) -> int | None:
-    """Which version a `java` says that it is. Raises ConfigError when it does not run."""
+    """Return the version that a `java` reports. Raises ConfigError if it does not run."""
     try:
         done = subprocess.run(
             [java, "-version"], stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace", timeout=30
@@ -123,7 +120,7 @@ def version_of(java: str) -> int | None:
 def command(
     *, heap_mb: int, class_path: str, main: str, args: Sequence[str], options: Sequence[str], version: int | None = None
 ) -> list[str]:
-    """The argv of a small Java server or tool. `version`: the oldest Java that runs it, where the usual may not."""
+    """Return the argv of a small Java server or tool. `version` is the minimum, if the default Java may be too old."""
     start_mb = min(heap_mb, 32)
     return [
         require_version(version) if version else require(),

@@ -1,4 +1,4 @@
-"""A lab as its recipes, faults and commands see it: hosts, folders, jars, programs and their processes."""
+"""The lab as recipes, faults and commands use it: jars, programs and their processes."""
 
 from __future__ import annotations
 
@@ -15,18 +15,16 @@ from typing import TYPE_CHECKING
 
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
-from bdops.lab import class_data, jars, java, kdc, processes, recipes, store, volumes
-from bdops.lab.hosts import LabHost
+from bdops.lab import class_data, jars, java, kdc, processes, store, volumes
+from bdops.lab.layout import LabLayout
 from bdops.lab.model import Program, ProgressCallback, Release
-from bdops.lab.network import address
-from bdops.lab.store import RunningLab, running_labs
+from bdops.lab.releases import load_recipe, select_release
 from bdops.storage import directories
 
 if TYPE_CHECKING:
     from bdops.core.model import Deployment
     from bdops.lab.supervision import ProgramState, Supervisor
 
-__all__ = ["Lab", "LabHost", "RunningLab", "running_labs"]
 
 POLL_S = 0.2
 PROGRESS_S = 10.0
@@ -34,36 +32,22 @@ QUIET_S = 60.0
 LINE_LENGTH = 240
 
 
-class Lab:
-    """One lab, running or not. `say` is told what goes on; calls are safe from several threads."""
+class Lab(LabLayout):
+    """One lab, running or not. `say` receives progress lines. Methods are thread-safe."""
 
     def __init__(self, record: store.LabRecord, say: ProgressCallback | None = None) -> None:
-        self.name = record.name
-        self.network = record.network
+        super().__init__(record)
         self.components = record.components
         self.secure = record.secure
         self.kerberos = record.kerberos
         self._releases = record.releases
-        self.folder = store.lab_folder(record.name)
-        self.runtime = directories.runtime_dir(self.folder)
-        self.cache = directories.cache_dir()
         self.say: ProgressCallback = say or (lambda line: None)
-        self.hosts = tuple(
-            LabHost(
-                name=name,
-                address=address(record.network, number),
-                rack=rack,
-                folder=self.folder / name,
-                runtime=self.runtime,
-            )
-            for number, (name, rack) in enumerate(store.HOST_RACKS.items(), start=1)
-        )
         self._record_lock = threading.Lock()
         self._abandoned = threading.Event()
 
     @classmethod
     def open(cls, name: str = "lab", say: ProgressCallback | None = None) -> Lab:
-        """The lab of this name. Raises ConfigError when there is none."""
+        """Return the lab of this name. Raises ConfigError if there is none."""
         record = store.read(name)
         if record is None:
             others = ", ".join(store.names())
@@ -74,34 +58,24 @@ class Lab:
             )
         return cls(record, say)
 
-    # Folders, jars and Java
-
-    def host(self, name: str) -> LabHost:
-        for host in self.hosts:
-            if host.name == name:
-                return host
-        raise UsageError(f"the lab has no host {name!r}", hint=f"choose from {', '.join(h.name for h in self.hosts)}")
-
-    def folder_of(self, component: str, host: str) -> Path:
-        """Where a component keeps its data, configuration and logs on a host."""
-        return directories.private_folder(self.host(host).folder / component)
+    # Jars and Java
 
     def release(self, component: str) -> Release:
-        """Which version of a component this lab runs."""
-        return recipes.release(component, self._releases.get(component))
+        """Return the version of a component that this lab runs."""
+        return select_release(component, load_recipe(component).releases, self._releases.get(component))
 
     def jar_directory(self, component: str) -> Path:
-        """The cache folder with the component's artifacts and their dependencies; fetched when it is not there."""
+        """Return the cache directory with the component's artifacts and their dependencies. Fetch them if necessary."""
         return jars.resolve(component, self.release(component).artifacts, cache=self.cache, say=self.say)
 
     def class_path(self, component: str) -> str:
         return jars.class_path(self.jar_directory(component))
 
     def artifact(self, component: str, artifact: str) -> Path:
-        """The file of one of the release's artifacts, by its artifact id."""
-        for one in map(jars.Coordinate.parse, self.release(component).artifacts):
-            if one.artifact == artifact:
-                return self.jar_directory(component) / one.file_name
+        """Return the file of one of the release's artifacts, by artifact ID."""
+        for coordinate in map(jars.Coordinate.parse, self.release(component).artifacts):
+            if coordinate.artifact == artifact:
+                return self.jar_directory(component) / coordinate.file_name
         raise KeyError(f"{component} has no artifact {artifact}")
 
     def java(
@@ -114,7 +88,7 @@ class Lab:
         options: Sequence[str] = (),
         version: int | None = None,
     ) -> list[str]:
-        """The argv of a small Java server or tool (see `java.command`). Its temporary folder goes with the lab."""
+        """Return the argv of a small Java server or tool, whose temporary directory is inside the lab."""
         temporary = f"-Djava.io.tmpdir={directories.private_folder(self.folder / 'tmp')}"
         return java.command(
             heap_mb=heap_mb, class_path=class_path, main=main, args=args, options=(temporary, *options), version=version
@@ -123,14 +97,14 @@ class Lab:
     def java_server(
         self, *, heap_mb: int, class_path: str, main: str, args: Sequence[str] = (), options: Sequence[str] = ()
     ) -> list[str]:
-        """As `java`, of a server that is started often: with its classes archived. The class path is jars alone."""
+        """Like `java`, with a class data archive for a server that starts often. The class path must have only jars."""
         archived = class_data.options(self.cache, class_path, main)
         return self.java(heap_mb=heap_mb, class_path=class_path, main=main, args=args, options=(archived, *options))
 
     def run_java(
         self, argv: Sequence[str], *, timeout_s: float = 120, env: Mapping[str, str] | None = None
     ) -> subprocess.CompletedProcess[str]:
-        """Run a tool to its end. Raises OperationFailed with the end of its output when it fails or takes too long."""
+        """Run a tool to completion. Raises OperationFailed with its last lines if it fails or times out."""
         from bdops.lab.supervision import clean_environment
 
         main = next((word for word in argv[1:] if not word.startswith("-") and "/" not in word), argv[0])
@@ -147,17 +121,17 @@ class Lab:
                 start_new_session=True,
             )
         except subprocess.TimeoutExpired as e:
-            raise OperationFailed(f"{main} did not end within {format_duration(timeout_s)}") from e
+            raise OperationFailed(f"{main} did not finish within {format_duration(timeout_s)}") from e
         if done.returncode != 0:
             tail = "\n  ".join(done.stdout.splitlines()[-12:])
-            raise OperationFailed(f"{main} ended with {done.returncode}:\n  {tail}")
+            raise OperationFailed(f"{main} exited with {done.returncode}:\n  {tail}")
         return done
 
     @staticmethod
     def unprivileged(argv: Sequence[str]) -> list[str]:
-        """The argv as another user than root, who may still read and write the lab's folders.
+        """Return an argv that runs as `nobody` but can still use the lab's directories.
 
-        For servers that refuse to run as root. Unchanged when this user is not root.
+        This is for servers that refuse to run as root. For other users the argv is unchanged.
         """
         if os.getuid() != 0:
             return list(argv)
@@ -175,9 +149,9 @@ class Lab:
         ]
 
     def small_volume(self, component: str, host: str, size_mb: int = 256) -> Path:
-        """A data folder on a small file system of its own, mounted while the lab is up; call it in `prepare`.
+        """Return a data directory on its own small file system, mounted while the lab is up. Call this in `prepare`.
 
-        Where this user is not root it is an ordinary folder: see `has_small_volume`.
+        Without root it is an ordinary directory. See `has_small_volume`.
         """
         mount = self.host(host).folder / f"{component}-volume"
         if volumes.is_possible():
@@ -201,7 +175,7 @@ class Lab:
     @cached_property
     def programs(self) -> tuple[Program, ...]:
         """All server processes of the lab's components, and its KDC."""
-        servers = (program for name in self.components for program in recipes.recipe(name).programs(self))
+        servers = (program for name in self.components for program in load_recipe(name).programs(self))
         return (*((kdc.program(self),) if self.kerberos else ()), *servers)
 
     def program(self, name: str, host: str) -> Program:
@@ -211,20 +185,20 @@ class Lab:
         raise KeyError(f"no program {name} on {host}")
 
     def named(self, instance: str) -> list[Program]:
-        """The programs of `zk/node2`, `lab/zk/node2`, `hdfs/node1` (all of it), `hdfs/node1/namenode` or `node2`.
+        """Return the programs of `zk/node2`, `lab/zk/node2`, `hdfs/node1`, `hdfs/node1/namenode` or `node2`.
 
-        Raises UsageError when the name is none of these.
+        Raises UsageError for an unknown name.
         """
         path = instance.removeprefix(f"{self.name}/").rstrip("/")
-        found = [p for p in self.programs if p.instance == path or p.instance.startswith(f"{path}/")]
-        found = found or [p for p in self.programs if p.host == path]
-        if not found:
+        matches = [p for p in self.programs if p.instance == path or p.instance.startswith(f"{path}/")]
+        matches = matches or [p for p in self.programs if p.host == path]
+        if not matches:
             known = ", ".join(dict.fromkeys(p.instance for p in self.programs))
             raise UsageError(f"the lab has no instance {instance!r}", hint=f"choose from {known}")
-        return found
+        return matches
 
     def host_of(self, target: str | None, default: str) -> str:
-        """The host of what a fault is aimed at, such as `kafka/node2`. Raises UsageError when it has no server."""
+        """Return the host of a fault's target, such as `kafka/node2`. Raises UsageError for an unknown target."""
         return self.named(target)[0].host if target else default
 
     def supervisor(self, host: str) -> Supervisor:
@@ -233,7 +207,7 @@ class Lab:
         return Supervisor(self.host(host))
 
     def program_state(self, name: str, host: str) -> ProgramState | None:
-        """What the host's supervisord says; None when it does not run or does not know the program."""
+        """Return the program's state, or None if supervisord is not running or does not know it."""
         from bdops.lab.supervision import supervisord_process
 
         if supervisord_process(self.host(host)) is None:
@@ -241,16 +215,16 @@ class Lab:
         return self.supervisor(host).states().get(name)
 
     def pid(self, name: str, host: str) -> int | None:
-        """The pid of a program's live process; None when it does not run."""
-        one = self._process(name, host)
-        return one.pid if one else None
+        """Return the pid of a program, or None if it is not running."""
+        process = self._process(name, host)
+        return process.pid if process else None
 
     def _process(self, name: str, host: str) -> processes.Process | None:
         state = self.program_state(name, host)
         return processes.process(state.pid) if state and state.pid else None
 
     def start(self, name: str, host: str) -> None:
-        """Start a program, or let a paused one run on. Returns when the process is there, not when it serves."""
+        """Start a program, or resume a paused one. Returns when the process exists, not when it is ready."""
         self._settle(name, host)
         if self._process(name, host):
             self.resume(name, host)
@@ -258,32 +232,36 @@ class Lab:
             self.supervisor(host).start(name)
 
     def stop(self, name: str, host: str) -> bool:
-        """Stop a program by its stop signal, and wait for its end. False when it had to be killed."""
-        one = self._process(name, host)
-        if one is None:
+        """Send a program its stop signal, and wait for it to exit. Returns False if it had to be killed."""
+        process = self._process(name, host)
+        if process is None:
             return True
         wait_s = self.program(name, host).stop_wait_s
         started = time.monotonic()
         self.supervisor(host).stop(name)
         # A paused process does nothing about the signal until it may run again.
-        processes.send(one, signal.SIGCONT)
-        left = processes.wait_gone([one], wait_s + 10)
+        processes.send(process, signal.SIGCONT)
+        left = processes.wait_gone([process], wait_s + 10)
         if left:
-            raise OperationFailed(f"{name} on {host} is still there after SIGKILL ({processes.describe(one.pid)})")
-        gently = time.monotonic() - started < wait_s
+            raise OperationFailed(
+                f"{name} on {host} is still running after SIGKILL ({processes.describe(process.pid)})"
+            )
+        graceful = time.monotonic() - started < wait_s
         self._settle(name, host)
-        return gently
+        return graceful
 
     def kill(self, name: str, host: str) -> None:
-        """SIGKILL, as a crash would; returns when the process is gone."""
-        one = self._running(name, host)
-        processes.send(one, signal.SIGKILL)
-        if processes.wait_gone([one], 10):
-            raise OperationFailed(f"{name} on {host} is still there after SIGKILL ({processes.describe(one.pid)})")
+        """Send SIGKILL to simulate a crash, and wait for the process to exit."""
+        process = self._running(name, host)
+        processes.send(process, signal.SIGKILL)
+        if processes.wait_gone([process], 10):
+            raise OperationFailed(
+                f"{name} on {host} is still running after SIGKILL ({processes.describe(process.pid)})"
+            )
         self._settle(name, host)
 
     def _settle(self, name: str, host: str) -> None:
-        """Wait until supervisord has noticed that a process is dead: before that it would not start it again."""
+        """Wait until supervisord has noticed a dead process. Before that it would not start the program again."""
 
         def noticed() -> bool:
             state = self.program_state(name, host)
@@ -292,23 +270,23 @@ class Lab:
         self.wait(f"supervisord of {host} to notice the end of {name}", noticed, 20)
 
     def pause(self, name: str, host: str) -> None:
-        """SIGSTOP: the process hangs, its sockets stay open. Returns when it has stopped."""
-        one = self._running(name, host)
-        processes.send(one, signal.SIGSTOP)
-        self.wait(f"{name} on {host} to pause", lambda: processes.is_paused(one.pid), 5)
+        """Send SIGSTOP, so that the process hangs with its sockets open. Returns when it has stopped."""
+        process = self._running(name, host)
+        processes.send(process, signal.SIGSTOP)
+        self.wait(f"{name} on {host} to pause", lambda: processes.is_paused(process.pid), 5)
 
     def resume(self, name: str, host: str) -> None:
-        """SIGCONT; nothing happens when the process is not paused."""
+        """Send SIGCONT, which has no effect on a process that is not paused."""
         processes.send(self._running(name, host), signal.SIGCONT)
 
     def _running(self, name: str, host: str) -> processes.Process:
-        one = self._process(name, host)
-        if one is None:
+        process = self._process(name, host)
+        if process is None:
             raise OperationFailed(f"{name} on {host} does not run", hint=f"bdops lab start {host}")
-        return one
+        return process
 
     def log_tail(self, name: str, host: str, lines: int = 12) -> str:
-        """The last lines that a program wrote."""
+        """Return the last lines of a program's log."""
         file = self.host(host).logs / f"{name}.log"
         try:
             text = file.read_bytes()[-20000:].decode(errors="replace")
@@ -325,17 +303,17 @@ class Lab:
         of: Sequence[tuple[str, str]] = (),
         second_start: bool = False,
     ) -> None:
-        """Poll until `probe` is true. An OSError or BdopsError of the probe counts as not yet.
+        """Poll until `probe` is true. An OSError or BdopsError from the probe counts as false.
 
-        `of` are the programs (name, host) that this waits for: when one of them ends, or time is up, raises
-        OperationFailed with its last log lines. With `second_start` one that has ended is started once more first:
-        servers give up when the others of their cluster are late, as on a busy machine. So are all of them when none
-        has written a line for QUIET_S: one hangs.
+        `of` has the programs (name, host) that this waits for. If one exits, or the time is up, this raises
+        OperationFailed with their last log lines. With `second_start`, a program that exits is first started once
+        more, because on a busy machine a server gives up when its peers are late. All of them are restarted once if
+        none has logged for QUIET_S.
         """
         may_start = set(of) if second_start else set()
         started = time.monotonic()
         next_line = started + PROGRESS_S
-        next_look = started + 1
+        next_check = started + 1
         last_error = ""
         while True:
             try:
@@ -345,20 +323,9 @@ class Lab:
             except (OSError, BdopsError) as e:
                 last_error = f": {e}"
             now = time.monotonic()
-            if now >= next_look:
-                next_look = now + 1
-                for name, host in of:
-                    if self.pid(name, host) is not None:
-                        continue
-                    if (name, host) in may_start:
-                        may_start.remove((name, host))
-                        self.say(f"{name} on {host} ended while waiting for {what}; it is started once more")
-                        self.start(name, host)
-                    else:
-                        raise OperationFailed(
-                            f"{name} on {host} ended while waiting for {what}:\n{self.log_tail(name, host)}",
-                            where=str(self.host(host).logs / f"{name}.log"),
-                        )
+            if now >= next_check:
+                next_check = now + 1
+                self._require_running(what, of, may_start)
                 if may_start and min(now - started, self._quiet_s(of)) > QUIET_S:
                     self.say(f"nothing happens while waiting for {what}; its servers are started once more")
                     for name, host in sorted(may_start):
@@ -376,16 +343,30 @@ class Lab:
                 self.say(f"waiting for {what} ({format_duration(now - started)})")
             time.sleep(POLL_S)
 
+    def _require_running(self, what: str, programs: Sequence[tuple[str, str]], may_start: set[tuple[str, str]]) -> None:
+        """Raise for a program that has exited, unless it is in `may_start`. Then start it, and remove it from there."""
+        for name, host in programs:
+            if self.pid(name, host) is not None:
+                continue
+            if (name, host) not in may_start:
+                raise OperationFailed(
+                    f"{name} on {host} ended while waiting for {what}:\n{self.log_tail(name, host)}",
+                    where=str(self.host(host).logs / f"{name}.log"),
+                )
+            may_start.remove((name, host))
+            self.say(f"{name} on {host} ended while waiting for {what}; it is started once more")
+            self.start(name, host)
+
     def _quiet_s(self, programs: Sequence[tuple[str, str]]) -> float:
-        """For how long none of them has written to its log."""
+        """Return the seconds since any of the programs wrote to its log."""
         logs = [self.host(host).logs / f"{name}.log" for name, host in programs]
         return time.time() - max((log.stat().st_mtime for log in logs if log.exists()), default=time.time())
 
     def abandon(self) -> None:
-        """Let every `wait` of other threads end with OperationFailed: the whole has failed or was interrupted."""
+        """Make every `wait` in other threads raise OperationFailed, because the operation failed or was interrupted."""
         self._abandoned.set()
 
-    # Helpers of faults: processes of the lab that are no servers, such as a slow link
+    # Helper processes of faults, such as a slow link
 
     def start_helper(self, name: str, module: str, *args: str) -> None:
         """Run `python -m MODULE FOLDER ARGS...` in the background until `stop_helper` or `down`."""
@@ -405,23 +386,19 @@ class Lab:
         (self.runtime / f"{name}.pid").write_text(str(started.pid))
 
     def stop_helper(self, name: str) -> None:
-        """End a helper; nothing happens when it does not run."""
+        """Stop a helper if it is running."""
         pid_file = self.runtime / f"{name}.pid"
-        one = processes.from_pid_file(pid_file, self.folder)
-        if one:
-            processes.send(one, signal.SIGTERM)
-            for left in processes.wait_gone([one], 5):
+        process = processes.from_pid_file(pid_file, self.folder)
+        if process:
+            processes.send(process, signal.SIGTERM)
+            for left in processes.wait_gone([process], 5):
                 processes.send(left, signal.SIGKILL)
         pid_file.unlink(missing_ok=True)
 
     # What clients of the lab need
 
-    @property
-    def inventory(self) -> Path:
-        return self.folder / "inventory.yaml"
-
     def deployment(self, component: str) -> Deployment:
-        """One component of the lab, from the lab's own inventory."""
+        """Return one component from the lab's own inventory."""
         from bdops.inventory.load import load_inventory
         from bdops.registry import COMPONENTS, settings
 

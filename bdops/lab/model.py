@@ -1,3 +1,5 @@
+"""The plain data types of a lab recipe."""
+
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
@@ -9,19 +11,18 @@ if TYPE_CHECKING:
 
 
 ProgressCallback = Callable[[str], None]
-"""Tells the person at the terminal what is going on; one line."""
+"""Receives one line of progress for the terminal."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Release:
-    """One version of a system that a lab can run: `bdops lab up kafka=2.8-zk` names it.
+    """One version of a system that a lab can run, as in `bdops lab up kafka=2.8-zk`.
 
-    A system whose versions want different configurations has a subclass that says in what they differ.
+    A system whose versions need different configurations has a subclass for the differences.
 
-    artifacts: Maven coordinates `group:artifact:version[:type]`, pinned; resolved with their runtime dependencies.
-    requires: recipes that must be up before (HDFS: zk).
-    securable: whether its servers take TLS and logins where `lab.secure` says so.
-    java: the oldest Java that runs it; 8 means that no later one does.
+    artifacts: pinned Maven coordinates, resolved with their runtime dependencies. requires: the recipes that must be up
+    first. securable: whether its servers support `lab.secure`. java: the oldest Java that runs it, where 8 means
+    exactly 8.
     """
 
     name: str = ""
@@ -33,11 +34,10 @@ class Release:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Program:
-    """One server process, which becomes a supervisord program of its host.
+    """One server process, which becomes a supervisord program on its host.
 
-    `name` is the program's name, unique on the host (`kafka`, `namenode`); `instance` the inventory name
-    less the cluster (`kafka/node2`, `hdfs/node1/namenode`). `java` programs get the common JVM options.
-    `stop_children`: a stop reaches its whole process group; not for a server whose children are to outlive it.
+    `name` is unique on the host, such as `kafka` or `namenode`. `instance` is the inventory name without the cluster,
+    such as `hdfs/node1/namenode`. With `stop_children`, a stop signals the whole process group.
     """
 
     name: str

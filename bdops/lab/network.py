@@ -1,4 +1,4 @@
-"""Loopback addresses and ports: each lab has a 127.L.0.0/16 of its own, and each host of it one address there."""
+"""Loopback addresses and ports. Each lab has its own 127.L.0.0/16, with one address per host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ atexit.register(_CLAIM.close)
 
 @dataclass(frozen=True, slots=True)
 class Listener:
-    """A listening TCP socket; address `0.0.0.0` for any address, of IPv4 or IPv6."""
+    """A listening TCP socket. The address `0.0.0.0` stands for any IPv4 or IPv6 address."""
 
     address: str
     port: int
@@ -56,19 +56,19 @@ def parse_proc_net_tcp(text: str) -> list[Listener]:
 
 
 def listeners() -> list[Listener]:
-    """The listening TCP sockets of this machine that can take a loopback address of ours."""
-    found = []
+    """Return this machine's listening TCP sockets that can occupy a loopback address."""
+    sockets = []
     for path in (Path("/proc/net/tcp"), Path("/proc/net/tcp6")):
         if path.exists():
-            found += parse_proc_net_tcp(path.read_text())
-    return found
+            sockets += parse_proc_net_tcp(path.read_text())
+    return sockets
 
 
 def choose_network(folder: Path, taken: Iterable[int], hosts: int) -> int:
-    """The L of a new lab in this folder: derived from it, and not in use by another lab or anything else.
+    """Return a free L for a new lab, derived from its directory.
 
-    `taken` are the networks of other labs of the same state folder, running or not. Labs of other users and
-    state folders are seen by what listens, and before that by their claims.
+    `taken` has the networks of the other labs in the state directory. Other users' labs are detected by their listeners
+    and claims.
     """
     _CLAIM.close()
     used = set(taken) | {
@@ -87,7 +87,7 @@ def choose_network(folder: Path, taken: Iterable[int], hosts: int) -> int:
 
 
 def _claim(network: int) -> bool:
-    """Keep other processes off a network, until this one ends or chooses again. An abstract socket leaves no file."""
+    """Reserve a network until this process exits or chooses again. An abstract socket leaves no file."""
     try:
         _CLAIM.enter_context(socket.socket(socket.AF_UNIX)).bind(f"\0bdops-lab-network-{network}")
     except OSError as e:
@@ -96,21 +96,20 @@ def _claim(network: int) -> bool:
 
 
 def busy_ports(wanted: Iterable[tuple[str, int]], *, ours: Collection[int] = ()) -> list[str]:
-    """A line for each address and port that cannot be had, with who has it where that is known.
-
-    `ours` are pids that may have them: servers of the same lab that run already.
-    """
+    """Describe each unavailable port, with its owner if known. Ports of the pids in `ours` count as available."""
     in_use = listeners()
     freed_by = time.monotonic() + FREED_S
     lines = []
     for host_address, port in wanted:
-        taken = next((one for one in in_use if one.port == port and one.address in (host_address, ANY)), None)
+        taken = next(
+            (listener for listener in in_use if listener.port == port and listener.address in (host_address, ANY)), None
+        )
         if taken is None:
-            # What a server that was killed leaves of its connections is gone in a moment.
+            # The connections of a killed server disappear after a moment.
             while not (free := _can_bind(host_address, port)) and time.monotonic() < freed_by:
                 time.sleep(0.1)
             if not free:
-                lines.append(f"port {port} of {host_address} cannot be had")
+                lines.append(f"port {port} of {host_address} is not available")
             continue
         pid = owner(taken)
         if pid is None or pid not in ours:
@@ -121,7 +120,7 @@ def busy_ports(wanted: Iterable[tuple[str, int]], *, ours: Collection[int] = ())
 
 
 def owner(listener: Listener) -> int | None:
-    """The pid that has a socket; None where it is another user's process."""
+    """Return the pid that owns a socket, or None if it belongs to another user."""
     target = f"socket:[{listener.inode}]"
     for entry in os.scandir("/proc"):
         if not entry.name.isdigit():

@@ -1,4 +1,4 @@
-"""Bring a lab up, load it, look at it, take it down."""
+"""Start, load, control and stop a lab."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ from bdops.lab.lab import Lab
 from bdops.lab.model import Program, ProgressCallback, Release
 from bdops.lab.network import choose_network
 from bdops.lab.recipe import Recipe
+from bdops.lab.status import serving
 from bdops.storage import directories
 
 SUPERVISORD_STOP_S = 15.0
@@ -31,7 +32,7 @@ ASK_TIMEOUT_S = 3.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class UpResult:
-    """What `up` did: how long each component took to serve, and all of it."""
+    """The result of `up`: the startup time of each component, and the total."""
 
     lab: Lab
     seconds: dict[str, float]
@@ -40,7 +41,7 @@ class UpResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DownResult:
-    """What `down` did. `killed` are the processes that did not stop in time and got SIGKILL."""
+    """The result of `down`. `killed` has the processes that did not stop in time and got SIGKILL."""
 
     stopped: int
     killed: tuple[str, ...]
@@ -49,26 +50,26 @@ class DownResult:
 def up(
     name: str, components: Sequence[str], *, secure: bool = False, kerberos: bool = False, say: ProgressCallback
 ) -> UpResult:
-    """Start a lab with these components (none: all), or add them to a lab that runs; returns when all serve.
+    """Start a lab with these components, or add them to a running lab. Returns when all are ready.
 
-    A component may come with its release: `kafka=3.9-zk`.
+    A component may name its release, as in `kafka=3.9-zk`. `secure` enables TLS and logins, and `kerberos` adds a KDC.
+    Both can be chosen only at the first `up`.
 
-    `secure`: with TLS and logins, `kerberos`: with a KDC, whose tickets HDFS wants. Both a lab has from its first `up`
-    on or never.
-
-    Raises ConfigError, with nothing started, when this machine lacks something; OperationFailed when a server
-    does not come up. A call that failed or was killed can be repeated, or undone with `down`.
+    Raises ConfigError before anything starts if this machine lacks something, and OperationFailed if a server does not
+    come up. A failed or killed call can be repeated, or undone with `down`.
     """
     started = time.monotonic()
     recipes.resolve_releases(components)
     with store.locked(name):
-        found = store.read(name)
-        # A record from before there were releases has none: its components are of the first ones.
-        there = {c: recipes.release(c, found.releases.get(c)).name for c in found.components} if found else {}
-        wanted = recipes.resolve_releases(components, there)
-        if secure or (found and found.secure):
-            wanted = _secured(wanted, say, all_of_them=not components)
-        lab = Lab(_record(name, found, secure=secure, kerberos=kerberos), say)
+        existing = store.read(name)
+        # An old record has no releases, which means the defaults.
+        releases = (
+            {c: recipes.release(c, existing.releases.get(c)).name for c in existing.components} if existing else {}
+        )
+        wanted = recipes.resolve_releases(components, releases)
+        if secure or (existing and existing.secure):
+            wanted = _secured(wanted, say, use_defaults=not components)
+        lab = Lab(_record(name, existing, secure=secure, kerberos=kerberos), say)
         new = {c: release for c, release in wanted.items() if not _serves_already(lab, c)}
         if lab.kerberos:
             kdc.require()
@@ -79,7 +80,7 @@ def up(
         record = store.change(
             name,
             components=tuple(dict.fromkeys([*lab.components, *wanted])),
-            releases={**there, **{c: release.name for c, release in wanted.items()}},
+            releases={**releases, **{c: release.name for c, release in wanted.items()}},
             up=True,
         )
         lab = Lab(record, say)
@@ -94,32 +95,32 @@ def up(
     return UpResult(lab=lab, seconds=seconds, total_s=time.monotonic() - started)
 
 
-def _secured(wanted: Mapping[str, Release], say: ProgressCallback, *, all_of_them: bool) -> dict[str, Release]:
-    """Those of the wanted that can be secured. Raises UsageError when one cannot that was asked for by its name."""
+def _secured(wanted: Mapping[str, Release], say: ProgressCallback, *, use_defaults: bool) -> dict[str, Release]:
+    """Return the releases that can be secured. Raises UsageError if one that was named cannot."""
     unable = [f"{name} {release.name}".strip() for name, release in wanted.items() if not release.securable]
     if not unable:
         return dict(wanted)
-    if not all_of_them:
+    if not use_defaults:
         raise UsageError(
             f"a lab's {', '.join(unable)} cannot be secured", hint=f"secure these: {', '.join(recipes.securable())}"
         )
-    without = f"a secured lab goes without {', '.join(unable)}"
-    say(f"{without}: HDFS has logins by Kerberos only, and needs a lab of its own (lab up hdfs --kerberos)")
+    omitted = f"a secured lab omits {', '.join(unable)}"
+    say(f"{omitted}: HDFS authenticates only with Kerberos, and needs its own lab (lab up hdfs --kerberos)")
     return {name: release for name, release in wanted.items() if release.securable}
 
 
-def _record(name: str, found: store.LabRecord | None, *, secure: bool, kerberos: bool) -> store.LabRecord:
-    """The lab's record; a new one has a network of its own. Raises ConfigError when it is there and not secured."""
-    if found and ((secure and not found.secure) or (kerberos and not found.kerberos)):
-        if found.components:
+def _record(name: str, existing: store.LabRecord | None, *, secure: bool, kerberos: bool) -> store.LabRecord:
+    """Return the lab's record, or create one with a free network. Raises ConfigError if security would change."""
+    if existing and ((secure and not existing.secure) or (kerberos and not existing.kerberos)):
+        if existing.components:
             raise ConfigError(
-                f"lab {name!r} is there without {'security' if secure else 'Kerberos'}, and cannot get it any more",
+                f"lab {name!r} exists without {'security' if secure else 'Kerberos'}, which cannot be added later",
                 hint=f"take another --name, or remove it: bdops lab down --destroy --name {name}",
                 code="LAB_NOT_SECURE",
             )
         return store.change(name, secure=secure, kerberos=kerberos)
-    if found:
-        return found
+    if existing:
+        return existing
     folder = store.lab_folder(name)
     others = [record.network for other in store.names() if (record := store.read(other))]
     network = choose_network(folder, others, len(store.HOST_RACKS))
@@ -129,7 +130,7 @@ def _record(name: str, found: store.LabRecord | None, *, secure: bool, kerberos:
 
 
 def _serves_already(lab: Lab, component: str) -> bool:
-    """Whether all programs of a component run, so that its memory and ports are not wanted again."""
+    """Whether all programs of a component are running, so that it needs no more memory or ports."""
     if component not in lab.components:
         return False
     programs = recipes.recipe(component).programs(lab)
@@ -137,9 +138,9 @@ def _serves_already(lab: Lab, component: str) -> bool:
 
 
 def _start(lab: Lab, to_start: Sequence[Recipe]) -> dict[str, float]:
-    """Prepare and start each recipe as soon as what it requires serves; seconds to serving by name.
+    """Start each recipe as soon as its requirements are ready, and return the startup times.
 
-    At the first failure nothing more is waited for, and it is raised; what runs by then stays up.
+    The first failure is raised at once. Servers that are running by then stay up.
     """
     hosts_ready = _HostPrograms(lab)
     if lab.kerberos:
@@ -177,14 +178,14 @@ def _start(lab: Lab, to_start: Sequence[Recipe]) -> dict[str, float]:
                     del running[future]
                     future.result()
         except BaseException:
-            # The first failure, or ^C, is the answer: nobody wants to wait for what the others come to.
+            # After the first failure or Ctrl-C, do not wait for the other components.
             lab.abandon()
             raise
     return seconds
 
 
 class _HostPrograms:
-    """Gives the hosts' supervisords the programs of one recipe after the other, and starts those that do not run."""
+    """Adds each recipe's programs to the hosts' supervisords, and starts a supervisord that is not running."""
 
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
@@ -203,10 +204,9 @@ class _HostPrograms:
 
 
 def down(name: str, *, destroy: bool = False, say: ProgressCallback) -> DownResult:
-    """Stop every process of a lab and unmount its volumes; with `destroy` remove its data too, for whose sake the
-    servers are then not waited for: they are killed.
+    """Stop every process of a lab, and unmount its volumes. With `destroy`, kill the servers and remove the data.
 
-    Also undoes a `lab up` that was killed. Raises OperationFailed when something cannot be stopped or unmounted.
+    This also undoes a killed `lab up`. Raises OperationFailed if something cannot be stopped or unmounted.
     """
     with store.locked(name):
         lab = Lab.open(name, say)
@@ -214,11 +214,11 @@ def down(name: str, *, destroy: bool = False, say: ProgressCallback) -> DownResu
         stopped = 0
         left = []
         for component in lab.components:
-            with suppress(UsageError):  # a release that is no more in this bdops: the sweep ends its servers
+            with suppress(UsageError):  # For a release that bdops no longer has, the sweep stops the servers.
                 lab.release(component)
                 left.append(recipes.recipe(component))
         while left:
-            # All at once that no other one needs any more.
+            # Stop together all components that no remaining one requires.
             needed = {name for recipe in left for name in lab.release(recipe.name).requires}
             wave = left if destroy else [recipe for recipe in left if recipe.name not in needed]
             left = [recipe for recipe in left if recipe not in wave]
@@ -241,10 +241,7 @@ def down(name: str, *, destroy: bool = False, say: ProgressCallback) -> DownResu
 
 
 def _stop_component(lab: Lab, recipe: Recipe, *, kill: bool) -> tuple[int, list[str]]:
-    """Stop a component's programs, all at once unless the recipe knows better; how many, and which had to be killed.
-
-    With `kill` they all are, and none had to be.
-    """
+    """Stop a component's programs. Returns their number, and those that had to be killed after a timeout."""
     running = []
     for program in recipe.programs(lab):
         try:
@@ -264,26 +261,26 @@ def _stop_component(lab: Lab, recipe: Recipe, *, kill: bool) -> tuple[int, list[
     def end(program: Program) -> bool:
         if not kill:
             return lab.stop(program.name, program.host)
-        with suppress(OperationFailed):  # it has ended by itself, or the sweep finds it
+        with suppress(OperationFailed):  # It has already exited, or the sweep will find it.
             lab.kill(program.name, program.host)
         return True
 
     with ThreadPoolExecutor(max_workers=len(running)) as pool:
-        gently = list(pool.map(end, running))
-    return len(running), [p.instance for p, ok in zip(running, gently, strict=True) if not ok]
+        graceful = list(pool.map(end, running))
+    return len(running), [p.instance for p, ok in zip(running, graceful, strict=True) if not ok]
 
 
 def _stop_supervisord(host: LabHost) -> list[str]:
-    """End a host's supervisord, and with it its sshd and the sessions in it."""
-    one = supervision.supervisord_process(host)
-    if one is None:
+    """Stop a host's supervisord, with its sshd and the SSH sessions."""
+    supervisord = supervision.supervisord_process(host)
+    if supervisord is None:
         return []
-    below = processes.descendants(one.pid)
-    processes.send(one, signal.SIGCONT)
-    processes.send(one, signal.SIGTERM)
+    below = processes.descendants(supervisord.pid)
+    processes.send(supervisord, signal.SIGCONT)
+    processes.send(supervisord, signal.SIGTERM)
     killed = []
-    if processes.wait_gone([one], SUPERVISORD_STOP_S):
-        processes.send(one, signal.SIGKILL)
+    if processes.wait_gone([supervisord], SUPERVISORD_STOP_S):
+        processes.send(supervisord, signal.SIGKILL)
         killed.append(f"supervisord of {host.name}")
     for child in processes.wait_gone(below, 2):
         processes.send(child, signal.SIGKILL)
@@ -292,22 +289,22 @@ def _stop_supervisord(host: LabHost) -> list[str]:
 
 
 def _sweep(lab: Lab) -> list[str]:
-    """End what is left of a lab whose supervisord died before its programs."""
+    """Stop the processes that outlived their supervisord."""
     left = processes.lab_processes(lab.folder)
     for host in lab.hosts:
         sshd = processes.from_pid_file(host.sshd_pid_file, host.sshd_config)
         if sshd:
             left += [sshd, *processes.descendants(sshd.pid)]
-    for one in left:
-        processes.send(one, signal.SIGCONT)
-        processes.send(one, signal.SIGTERM)
+    for process in left:
+        processes.send(process, signal.SIGCONT)
+        processes.send(process, signal.SIGTERM)
     stubborn = processes.wait_gone(left, SUPERVISORD_STOP_S)
-    killed = [processes.describe(one.pid) for one in stubborn]
-    for one in stubborn:
-        processes.send(one, signal.SIGKILL)
+    killed = [processes.describe(process.pid) for process in stubborn]
+    for process in stubborn:
+        processes.send(process, signal.SIGKILL)
     still = processes.wait_gone(stubborn, 10)
     if still:
-        raise OperationFailed(f"still there after SIGKILL: {', '.join(processes.describe(p.pid) for p in still)}")
+        raise OperationFailed(f"still running after SIGKILL: {', '.join(processes.describe(p.pid) for p in still)}")
     return killed
 
 
@@ -320,7 +317,7 @@ def _remove(folder: Path) -> None:
 
 
 def load(name: str, components: Sequence[str], factor: float, *, say: ProgressCallback) -> dict[str, float]:
-    """Write data into a running lab's components (none: all of it); seconds by component."""
+    """Write data into a running lab's components, by default all. Returns the seconds by component."""
     lab = Lab.open(name, say)
     wanted = list(components) or list(lab.components)
     missing = [c for c in wanted if c not in lab.components]
@@ -342,7 +339,7 @@ def load(name: str, components: Sequence[str], factor: float, *, say: ProgressCa
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProgramChange:
-    """What was done to one program. `pid` is of the process before (start: after) it was done."""
+    """The result for one program. `pid` is that of the process before the action, or after a start."""
 
     instance: str
     program: str
@@ -352,10 +349,10 @@ class ProgramChange:
 
 
 def control_programs(name: str, verb: str, instances: Sequence[str], *, say: ProgressCallback) -> list[ProgramChange]:
-    """Start, stop, kill, pause or resume instances (`zk/node2`, `hdfs/node1/namenode`, `node3`).
+    """Start, stop, kill, pause or resume instances such as `zk/node2` or `node3`.
 
-    Start and resume return when the servers serve. Raises UsageError for a name that is none of the lab's, before
-    anything is done, and OperationFailed when a server is not in the state that the verb needs.
+    Start and resume return when the servers are ready. Raises UsageError for an unknown name before anything is done,
+    and OperationFailed if a server is in the wrong state.
     """
     lab = Lab.open(name, say)
     programs = list(dict.fromkeys((p.name, p.host, p.instance) for i in instances for p in lab.named(i)))
@@ -365,8 +362,8 @@ def control_programs(name: str, verb: str, instances: Sequence[str], *, say: Pro
     done = []
     for program, host, instance in programs:
         pid = lab.pid(program, host)
-        gently = verbs[verb](program, host)
-        note = "did not stop in time, and got SIGKILL" if gently is False else ""
+        graceful = verbs[verb](program, host)
+        note = "did not stop in time, and got SIGKILL" if graceful is False else ""
         done.append(
             ProgramChange(instance=instance, program=program, host=host, pid=pid or lab.pid(program, host), note=note)
         )
@@ -376,8 +373,7 @@ def control_programs(name: str, verb: str, instances: Sequence[str], *, say: Pro
 
 
 def _await_serving(lab: Lab, started: Sequence[ProgramChange]) -> None:
-    """Wait until each of these serves, asked of its own API; those of which that is not known need only run."""
-    from bdops.lab.status import serving
+    """Wait until each server's own API reports it ready. A server without such a report only has to run."""
 
     components = sorted({a.instance.split("/")[0] for a in started})
 

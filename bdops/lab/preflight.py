@@ -1,4 +1,4 @@
-"""What must be there before a lab starts. Each error says what is missing and how to get it."""
+"""The prerequisites of a lab. Each error names what is missing and how to get it."""
 
 from __future__ import annotations
 
@@ -24,14 +24,11 @@ MINIMUM_OPEN_FILES = 4096
 
 
 def check(lab: Lab, releases: Mapping[str, Release], *, fresh_hosts: Sequence[str]) -> None:
-    """Raise ConfigError with everything that these components need and is missing.
-
-    `fresh_hosts` are those whose sshd does not run yet.
-    """
+    """Raise ConfigError with everything that these components lack. `fresh_hosts` have no running sshd yet."""
     to_start = [recipe(name) for name in releases]
     checks = (
         _linux,
-        lambda: [java.require_version(one) for one in sorted({r.java for r in releases.values()}, reverse=True)],
+        lambda: [java.require_version(item) for item in sorted({r.java for r in releases.values()}, reverse=True)],
         _sshd,
         _supervisor,
         _open_files,

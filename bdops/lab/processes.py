@@ -1,7 +1,7 @@
-"""Processes of a lab: known by pid *and* start time, so that a pid that was used again is never signalled.
+"""The processes of a lab. They are identified by pid and start time, so that a reused pid is never signalled.
 
-Everything that a lab starts carries `BDOPS_LAB=<folder>` in its environment and hands it on to its children:
-what is left of a lab can always be found, even after its supervisord was killed.
+Everything that a lab starts inherits `BDOPS_LAB=<directory>` in its environment. That finds its processes even after
+supervisord was killed.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ class Process:
 
 
 def process(pid: int) -> Process | None:
-    """The live process of this pid; None when there is none, or only a zombie."""
+    """Return the live process with this pid, or None if there is none or only a zombie."""
     fields = _stat(pid)
     if fields is None or fields[0] in ("Z", "X"):
         return None
@@ -33,32 +33,32 @@ def process(pid: int) -> Process | None:
 
 
 def state_of(pid: int) -> str | None:
-    """The state letter of proc(5): R, S, D, T (stopped), Z (dead, not reaped); None when there is no such process."""
+    """Return the state letter of proc(5), such as R, S, T or Z, or None if there is no such process."""
     fields = _stat(pid)
     return fields[0] if fields else None
 
 
-def is_alive(one: Process) -> bool:
-    return process(one.pid) == one
+def is_alive(target: Process) -> bool:
+    return process(target.pid) == target
 
 
 def is_paused(pid: int) -> bool:
     return state_of(pid) == "T"
 
 
-def send(one: Process, number: signal.Signals) -> bool:
-    """Signal exactly this process; False when it is gone."""
-    if not is_alive(one):
+def send(target: Process, number: signal.Signals) -> bool:
+    """Signal exactly this process. Returns False if it has exited."""
+    if not is_alive(target):
         return False
     try:
-        os.kill(one.pid, number)
+        os.kill(target.pid, number)
     except ProcessLookupError:
         return False
     return True
 
 
 def wait_gone(processes: Iterable[Process], timeout_s: float) -> list[Process]:
-    """Wait until all have ended; those that are still alive at the deadline."""
+    """Wait for the processes to exit, and return those that are still alive at the deadline."""
     deadline = time.monotonic() + timeout_s
     left = [p for p in processes if is_alive(p)]
     while left and time.monotonic() < deadline:
@@ -68,42 +68,42 @@ def wait_gone(processes: Iterable[Process], timeout_s: float) -> list[Process]:
 
 
 def lab_processes(folder: Path) -> list[Process]:
-    """The live processes of the lab in this folder, found by their environment."""
+    """Return the live processes of the lab in this directory, found by their environment."""
     wanted = f"{MARKER}={folder}".encode()
-    found = []
+    matches = []
     for pid in _pids():
         try:
             environment = Path(f"/proc/{pid}/environ").read_bytes()
         except OSError:  # gone, or another user's
             continue
         if wanted in environment.split(b"\0"):
-            one = process(pid)
-            if one:
-                found.append(one)
-    return found
+            live = process(pid)
+            if live:
+                matches.append(live)
+    return matches
 
 
 def descendants(pid: int) -> list[Process]:
-    """The live children of a process, their children, and so on."""
+    """Return all live descendants of a process."""
     children: dict[int, list[int]] = {}
     for each in _pids():
         fields = _stat(each)
         if fields:
             children.setdefault(int(fields[1]), []).append(each)
-    found, todo = [], [pid]
+    matches, todo = [], [pid]
     while todo:
         for child in children.get(todo.pop(), []):
             todo.append(child)
-            one = process(child)
-            if one:
-                found.append(one)
-    return found
+            live = process(child)
+            if live:
+                matches.append(live)
+    return matches
 
 
 def from_pid_file(pid_file: Path, argument: Path) -> Process | None:
-    """The live process that wrote the file and has `argument` in its command line; None when that is not so.
+    """Return the live process of a pid file, if `argument` is in its command line.
 
-    The argument (a configuration file of this lab) tells the process from a later one with the same pid.
+    The argument, a path in this lab, distinguishes the process from a later one with the same pid.
     """
     try:
         pid = int(pid_file.read_text())
@@ -114,7 +114,7 @@ def from_pid_file(pid_file: Path, argument: Path) -> Process | None:
 
 
 def memory_bytes(pid: int) -> int | None:
-    """The resident memory of a process."""
+    """Return the resident memory of a process."""
     try:
         pages = int(Path(f"/proc/{pid}/statm").read_text().split()[1])
     except (OSError, ValueError, IndexError):
@@ -122,14 +122,14 @@ def memory_bytes(pid: int) -> int | None:
     return pages * os.sysconf("SC_PAGE_SIZE")
 
 
-def age_s(one: Process) -> float:
-    """How long ago a process was started."""
+def age_s(target: Process) -> float:
+    """Return the seconds since a process started."""
     up_s = float(Path("/proc/uptime").read_text().split()[0])
-    return up_s - one.start_ticks / os.sysconf("SC_CLK_TCK")
+    return up_s - target.start_ticks / os.sysconf("SC_CLK_TCK")
 
 
 def describe(pid: int) -> str:
-    """`pid 812 (java)`, for messages."""
+    """Return `pid 812 (java)`, for messages."""
     try:
         return f"pid {pid} ({Path(f'/proc/{pid}/comm').read_text().strip()})"
     except OSError:
@@ -141,7 +141,7 @@ def _pids() -> list[int]:
 
 
 def _stat(pid: int) -> list[str] | None:
-    """The fields of /proc/PID/stat after the command's name, which may hold blanks and brackets."""
+    """Return the fields of /proc/PID/stat after the command name, which may contain spaces and parentheses."""
     try:
         text = Path(f"/proc/{pid}/stat").read_text()
     except OSError:

@@ -1,31 +1,28 @@
-"""What a lab recipe tells the lab: which jars, which programs on which host, how to bring them up and break them.
+"""The interface between the lab and a component: its jars, its programs, and how to start and break them.
 
-A recipe is the constant RECIPE of `bdops.components.<component>.lab.recipe`. The lab (bdops.lab.lab) owns hosts,
-supervisord, sshd, jars, folders and the state file; a recipe owns what is particular to its servers.
+A recipe is the constant RECIPE in `bdops.components.<component>.lab.recipe`. The lab owns hosts, supervisord, sshd,
+jars, directories and lab.json. A recipe owns whatever is specific to its servers.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from bdops.lab.lab import Lab
 from bdops.lab.model import Program, ProgressCallback, Release
 
-if TYPE_CHECKING:
-    from bdops.lab.lab import Lab
-
-
-Change = Callable[["Lab", str | None], None]
-"""Breaks or heals something in a lab, on a target (an instance) where one is given."""
+Change = Callable[[Lab, str | None], None]
+"""Injects or heals a fault, optionally on a target instance."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fault:
-    """Something to break on demand. `break_it` and `heal` get the lab and the target (an instance or None).
+    """A fault that can be injected on demand.
 
-    `shows` are the check codes that must turn non-OK while the fault is in. Both calls return when the
-    server itself shows the effect, or raise OperationFailed.
+    `shows` has the check codes that must report it. `inject` and `heal` return when the server shows the effect, or
+    raise OperationFailed.
     """
 
     name: str
@@ -36,7 +33,7 @@ class Fault:
 
 
 class Faults(list[Fault]):
-    """The faults of one component: `@FAULTS.add(...)` stands above the function that breaks something."""
+    """The faults of one component. Decorate each injecting function with `@FAULTS.add(...)`."""
 
     def add(self, name: str, *, shows: tuple[str, ...], heal: Change) -> Callable[[Change], Change]:
         """The fault's help is the first sentence of the function's docstring."""
@@ -54,19 +51,19 @@ class Faults(list[Fault]):
 class Recipe:
     """How one component runs in a lab.
 
-    optional: it is started only where it is named, and not by a plain `lab up`.
-    releases: the versions that there are; the first one is started where none is named.
+    optional: a plain `lab up` does not start it.
+    releases: the available versions. The first is the default.
     ports: every port that a host's servers listen on, by host name; checked to be free before anything starts.
-    prepare: write configuration files and format what is new; must keep the data of an earlier run.
+    prepare: write configuration files and format new storage. It must keep the data of an earlier run.
     programs: all server processes.
-    start: start the programs in the right order and return when the *service* serves (asked of its own API).
+    start: start the programs in the right order and return when the service's own API reports it ready.
     inventory: this component's section of the lab's inventory (`clusters.<lab>.components.<name>`).
     load: write real data; sizes scale with `factor` (1: enough for the demo, within seconds).
     stop: for servers that must not all stop at once; called before the programs that still run are stopped together.
-    healthy: None when the service serves and no fault is in it, else what is wrong; asked after each test module.
+    healthy: None if the service is healthy, or else the problem. It is called after each test module.
 
     Files that a server needs at run time are kept below `lab.folder_of(component, host)`. A server that refuses to
-    run as root gets its argv through `lab.unprivileged(argv)`, which keeps the right to the lab's folders.
+    run as root gets its argv through `lab.unprivileged(argv)`, which keeps its access to the lab's directories.
     """
 
     name: str

@@ -1,4 +1,4 @@
-"""What the lab's commands found or did, as reports."""
+"""The reports of the `bdops lab` commands."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ DONE = {"start": "started", "stop": "stopped", "kill": "killed", "pause": "pause
 
 
 def up(done: UpResult) -> Report:
-    """The lab, where its inventory is, and how long each component took."""
+
     lab = done.lab
     return Report(
         summary=f"lab {lab.name!r} is up after {format_duration(done.total_s)}",
@@ -30,24 +30,24 @@ def _seconds(name: str, title: str, seconds: Mapping[str, float]) -> Table:
 
 
 def down(name: str, done: DownResult, destroyed: bool) -> Report:
-    """What was stopped, and what had to be killed."""
+
     summary = f"lab {name!r} is down: {plural(done.stopped, 'server')} stopped"
     if done.killed:
         summary += f", {len(done.killed)} did not stop in time and got SIGKILL: {', '.join(done.killed)}"
     return Report(
-        summary=summary + ("; its data are removed" if destroyed else ""),
+        summary=summary + ("; its data was removed" if destroyed else ""),
         facts={"name": name, "stopped": done.stopped, "killed": list(done.killed)},
     )
 
 
 def load(seconds: Mapping[str, float]) -> Report:
-    """How long each component's data took."""
+
     total = format_duration(sum(seconds.values()))
     return Report(summary=f"data written in {total}", tables=(_seconds("components", "written in", seconds),))
 
 
 def acted(verb: str, done: Sequence[ProgramChange]) -> Report:
-    """What was done to each instance."""
+
     rows = [{"instance": a.instance, "program": a.program, "pid": a.pid, "note": a.note} for a in done]
     columns = (Column("instance"), Column("program"), Column("pid"), Column("note"))
     return Report(
@@ -57,8 +57,8 @@ def acted(verb: str, done: Sequence[ProgramChange]) -> Report:
     )
 
 
-def status(found: Sequence[LabStatus], *, one: bool) -> Report:
-    """The labs and their servers. A lab that is meant to be up and is not whole makes it a warning in JSON's status."""
+def status(statuses: Sequence[LabStatus], *, one: bool) -> Report:
+    """List the labs and their servers. A lab that should be up and is impaired makes the status a warning."""
     rows = [
         {
             "lab": lab.name,
@@ -71,7 +71,7 @@ def status(found: Sequence[LabStatus], *, one: bool) -> Report:
             "host": p.host,
             "program": p.program,
         }
-        for lab in found
+        for lab in statuses
         for p in lab.programs
     ]
     columns = (
@@ -93,13 +93,13 @@ def status(found: Sequence[LabStatus], *, one: bool) -> Report:
             "inventory": lab.inventory,
             "unread": dict(lab.unread),
         }
-        for lab in found
+        for lab in statuses
     ]
     lab_columns = (Column("lab"), Column("state"), Column("faults"), Column("inventory"), Column("unread", wide=True))
-    memory_bytes = sum(p.memory_bytes or 0 for lab in found for p in lab.programs)
+    memory_bytes = sum(p.memory_bytes or 0 for lab in statuses for p in lab.programs)
     return Report(
-        status="warning" if any(_state(lab) == "impaired" for lab in found) else "ok",
-        summary="; ".join(f"lab {lab.name!r} is {_state(lab)}" for lab in found) or "there is no lab",
+        status="warning" if any(_state(lab) == "impaired" for lab in statuses) else "ok",
+        summary="; ".join(f"lab {lab.name!r} is {_state(lab)}" for lab in statuses) or "there is no lab",
         facts={"_memory_bytes": memory_bytes},
         tables=(
             Table(name="labs", columns=lab_columns, rows=labs, empty="no labs: bdops lab up"),
@@ -109,7 +109,7 @@ def status(found: Sequence[LabStatus], *, one: bool) -> Report:
 
 
 def _state(lab: LabStatus) -> str:
-    """up, down, or impaired: meant to be up, with servers that do not run or serve."""
+    """Return `up`, `down`, or `impaired` if some servers should run or respond and do not."""
     if not any(p.state in ("running", "paused") for p in lab.programs):
         return "impaired" if lab.meant_up else "down"
     if all(p.state == "running" and p.serving is not False for p in lab.programs):
@@ -118,30 +118,38 @@ def _state(lab: LabStatus) -> str:
 
 
 def faults(known: Sequence[KnownFault], active: Sequence[str]) -> Report:
-    """All faults, which check shows each, and which are in."""
-    inside = {entry.split()[0] for entry in active}
+    """List all faults, the checks that show each, and which are active."""
+    active_names = {entry.split()[0] for entry in active}
     rows = [
         {
             "fault": k.fault.name,
             "component": k.component,
             "shows": list(k.fault.shows),
-            "in": k.fault.name in inside,
+            "in": k.fault.name in active_names,
             "what": k.fault.help,
         }
         for k in known
     ]
-    columns = (Column("fault"), Column("component"), Column("shows"), Column("in", unit="bool"), Column("what"))
+    columns = (
+        Column("fault"),
+        Column("component"),
+        Column("shows"),
+        Column("in", "active", unit="bool"),
+        Column("what"),
+    )
     return Report(tables=(Table(name="faults", columns=columns, rows=rows),), facts={"_active": list(active)})
 
 
 def broken(fault: Fault) -> Report:
-    """The fault that is in now, and which checks show it."""
+
     return Report(
-        summary=f"{fault.name} is in; shown by {', '.join(fault.shows)}",
+        summary=f"{fault.name} is active; shown by {', '.join(fault.shows)}",
         facts={"fault": fault.name, "shows": list(fault.shows)},
     )
 
 
 def healed(names: Sequence[str]) -> Report:
-    """The faults that are out again."""
-    return Report(summary=f"healed: {', '.join(names)}" if names else "no fault was in", facts={"_healed": list(names)})
+
+    return Report(
+        summary=f"healed: {', '.join(names)}" if names else "no fault was active", facts={"_healed": list(names)}
+    )

@@ -1,6 +1,6 @@
-"""What the servers of a secured lab prove themselves by: an authority and certificates of the lab's own, and passwords.
+"""The CA, certificates and passwords of a secured lab.
 
-All of it is made at the first `lab up --secure`, is in the lab's folder (0700, its files 0600), and goes with it.
+The first `lab up --secure` creates them in the lab's directory, readable only by its owner.
 """
 
 from __future__ import annotations
@@ -12,61 +12,59 @@ from dataclasses import dataclass
 from functools import partial
 from ipaddress import ip_address
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from bdops.lab.layout import LabLayout
 from bdops.storage.atomic import atomic_replace
 from bdops.storage.directories import private_folder
 
-if TYPE_CHECKING:
-    from bdops.lab.lab import Lab
-
 VALID_DAYS = 3650
 CLIENT = "bdops"
-"""Whose certificate clients show where a server asks for one."""
+"""The name in the client certificate."""
 
 ADMIN, OPERATOR, READER = "admin", "operator", "reader"
-"""Users of a secured lab: the servers' own, and the lab's, who may do all; bdops'; one who may do no more than read."""
+"""The users of a secured lab: the servers' superuser, the user of bdops, and a read-only user."""
 
 
 @dataclass(frozen=True, slots=True)
 class Pem:
-    """A certificate with its key, as files: apart for clients and Elasticsearch, in one for Kafka and ZooKeeper."""
+    """The files of a certificate and its key: separate for clients and Elasticsearch, combined for Kafka and ZooKeeper."""
 
     certificate: Path
     key: Path
     both: Path
 
 
-def ca_file(lab: Lab) -> Path:
-    """The authority's certificate, which clients of the lab are to trust."""
+def ca_file(lab: LabLayout) -> Path:
+    """Return the CA certificate that the lab's clients must trust."""
     return lab.folder / "security" / "ca.crt"
 
 
-def pem(lab: Lab, name: str) -> Pem:
-    """The files of a host's certificate, or of CLIENT's."""
+def pem(lab: LabLayout, name: str) -> Pem:
+    """Return the certificate files of a host, or of CLIENT."""
     return _pem(lab.folder / "security", name)
 
 
-def password_file(lab: Lab, user: str) -> Path:
-    """A user's password; made up where there is none yet."""
+def password_file(lab: LabLayout, user: str) -> Path:
+    """Return a user's password file. A missing password is generated."""
     file = private_folder(lab.folder / "security") / f"{user}.password"
     if not file.exists() or not file.read_text().strip():
         write_secret(file, secrets.token_urlsafe(18) + "\n")
     return file
 
 
-def password(lab: Lab, user: str) -> str:
+def password(lab: LabLayout, user: str) -> str:
     return password_file(lab, user).read_text().strip()
 
 
 def write_secret(file: Path, text: str | bytes) -> None:
-    """Replace a file, which only its owner may read, in one step."""
+    """Atomically replace a file that only its owner may read."""
     with atomic_replace(file) as out:
         out.write(text.encode() if isinstance(text, str) else text)
 
 
-def prepare(lab: Lab) -> None:
-    """Make the authority, a certificate for each host, and one for clients; once."""
+def prepare(lab: LabLayout) -> None:
+    """Create the CA, the host certificates and the client certificate, unless they exist."""
     folder = private_folder(lab.folder / "security")
     wanted = {host.name: (host.name, host.address) for host in lab.hosts} | {CLIENT: (CLIENT,)}
     if ca_file(lab).exists() and all(_pem(folder, name).both.exists() for name in wanted):
@@ -74,12 +72,12 @@ def prepare(lab: Lab) -> None:
     authority = CertificateAuthority.make(f"bdops lab {lab.name}")
     for name, names in wanted.items():
         authority.issue(folder, name, names)
-    # Last: while it is not there, a call that was killed is repeated as a whole.
+    # This comes last, so that a killed call is repeated in full.
     write_secret(ca_file(lab), authority.pem)
 
 
 class CertificateAuthority:
-    """A certificate authority whose key is in no file: after its certificates are issued nobody can issue more."""
+    """A CA whose key is never written to a file, so that nobody can issue more certificates later."""
 
     def __init__(self, key: Any, certificate: Any) -> None:
         self._key, self._certificate = key, certificate
@@ -154,7 +152,7 @@ def _signed(name: str, names: Sequence[str], public_key: Any, issuer: str, signi
 
 
 def _usage(ca: bool) -> Any:
-    """What a key is for: Python's strict checks (3.13) want to see it of an authority."""
+    """Return the key usage extension, which Python 3.13's strict verification requires of a CA."""
     from cryptography import x509
 
     usage = partial(

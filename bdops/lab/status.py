@@ -1,4 +1,4 @@
-"""How the labs of this state folder are: their processes, and whether each server serves on its own API."""
+"""The status of the labs: their processes, and whether each server's own API reports it ready."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from bdops.collect.parallel import read_all
-from bdops.lab import processes, store, supervision
+from bdops.lab import processes, recipes, store, supervision
 from bdops.lab.lab import Lab
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProgramStatus:
-    """One server process. `state`: running, paused, stopped, or `dead` when it ended by itself or was killed.
+    """One server process. `state` is running, paused, stopped, or `dead` after a crash or kill.
 
-    `serving` is the server's own answer; None where it is not known.
+    `serving` is the server's own report, or None if that is unknown.
     """
 
     instance: str
@@ -30,7 +30,7 @@ class ProgramStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabStatus:
-    """One lab. `meant_up`: brought up and not taken down since; `unread`: why servers could not be asked."""
+    """One lab. `meant_up` is true between `up` and `down`. `unread` has the errors of failed queries."""
 
     name: str
     folder: str
@@ -43,15 +43,15 @@ class LabStatus:
 
 
 def labs(name: str | None, *, timeout_s: float) -> list[LabStatus]:
-    """All labs, or the one of this name. Raises ConfigError when there is no lab of that name."""
+    """Return the status of all labs, or of one. Raises ConfigError for an unknown name."""
     return [_status(Lab.open(each), timeout_s) for each in ([name] if name else store.names())]
 
 
 def _status(lab: Lab, timeout_s: float) -> LabStatus:
     record = store.read(lab.name)
     programs = process_statuses(lab)
-    asked = {p.instance.split("/")[0] for p in programs if p.state in ("running", "paused")} & set(lab.components)
-    answers, unread = serving(lab, sorted(asked), timeout_s=timeout_s)
+    running = {p.instance.split("/")[0] for p in programs if p.state in ("running", "paused")} & set(lab.components)
+    answers, unread = serving(lab, sorted(running), timeout_s=timeout_s)
     return LabStatus(
         name=lab.name,
         folder=str(lab.folder),
@@ -67,7 +67,7 @@ def _status(lab: Lab, timeout_s: float) -> LabStatus:
 
 
 def process_statuses(lab: Lab) -> list[ProgramStatus]:
-    """All programs of a lab as their supervisords and /proc see them."""
+    """Return the status of all programs, from supervisord and /proc."""
     by_host = {}
     for host in lab.hosts:
         runs = supervision.supervisord_process(host) is not None
@@ -75,28 +75,28 @@ def process_statuses(lab: Lab) -> list[ProgramStatus]:
     return [_process_status(p.instance, p.host, p.name, by_host[p.host].get(p.name)) for p in lab.programs]
 
 
-def _process_status(instance: str, host: str, name: str, found: supervision.ProgramState | None) -> ProgramStatus:
+def _process_status(instance: str, host: str, name: str, state: supervision.ProgramState | None) -> ProgramStatus:
     bare = ProgramStatus(instance=instance, host=host, program=name, state="stopped")
-    if found is None:
+    if state is None:
         return bare
-    one = processes.process(found.pid) if found.pid else None
-    if one is None:
-        return bare if found.state == "STOPPED" else replace(bare, state="dead")
+    process = processes.process(state.pid) if state.pid else None
+    if process is None:
+        return bare if state.state == "STOPPED" else replace(bare, state="dead")
     return replace(
         bare,
-        state="paused" if processes.is_paused(one.pid) else "running",
-        pid=one.pid,
-        memory_bytes=processes.memory_bytes(one.pid),
-        age_s=round(processes.age_s(one), 1),
+        state="paused" if processes.is_paused(process.pid) else "running",
+        pid=process.pid,
+        memory_bytes=processes.memory_bytes(process.pid),
+        age_s=round(processes.age_s(process), 1),
     )
 
 
 def serving(
     lab: Lab, components: Sequence[str], *, timeout_s: float
 ) -> tuple[dict[str, bool | None], Mapping[str, str]]:
-    """Whether each instance serves, by its name less the cluster's, as its component's own reader says.
+    """Return whether each instance is serving, and the error for each component that could not be queried.
 
-    Also why the servers of a component could not be asked. Returns soon after `timeout_s`.
+    Instance names omit the cluster. Returns soon after `timeout_s`.
     """
     tasks = {component: partial(_serving, lab, component, timeout_s) for component in components}
     read = read_all(tasks, timeout_s=timeout_s + 2)
@@ -116,16 +116,15 @@ def _serving(lab: Lab, component: str, timeout_s: float) -> Mapping[str, bool | 
 
 
 def health_problem(lab: Lab) -> str | None:
-    """None when every server of a lab runs and serves and no fault is in it, else what is wrong."""
-    from bdops.lab import recipes
+    """Return None if every server is healthy and no fault is active, or else the problems."""
 
     record = store.read(lab.name)
-    wrong = [f"{p.instance} is {p.state}" for p in process_statuses(lab) if p.state != "running"]
+    problems = [f"{p.instance} is {p.state}" for p in process_statuses(lab) if p.state != "running"]
     if record and record.faults:
-        wrong.append(f"faults are in: {', '.join(record.faults)}")
+        problems.append(f"active faults: {', '.join(record.faults)}")
     for component in lab.components:
         healthy = recipes.recipe(component).healthy
-        said = healthy(lab) if healthy and not wrong else None
-        if said:
-            wrong.append(said)
-    return "; ".join(wrong) or None
+        problem = healthy(lab) if healthy and not problems else None
+        if problem:
+            problems.append(problem)
+    return "; ".join(problems) or None

@@ -1,4 +1,7 @@
-"""lab.json: what a lab is, written before anything is started, so that a killed `lab up` can be repeated or undone."""
+"""lab.json, the record of a lab.
+
+It is written before anything starts, so a killed `lab up` can be repeated or undone.
+"""
 
 from __future__ import annotations
 
@@ -31,10 +34,10 @@ class Volume:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabRecord:
-    """`network` is the L of the hosts' addresses 127.L.N.1; `up` whether the lab is meant to be running.
+    """The contents of lab.json.
 
-    `secure`: its servers take TLS and logins, from its first `up` to its end. `releases` are the versions of its
-    components, by component, which stay as they are as well. `kerberos`: it has a KDC, and HDFS wants its tickets.
+    `network` is the L in the host addresses 127.L.N.1. `up` means that the lab should be running. `secure` (TLS and
+    logins), `kerberos` (a KDC) and `releases` (by component) stay fixed once they are set.
     """
 
     name: str
@@ -51,13 +54,13 @@ class LabRecord:
 def lab_folder(name: str) -> Path:
     if not re.fullmatch(r"[a-z0-9][a-z0-9_-]{0,30}", name):
         raise UsageError(
-            f"{name!r} is not a lab's name", hint="use at most 31 small letters, digits, - and _, such as: lab"
+            f"{name!r} is not a lab's name", hint="use at most 31 lowercase letters, digits, - and _, such as: lab"
         )
     return directories.labs_dir() / name
 
 
 def read(name: str) -> LabRecord | None:
-    """The record of a lab; None when there is no such lab. Raises ConfigError for a file that is not one."""
+    """Return a lab's record, or None if the lab does not exist. Raises ConfigError for an invalid file."""
     file = lab_folder(name) / "lab.json"
     try:
         data = json.loads(file.read_text())
@@ -84,24 +87,24 @@ def read(name: str) -> LabRecord | None:
 
 
 def write(record: LabRecord) -> None:
-    """Replace the record in one step."""
+    """Replace the record atomically."""
     folder = directories.private_folder(lab_folder(record.name))
     with atomic_replace(folder / "lab.json") as file:
         file.write(json.dumps({"format": FORMAT, **asdict(record)}, indent=2).encode() + b"\n")
 
 
 def change(name: str, **changes: object) -> LabRecord:
-    """The record with these fields replaced, written."""
-    found = read(name)
-    if found is None:
+    """Replace these fields in the record, and return it."""
+    record = read(name)
+    if record is None:
         raise ConfigError(f"there is no lab {name!r}", hint="bdops lab up", code="LAB_UNKNOWN")
-    changed: LabRecord = replace(found, **changes)  # type: ignore[arg-type]
+    changed: LabRecord = replace(record, **changes)  # type: ignore[arg-type]
     write(changed)
     return changed
 
 
 def names() -> list[str]:
-    """All labs of this state folder, running or not."""
+    """Return all labs in the state directory, running or not."""
     folder = directories.labs_dir()
     if not folder.is_dir():
         return []
@@ -109,16 +112,16 @@ def names() -> list[str]:
 
 
 def default_name() -> str:
-    """The lab that is meant where none is named: the one that runs, else the only one there is, else `lab`."""
-    for found in ([lab.name for lab in running_labs()], names()):
-        if len(found) == 1:
-            return found[0]
+    """Return the only running lab, or else the only existing lab, or else `lab`."""
+    for candidates in ([lab.name for lab in running_labs()], names()):
+        if len(candidates) == 1:
+            return candidates[0]
     return "lab"
 
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """Only one process at a time brings a lab up or down. Raises OperationFailed after ten minutes of waiting."""
+    """Allow one process at a time to start or stop a lab. Raises OperationFailed after ten minutes of waiting."""
     from filelock import FileLock, Timeout
 
     labs = directories.private_folder(directories.labs_dir())
@@ -127,7 +130,7 @@ def locked(name: str) -> Iterator[None]:
             yield
     except Timeout as e:
         raise OperationFailed(
-            f"another `bdops lab up` or `down` of lab {name!r} is still at work", where=str(labs / f".{name}.lock")
+            f"another `bdops lab up` or `down` of lab {name!r} is still running", where=str(labs / f".{name}.lock")
         ) from e
 
 
@@ -138,12 +141,12 @@ class RunningLab:
 
 
 def running_labs() -> list[RunningLab]:
-    """The labs of this state folder that run now. Cheap: reads lab.json, a pid file and /proc."""
-    found = []
+    """Return the labs that are running. This reads only lab.json, a pid file and /proc."""
+    running = []
     for name in names():
         record, folder = read(name), lab_folder(name)
         if record and record.up and (folder / "inventory.yaml").is_file():
             runtime = directories.runtime_dir(folder)
             if any(from_pid_file(runtime / f"{host}.pid", folder / host / "supervisord.conf") for host in HOST_RACKS):
-                found.append(RunningLab(name, folder / "inventory.yaml"))
-    return found
+                running.append(RunningLab(name, folder / "inventory.yaml"))
+    return running

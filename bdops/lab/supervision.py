@@ -28,7 +28,7 @@ SSHD = "sshd"
 
 @dataclass(frozen=True, slots=True)
 class ProgramState:
-    """What supervisord says of a program. `pid` is None unless it runs; `state` is RUNNING, STOPPED, EXITED, ..."""
+    """A program's state in supervisord, such as RUNNING or EXITED. `pid` is None unless it is running."""
 
     name: str
     state: str
@@ -37,7 +37,7 @@ class ProgramState:
 
 
 def open_files_limit() -> int:
-    """As many files as this user may have open, up to what the largest server wants."""
+    """Return this user's limit of open files, capped at what the largest server needs."""
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     return 65536 if hard == resource.RLIM_INFINITY else min(hard, 65536)
 
@@ -101,7 +101,7 @@ def program_config(host: LabHost, program: Program, *, autostart: bool = False) 
 
 
 def _value(value: object) -> str:
-    """A value of supervisord's configuration, where % formats and a blank before ; or # begins a comment."""
+    """Escape a supervisord configuration value, in which % formats, and ` ;` or ` #` starts a comment."""
     text = str(value)
     if " ;" in text or " #" in text or "\n" in text:
         raise ValueError(f"supervisord cannot have this as a value: {text!r}")
@@ -109,16 +109,16 @@ def _value(value: object) -> str:
 
 
 def supervisord_process(host: LabHost) -> Process | None:
-    """The host's live supervisord; None when there is none."""
+    """Return the host's live supervisord, or None."""
     return from_pid_file(host.pid_file, host.supervisor_config)
 
 
 def start_supervisord(lab_folder: Path, host: LabHost) -> None:
-    """Start the host's supervisord, away from this terminal and process group. Nothing happens when it runs."""
+    """Start the host's supervisord in its own session, unless it is running."""
     if supervisord_process(host):
         return
     host.socket.unlink(missing_ok=True)
-    # It goes into the background by itself once its socket is open; what it says before that goes to the file.
+    # supervisord daemonizes once its socket is open. Its earlier output goes to this file.
     early = host.logs / "supervisord-start.log"
     with early.open("wb") as out:
         done = subprocess.run(
@@ -138,7 +138,7 @@ def start_supervisord(lab_folder: Path, host: LabHost) -> None:
 
 
 def clean_environment(lab_folder: Path) -> dict[str, str]:
-    """What the lab's processes inherit: enough to run, the lab's mark, and none of the caller's own settings."""
+    """Return the environment of lab processes: the essentials and the lab's marker, without the caller's settings."""
     kept = ("PATH", "HOME", "USER", "LOGNAME", "LANG", "LC_ALL", "TZ", "JAVA_HOME", "LD_LIBRARY_PATH", "PYTHONPATH")
     return {key: os.environ[key] for key in kept if key in os.environ} | {MARKER: str(lab_folder)}
 
@@ -188,7 +188,7 @@ class Supervisor:
                 raise self._failed("stop", name, fault) from fault
 
     def update(self) -> None:
-        """Take over what changed in the programs' files. A program that runs keeps its old definition till it stops."""
+        """Apply changes to the program files. A running program keeps its old definition until it stops."""
         added, changed, removed = self._call("reloadConfig")[0]
         states = self.states()
         for group in [*changed, *removed]:

@@ -24,7 +24,7 @@ def mounts() -> set[str]:
 
 
 def attach(image: Path, mount: Path, size_mb: int) -> None:
-    """Mount the image, made and formatted if it is not there yet. Nothing happens when it is mounted."""
+    """Mount the image unless it is mounted. A missing image is created and formatted."""
     if is_mounted(mount):
         return
     image.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
