@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Sequence
 
 from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import MAX_NOTICES, advise_blocking_load, advise_error, append_error
+from bdops.components.doris.client.quoting import identifier
+from bdops.components.doris.state import (
+    LATE,
+    DorisState,
+    Job,
+)
+from bdops.core.units import format_duration, format_list, plural
 
 HOUR_S = 3600
 DAY_S = 24 * HOUR_S
@@ -35,7 +33,9 @@ CANCELLED_BY_USER = re.compile(r"user cancel|cancell?ed by user", re.IGNORECASE)
 
 
 def check_jobs(state: DorisState, limits: Limits) -> Verdict:
-    severities = {job: _severity(state, job, limits) for job in state.jobs or () if job.state and _is_relevant(state, job)}
+    severities = {
+        job: _severity(state, job, limits) for job in state.jobs or () if job.state and _is_relevant(state, job)
+    }
     failing = [job for job, severity in severities.items() if severity is not Severity.OK]
     findings = tuple(Finding(job_name(job), severities[job], describe_job(state, job)) for job in failing)
     unread = [job for job in state.jobs or () if not job.state]
@@ -43,14 +43,19 @@ def check_jobs(state: DorisState, limits: Limits) -> Verdict:
     notices = [_notice(job) for job in severities if job not in failing][:MAX_NOTICES]
     if not findings and not all(_is_unsupported(state, job) for job in unread):
         return Verdict(summary, severity=Severity.UNKNOWN, advice=[Advice("doris.jobs.unread")], notices=notices)
-    return Verdict(summary, findings, advice=[advice for job in failing for advice in diagnose_job(state, job)], notices=notices)
+    return Verdict(
+        summary, findings, advice=[advice for job in failing for advice in diagnose_job(state, job)], notices=notices
+    )
 
 
 def _summary(jobs: Sequence[Job], unread: Sequence[Job]) -> str:
     failed = sum(job.state in ("CANCELLED", "ERROR", LATE) or job.kind == "table state" for job in jobs)
     summary = f"{plural(failed, 'job')} failed, {len(jobs) - failed} in progress"
     if unread:
-        summary += f"; some jobs of {format_list(dict.fromkeys(job.database for job in unread), 3)} are unknown ({unread[0].error})"
+        summary += (
+            f"; some jobs of {format_list(dict.fromkeys(job.database for job in unread), 3)} are unknown "
+            f"({unread[0].error})"
+        )
     return summary
 
 
@@ -62,7 +67,9 @@ def _notice(job: Job) -> Advice:
 
 def _is_unsupported(state: DorisState, unread: Job) -> bool:
     """Whether the cluster has no backups at all, as with shared storage."""
-    return unread.kind in ("backup", "restore") and (state.shares_storage or "Unsupported operation" in (unread.error or ""))
+    return unread.kind in ("backup", "restore") and (
+        state.shares_storage or "Unsupported operation" in (unread.error or "")
+    )
 
 
 def job_name(job: Job) -> str:
@@ -117,13 +124,17 @@ def diagnose_job(state: DorisState, job: Job) -> list[Advice | Hint | None]:
         return [Advice("doris.jobs.table_state", table=identifier(job_name(job))), damaged]
     if job.state == LATE:
         disabled = facts.master_settings(state).get(facts.DYNAMIC_PARTITIONS) == "false"
-        return [Advice("doris.settings.dynamic_partitions_disabled") if disabled else Advice("doris.jobs.partition_scheduler_stalled")]
+        return [
+            Advice("doris.settings.dynamic_partitions_disabled")
+            if disabled
+            else Advice("doris.jobs.partition_scheduler_stalled")
+        ]
     if job.state == "ERROR":
         return [advise_error(job.error) or Advice("doris.jobs.partition_error")]
     if job.state == "CANCELLED":
         cause = advise_error(job.error) or Advice("doris.jobs.failed", statement=_show_statement(job))
         return [cause, Advice("doris.jobs.restore_unfinished") if job.kind == "restore" else None]
-    return [advise_error(job.error) or _diagnose_stalled(state, job)]
+    return [advise_error(job.error), _diagnose_stalled(state, job)]
 
 
 def _diagnose_stalled(state: DorisState, job: Job) -> Advice:

@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
 from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Finding, Limits, LowIsBad, Severity, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.state import Queries, Quota
-from bdops.components.doris.log_lines import LOG_RULES
-from bdops.core.quorum import Quorum
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import unknown_verdict
+from bdops.components.doris.state import (
+    DorisState,
+    Frontend,
+    short_name,
+)
+from bdops.core.quorum import Quorum
+from bdops.core.units import format_list, plural
 
 QUORUM = "the quorum"
 
@@ -57,16 +52,22 @@ def _evaluate(state: DorisState, quorum: Quorum, master: Frontend | None) -> tup
     if quorum.spare == 0 and missing:
         return (finding(Severity.WARNING, "the loss of one more follower stops all loads"),), None
     if len(quorum.configured) == 2:
-        return (finding(Severity.WARNING, "the loss of either follower stops all loads"),), _diagnose_two_followers(state)
+        return (finding(Severity.WARNING, "the loss of either follower stops all loads"),), _diagnose_two_followers(
+            state
+        )
     return (), None
 
 
 def _split_brain_verdict(rivals: Mapping[str, Sequence[str]]) -> Verdict:
     findings = tuple(
-        Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short_name, followers))}", tuple(followers))
+        Finding(
+            master, Severity.CRITICAL, f"is the master for {format_list(map(short_name, followers))}", tuple(followers)
+        )
         for master, followers in rivals.items()
     )
-    return Verdict(f"the FEs follow {len(rivals)} different masters", findings, advice=[Advice("doris.fe_quorum.split_brain")])
+    return Verdict(
+        f"the FEs follow {len(rivals)} different masters", findings, advice=[Advice("doris.fe_quorum.split_brain")]
+    )
 
 
 def _verdict_from_metrics(state: DorisState) -> Verdict:
@@ -78,9 +79,13 @@ def _verdict_from_metrics(state: DorisState) -> Verdict:
 
 
 def _diagnose_no_master(state: DorisState) -> Advice:
-    if address := next((server.follows for server in state.servers or () if server.follows), None):
+    address = next((server.follows for server in state.servers or () if server.follows), None)
+    if address is None:
+        return Advice("doris.fe_quorum.no_election")
+    # A restart is advised only for a master that is known not to respond.
+    if any(fe.address == address and facts.responds(state, fe) is False for fe in state.frontends or ()):
         return Advice("doris.fe_quorum.master_not_responding", master=address)
-    return Advice("doris.fe_quorum.no_election")
+    return Advice("doris.fe_quorum.master_not_queried", master=address)
 
 
 def _diagnose_two_followers(state: DorisState) -> Advice:

@@ -75,6 +75,8 @@ doris.fe_quorum.no_election:
   warning: "`metadata_failure_recovery` loses the changes that its FE lacks. First stop all FEs and copy every `meta_dir`, then use it on one FE only."
 doris.fe_quorum.master_not_responding:
   text: "The FEs still follow {master}, which does not respond. If its process hangs, save a `jstack`, and restart only that FE with its metadata."
+doris.fe_quorum.master_not_queried:
+  text: "The FEs follow {master}, which bdops could not query. Check that it is in the inventory, and that the other FEs reach its `rpc_port`."
 doris.fe_quorum.wrong_master:
   text: Check again, in case an election has just ended. If the FE still follows the wrong master, restart only that FE with its metadata.
 doris.fe_quorum.not_joined:

@@ -36,7 +36,7 @@ NO_PLACE = "unable to find dest path for new replica"
 def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> None:
     state = collect(tmp_path, release=release)
     assert (len(results_by_code(state)), problems(state), state.unread) == (23 if release == "0.15" else 24, {}, {})
-    assert results_by_code(state)["FE_QUORUM"].summary.startswith("fe2/fe is the master")
+    assert results_by_code(state)["FE_QUORUM"].summary.endswith("fe2/fe")
     (age,) = results_by_code(state)["BACKUP_AGE"].metrics
     assert age.value == pytest.approx(3 * 3600, abs=3600)  # The cluster's clocks are 8 h ahead.
     assert [db.name for db in state.databases or ()] == ["shop"]
@@ -78,14 +78,14 @@ FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str]]] = {
     "compaction is behind": ((configure("be2", score=640),), {"COMPACTION": "critical"}),
     "a disk is full": ((configure("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}),
     "a disk is offline": ((configure("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}),
-    "disks are not told": ((configure("be1", disks={}),), {"DISK": "unknown"}),
-    "a drain gets on": ((DRAINS, configure(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}),
+    "disks are not reported": ((configure("be1", disks={}),), {"DISK": "unknown"}),
+    "a drain makes progress": ((DRAINS, configure(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}),
     "a drain has ended": ((configure("be4", draining=True, tablets=0),), {}),
     "a drain finds no place": (
         (DRAINS, configure(scheduled=[("CANCELLED", NO_PLACE, 20), ("FINISHED", "", 3600)])),
         {"DRAIN_STUCK": "warning"},
     ),
-    "a drain finds no room": (
+    "a drain finds no space": (
         (DRAINS, configure("be1 be2 be3", disks={"/a": 96})),
         {"DRAIN_STUCK": "warning", "DISK": "critical"},
     ),
@@ -94,12 +94,12 @@ FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str]]] = {
         (configure("fe3", config={"disable_balance": "true"}),),
         {"SETTINGS_LEFT": "warning"},
     ),
-    "a rescue was not ended": (
+    "recovery mode was left on": (
         (configure("fe1", config={"metadata_failure_recovery": "true"}),),
         {"SETTINGS_LEFT": "critical"},
     ),
     "the backup is old": ((configure(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}),
-    "no backup is whole": ((configure(backups_ago_s=()),), {"BACKUP_AGE": "critical"}),
+    "no backup is complete": ((configure(backups_ago_s=()),), {"BACKUP_AGE": "critical"}),
     "HTTP wants a login": ((configure(http_login=True),), {}),
     "servers are listed by name": ((configure(host="localhost"),), {}),
 }
@@ -126,7 +126,7 @@ def test_tablets_that_only_move_are_no_alarm_and_a_new_kind_is_one(tmp_path: Pat
 
 
 @pytest.mark.parametrize("master", [None, "fe2"], ids=["none is named", "the dead one is named"])
-def test_without_a_master_what_fe_remembers_is_not_taken_for_true(master: str | None, tmp_path: Path) -> None:
+def test_without_a_master_an_fes_remembered_list_is_not_trusted(master: str | None, tmp_path: Path) -> None:
     state = collect(tmp_path, configure("fe2 fe3", runs=False, heard=True), configure(master=master))
     results = results_by_code(state)
     assert {f.object for f in results["FE_DOWN"].objects} == {"fe2/fe", "fe3/fe"}
@@ -168,7 +168,7 @@ def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: 
 
 
 @pytest.mark.parametrize(
-    ("settings", "said"),
+    ("settings", "text"),
     [
         ({"secret": "wrong"}, "Access denied"),
         ({"password": {"env": "NO_SUCH_VARIABLE"}}, "NO_SUCH_VARIABLE"),
@@ -176,11 +176,11 @@ def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: 
     ],
 )
 def test_a_fault_of_the_inventory_is_no_server_that_is_down(
-    settings: dict[str, Any], said: str, tmp_path: Path
+    settings: dict[str, Any], text: str, tmp_path: Path
 ) -> None:
     state = collect(tmp_path, **settings)
     assert set(problems(state).values()) == {"unknown"}
-    assert said in results_by_code(state)["FE_DOWN"].summary
+    assert text in results_by_code(state)["FE_DOWN"].summary
 
 
 def test_the_query_port_speaks_tls_and_its_certificate_is_checked(tmp_path: Path) -> None:
@@ -208,7 +208,7 @@ def test_a_repository_that_is_not_there_is_critical_and_none_is_no_check(tmp_pat
     assert "BACKUP_AGE" not in results_by_code(collect(tmp_path, backup_repositories=[]))
 
 
-def test_an_fe_that_hangs_costs_its_own_answer_alone(tmp_path: Path) -> None:
+def test_an_fe_that_hangs_delays_no_other_server(tmp_path: Path) -> None:
     cluster = Cluster("3.0")
     configure("fe1", hangs=True, heard=False)(cluster)
     with served(cluster, tmp_path) as doris:
@@ -227,7 +227,7 @@ def test_an_fe_that_hangs_after_the_login_is_no_spare(tmp_path: Path, master: st
     assert "FE_DOWN" in problems(state)
     assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "refuse"
     (quorum,) = (r for r in run_checks(COMPONENT.checks, state, component="doris") if r.code == "DORIS_FE_QUORUM")
-    assert ("restart that FE alone" in (quorum.hint or "")) == (master == "fe1")
+    assert (quorum.cause == "doris.fe_quorum.master_not_responding") == (master == "fe1")
 
 
 def test_a_master_that_is_slow_at_one_list_is_not_down(tmp_path: Path) -> None:
@@ -245,21 +245,21 @@ def test_no_restart_is_advised_for_a_master_that_was_not_asked(tmp_path: Path) -
     configure("fe1", hangs_after_login=True)(cluster)
     with served(cluster, tmp_path, without=("fe1",)) as doris:
         results = run_checks(COMPONENT.checks, doris.state(timeout_s=6), component="doris")
-    assert "Is it in the inventory" in next(r.hint or "" for r in results if r.code == "DORIS_FE_QUORUM")
+    assert "doris.fe_quorum.master_not_queried" in {result.cause for result in results}
 
 
-def test_a_user_without_rights_is_told_so_though_an_fe_hangs(tmp_path: Path) -> None:
+def test_a_user_without_rights_gets_that_error_though_an_fe_hangs(tmp_path: Path) -> None:
     cluster = Cluster("1.2", master="fe2")
     configure("fe1", hangs_after_login=True)(cluster)
     with served(cluster, tmp_path, user=READER) as doris:
         assert "ADMIN" in doris.state(timeout_s=6).unread["frontends"]
 
 
-@pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.2\r\n", b"\x02\x00\x00\x00\x0ax"])
-def test_a_port_of_something_else_is_told_in_words(said: bytes, tmp_path: Path) -> None:
-    with servers.serving(lambda connection: connection.sendall(said)) as port:
+@pytest.mark.parametrize("text", [b"", b"SSH-2.0-OpenSSH_9.2\r\n", b"\x02\x00\x00\x00\x0ax"])
+def test_another_protocol_on_the_port_is_reported(text: bytes, tmp_path: Path) -> None:
+    with servers.serving(lambda connection: connection.sendall(text)) as port:
         state = collect(tmp_path, own={"fe1/fe": {"query_port": port}})
-    assert "is not MySQL's protocol" in describe_problems(state)
+    assert "is not the MySQL protocol" in describe_problems(state)
 
 
 def test_answers_with_other_columns_are_unknown_and_never_ok(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

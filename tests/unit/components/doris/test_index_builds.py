@@ -21,7 +21,7 @@ def test_builds_that_wait_are_one_finding_for_their_table(error: str, cause: str
         Cluster("3.0", jobs={"BUILD INDEX": [("WAITING_TXN", 7200 - n, error) for n in range(9)]}), tmp_path
     ) as doris:
         jobs = results_by_code(doris.state())["JOBS"]
-    assert ([finding.object for finding in jobs.objects], jobs.cause) == (["shop.orders"], cause)
+    assert ([finding.object for finding in jobs.objects], jobs.causes[-1]) == (["shop.orders"], cause)
 
 
 def test_a_release_without_them_has_none_and_a_rejected_query_is_unknown(tmp_path: Path) -> None:
