@@ -11,4 +11,4 @@ checks:
   DORIS_FE_QUORUM:
     severity: critical
     objects: [the quorum]
-    causes: [doris.fe_quorum.master_not_responding]
+    causes: [doris.fe_quorum.master_not_queried]

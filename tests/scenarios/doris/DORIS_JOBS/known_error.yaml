@@ -10,4 +10,4 @@ checks:
   DORIS_JOBS:
     severity: warning
     objects: [shop.t]
-    causes: [doris.not_stable]
+    causes: [doris.not_stable, doris.jobs.waits_for_tablets]
