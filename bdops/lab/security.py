@@ -28,7 +28,7 @@ ADMIN, OPERATOR, READER = "admin", "operator", "reader"
 
 @dataclass(frozen=True, slots=True)
 class Pem:
-    """The files of a certificate and its key: separate for clients and Elasticsearch, combined for Kafka and ZooKeeper."""
+    """A certificate and its key: as two files for clients and Elasticsearch, as one for Kafka and ZooKeeper."""
 
     certificate: Path
     key: Path

@@ -170,7 +170,6 @@ def voters(state: DorisState) -> list[Frontend]:
 
 
 def follower_quorum(state: DorisState) -> Quorum:
-
     followers = voters(state)
     return Quorum.of((fe.address for fe in followers), (fe.address for fe in followers if is_up(state, fe)))
 

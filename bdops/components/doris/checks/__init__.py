@@ -1,6 +1,19 @@
 """The Doris checks. Their pages are in data/checks.md, and their advice is in data/advice.yaml."""
 
-from bdops.components.doris.checks import backends, disks, drain, frontends, jobs, loads, maintenance, members, resources, routine_loads, tablets, versions
+from bdops.components.doris.checks import (
+    backends,
+    disks,
+    drain,
+    frontends,
+    jobs,
+    loads,
+    maintenance,
+    members,
+    resources,
+    routine_loads,
+    tablets,
+    versions,
+)
 
 CHECKS = (
     *members.CHECKS,

@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Collection, Iterator, Sequence
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import not_reported, without_master_metrics
+from bdops.components.doris.state import (
+    Backend,
+    DorisState,
+    short_name,
+)
 
 FLOOD_STAGE_PERCENT = 90
 """The default of a BE's `storage_flood_stage_usage_percent`, above which it stops compacting."""
@@ -40,20 +35,26 @@ def check_compaction(state: DorisState, limits: Limits) -> Verdict | None:
     if not scores:
         return not_reported(state, "DORIS_COMPACTION", "compaction scores")
     findings = tuple(
-        Finding(short_name(name), severity, f"a tablet has a compaction score of {score}", (name,) if "/" in name else ())
+        Finding(
+            short_name(name), severity, f"a tablet has a compaction score of {score}", (name,) if "/" in name else ()
+        )
         for name, score in sorted(scores.items())
         if (severity := limits["score"].severity(score)) is not Severity.OK
     )
     highest = max(scores.values())
     advice = _diagnose_compaction(state, {finding.object for finding in findings})
-    return Verdict(f"the highest compaction score is {highest}", findings, (limits["score"].metric(highest),), advice=[advice])
+    return Verdict(
+        f"the highest compaction score is {highest}", findings, (limits["score"].metric(highest),), advice=[advice]
+    )
 
 
 def _diagnose_compaction(state: DorisState, behind: Collection[str]) -> Advice | None:
     altering = [job for job in state.jobs or () if job.kind in ("schema change", "rollup") and job.state == "RUNNING"]
     if altering:
         return Advice("doris.compaction.schema_change", tables=[f"{job.database}.{job.name}" for job in altering])
-    if full := [be.name for be in state.backends or () if be.name in behind and (be.fullest_percent or 0) >= FLOOD_STAGE_PERCENT]:
+    if full := [
+        be.name for be in state.backends or () if be.name in behind and (be.fullest_percent or 0) >= FLOOD_STAGE_PERCENT
+    ]:
         return Advice("doris.compaction.disk_full", servers=full)
     busiest = max(state.loads or (), key=lambda loads: loads.done or 0, default=None)
     if busiest and (busiest.done or 0) >= MANY_LOADS:
@@ -76,7 +77,9 @@ def check_tablet_counts(state: DorisState, limits: Limits) -> Verdict | None:
         Advice("doris.tablet_counts.too_many") if crowded else None,
     ]
     if empty:
-        advice.append(Advice("doris.balance.disabled") if facts.disabled_balancer(state) else Advice("doris.tablet_counts.empty"))
+        advice.append(
+            Advice("doris.balance.disabled") if facts.disabled_balancer(state) else Advice("doris.tablet_counts.empty")
+        )
     counts = [be.tablets for be in backends]
     summary = f"the BEs have {min(counts):,} to {max(counts):,} tablets each"
     return Verdict(summary, (*surplus, *crowded, *empty), (limits["tablets"].metric(max(counts)),), advice=advice)
@@ -99,7 +102,11 @@ def _empty_findings(state: DorisState) -> Iterator[Finding]:
     for be in targets:
         peers = [peer.tablets for peer in targets if peer.group == be.group and peer is not be]
         average = sum(peers) // max(1, len(peers))
-        if average >= MIN_PEER_TABLETS and be.tablets < average * EMPTY_SHARE and facts.age_s(state, be.started_at) >= FILL_TIME_S:
+        if (
+            average >= MIN_PEER_TABLETS
+            and be.tablets < average * EMPTY_SHARE
+            and facts.age_s(state, be.started_at) >= FILL_TIME_S
+        ):
             detail = f"has {be.tablets:,} tablets, while the others in its group have {average:,} each"
             if setting := facts.disabled_balancer(state):
                 yield Finding(be.name, Severity.WARNING, f"{detail}; {setting} is on")
@@ -108,6 +115,18 @@ def _empty_findings(state: DorisState) -> Iterator[Finding]:
 
 
 CHECKS = (
-    Check("DORIS_COMPACTION", check_compaction, needs=("figures",), uses=("jobs", "loads", "backends"), thresholds=(Threshold("score", "", 100, 500),)),
-    Check("DORIS_TABLET_COUNTS", check_tablet_counts, needs=("backends",), uses=("databases", "quotas"), thresholds=(Threshold("tablets", "", 500_000, None),)),
+    Check(
+        "DORIS_COMPACTION",
+        check_compaction,
+        needs=("figures",),
+        uses=("jobs", "loads", "backends"),
+        thresholds=(Threshold("score", "", 100, 500),),
+    ),
+    Check(
+        "DORIS_TABLET_COUNTS",
+        check_tablet_counts,
+        needs=("backends",),
+        uses=("databases", "quotas"),
+        thresholds=(Threshold("tablets", "", 500_000, None),),
+    ),
 )

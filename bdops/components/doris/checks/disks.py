@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
 from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
+from bdops.components.doris.client.quoting import backend_literal
+from bdops.components.doris.state import (
+    Backend,
+    Disk,
+    DorisState,
+)
+from bdops.core.units import format_size, plural
 
 RECLAIMABLE_SHARE = 0.1
 """Trash or a recycle bin of this share of the data is worth freeing."""
@@ -37,7 +35,9 @@ def check_disks(state: DorisState, limits: Limits) -> Verdict | None:
     offline = sum(not disk.online for _, disk in disks)
     advice = list(_diagnose(state, disks, findings, limit))
     if not usage:
-        return Verdict("no BE reports a usable disk", findings, severity=None if findings else Severity.UNKNOWN, advice=advice)
+        return Verdict(
+            "no BE reports a usable disk", findings, severity=None if findings else Severity.UNKNOWN, advice=advice
+        )
     return Verdict(_summary(state, max(usage), offline), findings, (limit.metric(max(usage)),), advice=advice)
 
 
@@ -56,7 +56,9 @@ def _disk_finding(be: Backend, disk: Disk, limit: Threshold) -> Finding | None:
         if be.alive and be.tablets:
             return finding(Severity.UNKNOWN, "the BE has not reported its disks yet")
         if be.alive and not be.only_computes:
-            return finding(Severity.WARNING, "the BE reports no disk, so it takes no replicas", cause="doris.disk.not_reported")
+            return finding(
+                Severity.WARNING, "the BE reports no disk, so it takes no replicas", cause="doris.disk.not_reported"
+            )
         return None
     if (severity := limit.severity(disk.used_percent)) is Severity.OK:
         return None
@@ -64,10 +66,14 @@ def _disk_finding(be: Backend, disk: Disk, limit: Threshold) -> Finding | None:
     return finding(severity, f"{disk.used_percent:.0f} % full{free}{'' if be.alive else ' at its last report'}")
 
 
-def _diagnose(state: DorisState, disks: Sequence[tuple[Backend, Disk]], findings: Sequence[Finding], limit: Threshold) -> Iterator[Advice]:
+def _diagnose(
+    state: DorisState, disks: Sequence[tuple[Backend, Disk]], findings: Sequence[Finding], limit: Threshold
+) -> Iterator[Advice]:
     if not all(disk.online for _, disk in disks):
         yield Advice("doris.disk.offline")
-    if full := [(be, disk) for be, disk in disks if disk.online and limit.severity(disk.used_percent or 0) is not Severity.OK]:
+    if full := [
+        (be, disk) for be, disk in disks if disk.online and limit.severity(disk.used_percent or 0) is not Severity.OK
+    ]:
         yield from _diagnose_full(state, full)
     if any(finding.cause == "doris.disk.not_reported" for finding in findings):
         yield Advice("doris.disk.not_reported")
@@ -117,5 +123,11 @@ def _has_emptier_disk(state: DorisState, used_percent: float) -> bool:
 
 
 CHECKS = (
-    Check("DORIS_DISK", check_disks, needs=("backends",), uses=("disks", "recycled", "databases", "colocations"), thresholds=(Threshold("used", "%", 80, 90),)),
+    Check(
+        "DORIS_DISK",
+        check_disks,
+        needs=("backends",),
+        uses=("disks", "recycled", "databases", "colocations"),
+        thresholds=(Threshold("used", "%", 80, 90),),
+    ),
 )

@@ -2,23 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Sequence
+from dataclasses import dataclass
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import advise_blocking_load
 from bdops.components.doris.checks.scheduler import SCHEDULER_OFF, diagnose_failure, diagnose_loop, most_common_failure
+from bdops.components.doris.state import (
+    Backend,
+    DorisState,
+)
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 COLOCATE_OFF = "disable_colocate_balance"
 IN_PLACE_REPAIRS = ("VERSION_INCOMPLETE", "REPLICA_COMPACTION_TOO_SLOW")
@@ -43,7 +39,11 @@ def check_drain(state: DorisState, limits: Limits) -> Verdict:
         return Verdict(summary, severity=Severity.UNKNOWN, advice=[Advice("doris.drain.shared_storage")])
     blockers = {be: blocker for be in leaving if be.tablets and (blocker := _find_blocker(state, be))}
     findings = tuple(
-        Finding(be.name, Severity.WARNING if blocker.advice else Severity.UNKNOWN, f"{plural(be.tablets, 'tablet')} left: {blocker.evidence}")
+        Finding(
+            be.name,
+            Severity.WARNING if blocker.advice else Severity.UNKNOWN,
+            f"{plural(be.tablets, 'tablet')} left: {blocker.evidence}",
+        )
         for be, blocker in blockers.items()
     )
     left = sum(be.tablets for be in leaving)
@@ -62,7 +62,9 @@ def _find_blocker(state: DorisState, be: Backend) -> Blocker | None:
     if facts.is_on(state, SCHEDULER_OFF):
         return Blocker(f"{SCHEDULER_OFF} is on", Advice("doris.scheduler.disabled"))
     if not targets:
-        return Blocker(f"no other BE of the group {be.group} can take replicas", Advice("doris.scheduler.too_few_hosts"))
+        return Blocker(
+            f"no other BE of the group {be.group} can take replicas", Advice("doris.scheduler.too_few_hosts")
+        )
     no_space = _no_space(state, targets)
     if no_space and not any(facts.accepts_repairs(state, target) for target in targets):
         return no_space
@@ -75,18 +77,26 @@ def _no_space(state: DorisState, targets: Sequence[Backend]) -> Blocker | None:
     if any(facts.has_free_space(state, target) for target in targets):
         return None
     evidence = (
-        f"every disk of {format_list((target.name for target in targets), 3)} is over {facts.watermark(state):.0f} % full "
-        f"or has less than {format_size(facts.MIN_FREE_BYTES)} free"
+        f"every disk of {format_list((target.name for target in targets), 3)} "
+        f"is over {facts.watermark(state):.0f} % full or has less than {format_size(facts.MIN_FREE_BYTES)} free"
     )
     return Blocker(evidence, Advice("doris.drain.no_space"))
 
 
 def _too_few_hosts(state: DorisState, be: Backend) -> Blocker | None:
     """A table's replicas may span resource groups, so the hosts of all groups count."""
-    hosts = facts.count_hosts([other for other in state.backends or () if not other.draining and not other.only_computes])
-    replicas = {table.table: table.most_replicas or table.replicas or 0 for table in state.spreads or () if table.may_be_on(be.id)}
+    hosts = facts.count_hosts(
+        [other for other in state.backends or () if not other.draining and not other.only_computes]
+    )
+    replicas = {
+        table.table: table.most_replicas or table.replicas or 0
+        for table in state.spreads or ()
+        if table.may_be_on(be.id)
+    }
     if tables := [table for table, count in replicas.items() if count > hosts]:
-        evidence = f"{plural(hosts, 'host')} will remain for the {max(replicas.values())} replicas of {format_list(tables, 3)}"
+        evidence = (
+            f"{plural(hosts, 'host')} will remain for the {max(replicas.values())} replicas of {format_list(tables, 3)}"
+        )
         return Blocker(evidence, Advice("doris.scheduler.too_few_hosts"))
     return None
 
@@ -113,7 +123,9 @@ def _likely_blocker(state: DorisState, be: Backend) -> Blocker:
         return Blocker(f"{plural(lost, 'tablet')} with no good replica", Advice("doris.drain.lost_tablets"))
     if load := advise_blocking_load(state):
         return Blocker("a replica is dropped only after earlier loads have ended", load)
-    idle = Blocker(f"no tablet was moved in the last {format_duration(facts.RECENT.total_seconds())}", Advice("doris.drain.idle"))
+    idle = Blocker(
+        f"no tablet was moved in the last {format_duration(facts.RECENT.total_seconds())}", Advice("doris.drain.idle")
+    )
     return _busy_tables(state) or _colocation_blocker(state) or idle
 
 
@@ -140,15 +152,23 @@ def _skipped_tablets(state: DorisState, be: Backend) -> Blocker:
     if tables := [table.table for table in state.spreads or () if be.id in (table.leaving or table.backends or ())]:
         advice = Advice("doris.drain.skipped") if state.colocations == () else Advice("doris.drain.colocated")
         return Blocker(f"Doris does not try to move the replicas of {format_list(tables, 3)}", advice)
-    return Blocker("Doris has no tablet to move, so these may belong to dropped tables", Advice("doris.drain.recycle_bin"))
+    return Blocker(
+        "Doris has no tablet to move, so these may belong to dropped tables", Advice("doris.drain.recycle_bin")
+    )
 
 
 def _nothing_to_move(state: DorisState) -> bool:
     return state.databases is not None and not any(
-        facts.LOST in db.counts or facts.under_replicated(db) or facts.MOVING & db.counts.keys() for db in state.databases
+        facts.LOST in db.counts or facts.under_replicated(db) or facts.MOVING & db.counts.keys()
+        for db in state.databases
     )
 
 
 CHECKS = (
-    Check("DORIS_DRAIN_STUCK", check_drain, needs=("backends",), uses=("disks", "repairs", "databases", "commits", "loads", "jobs", "colocations")),
+    Check(
+        "DORIS_DRAIN_STUCK",
+        check_drain,
+        needs=("backends",),
+        uses=("disks", "repairs", "databases", "commits", "loads", "jobs", "colocations"),
+    ),
 )

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import NOT_REPORTED, not_reported, unknown_verdict, without_master_metrics
+from bdops.components.doris.state import (
+    DorisState,
+    FrontendMetrics,
+    Server,
+    short_name,
+)
+from bdops.core.units import format_size, plural
 
 DEFAULT_MAX_CONNECTIONS = 1024
 """The default of `qe_max_connection`."""
@@ -54,7 +53,12 @@ def check_heap(state: DorisState, limits: Limits) -> Verdict | None:
     if not usage:
         return None
     findings = tuple(
-        Finding(short_name(fe.name), severity, f"the old generation of {format_size(fe.limit)} is {percent:.0f} % full", (fe.name,))
+        Finding(
+            short_name(fe.name),
+            severity,
+            f"the old generation of {format_size(fe.limit)} is {percent:.0f} % full",
+            (fe.name,),
+        )
         for fe, percent in usage.items()
         if (severity := limits["old"].severity(percent)) is not Severity.OK
     )
@@ -76,7 +80,9 @@ class _Heap:
 
 
 def _heaps(state: DorisState) -> list[_Heap]:
-    return [_Heap(fe.name, fe.old_heap, fe.old_heap_max) for fe in state.figures or () if fe.old_heap and fe.old_heap_max]
+    return [
+        _Heap(fe.name, fe.old_heap, fe.old_heap_max) for fe in state.figures or () if fe.old_heap and fe.old_heap_max
+    ]
 
 
 def _heap_notice(state: DorisState, high: Sequence[str]) -> Advice | None:
@@ -97,11 +103,16 @@ def check_image(state: DorisState, limits: Limits) -> Verdict:
     findings = list(_checkpoint_findings(master, limits["failures"]))
     failures = sum(master.failed.values())
     metrics = [limits["failures"].metric(failures)]
-    summary = f"{plural(failures, 'checkpoint failure')} and {plural(master.images_written or 0, 'image')} since the master started"
+    images = plural(master.images_written or 0, "image")
+    summary = f"{plural(failures, 'checkpoint failure')} and {images} since the master started"
     if (size := master.journal_bytes) is not None:
         metrics.append(limits["journal"].metric(size))
         if (severity := limits["journal"].severity(size)) is not Severity.OK:
-            findings.append(Finding(short_name(master.name), severity, f"the journal has grown to {format_size(size)}", (master.name,)))
+            findings.append(
+                Finding(
+                    short_name(master.name), severity, f"the journal has grown to {format_size(size)}", (master.name,)
+                )
+            )
             summary = f"the journal has grown to {format_size(size)}; {summary}"
     return Verdict(summary, tuple(findings), tuple(metrics), advice=[_diagnose_image(state, master)])
 
@@ -133,7 +144,9 @@ def check_connections(state: DorisState, limits: Limits) -> Verdict:
     evaluated = (_connection_finding(state, server, counts.get(server.name), limits["used"]) for server in servers)
     findings = tuple(finding for finding in evaluated if finding.severity is not Severity.OK)
     usage = [
-        _connection_percent(server, count) for server in servers if (count := counts.get(server.name)) is not None and not server.is_full
+        _connection_percent(server, count)
+        for server in servers
+        if (count := counts.get(server.name)) is not None and not server.is_full
     ]
     if not usage:
         return Verdict("no FE reports its connections", findings, severity=None if findings else Severity.UNKNOWN)
@@ -161,14 +174,18 @@ def _connection_finding(state: DorisState, server: Server, count: int | None, li
     return finding(severity, f"uses {count} of {allowed} connections")
 
 
-def _diagnose_connections(state: DorisState, findings: Sequence[Finding], counts: Mapping[str, int | None]) -> Advice | None:
+def _diagnose_connections(
+    state: DorisState, findings: Sequence[Finding], counts: Mapping[str, int | None]
+) -> Advice | None:
     full = {name for finding in findings if finding.severity is not Severity.UNKNOWN for name in finding.blames}
     busy = any(2 * fe.running > (counts.get(fe.name) or 0) > 0 for fe in state.queries or () if fe.name in full)
     return Advice("doris.connections.queries_pile_up") if busy else None
 
 
 CHECKS = (
-    Check("DORIS_FE_LAG", check_lag, needs=("frontends",), thresholds=(Threshold("behind", "", facts.MAX_BEHIND, 50_000),)),
+    Check(
+        "DORIS_FE_LAG", check_lag, needs=("frontends",), thresholds=(Threshold("behind", "", facts.MAX_BEHIND, 50_000),)
+    ),
     Check(
         "DORIS_FE_IMAGE",
         check_image,
@@ -176,5 +193,11 @@ CHECKS = (
         thresholds=(Threshold("failures", "", 1, None), Threshold("journal", "bytes", facts.LARGE_JOURNAL, None)),
     ),
     Check("DORIS_FE_HEAP", check_heap, needs=("figures",), thresholds=(Threshold("old", "%", 90, None),)),
-    Check("DORIS_CONNECTIONS", check_connections, needs=("servers",), uses=("figures", "queries"), thresholds=(Threshold("used", "%", 80, 95),)),
+    Check(
+        "DORIS_CONNECTIONS",
+        check_connections,
+        needs=("servers",),
+        uses=("figures", "queries"),
+        thresholds=(Threshold("used", "%", 80, 95),),
+    ),
 )

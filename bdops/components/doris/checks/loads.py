@@ -3,24 +3,27 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
+from collections.abc import Container, Iterator, Sequence
 from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
 from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.state import Queries, Quota
-from bdops.components.doris.log_lines import LOG_RULES
-from bdops.core.quorum import Quorum
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
-from bdops.components.doris.checks.common import LONG_OPEN_S, MAX_NOTICES, advise_blocking_load, advise_error, append_error, unknown_verdict
+from bdops.components.doris.checks.common import (
+    LONG_OPEN_S,
+    MAX_NOTICES,
+    advise_blocking_load,
+    advise_error,
+    append_error,
+    unknown_verdict,
+)
+from bdops.components.doris.state import (
+    DorisState,
+    Loads,
+    OpenLoad,
+    Quota,
+)
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 SLOW_PUBLISH_S = 60
 """Twice the default of `publish_version_timeout_second`."""
@@ -63,8 +66,15 @@ def check_failing_loads(state: DorisState, limits: Limits) -> Verdict:
     if unread and not databases:
         return unknown_verdict("the timeout left no time to query the loads", Advice("doris.query.timeout"))
     rates = {loads: 100 * loads.failed / _total(loads) for loads in databases if loads.failed >= MIN_FAILURES}
-    failing = {loads: severity for loads, rate in rates.items() if (severity := limits["failed"].severity(rate)) is not Severity.OK}
-    findings = tuple(Finding(loads.database, severity, describe_failures(loads), _blamed_backends(state, loads)) for loads, severity in failing.items())
+    failing = {
+        loads: severity
+        for loads, rate in rates.items()
+        if (severity := limits["failed"].severity(rate)) is not Severity.OK
+    }
+    findings = tuple(
+        Finding(loads.database, severity, describe_failures(loads), _blamed_backends(state, loads))
+        for loads, severity in failing.items()
+    )
     summary = (
         f"{sum(loads.failed for loads in databases):,} of {plural(sum(map(_total, databases)), 'load')} failed in the "
         f"last {format_duration(facts.LOADS_WINDOW.total_seconds())}"
@@ -74,7 +84,9 @@ def check_failing_loads(state: DorisState, limits: Limits) -> Verdict:
     metrics = (limits["failed"].metric(round(max(rates.values(), default=0))),)
     notices = list(islice(_load_notices(state, databases, failing), MAX_NOTICES))
     if unread and not findings:
-        return Verdict(summary, (), metrics, severity=Severity.UNKNOWN, advice=[Advice("doris.query.timeout")], notices=notices)
+        return Verdict(
+            summary, (), metrics, severity=Severity.UNKNOWN, advice=[Advice("doris.query.timeout")], notices=notices
+        )
     return Verdict(summary, findings, metrics, advice=[diagnose_failures(loads) for loads in failing], notices=notices)
 
 
@@ -95,14 +107,20 @@ def _blamed_backends(state: DorisState, loads: Loads) -> tuple[str, ...]:
     """Return the dead BEs that can explain these failures. A BE that died after the last failure cannot."""
     if BAD_ROWS.search(loads.reason or ""):
         return ()
-    dead = (be for be in facts.dead_backends(state) if not (be.heard_at and loads.failed_at and be.heard_at > loads.failed_at))
+    dead = (
+        be
+        for be in facts.dead_backends(state)
+        if not (be.heard_at and loads.failed_at and be.heard_at > loads.failed_at)
+    )
     return tuple(name for be in dead for name in be.blames)
 
 
 def _load_notices(state: DorisState, databases: Sequence[Loads], failing: Container[Loads]) -> Iterator[Advice]:
     for loads in sorted(databases, key=lambda loads: -loads.failed):
         if loads.failed and loads not in failing:
-            yield Advice("doris.loads_failing.few", database=loads.database, count=loads.failed, reason=loads.reason or "unknown")
+            yield Advice(
+                "doris.loads_failing.few", database=loads.database, count=loads.failed, reason=loads.reason or "unknown"
+            )
         if (load := loads.oldest_open) and facts.age_s(state, load.began_at) >= LONG_OPEN_S:
             yield diagnose_open_load(state, loads.database, load)
 
@@ -118,7 +136,11 @@ def check_quotas(state: DorisState, limits: Limits) -> Verdict | None:
     if not state.quotas:
         return None
     usage = {quota: 100 * quota.used / quota.limit for quota in state.quotas if quota.limit > 0}
-    full = {quota: severity for quota, percent in usage.items() if (severity := limits["used"].severity(percent)) is not Severity.OK}
+    full = {
+        quota: severity
+        for quota, percent in usage.items()
+        if (severity := limits["used"].severity(percent)) is not Severity.OK
+    }
     findings = tuple(Finding(quota.database, severity, _describe_quota(quota)) for quota, severity in full.items())
     advice: list[Advice | None] = []
     if full and all(quota.kind == "transaction" for quota in full):
@@ -128,10 +150,30 @@ def check_quotas(state: DorisState, limits: Limits) -> Verdict | None:
 
 
 def _describe_quota(quota: Quota) -> str:
-    used, limit = (format_size(amount) if quota.kind == "data" else f"{amount:,}" for amount in (quota.used, quota.limit))
+    used, limit = (
+        format_size(amount) if quota.kind == "data" else f"{amount:,}" for amount in (quota.used, quota.limit)
+    )
     return f"uses {used} of its {quota.kind} quota of {limit}; at the limit, {REFUSED_AT_QUOTA[quota.kind]} are refused"
 
 
-LOADS_STUCK = Check("DORIS_LOADS_STUCK", check_stuck_loads, needs=("commits",), uses=("backends",), thresholds=(Threshold("age", "s", 300, 1800),))
-LOADS_FAILING = Check("DORIS_LOADS_FAILING", check_failing_loads, needs=("loads",), uses=("backends",), thresholds=(Threshold("failed", "%", 25, None),))
-QUOTA = Check("DORIS_QUOTA", check_quotas, needs=("quotas",), uses=("commits", "loads"), thresholds=(Threshold("used", "%", 85, 98),))
+LOADS_STUCK = Check(
+    "DORIS_LOADS_STUCK",
+    check_stuck_loads,
+    needs=("commits",),
+    uses=("backends",),
+    thresholds=(Threshold("age", "s", 300, 1800),),
+)
+LOADS_FAILING = Check(
+    "DORIS_LOADS_FAILING",
+    check_failing_loads,
+    needs=("loads",),
+    uses=("backends",),
+    thresholds=(Threshold("failed", "%", 25, None),),
+)
+QUOTA = Check(
+    "DORIS_QUOTA",
+    check_quotas,
+    needs=("quotas",),
+    uses=("commits", "loads"),
+    thresholds=(Threshold("used", "%", 85, 98),),
+)

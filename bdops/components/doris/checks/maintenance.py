@@ -2,22 +2,15 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
-
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import advise_error
+from bdops.components.doris.state import (
+    DorisState,
+    short_name,
+)
+from bdops.core.units import format_duration, format_list
 
 HOUR_S = 3600
 
@@ -30,16 +23,25 @@ def check_settings(state: DorisState, limits: Limits) -> Verdict:
         enabled.setdefault(key, []).append(be.name)
     effects = facts.SWITCHES | facts.BE_SWITCHES
     findings = [
-        Finding(key, Severity.CRITICAL if key == "metadata_failure_recovery" else Severity.WARNING, f"true on {format_list(names)}: {effects[key]}")
+        Finding(
+            key,
+            Severity.CRITICAL if key == "metadata_failure_recovery" else Severity.WARNING,
+            f"true on {format_list(names)}: {effects[key]}",
+        )
         for key, names in enabled.items()
     ]
-    findings += [Finding(short_name(name), Severity.UNKNOWN, reason, (name,)) for name, reason in facts.unknown_settings(state).items()]
+    findings += [
+        Finding(short_name(name), Severity.UNKNOWN, reason, (name,))
+        for name, reason in facts.unknown_settings(state).items()
+    ]
     if all(server.settings is None for server in state.servers or ()):
         return Verdict("unknown: no FE reports its settings", tuple(findings), severity=Severity.UNKNOWN)
     # Disabled dynamic partitions are only a notice, because the cluster may have no such table.
     no_partitions = facts.master_settings(state).get(facts.DYNAMIC_PARTITIONS) == "false"
     return Verdict(
-        f"maintenance settings left on: {format_list(enabled, 3)}" if enabled else "no maintenance setting was found on",
+        f"maintenance settings left on: {format_list(enabled, 3)}"
+        if enabled
+        else "no maintenance setting was found on",
         tuple(findings),
         notices=[Advice("doris.settings.dynamic_partitions_disabled")] if no_partitions else [],
     )
@@ -67,5 +69,10 @@ def check_backup_age(state: DorisState, limits: Limits) -> Verdict | None:
 
 CHECKS = (
     Check("DORIS_SETTINGS_LEFT", check_settings, needs=("servers",), uses=("backends", "frontends")),
-    Check("DORIS_BACKUP_AGE", check_backup_age, needs=("repositories",), thresholds=(Threshold("age", "s", 26 * HOUR_S, 52 * HOUR_S),)),
+    Check(
+        "DORIS_BACKUP_AGE",
+        check_backup_age,
+        needs=("repositories",),
+        thresholds=(Threshold("age", "s", 26 * HOUR_S, 52 * HOUR_S),),
+    ),
 )

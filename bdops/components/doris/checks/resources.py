@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Sequence
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.state import Queries, Quota
-from bdops.components.doris.log_lines import LOG_RULES
-from bdops.core.quorum import Quorum
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import MAX_NOTICES
+from bdops.components.doris.state import (
+    DorisState,
+    Memory,
+    Queries,
+    Query,
+    short_name,
+)
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 NOTABLE_QUERY_S = 300
 MANY_STATEMENTS = 100
@@ -42,7 +37,9 @@ def check_long_queries(state: DorisState, limits: Limits) -> Verdict | None:
             notices.append(Advice("doris.queries.many", server=name, count=fe.running))
     running = sum(fe.running for fe in state.queries)
     summary = findings[0].detail if findings else f"{plural(running, 'statement')} running"
-    return Verdict(summary + _missing_servers(state, "fe", state.queries), tuple(findings), notices=notices[:MAX_NOTICES])
+    return Verdict(
+        summary + _missing_servers(state, "fe", state.queries), tuple(findings), notices=notices[:MAX_NOTICES]
+    )
 
 
 def describe_query(query: Query) -> str:
@@ -65,13 +62,16 @@ def check_memory(state: DorisState, limits: Limits) -> Verdict | None:
         elif 100 * be.used_bytes >= HIGH_MEMORY_PERCENT * limit:
             high.append(name)
     largest = max(state.memory, key=lambda be: be.used_bytes)
-    summary = f"{short_name(largest.name)} uses the most memory, {format_size(largest.used_bytes)}{_missing_servers(state, 'be', state.memory)}"
+    summary = f"{short_name(largest.name)} uses the most memory, {format_size(largest.used_bytes)}"
+    summary += _missing_servers(state, "be", state.memory)
     if unknown_limit:
         summary += f"; the limit of {format_list(unknown_limit, 3)} is unknown"
     notices = [Advice("doris.be_memory.high", servers=high, percent=HIGH_MEMORY_PERCENT)] if high else []
     # An unknown limit must not hide another BE that is at its limit.
     if unknown_limit and not findings:
-        return Verdict(summary, severity=Severity.UNKNOWN, advice=[Advice("doris.be_memory.unknown_limit")], notices=notices)
+        return Verdict(
+            summary, severity=Severity.UNKNOWN, advice=[Advice("doris.be_memory.unknown_limit")], notices=notices
+        )
     return Verdict(summary, tuple(findings), notices=notices)
 
 
@@ -90,7 +90,9 @@ def check_open_files(state: DorisState, limits: Limits) -> Verdict | None:
                 findings.append(Finding(short_name(be.name), severity, detail, (be.name,)))
     if not usage:
         return None
-    return Verdict(f"the busiest of {plural(len(usage), 'BE')} uses {max(usage):.0f} % of its open file limit", tuple(findings))
+    return Verdict(
+        f"the busiest of {plural(len(usage), 'BE')} uses {max(usage):.0f} % of its open file limit", tuple(findings)
+    )
 
 
 def _missing_servers(state: DorisState, role: str, reports: Sequence[Queries | Memory]) -> str:
@@ -101,7 +103,12 @@ def _missing_servers(state: DorisState, role: str, reports: Sequence[Queries | M
 
 CHECKS = (
     # The limit is above the 4 hours of `insert_timeout`.
-    Check("DORIS_LONG_QUERIES", check_long_queries, uses=("queries",), thresholds=(Threshold("runs", "s", 5 * 3600, None),)),
+    Check(
+        "DORIS_LONG_QUERIES",
+        check_long_queries,
+        uses=("queries",),
+        thresholds=(Threshold("runs", "s", 5 * 3600, None),),
+    ),
     Check("DORIS_BE_MEMORY", check_memory, uses=("memory", "backends"), thresholds=(Threshold("used", "%", 95, None),)),
     # A BE caches open files, which may take a large part of its limit.
     Check("DORIS_OPEN_FILES", check_open_files, uses=("memory",), thresholds=(Threshold("open_files", "%", 90, 98),)),

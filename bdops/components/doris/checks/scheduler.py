@@ -4,20 +4,13 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
-from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
+from bdops.checks.advice import Advice
 from bdops.components.doris.checks.common import advise_blocking_load
+from bdops.components.doris.state import (
+    DorisState,
+    Repair,
+)
 
 SCHEDULER_OFF = "disable_tablet_scheduler"
 LOOP_COUNT = 10

@@ -2,23 +2,18 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Iterator
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
-from bdops.components.doris.checks.common import MAX_NOTICES, advise_before_start
+from bdops.components.doris.checks.common import advise_before_start
 from bdops.components.doris.checks.scheduler import SCHEDULER_OFF, diagnose_failure, diagnose_loop, most_common_failure
+from bdops.components.doris.state import (
+    Database,
+    DorisState,
+)
+from bdops.core.units import format_list, plural
 
 MANY_REDUNDANT = 500
 """Every balancing move leaves a redundant replica for a moment."""
@@ -36,7 +31,9 @@ def check_tablets(state: DorisState, limits: Limits) -> Verdict | None:
     metrics = (limits["unhealthy"].metric(unhealthy), Metric("unrecoverable", lost))
     notices = list(_notices(state))
     if not findings and (facts.has_unread_views(state) or facts.unread_colocations(state)):
-        return Verdict(summary, (), metrics, severity=Severity.UNKNOWN, advice=[Advice("doris.query.timeout")], notices=notices)
+        return Verdict(
+            summary, (), metrics, severity=Severity.UNKNOWN, advice=[Advice("doris.query.timeout")], notices=notices
+        )
     return Verdict(summary, findings, metrics, advice=list(_diagnose(state, lost, unhealthy)), notices=notices)
 
 
@@ -57,19 +54,24 @@ def _tablet_findings(state: DorisState, limit: Threshold) -> Iterator[Finding]:
     for db in state.databases or ():
         kinds, total = _needing_repair(db), plural(db.tablets, "tablet")
         if lost := db.counts.get(facts.LOST):
-            yield Finding(db.name, Severity.CRITICAL, f"{lost} of {total} have no good replica, so queries fail{context}", blames)
+            yield Finding(
+                db.name, Severity.CRITICAL, f"{lost} of {total} have no good replica, so queries fail{context}", blames
+            )
         if (severity := limit.severity(sum(kinds.values()))) is not Severity.OK:
             counts = ", ".join(f"{kind} {count}" for kind, count in kinds.items())
             yield Finding(db.name, severity, f"{sum(kinds.values())} of {total} unhealthy ({counts}){context}", blames)
         if inconsistent := db.counts.get(facts.INCONSISTENT):
             yield Finding(db.name, Severity.WARNING, f"the replicas of {plural(inconsistent, 'tablet')} differ")
     if sourceless := facts.sourceless_colocated_tablets(state):
-        detail = f"no good replica of {format_list(map(str, sourceless), 3)}, which this release does not count as lost{context}"
+        tablets = format_list(map(str, sourceless), 3)
+        detail = f"no good replica of {tablets}, which this release does not count as lost{context}"
         yield Finding("colocated tablets", Severity.CRITICAL, detail, blames)
     for view in state.views or ():
         severity = Severity.CRITICAL if view.lost else limit.severity(view.unhealthy)
         if severity is not Severity.OK:
-            detail = f"{plural(view.unhealthy - view.lost, 'tablet')} unhealthy, {view.lost} with no good replica{context}"
+            detail = (
+                f"{plural(view.unhealthy - view.lost, 'tablet')} unhealthy, {view.lost} with no good replica{context}"
+            )
             yield Finding(view.name, severity, detail, blames)
 
 
@@ -83,7 +85,9 @@ def _context(state: DorisState) -> str:
 def _colocation_findings(state: DorisState) -> Iterator[Finding]:
     for group in state.colocations or ():
         if dropped := format_list(map(str, facts.dropped_backends(state, group)), 3):
-            yield Finding(group.name, Severity.WARNING, f"this colocation group has buckets on a dropped BE ({dropped})")
+            yield Finding(
+                group.name, Severity.WARNING, f"this colocation group has buckets on a dropped BE ({dropped})"
+            )
 
 
 def _diagnose(state: DorisState, lost: int, unhealthy: int) -> Iterator[Advice | None]:

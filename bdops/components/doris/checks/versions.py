@@ -2,22 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Sequence
 
-from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.common import unknown_verdict
+from bdops.components.doris.state import (
+    Backend,
+    DorisState,
+    Frontend,
+    Member,
+)
+from bdops.core.units import format_duration, format_list
 
 JUST_STARTED_S = 900
 """A check that runs every five minutes then sees a crash that systemd has hidden by a restart."""
@@ -26,7 +23,9 @@ DAY_S = 24 * 3600
 
 def check_restarted(state: DorisState, limits: Limits) -> Verdict:
     members = facts.all_members(state)
-    uptimes = {member: facts.age_s(state, member.started_at) for member in members if member.alive and member.started_at}
+    uptimes = {
+        member: facts.age_s(state, member.started_at) for member in members if member.alive and member.started_at
+    }
     if not uptimes:
         return unknown_verdict("no live server reports its start time")
     findings = tuple(
@@ -57,7 +56,8 @@ def check_versions(state: DorisState, limits: Limits) -> Verdict | None:
     if severity is Severity.OK or not outdated:
         return Verdict(summary, notices=[Advice("doris.versions.mixed", versions=versions)] if versions[1:] else [])
     findings = tuple(
-        Finding(member.name, severity, f"runs {member.version}, while others run {'.'.join(map(str, newest))}") for member in outdated
+        Finding(member.name, severity, f"runs {member.version}, while others run {'.'.join(map(str, newest))}")
+        for member in outdated
     )
     return Verdict(summary, findings, advice=[wrong_order or Advice("doris.versions.unfinished")])
 
@@ -74,5 +74,11 @@ def _diagnose_upgrade_order(state: DorisState, members: Sequence[Member]) -> Adv
 
 CHECKS = (
     Check("DORIS_RESTARTED", check_restarted, needs=("backends",), uses=("frontends",)),
-    Check("DORIS_VERSIONS", check_versions, needs=("backends",), uses=("frontends",), thresholds=(Threshold("mixed", "s", DAY_S, None),)),
+    Check(
+        "DORIS_VERSIONS",
+        check_versions,
+        needs=("backends",),
+        uses=("frontends",),
+        thresholds=(Threshold("mixed", "s", DAY_S, None),),
+    ),
 )

@@ -69,7 +69,8 @@ def _counts(state: DorisState) -> Iterator[str]:
 
 def _cluster_problem(state: DorisState) -> tuple[Status, str | None] | None:
     """Return the status and description of a problem with the quorum or the member lists."""
-    master, has_majority = facts.find_master(state), facts.follower_quorum(state).has_majority
+    master = facts.find_master(state)
+    has_majority = bool(facts.voters(state)) and facts.follower_quorum(state).has_majority
     if rivals := facts.rival_masters(state):
         return "critical", f"the FEs follow different masters ({format_list(rivals)})"
     if misdirected := facts.misdirected_frontends(state):

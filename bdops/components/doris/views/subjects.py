@@ -2,25 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import islice
-from statistics import median, median_high
-from urllib.parse import urlsplit
+from collections.abc import Iterable, Iterator
 
 from bdops.checks.advice import Advice, Hint
-from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict, worst
-from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.components.doris import facts
-from bdops.components.doris.client.quoting import backend_literal, identifier, literal
-from bdops.components.doris.state import LATE, Backend, Database, Disk, DorisState, Frontend, FrontendMetrics, Job, Loads, Member, Memory, OpenLoad, Query, Repair, RoutineLoad, Server, short_name
 from bdops.components.doris.checks.jobs import describe_job, diagnose_job, job_name
 from bdops.components.doris.checks.loads import describe_failures, diagnose_failures, diagnose_open_load
 from bdops.components.doris.checks.resources import describe_query
 from bdops.components.doris.checks.routine_loads import describe_routine_load, diagnose_routine_load, has_read_nothing
+from bdops.components.doris.state import (
+    DorisState,
+    short_name,
+)
+from bdops.core.units import format_duration
 from bdops.diagnosis.causes import Work
 
 
@@ -39,7 +33,12 @@ def _routine_loads(state: DorisState, word: str) -> Iterator[Work]:
         if word in (load.name, load.name.partition(".")[2]):
             may_be_stuck = has_read_nothing(load) or (load.error and load.lag is None)
             healthy = not (load.paused or load.cancelled_at or load.lag or may_be_stuck)
-            yield _work(load.name, f"{load.name}: {describe_routine_load(state, load)}", diagnose_routine_load(state, load), healthy=healthy)
+            yield _work(
+                load.name,
+                f"{load.name}: {describe_routine_load(state, load)}",
+                diagnose_routine_load(state, load),
+                healthy=healthy,
+            )
 
 
 def _jobs(state: DorisState, word: str) -> Iterator[Work]:
@@ -51,7 +50,8 @@ def _jobs(state: DorisState, word: str) -> Iterator[Work]:
 def _loads(state: DorisState, word: str) -> Iterator[Work]:
     for commit in state.commits or ():
         if word in (commit.label, str(commit.transaction)):
-            status = f"{commit.label} was committed {format_duration(facts.age_s(state, commit.committed_at))} ago, and is not visible yet"
+            age = format_duration(facts.age_s(state, commit.committed_at))
+            status = f"{commit.label} was committed {age} ago, and is not visible yet"
             yield _work(commit.label, status, [Advice("doris.loads_stuck.not_published")])
     for loads in state.loads or ():
         if (load := loads.oldest_open) and word in (load.label, str(load.transaction), loads.database):
@@ -65,4 +65,6 @@ def _loads(state: DorisState, word: str) -> Iterator[Work]:
 def _queries(state: DorisState, word: str) -> Iterator[Work]:
     for fe in state.queries or ():
         if fe.longest and fe.longest.id == word:
-            yield _work(word, f"{describe_query(fe.longest)} on {short_name(fe.name)}", [Advice("doris.queries.profile")])
+            yield _work(
+                word, f"{describe_query(fe.longest)} on {short_name(fe.name)}", [Advice("doris.queries.profile")]
+            )

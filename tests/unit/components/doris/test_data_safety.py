@@ -9,8 +9,7 @@ import pytest
 
 from bdops.components.doris.state import DorisState, Job, RecycleBin
 from tests.support.doris.answers import Cluster
-from tests.support.doris.builders import causes, result
-from tests.support.doris.builders import collect, configure, gate_verdict, hint, read
+from tests.support.doris.builders import causes, collect, configure, gate_verdict, hint, read, result
 
 EMPTY_TABLETS = configure("fe2", config={"recover_with_empty_tablet": "true"})
 
