@@ -25,7 +25,7 @@ from kazoo.client import KazooClient
 
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
-from bdops.components.zk.snapshots.format import summarise
+from bdops.components.zk.snapshots.format import summarize
 from bdops.lab import operations
 from bdops.lab.lab import Lab
 from benchmarks.timing import BDOPS
@@ -50,7 +50,7 @@ def fill(lab: Lab, znodes: int) -> None:
 def start_from(lab: Lab, tree: Path) -> None:
     """Have the ensemble start with a snapshot's tree, as from a disk: quicker than to write so many znodes."""
     with tree.open("rb") as source:
-        zxid = summarise(source).last_zxid
+        zxid = summarize(source).last_zxid
     for host in zk.HOSTS:
         lab.stop(zk.PROGRAM, host)
     for host in zk.HOSTS:

@@ -22,9 +22,9 @@ from bdops.components.kafka.operations.restart import Election
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.snapshots.repository import NewMetadata, Restoring
 from bdops.components.kafka.snapshots.restore_test import BrokerDrill
-from bdops.components.zk.snapshots.rebuild import Rebuilding
+from bdops.components.zk.snapshots.rebuild import RebuildArgs
 from bdops.components.zk.snapshots.repository import Import
-from bdops.components.zk.snapshots.restore import Before, Restored
+from bdops.components.zk.snapshots.restore import PreRestoreArgs, RestoreArgs
 from bdops.core.model import Deployment
 from bdops.core.plan import load_plan
 from bdops.core.step_arguments import as_json, step_arguments
@@ -53,13 +53,13 @@ KINDS: dict[str, type] = {
     "a hold": MarkArgs,
     "the end of a hold": MarkArgs,
     "a snapshot that goes": DeleteArgs,
-    "a tree that is kept": Before,
-    "a tree that is replaced": Restored,
-    "a tree that is compared": Restored,
+    "a tree that is kept": PreRestoreArgs,
+    "a tree that is replaced": RestoreArgs,
+    "a tree that is compared": RestoreArgs,
     "an export that comes back": Import,
     "a ZooKeeper of its own": TempServerArgs,
-    "an ensemble that is made again": Rebuilding,
-    "an ensemble that is tidied up": Rebuilding,
+    "an ensemble that is made again": RebuildArgs,
+    "an ensemble that is tidied up": RebuildArgs,
     "files that are copied": CopyArgs,
     "files for a proof": RestoreTestArgs,
     "a directory that may have snapshots": DirectoryArgs,

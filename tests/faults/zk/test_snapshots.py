@@ -22,7 +22,7 @@ from kazoo.security import make_acl
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
 from bdops.components.zk.snapshots import planning
-from bdops.components.zk.snapshots.repository import ZkVault
+from bdops.components.zk.snapshots.repository import ZkRepository
 from bdops.core.plan import Step, Target
 from bdops.errors import OperationFailed
 from bdops.jobs.store import Job
@@ -505,21 +505,21 @@ def test_what_is_written_while_a_restore_is_paused_is_saved_too(
 
 def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder: Path, tmp_path: Path) -> None:
     deployment, file = lab.deployment("zk"), tmp_path / "export.json"
-    vault, former = ZkVault.of(folder, deployment), dict[str, Step]()
+    vault, former = ZkRepository.of(folder, deployment), dict[str, Step]()
     context: Any = SimpleNamespace(
         say=print, waiting=print, wait=time.sleep, accepts=lambda rule: False, previous_step=former.get, attempt=1
     )
 
     def run(target: Target) -> Step:
         step = Step(id="1", component="zk", name=target.name, acts=target.acts, args=target.args)
-        ZkVault.of(target.args["destination"], deployment).act(step, step.acts[0]).perform(step, context)
+        ZkRepository.of(target.args["destination"], deployment).act(step, step.acts[0]).perform(step, context)
         return step
 
     put(lab, quiet="old", written="old", guarded="old")
     planning.export(vault, None, TREE, file)
     put(lab, quiet="new", written="new", guarded="new")
     before = planning.snapshot_before_import(vault, file, RequestInfo("anna", None, datetime.now(UTC)))
-    save, overwrite = planning.importing(file, None, overwrite=True, before=before).targets
+    save, overwrite = planning.plan_import(file, None, overwrite=True, before=before).targets
     saved = run(save)
     with session(deployment.instances, timeout_s=30) as client:
         client.set(f"{TREE}/written", b"late")
@@ -542,5 +542,5 @@ def test_the_live_tree_is_read_from_files_where_no_server_may_be_asked(lab: Lab,
     deployment = lab.deployment("zk")
     instances = (replace(i, settings=replace(i.settings, admin_port=None)) for i in deployment.instances)
     put(lab, a="1")
-    with ZkVault.of(folder, replace(deployment, instances=tuple(instances))).nodes(None) as nodes:
+    with ZkRepository.of(folder, replace(deployment, instances=tuple(instances))).nodes(None) as nodes:
         assert [node.data for node in nodes if node.name == f"{TREE}/a"] == [b"1"]

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, Top
+from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, TopLevelZnodes
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, left_out_since
 from bdops.snapshots.retention import parse_keep
@@ -30,7 +30,7 @@ def staying(*records: SnapshotRecord, forget_deleted: bool = False) -> list[str]
 
 
 def tree(days: int, names: Iterable[str]) -> SnapshotRecord:
-    top = Top()
+    top = TopLevelZnodes()
     for name in names:
         top.add(name)
     return replace(ONE, id=f"day{days}", taken_at=NOON - timedelta(days=days), what=top.what, state=top.state)

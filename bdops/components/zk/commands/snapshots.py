@@ -46,7 +46,7 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot create --destination /backup/zk
         """
-        from bdops.components.zk.snapshots.planning import creating
+        from bdops.components.zk.snapshots.planning import plan_create
         from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
@@ -55,7 +55,7 @@ def register(app: App) -> None:
         accepted = accepted_risks(["zk"], accept_risk)
         snapshots.carry_out(
             "create",
-            lambda driver, state: creating(snapshots.open_repository(driver), state, id, request, accepted),
+            lambda driver, state: plan_create(snapshots.open_repository(driver), state, id, request, accepted),
             accepted=accepted,
         )
 
@@ -77,7 +77,7 @@ def register(app: App) -> None:
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         server, now = temp_server_factory("zk", snapshots.deployment.settings.zookeeper_home), datetime.now(UTC)
-        snapshots.change("drill", lambda repository: planning.drill(repository, snapshot, now, server))
+        snapshots.change("drill", lambda repository: planning.plan_restore_test(repository, snapshot, now, server))
 
     @verbs.command(reads=True)
     def verify(
@@ -92,9 +92,11 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot verify
         """
-        from bdops.components.zk.snapshots.planning import verified
+        from bdops.components.zk.snapshots.planning import verify_snapshots
 
-        Snapshots(get_session(ctx), "zk", selector, destination).show(lambda repository: verified(repository, snapshot))
+        Snapshots(get_session(ctx), "zk", selector, destination).show(
+            lambda repository: verify_snapshots(repository, snapshot)
+        )
 
     @verbs.command(reads=True)
     def diff(
@@ -112,12 +114,12 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot diff nightly-1 --root /config
         """
-        from bdops.components.zk.snapshots.planning import between
+        from bdops.components.zk.snapshots.planning import diff_snapshots
 
         session = get_session(ctx)
         with (
             Snapshots(session, "zk", None, destination).opened() as repository,
-            between(repository, before, after, root=root, ephemerals=ephemerals) as difference,
+            diff_snapshots(repository, before, after, root=root, ephemerals=ephemerals) as difference,
         ):
             session.show(difference.report())
             session.say(str(difference))
@@ -216,7 +218,7 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot import config.json --under /restored/config
         """
-        from bdops.components.zk.snapshots.planning import can_snapshot, importing, snapshot_before_import
+        from bdops.components.zk.snapshots.planning import can_snapshot, plan_import, snapshot_before_import
         from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
@@ -227,6 +229,6 @@ def register(app: App) -> None:
                 overwrite and IMPORT_NOT_SAVED not in accepted and can_snapshot(state, snapshots.deployment.instances)
             )
             before = snapshot_before_import(snapshots.open_repository(driver), file, request) if saves else None
-            return importing(file.absolute(), under, overwrite=overwrite, before=before)
+            return plan_import(file.absolute(), under, overwrite=overwrite, before=before)
 
         snapshots.carry_out("import", plan, accepted=accepted)

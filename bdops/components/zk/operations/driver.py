@@ -46,7 +46,7 @@ from bdops.transport.ssh.pool import SshPool
 
 if TYPE_CHECKING:
     from bdops.components.zk.operations.reconfigure import Reconfigurer
-    from bdops.components.zk.snapshots.repository import ZkVault
+    from bdops.components.zk.snapshots.repository import ZkRepository
     from bdops.snapshots.planning import Proposal, RequestInfo
 
 WRITE_ATTEMPTS = 3
@@ -161,9 +161,9 @@ class ZkDriver(BaseDriver):
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
     def _rebuild_action(self, step: Step, name: str) -> Action:
-        from bdops.components.zk.snapshots.rebuild import Rebuild, Rebuilding
+        from bdops.components.zk.snapshots.rebuild import Rebuild, RebuildArgs
 
-        args = step_arguments(step, Rebuilding)
+        args = step_arguments(step, RebuildArgs)
         repository = self.vault(args.destination)
         return Rebuild(self._deployment, self._pool, self.rules, args).act(name, lambda: repository.file(args.id))
 
@@ -191,28 +191,28 @@ class ZkDriver(BaseDriver):
             context.say(f"{path} created, read and deleted on {ensemble.short_name(step.instance)}")
             break
 
-    def vault(self, destination: str | None) -> ZkVault:
+    def vault(self, destination: str | None) -> ZkRepository:
         """Return the repository in `destination`, or else in the inventory's or the default directory."""
-        from bdops.components.zk.snapshots.repository import ZkVault
+        from bdops.components.zk.snapshots.repository import ZkRepository
 
-        return ZkVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
+        return ZkRepository.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
     def rebuilding(self, destination: str | None, snapshot: str, request: RequestInfo) -> Proposal:
         """Plan the restore of an ensemble that has lost its data."""
-        from bdops.components.zk.snapshots.planning import rebuilding
+        from bdops.components.zk.snapshots.planning import plan_rebuild
 
-        return rebuilding(self.vault(destination), self._pool, snapshot, request)
+        return plan_rebuild(self.vault(destination), self._pool, snapshot, request)
 
     def replacing(self, destination: str | None, snapshot: str, state: ZkState, request: RequestInfo) -> Proposal:
         """Plan the replacement of a serving ensemble's tree with a snapshot."""
-        from bdops.components.zk.snapshots.planning import replacing
+        from bdops.components.zk.snapshots.planning import plan_restore
         from bdops.snapshots.targets import find_good
 
         repository = self.vault(destination)
         record = find_good(repository.records(), snapshot)
         repository.verify(record)
         restarts = self.targets(state, [i.name for i in self._deployment.instances], "restart")
-        return replacing(record, self._deployment.cluster, restarts, request)
+        return plan_restore(record, self._deployment.cluster, restarts, request)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         """Every other gated step belongs to a restore."""
@@ -226,12 +226,12 @@ class ZkDriver(BaseDriver):
     def _rebuild_obstacles(self, step: Step) -> tuple[Reason, ...]:
         from bdops.components.zk.snapshots import rebuild
 
-        return rebuild.obstacles(self._deployment, self._pool, step_arguments(step, rebuild.Rebuilding))
+        return rebuild.gate_reasons(self._deployment, self._pool, step_arguments(step, rebuild.RebuildArgs))
 
     def _restore_obstacles(self, step: Step) -> tuple[Reason, ...]:
-        from bdops.components.zk.snapshots.restore import Restored, obstacles
+        from bdops.components.zk.snapshots.restore import RestoreArgs, gate_reasons
 
-        return obstacles(self._deployment, step_arguments(step, Restored).restored_zxid)
+        return gate_reasons(self._deployment, step_arguments(step, RestoreArgs).restored_zxid)
 
     def stale_settings(self, state: ZkState) -> tuple[StaleSetting, ...]:
         """Return the probe znodes whose session has not ended. This queries the ensemble, as no state has them."""

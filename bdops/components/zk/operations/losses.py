@@ -90,11 +90,11 @@ class ZkLosses:
 
     def _replaced_directories(self, query: LossQuery) -> Iterator[Loss]:
         from bdops.components.zk.snapshots import data_directories
-        from bdops.components.zk.snapshots.rebuild import Rebuilding
+        from bdops.components.zk.snapshots.rebuild import RebuildArgs
 
-        args = step_arguments(query.step, Rebuilding)
+        args = step_arguments(query.step, RebuildArgs)
         for instance in self.deployment.instances:
-            directories = data_directories.look(self.pool, instance, args.folders[instance.name], args.stamp)
+            directories = data_directories.inspect(self.pool, instance, args.folders[instance.name], args.stamp)
             if replaced := [directory for directory in directories if directory.files and not directory.placed]:
                 yield Loss(
                     object=f"the version-2 directories of {instance.name}",

@@ -10,8 +10,8 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.components.zk.snapshots.data_directories import VERSION, data_folders, script_argv
-from bdops.components.zk.snapshots.server_files import WHOLE, DataFile
+from bdops.components.zk.snapshots.data_directories import VERSION, find_directories, script_argv
+from bdops.components.zk.snapshots.server_files import COMPLETE_SUFFIX, DataFile
 from bdops.core.model import Instance
 from bdops.core.plan import INDEPENDENT, Step, Target
 from bdops.core.step_arguments import as_json, step_arguments
@@ -42,7 +42,7 @@ for file; do
     (*.gz) gzip -dc "$file" 2>/dev/null || echo broken ;;
     (*) tail -c 5 "$file" ;;
   esac | tail -c 5 | od -An -tx1 | tr -d ' \\n')
-  [ "$end" = {WHOLE} ] || continue
+  [ "$end" = {COMPLETE_SUFFIX} ] || continue
   echo "@whole $file"
   left=$((left - 1))
   [ "$left" -gt 0 ] || break
@@ -101,7 +101,7 @@ class Purger:
 
     def target(self, keep: int) -> Target | str:
         """Return the purge step, or the reason why none is needed. Raises ConfigError for unknown directories."""
-        directories = data_folders(self.pool, self.instance)
+        directories = find_directories(self.pool, self.instance)
         args = PurgeArgs(snapshots=f"{directories.data}/{VERSION}", logs=f"{directories.log}/{VERSION}", keep=keep)
         files, complete = self._list_files(args)
         if len(complete) < keep:

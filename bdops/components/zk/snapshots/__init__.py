@@ -1,1 +1,1 @@
-"""Snapshots of ZooKeeper: taken through the AdminServer, read as files, proved, compared, restored."""
+"""Create, verify, compare, export and restore ZooKeeper snapshots."""

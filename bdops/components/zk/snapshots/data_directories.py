@@ -1,9 +1,9 @@
-"""A server's data folders on its host: where they are, what is in them, and a snapshot in place of it, over SSH.
+"""Find, inspect and replace a server's data directories over SSH.
 
-ZooKeeper Administrator's Guide, "The Data Directory" and "Recovery": a server's tree is what is in `version-2` of its
-dataDir (snapshots, epochs) and of its dataLogDir (transactions, which are played on top of the snapshot). So both are
-moved aside, and the first one comes back with the snapshot alone. What is moved aside stays below
-`bdops-aside-STAMP`. Each script may be run again after any end that it came to.
+A server loads its tree from `version-2` in its dataDir (snapshots and epochs) and replays the transactions from
+`version-2` in its dataLogDir (ZooKeeper Administrator's Guide, "The Data Directory" and "Recovery"). A restore
+therefore moves both to `bdops-aside-STAMP` and leaves only the snapshot in the new dataDir. Every script is safe to run
+again after an interruption.
 """
 
 from __future__ import annotations
@@ -31,14 +31,14 @@ READ_S = 20.0
 CHANGE_S = 120.0
 PUSH_S = 600.0
 PUSH_BYTES_PER_S = 1 << 20
-"""So slow a connection is waited for."""
+"""The slowest upload rate that the timeout allows for."""
 VERSION = "version-2"
 _CONFIG = re.compile(r"^\s*(dataDir|dataLogDir)\s*[=:]\s*(\S.*?)\s*$", re.MULTILINE)
 
-# Parameters: configuration files. What they say of data folders.
+# Prints configuration files. Parameters: their paths.
 _CONFIGURED = 'for file; do cat "$file" 2>/dev/null; echo; done'
-# Parameters: the stamp, then folders.
-_LOOK = """\
+# Describes data directories. Parameters: the stamp, then the directories.
+_INSPECT = """\
 stamp=$1; shift
 for folder; do
   there=$folder/version-2
@@ -54,8 +54,8 @@ for folder; do
   echo "@folder $myid $aside $placed $((files)) $((grown)) $((logs)) ${kb:-0}"
 done
 """
-# Parameters: the stamp, the data folder, the folder of transactions (the same, or another one). Says where the new
-# file is to be written by the user that logs in, who need not be the one whose the folder is.
+# Creates the working directories, writable by the SSH user, who may not own the data directory.
+# Parameters: the stamp, the dataDir and the dataLogDir.
 _PREPARE = """\
 stamp=$1 data=$2 log=$3
 for folder in "$data" "$log"; do
@@ -66,7 +66,8 @@ new=$data/bdops-new-$stamp
 [ ! -d "$new" ] || [ -z "${SUDO_UID-}" ] || chown "$SUDO_UID:$SUDO_GID" "$new" || exit
 echo ok
 """
-# Parameters: the stamp, one data folder, its file ("" for the folder of transactions), where that was written, its sum.
+# Replaces version-2 in one directory. Parameters: the stamp, the directory, the snapshot's file name (empty for the
+# dataLogDir), the directory that it was uploaded to, and its SHA-256.
 _PLACE = """\
 stamp=$1 folder=$2 file=$3 staged=$4 sum=$5
 new=$folder/bdops-new-$stamp aside=$folder/bdops-aside-$stamp there=$folder/version-2
@@ -98,7 +99,7 @@ if [ ! -e "$there/.bdops-$stamp" ]; then
 fi
 echo ok
 """
-# Parameters: the stamp, then folders. Back to what was there; a server has not run since.
+# Undoes _PLACE, provided that no server has run since. Parameters: the stamp, then the directories.
 _PUT_BACK = """\
 stamp=$1; shift
 for folder; do
@@ -112,8 +113,8 @@ for folder; do
 done
 echo ok
 """
-# Parameters: the stamp, then folders. What was moved aside stays.
-_TIDY = """\
+# Removes temporary files and keeps the old data. Parameters: the stamp, then the directories.
+_CLEAN_UP = """\
 stamp=$1; shift
 for folder; do
   rm -f "$folder/version-2/.bdops-$stamp" || exit
@@ -125,8 +126,8 @@ echo ok
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DataFolders:
-    """Where one server keeps its tree: `data` its dataDir, `log` its dataLogDir (often the same), both absolute."""
+class DataDirectories:
+    """The absolute paths of a server's dataDir and dataLogDir, which are often the same."""
 
     data: str
     log: str
@@ -137,11 +138,12 @@ class DataFolders:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
-    """What is in one data folder. `aside`, `placed`: a restore of this stamp has begun here, has put its file here.
+class DirectoryContents:
+    """The contents of one data directory.
 
-    `files` are those in version-2, `grown` those of them that are no snapshots: a server has run on it; `logs` those
-    with transactions.
+    `aside` means that the restore with this stamp has started here, and `placed` that it has installed its file.
+    `files` counts the files in version-2, `non_snapshots` those that only a running server writes, and `logs` the
+    transaction logs.
     """
 
     there: bool = True
@@ -149,46 +151,44 @@ class Found:
     aside: bool = False
     placed: bool = False
     files: int = 0
-    grown: int = 0
+    non_snapshots: int = 0
     logs: int = 0
     size_bytes: int = 0
 
 
-# -- where they are ----------------------------------------------------------------------------------------------
+def find_directories(pool: SshPool, instance: Instance) -> DataDirectories:
+    """Return a server's data directories from the server itself, its zoo.cfg or the inventory, in that order.
 
-
-def data_folders(pool: SshPool, instance: Instance) -> DataFolders:
-    """Where a server keeps its tree: as it says itself, else as its zoo.cfg does, else as the inventory does.
-
-    zoo.cfg is looked for among the `files` of its service. Raises ConfigError (ZK_DATA_DIR_UNKNOWN, ZK_NO_MYID,
-    ZK_NO_DATA_DIR), and what the host raises.
+    zoo.cfg must be among the `files` of the service. Raise ConfigError if no source has them.
     """
-    told = _told_by_server(instance) or _told_by_files(pool, instance) or _told_by_inventory(pool, instance)
-    if told is None:
+    directories = _from_server(instance) or _from_config_file(pool, instance) or _from_inventory(pool, instance)
+    if directories is None:
         raise ConfigError(
-            f"where {instance.name} keeps all its data is not known: it does not answer, nor does the inventory say",
+            f"the data directories of {instance.name} are unknown: it does not respond, and the inventory lacks them",
             where=instance.host.name,
-            hint="`data_dirs: [DATADIR, DATALOGDIR]` of the zk settings, or its zoo.cfg in `files` of its service",
+            hint="Set `data_dirs: [DATADIR, DATALOGDIR]` in the zk settings, or add zoo.cfg to the service's `files`.",
             code="ZK_DATA_DIR_UNKNOWN",
         )
-    return told
+    return directories
 
 
-def require_usable(pool: SshPool, instance: Instance, folders: DataFolders, *, alone: bool) -> tuple[Found, ...]:
-    """What is in the folders. Raises ConfigError when one is not there, or (but for a server alone) has no myid."""
-    found = look(pool, instance, folders, "none")
-    for folder, one in zip(folders.each, found, strict=True):
-        if not one.there:
+def require_usable(
+    pool: SshPool, instance: Instance, directories: DataDirectories, *, alone: bool
+) -> tuple[DirectoryContents, ...]:
+    """Return the directories' contents. Raise ConfigError if one is missing, or if an ensemble member lacks myid."""
+    found = inspect(pool, instance, directories, "none")
+    for directory, contents in zip(directories.each, found, strict=True):
+        if not contents.there:
             raise ConfigError(
-                f"there is no {folder}",
+                f"{directory} does not exist",
                 where=instance.host.name,
-                hint="make it, with the owner that the server runs as",
+                hint="Create it, owned by the user that the server runs as.",
                 code="ZK_NO_DATA_DIR",
             )
     if not found[0].myid and not alone:
-        write = f"{command('echo', instance.settings.myid or 'N')} >{quote(f'{folders.data}/myid')}"
+        write = f"{command('echo', instance.settings.myid or 'N')} >{quote(f'{directories.data}/myid')}"
         raise ConfigError(
-            f"{folders.data} has no myid: the server would not know which one it is",
+            f"{directories.data} has no myid file, so the server would not know its ID",
             where=instance.host.name,
             hint=f"Write the server's ID into that file with `{write}`.",
             code="ZK_NO_MYID",
@@ -196,94 +196,98 @@ def require_usable(pool: SshPool, instance: Instance, folders: DataFolders, *, a
     return found
 
 
-def _told_by_server(instance: Instance) -> DataFolders | None:
+def _from_server(instance: Instance) -> DataDirectories | None:
     settings: Settings = instance.settings
     try:
         endpoint = endpoint_of(instance)
         with AdminServer(
             endpoint.address, endpoint.path, timeout_s=request_timeout(READ_S) / 4, tls=endpoint.tls
         ) as admin:
-            told = admin.ask("configuration")
-        return _of_version_2(told.get("data_dir"), told.get("data_log_dir"))
+            config = admin.ask("configuration")
+        return _strip_version_suffix(config.get("data_dir"), config.get("data_log_dir"))
     except BdopsError:
-        pass  # it is down, as a rule; the word may be answered where the AdminServer is off
+        pass  # Usually the server is down, but `conf` may work if only the AdminServer is disabled.
     try:
         tls = tls_context(settings.tls) if settings.tls else None
         address = (instance.host.address, settings.client_port)
-        return folders_in(four_letter.send_command("conf", address, timeout_s=request_timeout(READ_S) / 4, tls=tls))
+        return parse_directories(
+            four_letter.send_command("conf", address, timeout_s=request_timeout(READ_S) / 4, tls=tls)
+        )
     except BdopsError:
         return None
 
 
-def _told_by_files(pool: SshPool, instance: Instance) -> DataFolders | None:
+def _from_config_file(pool: SshPool, instance: Instance) -> DataDirectories | None:
     service = instance.service
     if service is None or not (files := [f for f in service.files if f.endswith(".cfg")]):
         return None
-    return folders_in(run_script(pool, instance, _CONFIGURED, files))
+    return parse_directories(run_script(pool, instance, _CONFIGURED, files))
 
 
-def _told_by_inventory(pool: SshPool, instance: Instance) -> DataFolders | None:
-    """`data_dirs` has both, or one that is both. The one with myid in it is the dataDir.
+def _from_inventory(pool: SshPool, instance: Instance) -> DataDirectories | None:
+    """Return the directories from `data_dirs`. The one that contains myid is the dataDir.
 
-    One that has snapshots and no transactions is not both: those are somewhere else, and would be played on top.
+    A single directory with snapshots but no transaction logs is rejected: the logs are somewhere else and would be
+    replayed over the restored snapshot.
     """
     named: tuple[str, ...] = instance.settings.data_dirs
     if not 1 <= len(named) <= 2:
         return None
-    found = _looked(run_script(pool, instance, _LOOK, ("none", *named)), len(named), instance)
+    found = _parse_all_contents(run_script(pool, instance, _INSPECT, ("none", *named)), len(named), instance)
     if len(named) == 1 and found[0].files and not found[0].logs:
         return None
-    first = next((folder for folder, one in zip(named, found, strict=True) if one.myid), named[0])
-    return DataFolders(data=first, log=next((f for f in named if f != first), first))
+    first = next((directory for directory, contents in zip(named, found, strict=True) if contents.myid), named[0])
+    return DataDirectories(data=first, log=next((f for f in named if f != first), first))
 
 
-def folders_in(text: str) -> DataFolders | None:
-    """The folders of a zoo.cfg, or of the answer to `conf`, which has version-2 in them. Pure."""
+def parse_directories(text: str) -> DataDirectories | None:
+    """Parse the directories from a zoo.cfg or from the output of `conf`."""
     values = dict(_CONFIG.findall(text))
-    return _of_version_2(values.get("dataDir"), values.get("dataLogDir"))
+    return _strip_version_suffix(values.get("dataDir"), values.get("dataLogDir"))
 
 
-def _of_version_2(data: Any, log: Any) -> DataFolders | None:
+def _strip_version_suffix(data: Any, log: Any) -> DataDirectories | None:
     if not isinstance(data, str) or not data.startswith("/"):
         return None
     both = [
-        str(folder).rstrip("/").removesuffix(f"/{VERSION}")
-        for folder in (data, log if isinstance(log, str) and log.startswith("/") else data)
+        str(directory).rstrip("/").removesuffix(f"/{VERSION}")
+        for directory in (data, log if isinstance(log, str) and log.startswith("/") else data)
     ]
-    return DataFolders(data=both[0], log=both[1])
+    return DataDirectories(data=both[0], log=both[1])
 
 
-# -- what is in them ---------------------------------------------------------------------------------------------
+def inspect(
+    pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str
+) -> tuple[DirectoryContents, ...]:
+    """Return the contents of a server's directories, starting with the dataDir."""
+    return _parse_all_contents(
+        run_script(pool, instance, _INSPECT, (stamp, *directories.each)), len(directories.each), instance
+    )
 
 
-def look(pool: SshPool, instance: Instance, folders: DataFolders, stamp: str) -> tuple[Found, ...]:
-    """What is in each of a server's folders, its dataDir first. Raises what the host raises, and StateUnknown."""
-    return _looked(run_script(pool, instance, _LOOK, (stamp, *folders.each)), len(folders.each), instance)
-
-
-def _looked(answer: str, count: int, instance: Instance) -> tuple[Found, ...]:
-    found = looked(answer)
+def _parse_all_contents(output: str, count: int, instance: Instance) -> tuple[DirectoryContents, ...]:
+    found = parse_contents(output)
     if len(found) != count:
-        raise StateUnknown("what its data folders have is not told", where=instance.host.name, code="ZK_DATA_DIR")
+        raise StateUnknown("the data directories cannot be listed", where=instance.host.name, code="ZK_DATA_DIR")
     return found
 
 
-def looked(answer: str) -> tuple[Found, ...]:
-    """The answer of the script that looks. Pure."""
+def parse_contents(output: str) -> tuple[DirectoryContents, ...]:
+    """Parse the output of the _INSPECT script."""
     found = []
-    for line in answer.splitlines():
+    for line in output.splitlines():
         match line.split():
             case ["@absent"]:
-                found.append(Found(there=False))
+                found.append(DirectoryContents(there=False))
             case ["@folder", myid, aside, placed, files, grown, logs, kb]:
                 yes = [word == "yes" for word in (myid, aside, placed)]
                 found.append(
-                    Found(
+                    DirectoryContents(
                         myid=yes[0],
                         aside=yes[1],
                         placed=yes[2],
                         files=int(files),
-                        grown=int(grown),
+                        non_snapshots=int(grown),
                         logs=int(logs),
                         size_bytes=int(kb) * 1024,
                     )
@@ -291,20 +295,17 @@ def looked(answer: str) -> tuple[Found, ...]:
     return tuple(found)
 
 
-# -- what is done to them ----------------------------------------------------------------------------------------
+def prepare(pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str) -> None:
+    """Create the working directories, which also record on the host that this restore has started."""
+    _change(pool, instance, _PREPARE, (stamp, directories.data, directories.log))
 
 
-def prepare(pool: SshPool, instance: Instance, folders: DataFolders, stamp: str) -> None:
-    """Note on the host that a restore of this stamp has begun: the folders that it needs."""
-    _change(pool, instance, _PREPARE, (stamp, folders.data, folders.log))
-
-
-def unchanged(snapshot: Path, sha256: str) -> LocalFile:
-    """A snapshot's file, read to its end. Raises OperationFailed when it is not what was written, and UsageError."""
+def require_unchanged(snapshot: Path, sha256: str) -> LocalFile:
+    """Read a snapshot file, and raise OperationFailed if its checksum has changed."""
     found = local_file(snapshot)
     if found.sha256 != sha256:
         raise OperationFailed(
-            "it is not what was written (SHA-256)",
+            "the file has changed since it was written (SHA-256 mismatch)",
             where=str(snapshot),
             hint="bdops zk snapshot verify",
             code="BACKUP_DAMAGED",
@@ -312,49 +313,50 @@ def unchanged(snapshot: Path, sha256: str) -> LocalFile:
     return found
 
 
-def place(pool: SshPool, instance: Instance, folders: DataFolders, stamp: str, snapshot: LocalFile, zxid: int) -> None:
-    """The snapshot in place of all that is there, which is moved aside. The server must not run.
+def install_snapshot(
+    pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str, snapshot: LocalFile, zxid: int
+) -> None:
+    """Move the existing data aside and install the snapshot. The server must be stopped.
 
-    The file is streamed, compared by its SHA-256 on the host, and has its name when it is whole; the folder that it is
-    in takes the place of version-2 with one rename. Raises OperationFailed, and what the host raises.
+    The upload is verified by its SHA-256 on the host. Its directory then replaces version-2 in one rename.
     """
     name = file_name(snapshot.path, zxid)
-    new = f"{folders.data}/bdops-new-{stamp}"
-    if not look(pool, instance, folders, stamp)[0].placed:
-        staged = _staging(pool, instance, new, stamp)
+    new = f"{directories.data}/bdops-new-{stamp}"
+    if not inspect(pool, instance, directories, stamp)[0].placed:
+        staged = _staging_directory(pool, instance, new, stamp)
         timeout_s = PUSH_S + snapshot.size_bytes / PUSH_BYTES_PER_S
         push(pool, instance.host, snapshot, f"{staged}/{name}", mode=0o600, timeout_s=timeout_s)
-        if folders.log != folders.data:
-            _change(pool, instance, _PLACE, (stamp, folders.log, "", "", ""))
-        _change(pool, instance, _PLACE, (stamp, folders.data, name, staged, snapshot.sha256))
+        if directories.log != directories.data:
+            _change(pool, instance, _PLACE, (stamp, directories.log, "", "", ""))
+        _change(pool, instance, _PLACE, (stamp, directories.data, name, staged, snapshot.sha256))
     _unstage(pool, instance, stamp)
 
 
 def file_name(snapshot: Path, zxid: int) -> str:
-    """The name that a server looks for: it reads a zipped file by its suffix (SnapStream.getStreamMode)."""
+    """Return the file name that a server expects. It detects compression by the suffix (SnapStream.getStreamMode)."""
     with snapshot.open("rb") as file:
         return f"snapshot.{zxid:x}" + (".gz" if file.read(len(GZIP)) == GZIP else "")
 
 
-def put_back(pool: SshPool, instance: Instance, folders: DataFolders, stamp: str) -> None:
-    """What was moved aside, where it was. The server must not have run since."""
-    _change(pool, instance, _PUT_BACK, (stamp, *folders.each))
+def roll_back(pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str) -> None:
+    """Restore the data that was moved aside. The server must not have run since."""
+    _change(pool, instance, _PUT_BACK, (stamp, *directories.each))
     _unstage(pool, instance, stamp)
 
 
-def tidy(pool: SshPool, instance: Instance, folders: DataFolders, stamp: str) -> None:
-    """Remove what the restore needed for itself. What was moved aside stays."""
-    _change(pool, instance, _TIDY, (stamp, *folders.each))
+def clean_up(pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str) -> None:
+    """Remove the restore's temporary files. The data that was moved aside stays."""
+    _change(pool, instance, _CLEAN_UP, (stamp, *directories.each))
 
 
-def _staging(pool: SshPool, instance: Instance, new: str, stamp: str) -> str:
-    """Where the user that logs in may write the file: the new folder itself, else one of bdops' own."""
+def _staging_directory(pool: SshPool, instance: Instance, new: str, stamp: str) -> str:
+    """Return a directory that the SSH user can upload to: the new directory, or else one in bdops' work directory."""
     script = 'if [ -w "$1" ] && [ -x "$1" ]; then echo "$1"; else umask 077; mkdir -p "$2/$3" && echo "$2/$3"; fi'
     argv = ("sh", "-c", script, "bdops-zk", new, instance.host.work_dir, f"zk-restore-{stamp}")
     done = pool.run(instance.host, argv, timeout_s=READ_S)
     if done.exit_status or not done.last_line.startswith("/"):
         raise OperationFailed(
-            f"nothing can be written to {new}: {done.stderr.strip()}", where=instance.host.name, code="ZK_DATA_DIR"
+            f"cannot write to {new}: {done.stderr.strip()}", where=instance.host.name, code="ZK_DATA_DIR"
         )
     return done.last_line
 
@@ -364,26 +366,26 @@ def _unstage(pool: SshPool, instance: Instance, stamp: str) -> None:
     pool.run(instance.host, ("sh", "-c", script, "bdops-zk", instance.host.work_dir, stamp), timeout_s=READ_S)
 
 
-def _change(pool: SshPool, instance: Instance, script: str, words: Sequence[str]) -> None:
-    said = run_script(pool, instance, script, words, timeout_s=CHANGE_S)
-    if said.strip().splitlines()[-1:] != ["ok"]:
+def _change(pool: SshPool, instance: Instance, script: str, arguments: Sequence[str]) -> None:
+    output = run_script(pool, instance, script, arguments, timeout_s=CHANGE_S)
+    if output.strip().splitlines()[-1:] != ["ok"]:
         raise OperationFailed(
-            f"its data folder could not be changed: {said.strip() or 'silence'}",
+            f"the data directory could not be changed: {output.strip() or 'no output'}",
             where=instance.host.name,
-            hint="may the user that logs in write there? `sudo: true` of its service",
+            hint="Give the SSH user write access, or set `sudo: true` for the service.",
             code="ZK_DATA_DIR",
         )
 
 
 def run_script(
-    pool: SshPool, instance: Instance, script: str, words: Sequence[str], *, timeout_s: float = READ_S
+    pool: SshPool, instance: Instance, script: str, arguments: Sequence[str], *, timeout_s: float = READ_S
 ) -> str:
-    """What a script says on a server's host, as the user that may see its data; with its errors where it failed."""
-    done = pool.run(instance.host, script_argv(instance, script, words), timeout_s=timeout_s)
+    """Run a script on a server's host and return its output, including stderr if it failed."""
+    done = pool.run(instance.host, script_argv(instance, script, arguments), timeout_s=timeout_s)
     return done.stdout if not done.stderr.strip() or done.exit_status == 0 else f"{done.stdout}{done.stderr}"
 
 
-def script_argv(instance: Instance, script: str, words: Sequence[str]) -> tuple[str, ...]:
-    """A script's command line, with sudo where the server's service has it."""
+def script_argv(instance: Instance, script: str, arguments: Sequence[str]) -> tuple[str, ...]:
+    """Return a script's command line, with sudo if the service uses it."""
     sudo = ("sudo", "-n", "--") if instance.service and instance.service.sudo else ()
-    return (*sudo, "sh", "-c", f"export LC_ALL=C\n{script}", "bdops-zk", *words)
+    return (*sudo, "sh", "-c", f"export LC_ALL=C\n{script}", "bdops-zk", *arguments)

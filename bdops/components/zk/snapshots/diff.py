@@ -1,4 +1,4 @@
-"""What differs between two trees of any size: both go into a temporary database on the disk, and are joined."""
+"""Compare two trees of any size by joining them in a temporary SQLite database."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _COLUMNS = "path, bytes, data, acl, kind, mzxid"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """A znode that is not the same. `change`: added, removed, or what changed of it: data, acl, kind (several)."""
+    """A znode that differs. `change` is "added", "removed", or any of "data", "acl" and "kind"."""
 
     path: str
     change: str
@@ -35,7 +35,7 @@ class Difference:
 
 @dataclass(slots=True, kw_only=True)
 class Totals:
-    """How many znodes there were of each, as far as the differences have been read."""
+    """The znode counts of both trees, and the differences read so far by type of change."""
 
     before: int = 0
     after: int = 0
@@ -47,15 +47,15 @@ class Totals:
 
 
 @dataclass(frozen=True, slots=True)
-class Compared:
-    """Two trees that were read, and what they are called. `differences` are in the order of their paths, streamed."""
+class TreeDiff:
+    """Two loaded trees and their names. `differences` streams the result in path order."""
 
     connection: sqlite3.Connection
     totals: Totals
     names: tuple[str, str]
 
     def __str__(self) -> str:
-        """How many differ, once all have been read."""
+        """Summarize the comparison. Call it after reading all differences."""
         before, after = self.names
         return (
             f"{self.totals.before:,} znodes in {before}, {self.totals.after:,} in {after}; {self.totals.all:,} differ"
@@ -68,7 +68,7 @@ class Compared:
             Column("acl_after", wide=True), Column("mzxid_after", wide=True),
         )  # fmt: skip
         rows = (asdict(d) for d in self.differences())
-        return Report(tables=(Table(name="differences", columns=columns, rows=rows, empty="nothing differs"),))
+        return Report(tables=(Table(name="differences", columns=columns, rows=rows, empty="no differences"),))
 
     def differences(self) -> Iterator[Difference]:
         rows = self.connection.execute(
@@ -100,53 +100,52 @@ class Compared:
 
 
 @contextmanager
-def compared(
+def diff_trees(
     before: Iterable[Node],
     after: Iterable[Node],
     *,
     root: str = "/",
     ephemerals: bool = False,
     names: tuple[str, str] = ("the first", "the second"),
-) -> Iterator[Compared]:
-    """Two trees below and including `root`, held against each other. Raises what reading them raises, and
-    OperationFailed when there is no room for them.
+) -> Iterator[TreeDiff]:
+    """Compare two trees at and below `root`. Raise OperationFailed if the temporary database fails.
 
-    The server's own znodes are left out, and ephemerals unless they are asked for: they come and go with sessions.
+    ZooKeeper's own znodes are skipped, and so are ephemeral znodes unless `ephemerals` is set.
     """
-    # An empty name: a file that has none, and goes with the connection.
+    # An empty name creates a temporary file that is deleted with the connection.
     with closing(sqlite3.connect("")) as connection:
         try:
-            yield Compared(connection, _loaded(connection, before, after, root, ephemerals), names)
+            yield TreeDiff(connection, _load_trees(connection, before, after, root, ephemerals), names)
         except sqlite3.Error as e:
             raise OperationFailed(
                 f"the trees cannot be compared: {e}",
-                hint="both go into a temporary file: SQLITE_TMPDIR names a folder with more room",
+                hint="Both trees go into a temporary file. Set SQLITE_TMPDIR to a directory with more space.",
                 code="ZK_DIFF_FAILED",
             ) from None
 
 
-def _loaded(
+def _load_trees(
     connection: sqlite3.Connection, before: Iterable[Node], after: Iterable[Node], root: str, ephemerals: bool
 ) -> Totals:
     connection.execute(f"PRAGMA cache_size = -{CACHE_KB}")
     connection.execute("PRAGMA temp_store = FILE")
     connection.execute("PRAGMA journal_mode = OFF")
     counts: dict[str, int] = {}
-    # The later one first: it may come from a server, which does not wait while a file is read.
+    # Load the later tree first: it may come from a server, which would time out while a file is read.
     for table, nodes in (("after", after), ("before", before)):
         connection.execute(
             f"CREATE TABLE {table} (path BLOB PRIMARY KEY, bytes INT, data BLOB, acl TEXT, kind TEXT, mzxid INT)"
             " WITHOUT ROWID"
         )
         loaded = connection.executemany(
-            f"INSERT INTO {table} ({_COLUMNS}) VALUES (?, ?, ?, ?, ?, ?)", _rows(below(nodes, root), ephemerals)
+            f"INSERT INTO {table} ({_COLUMNS}) VALUES (?, ?, ?, ?, ?, ?)", _rows(subtree_nodes(nodes, root), ephemerals)
         )
         counts[table] = loaded.rowcount
     return Totals(before=counts["before"], after=counts["after"])
 
 
-def below(nodes: Iterable[Node], root: str) -> Iterator[Node]:
-    """The znodes at and below a path, without the server's own, and without the lease of bdops. Pure."""
+def subtree_nodes(nodes: Iterable[Node], root: str) -> Iterator[Node]:
+    """Yield the znodes at and below `root`, except ZooKeeper's own znodes and the bdops lease."""
     top = root.strip("/").encode()
     top = b"/" + top if top else b""
     for node in nodes:
@@ -159,11 +158,11 @@ def _rows(nodes: Iterable[Node], ephemerals: bool) -> Iterator[tuple[bytes, int,
     for node in nodes:
         if node.ephemeral and not ephemerals:
             continue
-        # A digest in place of the data: a znode may have a megabyte.
+        # Store a digest, because the data can be a megabyte.
         data = hashlib.blake2b(node.data, digest_size=16).digest() if node.data else None
         yield node.path, len(node.data or b""), data, acl_text(node.acl), node.kind, node.mzxid
 
 
 def acl_text(acl: Iterable[Acl]) -> str:
-    """`world:anyone:rwcda, digest:ops:...:r`, in an order that is always the same. Pure."""
+    """Format an ACL in a stable order, such as `digest:ops:...:r, world:anyone:rwcda`."""
     return ", ".join(sorted(f"{a.scheme}:{a.id}:{''.join(c for bit, c in _ACL_LETTERS if a.perms & bit)}" for a in acl))

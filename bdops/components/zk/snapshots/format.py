@@ -1,8 +1,8 @@
-"""ZooKeeper's own snapshot format, read as a stream: any size in the memory of its largest znode. Pure but for reading.
+"""A streaming reader for ZooKeeper's snapshot format. It holds only one znode in memory.
 
-The layout is that of FileSnap and SnapStream (ZooKeeper 3.6 to 3.9): a header, sessions, the table of ACLs, the
-znodes (parents first, siblings in any order), a seal; since 3.6 the tree's digest with a seal of its own, and since
-3.9 the last applied zxid (`serializeLastProcessedZxid.enabled`) with one too. A seal is the Adler-32 of all before it.
+The layout follows FileSnap and SnapStream (ZooKeeper 3.6 to 3.9): a header, the sessions, the ACL table, the znodes
+(parents first) and a seal. Since 3.6 the tree's digest follows, and since 3.9 the last applied zxid
+(`serializeLastProcessedZxid.enabled`), each with its own seal. A seal is the Adler-32 of all preceding bytes.
 """
 
 from __future__ import annotations
@@ -23,30 +23,30 @@ TTL_BITS = 40
 TTL_PREFIX = -(1 << 16)
 """The owner of a TTL znode is 0xff0000 as a signed number, followed by TTL_BITS of milliseconds (EphemeralType.TTL)."""
 SYSTEM = b"/zookeeper/"
-"""The server's own znodes, its configuration and quotas, are in no digest."""
+"""The prefix of ZooKeeper's own znodes (configuration and quotas), which digests exclude."""
 CHUNK_BYTES = 1 << 20
 MAX_FIELD_BYTES = 1 << 28
-"""A length beyond this is damage, not a znode: `jute.maxbuffer` is 1 MB by default."""
+"""A longer field indicates corruption: `jute.maxbuffer` is 1 MB by default."""
 MAX_ACLS = 1 << 20
-"""The entries of all distinct ACLs together."""
+"""The limit on the total number of entries in all distinct ACLs."""
 MAX_ACL_TABLE_BYTES = 64 << 20
 MAX_SESSIONS = 1 << 21
 MAX_SNAPSHOT_BYTES = 64 << 30
-"""After decompression. A server holds its whole tree in its heap."""
+"""The limit on the uncompressed size. A server must hold its whole tree in its heap."""
 
 SEAL_BYTES = 13
 _INT, _LONG = struct.Struct(">i"), struct.Struct(">q")
 STAT = struct.Struct(">qqqqqiiiqq")
 """ACL reference; czxid, mzxid, ctime, mtime; version, cversion, aversion; ephemeral owner, pzxid."""
 _DIGEST = struct.Struct(">qqqqqiiiq")
-"""What DigestCalculator hashes of a znode's stat: czxid, mzxid, pzxid, ctime, mtime, the versions, the owner."""
+"""The stat fields that DigestCalculator hashes: czxid, mzxid, pzxid, ctime, mtime, the versions and the owner."""
 _SESSION = struct.Struct(">qi")
 _LASTING = struct.Struct(">qqi")
 _TAIL = struct.Struct(">qiq")
 
 
 class Damaged(ValueError):
-    """The stream is no snapshot, or not a whole one. The message says what is wrong, and where."""
+    """The stream is not a complete snapshot. The message says what is wrong and where."""
 
 
 class Stream(Protocol):
@@ -64,7 +64,7 @@ class Acl:
 
 @dataclass(slots=True)
 class Node:
-    """A znode as it is in the file. `owner`: the session of an ephemeral one, else 0 (or a special one: containers)."""
+    """A znode as stored in the file. `owner` is a session ID, a container or TTL marker, or 0."""
 
     path: bytes
     data: bytes | None
@@ -79,11 +79,11 @@ class Node:
     aversion: int
     owner: int
     owner_has_session: bool = field(default=False, kw_only=True)
-    """The snapshot lists `owner` as a session. Only that tells a session of `myid` 255 from a TTL."""
+    """Whether the snapshot lists `owner` as a session. Only this distinguishes a session of `myid` 255 from a TTL."""
 
     @property
     def name(self) -> str:
-        """The path as text; the root's is `/`."""
+        """The path as text, which is `/` for the root."""
         return self.path.decode("utf-8", "replace") or "/"
 
     @property
@@ -100,7 +100,7 @@ class Node:
 
     @property
     def digest(self) -> int:
-        """ZooKeeper's own digest of a znode: a CRC-32 of path, data and stat. The ACL has no place in it."""
+        """ZooKeeper's digest of the znode: a CRC-32 of path, data and stat. It excludes the ACL."""
         if self.path.startswith(SYSTEM):
             return 0
         crc = zlib.crc32(self.path)
@@ -121,7 +121,7 @@ class Node:
 
     @property
     def kind(self) -> str:
-        """persistent, ephemeral, container, or TTL (its time is in the owner)."""
+        """One of "persistent", "ephemeral", "container" and "ttl N ms"."""
         if self.owner == 0:
             return "persistent"
         if self.ephemeral:
@@ -131,14 +131,14 @@ class Node:
 
 @dataclass(slots=True, kw_only=True)
 class Summary:
-    """What a whole snapshot adds up to. It fills while the file is read, and is complete at its end.
+    """The totals of a snapshot, complete once the whole file has been read.
 
-    digest: the sum of the znodes' digests; told_digest: what the server that wrote the file says that it was, at
-        `digest_zxid` (None where it does not say).
-    acl_digest: a sum over (path, ACL), which the digest of ZooKeeper leaves out.
-    lasting_digest: a sum over the znodes that no session owns: path, data, ACL, versions and zxids of their writes. It
-        stays the same when ephemerals go, which a znode's own digest does not: that has its children's changes in it.
-    last_zxid: the last transaction in it (None before 3.9).
+    digest: the sum of the znodes' digests.
+    stored_digest: the digest that the server recorded in the file at `digest_zxid`, if any.
+    acl_digest: a sum over paths and ACLs, which ZooKeeper's digest excludes.
+    lasting_digest: a sum over the path, data, ACL, version and write zxids of the non-ephemeral znodes. Unlike
+        `digest`, it does not change when ephemeral children expire.
+    last_zxid: the last transaction in the snapshot (None before 3.9).
     """
 
     znodes: int = 0
@@ -151,30 +151,30 @@ class Summary:
     digest: int = 0
     acl_digest: int = 0
     lasting_digest: int = 0
-    told_digest: int | None = None
+    stored_digest: int | None = None
     digest_zxid: int | None = None
     last_zxid: int | None = None
     bytes: int = 0
 
     @property
     def digest_agrees(self) -> bool | None:
-        """Whether the file holds exactly the tree that its server had at the end of writing it; None: not told.
+        """Whether the file matches the server's tree at the end of the write, or None if it has no digest.
 
-        False for a file that was written while clients wrote: ZooKeeper does not stop for a snapshot.
+        This is False if clients wrote meanwhile, because ZooKeeper does not pause for a snapshot.
         """
-        if self.told_digest is None or not self.digest_zxid:
+        if self.stored_digest is None or not self.digest_zxid:
             return None
-        return self.told_digest == self.digest
+        return self.stored_digest == self.digest
 
     @property
     def lasting(self) -> int:
-        """The znodes that no session owns."""
+        """The number of non-ephemeral znodes."""
         return self.znodes - self.ephemerals
 
 
 @dataclass(slots=True)
 class SnapshotReader:
-    """Iterates over the znodes of a stream, the root first. Raises Damaged, also at the end, when a seal is wrong."""
+    """Iterates over the znodes of a stream, root first. It raises Damaged, possibly only at the final checksum."""
 
     stream: Stream
     summary: Summary = field(default_factory=Summary)
@@ -185,9 +185,9 @@ class SnapshotReader:
     _summed: int = 0
     _acls: Mapping[int, tuple[Acl, ...]] = field(default_factory=dict)
     _acl_texts: Mapping[int, bytes] = field(default_factory=dict)
-    """By the identity of the ACL, which is one object of the table: to hash them all would cost more."""
+    """The serialized ACLs, keyed by object identity because hashing an ACL for every znode is slow."""
     session_timeouts: dict[int, int] = field(default_factory=dict)
-    """Milliseconds by session, known with the first znode."""
+    """The timeout of each session in milliseconds. It is available once the first znode has been read."""
 
     def __iter__(self) -> Iterator[Node]:
         try:
@@ -201,10 +201,8 @@ class SnapshotReader:
 
     @property
     def acls(self) -> Sequence[tuple[Acl, ...]]:
-        """The ACLs that znodes have, known with the first of them."""
+        """The distinct ACLs. They are available once the first znode has been read."""
         return tuple(self._acls.values())
-
-    # -- the parts -----------------------------------------------------------------------------------------------
 
     def _nodes(self) -> Iterator[Node]:
         self._header()
@@ -212,16 +210,16 @@ class SnapshotReader:
         self._acl_table()
         total, stack = self.summary, [b""]
         while True:
-            node = self._whole_node() or self._node()
+            node = self._buffered_node() or self._node()
             if node is None:
                 break
             path = node.path
-            # Parents come before their children: one chain of ancestors is all that has to be remembered.
+            # Parents precede their children, so one chain of ancestors is enough.
             parent = path.rpartition(b"/")[0]
             while stack[-1] != parent and len(stack) > 1:
                 stack.pop()
             if path and (stack[-1] != parent or not total.znodes):
-                raise Damaged(f"{node.name} has no parent before it")
+                raise Damaged(f"{node.name} is not preceded by its parent")
             if path:
                 stack.append(path)
             if node.owner:
@@ -229,7 +227,7 @@ class SnapshotReader:
             self._count(node)
             yield node
         if not total.znodes:
-            raise Damaged("there is no root in it")
+            raise Damaged("the root znode is missing")
         for name in ("digest", "acl_digest", "lasting_digest"):
             setattr(total, name, getattr(total, name) & 0xFFFFFFFFFFFFFFFF)
         self._seal("the tree")
@@ -238,8 +236,8 @@ class SnapshotReader:
     def _header(self) -> None:
         magic, version = self._int(), self._int()
         if magic != MAGIC or version != VERSION:
-            raise Damaged(f"no snapshot of ZooKeeper: it begins with {magic & 0xFFFFFFFF:08x}, version {version}")
-        self._take(8)  # the database's id, which is always -1
+            raise Damaged(f"not a ZooKeeper snapshot: it begins with {magic & 0xFFFFFFFF:08x}, version {version}")
+        self._take(8)  # The database ID, which is always -1.
 
     def _sessions(self) -> None:
         self.summary.sessions = self._count_of("sessions", MAX_SESSIONS)
@@ -267,8 +265,8 @@ class SnapshotReader:
             raise Damaged(f"its ACLs take more than {MAX_ACL_TABLE_BYTES:,} bytes")
         return self._take(length).decode()
 
-    def _whole_node(self) -> Node | None:
-        """The next znode if all of it is in the buffer: nearly always, and several times as quick."""
+    def _buffered_node(self) -> Node | None:
+        """Return the next znode if it is entirely in the buffer. This fast path covers nearly all znodes."""
         buffer, at, end = self._buffer, self._at, len(self._buffer)
         if end - at < 8:
             return None
@@ -290,7 +288,7 @@ class SnapshotReader:
         return Node(path, data, entries, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner)
 
     def _node(self) -> Node | None:
-        """The next znode; None at the end of the tree."""
+        """Return the next znode, or None at the end of the tree."""
         path = self._bytes("a path")
         if path == b"/":
             return None
@@ -310,7 +308,7 @@ class SnapshotReader:
             total.largest_bytes = size
         if node.mzxid > total.newest_zxid or node.pzxid > total.newest_zxid:
             total.newest_zxid = max(node.mzxid, node.pzxid)
-        # Sums of 32-bit numbers: they are cut to 64 bits once, at the end.
+        # The sums are truncated to 64 bits once, at the end.
         total.digest += node.digest
         crc = zlib.crc32(self._acl_texts[id(node.acl)], zlib.crc32(path))
         total.acl_digest += crc
@@ -323,28 +321,26 @@ class SnapshotReader:
 
     def _tail(self) -> None:
         total = self.summary
-        # A server whose `zookeeper.digest.enabled` is false writes the zxid alone, which is shorter.
+        # With `zookeeper.digest.enabled=false`, a server writes only the zxid, which is shorter.
         if self._fill(_TAIL.size + SEAL_BYTES):
             zxid, version, digest = _TAIL.unpack(self._take(_TAIL.size))
             self._seal("the digest")
             if version == DIGEST_VERSION:
-                total.digest_zxid, total.told_digest = zxid, digest & 0xFFFFFFFFFFFFFFFF
+                total.digest_zxid, total.stored_digest = zxid, digest & 0xFFFFFFFFFFFFFFFF
         if self._more():
             total.last_zxid = self._long()
             self._seal("the last zxid")
         if self._more():
-            raise Damaged(f"bytes follow after its end, at {self.position:,}")
+            raise Damaged(f"unexpected bytes follow its end, at {self.position:,}")
         total.bytes, self._at, self._buffer = self.position, 0, b""
 
     def _seal(self, what: str) -> None:
-        mine = self._checksum()
-        told = self._long()
-        if told != mine:
-            raise Damaged(f"the checksum after {what} is {told & 0xFFFFFFFF:08x}, and the bytes have {mine:08x}")
+        computed = self._checksum()
+        stored = self._long()
+        if stored != computed:
+            raise Damaged(f"the checksum after {what} is {stored & 0xFFFFFFFF:08x}, but the data has {computed:08x}")
         if self._bytes("a seal") != b"/":
-            raise Damaged(f"the seal after {what} has no end")
-
-    # -- bytes ---------------------------------------------------------------------------------------------------
+            raise Damaged(f"the seal after {what} is not terminated")
 
     def _checksum(self) -> int:
         self._adler = zlib.adler32(memoryview(self._buffer)[self._summed : self._at], self._adler)
@@ -352,7 +348,7 @@ class SnapshotReader:
         return self._adler
 
     def _fill(self, wanted: int) -> bool:
-        """Have `wanted` bytes at hand; False at the end of the stream."""
+        """Buffer `wanted` bytes. Return False if the stream ends first."""
         if len(self._buffer) - self._at >= wanted:
             return True
         self._checksum()
@@ -371,7 +367,7 @@ class SnapshotReader:
         return have >= wanted
 
     def _more_bytes(self) -> bytes:
-        """The next bytes, unzipped where `snapshot.compression.method=gz` was set."""
+        """Return the next bytes, decompressed if the server had `snapshot.compression.method=gz`."""
         while True:
             part = (self._unzip and self._unzip.unconsumed_tail) or self.stream.read(CHUNK_BYTES)
             if self._unzip is None and self.position == 0 and not self._buffer and part.startswith(GZIP):
@@ -381,7 +377,7 @@ class SnapshotReader:
             try:
                 plain = self._unzip.decompress(part, CHUNK_BYTES)
             except zlib.error as e:
-                raise Damaged(f"it cannot be unzipped: {e}") from None
+                raise Damaged(f"it cannot be decompressed: {e}") from None
             if plain or not part or self._unzip.eof:
                 return plain
 
@@ -390,7 +386,7 @@ class SnapshotReader:
 
     def _take(self, size: int) -> bytes:
         if len(self._buffer) - self._at < size and not self._fill(size):
-            raise Damaged(f"it ends in the middle, after {self.summary.bytes + len(self._buffer):,} bytes")
+            raise Damaged(f"it is truncated after {self.summary.bytes + len(self._buffer):,} bytes")
         at = self._at
         self._at = at + size
         return self._buffer[at : at + size]
@@ -403,22 +399,22 @@ class SnapshotReader:
 
     def _checked(self, length: int, what: str) -> int:
         if length > MAX_FIELD_BYTES:
-            raise Damaged(f"{what} of {length:,} bytes at byte {self.position:,}: these are not lengths")
+            raise Damaged(f"{what} of {length:,} bytes at byte {self.position:,} is implausibly long")
         return length
 
     def _bytes(self, what: str) -> bytes:
         length = self._int()
         return self._take(self._checked(length, what)) if length > 0 else b""
 
-    def _count_of(self, what: str, most: int) -> int:
+    def _count_of(self, what: str, limit: int) -> int:
         number = self._int()
-        if not 0 <= number <= most:
-            raise Damaged(f"{number:,} {what}: it is damaged")
+        if not 0 <= number <= limit:
+            raise Damaged(f"{number:,} {what} is an implausible count")
         return number
 
 
-def summarise(stream: Stream) -> Summary:
-    """Read a whole snapshot. Raises Damaged."""
+def summarize(stream: Stream) -> Summary:
+    """Read a whole snapshot and return its totals. Raise Damaged if it is invalid."""
     reader = SnapshotReader(stream)
     for _ in reader:
         pass

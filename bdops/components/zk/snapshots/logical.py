@@ -1,7 +1,7 @@
-"""A subtree as JSON: written from any tree, and put into an ensemble by a client that creates and sets znodes.
+"""Export a subtree as JSON, and import it through a client session.
 
-One znode a line, so that a file of any size is read and written in little memory; the whole is one JSON document.
-What belongs to a session is told and left out: it would stay for ever.
+An export is one JSON document with one znode per line, so any size can be streamed. Ephemeral znodes are counted but
+not exported, because an import would make them permanent.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Any, TextIO
 
 from bdops.components.zk.client.session import session
-from bdops.components.zk.snapshots.diff import below
+from bdops.components.zk.snapshots.diff import subtree_nodes
 from bdops.components.zk.snapshots.format import Acl, Node
 from bdops.core.model import Deployment
 from bdops.core.report import Report
@@ -35,9 +35,9 @@ if TYPE_CHECKING:
 
 FORMAT = "bdops_zk_export"
 BATCH = 200
-"""Znodes that are on their way at once."""
-ANSWER_S = 30.0
-SAID = 10
+"""The number of requests in flight."""
+RESPONSE_S = 30.0
+MAX_LISTED = 10
 MAX_LINE_CHARS = 64 << 20
 TTL_KIND = re.compile(r"ttl ([1-9]\d{0,12}) ms")
 """`Node.kind` of a TTL znode."""
@@ -45,7 +45,7 @@ TTL_KIND = re.compile(r"ttl ([1-9]\d{0,12}) ms")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """A znode of an export. `path` is below the root of the export; `data` None where the znode has none."""
+    """A znode in an export. `path` is relative to the export's root."""
 
     path: str
     data: bytes | None
@@ -55,13 +55,13 @@ class Entry:
 
 @dataclass(slots=True)
 class Exported:
-    """What was written, and what was left out."""
+    """The counts of exported and skipped znodes."""
 
     znodes: int = 0
     ephemerals: list[str] = field(default_factory=list)
     ephemeral_count: int = 0
     others: int = 0
-    """Containers and TTL znodes: an import creates them as such."""
+    """The number of containers and TTL znodes. An import preserves their type."""
 
     def report(self, file: Path) -> Report:
         facts = {
@@ -74,26 +74,26 @@ class Exported:
         return Report(facts=facts, summary=f"{self.znodes:,} znodes written")
 
 
-def export_lines(nodes: Iterable[Node], root: str, source: str, told: Exported) -> Iterator[bytes]:
-    """The document, in pieces. `told` fills meanwhile. Pure."""
+def export_lines(nodes: Iterable[Node], root: str, source: str, totals: Exported) -> Iterator[bytes]:
+    """Yield the export in pieces, and update `totals` along the way."""
     top = "/" + root.strip("/")
     parents: dict[str, list[list[Any]]] = {}
-    subtree = below(_noting_parents(nodes, top, parents), root)
+    subtree = subtree_nodes(_noting_parents(nodes, top, parents), root)
     first = list(islice(subtree, 1))  # All parents of the root come before it.
     head = {FORMAT: 1, "root": top, "source": source, **({"parents": parents} if parents else {})}
     yield json.dumps(head)[:-1].encode() + b', "znodes": ['
-    between = b"\n"
+    separator = b"\n"
     for node in chain(first, subtree):
         if node.ephemeral:
-            told.ephemeral_count += 1
-            if len(told.ephemerals) < SAID:
-                told.ephemerals.append(node.name)
+            totals.ephemeral_count += 1
+            if len(totals.ephemerals) < MAX_LISTED:
+                totals.ephemerals.append(node.name)
             continue
-        told.znodes += 1
-        told.others += node.kind != "persistent"
-        yield between + json.dumps(_to_json(node, top), ensure_ascii=False).encode()
-        between = b",\n"
-    yield b'\n], "ephemerals_left_out": %d}\n' % told.ephemeral_count
+        totals.znodes += 1
+        totals.others += node.kind != "persistent"
+        yield separator + json.dumps(_to_json(node, top), ensure_ascii=False).encode()
+        separator = b",\n"
+    yield b'\n], "ephemerals_left_out": %d}\n' % totals.ephemeral_count
 
 
 def _noting_parents(nodes: Iterable[Node], root: str, parents: dict[str, list[list[Any]]]) -> Iterator[Node]:
@@ -133,7 +133,7 @@ def _bounded(file: TextIO) -> Iterator[str]:
 
 
 def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
-    """The znodes of a document of `export_lines`, parents first, one line at a time. Raises ConfigError. Pure."""
+    """Yield the znodes of an export, parents first. Raise ConfigError if it is invalid."""
     ended = False
     found = 0
     for number, line in enumerate(lines, 1):
@@ -148,9 +148,11 @@ def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
                 found += 1
                 yield _entry(json.loads(text))
         except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as e:
-            raise ConfigError(f"line {number} is not of an export: {e}", where=where, code="EXPORT_INVALID") from None
+            raise ConfigError(
+                f"line {number} is not valid in an export: {e}", where=where, code="EXPORT_INVALID"
+            ) from None
     if not ended:
-        raise ConfigError(f"it ends in the middle, after {found} znodes", where=where, code="EXPORT_INVALID")
+        raise ConfigError(f"the export is truncated after {found} znodes", where=where, code="EXPORT_INVALID")
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,7 +167,7 @@ def _header(line: str, where: str) -> _Header:
     head = json.loads(line.strip().removesuffix("[") + "[]}")
     reject_newer_version(head.get(FORMAT), 1, "the export", where, code="EXPORT_INVALID")
     if head.get(FORMAT) != 1:
-        raise ValueError("it is no export of version 1")
+        raise ValueError("this is not a version 1 export")
     return _Header(str(head["root"]), {path: _acl_from_json(acl) for path, acl in head.get("parents", {}).items()})
 
 
@@ -173,7 +175,7 @@ def _entry(body: Mapping[str, Any]) -> Entry:
     path = body["path"]
     bad = not isinstance(path, str) or not path.startswith("/")
     if bad or (path != "/" and {"", ".", ".."}.intersection(path[1:].split("/"))):
-        raise ValueError(f"{path!r} is no path")
+        raise ValueError(f"{path!r} is not a valid path")
     data = body["data"].encode() if "data" in body else None
     if "data_base64" in body:
         data = base64.b64decode(body["data_base64"], validate=True)
@@ -185,7 +187,7 @@ def _entry(body: Mapping[str, Any]) -> Entry:
 
 
 def check_export(file: Path) -> tuple[str, int]:
-    """Read an export to its end: its root, and how many znodes it has. Raises ConfigError."""
+    """Validate an export and return its root and its number of znodes."""
     try:
         with file.open(encoding="utf-8") as lines:
             head = lines.readline(MAX_LINE_CHARS)
@@ -193,23 +195,23 @@ def check_export(file: Path) -> tuple[str, int]:
             count = sum(1 for _ in read_export(_bounded(lines), str(file)))
         return _header(head, str(file)).root, count
     except OSError as e:
-        raise ConfigError(f"it cannot be read: {e.strerror or e}", where=str(file)) from None
+        raise ConfigError(f"the export cannot be read: {e.strerror or e}", where=str(file)) from None
     except UnicodeDecodeError as e:
-        raise ConfigError(f"it is no export: {e}", where=str(file), code="EXPORT_INVALID") from None
+        raise ConfigError(f"this is not an export: {e}", where=str(file), code="EXPORT_INVALID") from None
 
 
 def write_new(file: Path, parts: Iterable[bytes]) -> None:
-    """Write a file that was not there, whole or not at all. Raises UsageError, OperationFailed."""
-    there = UsageError(f"{file} is there already", hint="another name, or remove it first")
+    """Write a new file atomically. Raise UsageError if it already exists."""
+    exists_error = UsageError(f"{file} already exists", hint="Choose another name, or remove the file first.")
     if file.exists():
-        raise there
+        raise exists_error
     try:
         with atomic_create(file) as out:
             out.writelines(parts)
     except FileExistsError:
-        raise there from None
+        raise exists_error from None
     except OSError as e:
-        raise OperationFailed(f"it cannot be written: {e.strerror or e}", where=str(file)) from None
+        raise OperationFailed(f"the file cannot be written: {e.strerror or e}", where=str(file)) from None
 
 
 @dataclass(frozen=True, slots=True)
@@ -235,7 +237,7 @@ class SavedVersions:
 
 @dataclass(slots=True)
 class Imported:
-    """What an import did, and what it left as it was. `unsaved` are the znodes that its safety snapshot lacks."""
+    """The result of an import. `unsaved` lists the znodes that were skipped because the safety snapshot lacks them."""
 
     created: int = 0
     same: int = 0
@@ -245,13 +247,13 @@ class Imported:
     unsaved: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
-        text = f"{self.created:,} created, {self.same:,} the same already, {self.changed:,} set"
+        text = f"{self.created:,} created, {self.same:,} unchanged, {self.changed:,} overwritten"
         if self.left:
-            text += f", {self.left:,} that differ left as they are: {', '.join(self.left_paths)}"
+            text += f", {self.left:,} that differ were kept: {', '.join(self.left_paths)}"
         return text
 
 
-def put_in(
+def import_znodes(
     deployment: Deployment,
     file: Path,
     under: str,
@@ -260,22 +262,21 @@ def put_in(
     saved: SavedVersions | None,
     context: ActionContext,
 ) -> Imported:
-    """Create what is missing; with `overwrite` set data and ACL of what differs. Nothing is deleted; safe to repeat.
+    """Create missing znodes and, with `overwrite`, replace differing data and ACLs. Nothing is deleted.
 
-    With `saved`, only what that snapshot has is overwritten.
-    Raises ConfigError, NotAuthorised, Unreachable, and OperationFailed with the path.
+    The import is safe to repeat. With `saved`, it overwrites only versions that the safety snapshot contains.
     """
     total = Imported()
     base = "/" + under.strip("/")
     with (
-        session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
+        session(deployment.instances, timeout_s=request_timeout(RESPONSE_S)) as client,
         file.open(encoding="utf-8") as lines,
     ):
         _create_parents(client, base, _header(lines.readline(MAX_LINE_CHARS), str(file)).parents)
         lines.seek(0)
         entries = read_export(_bounded(lines), str(file))
         while batch := list(islice(entries, BATCH)):
-            _batch(client, [(_joined(base, e.path), e) for e in batch], overwrite, saved, total)
+            _import_batch(client, [(_join_paths(base, e.path), e) for e in batch], overwrite, saved, total)
             context.waiting(f"znodes: {total}")
             context.wait(0)
     return total
@@ -306,11 +307,11 @@ def count_overwritten(deployment: Deployment, file: Path, under: str) -> int:
 
     count = 0
     with (
-        session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
+        session(deployment.instances, timeout_s=request_timeout(RESPONSE_S)) as client,
         file.open(encoding="utf-8") as lines,
     ):
         entries = read_export(_bounded(lines), str(file))
-        while batch := [(_joined(under, entry.path), entry) for entry in islice(entries, BATCH)]:
+        while batch := [(_join_paths(under, entry.path), entry) for entry in islice(entries, BATCH)]:
             requests = [(path, entry, client.get_async(path), client.get_acls_async(path)) for path, entry in batch]
             for path, entry, data, acl in requests:
                 with suppress(NoNodeError):
@@ -340,26 +341,26 @@ class _LiveZnode:
         return {Acl(a.perms, a.id.scheme, a.id.id) for a in self.acl} == set(entry.acl)
 
 
-def _joined(base: str, path: str) -> str:
+def _join_paths(base: str, path: str) -> str:
     return "/" + "/".join(part.strip("/") for part in (base, path) if part.strip("/"))
 
 
-def _batch(
+def _import_batch(
     client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool, saved: SavedVersions | None, total: Imported
 ) -> None:
-    """All creations at once: a session's requests are carried out in their order, so parents are there in time."""
+    """Send all creations at once. A session's requests run in order, so parents are created first."""
     from kazoo.exceptions import NodeExistsError
 
-    asked = [(path, entry, None if path == "/" else _create_async(client, path, entry)) for path, entry in batch]
-    for path, entry, answer in asked:
+    requests = [(path, entry, None if path == "/" else _create_async(client, path, entry)) for path, entry in batch]
+    for path, entry, response in requests:
         try:
-            if answer is not None:
-                _result(answer, path, NodeExistsError)
+            if response is not None:
+                _result(response, path, NodeExistsError)
                 total.created += 1
                 continue
         except NodeExistsError:
             pass
-        _existing(client, path, entry, overwrite, saved, total)
+        _update_existing(client, path, entry, overwrite, saved, total)
 
 
 def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
@@ -373,7 +374,7 @@ def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
     return client.create_async(path, entry.data, acl=acl)
 
 
-def _existing(
+def _update_existing(
     client: KazooClient, path: str, entry: Entry, overwrite: bool, saved: SavedVersions | None, total: Imported
 ) -> None:
     data, stat = _result(client.get_async(path), path)
@@ -383,12 +384,12 @@ def _existing(
         total.same += 1
     elif not overwrite or live.ephemeral:
         total.left += 1
-        if len(total.left_paths) < SAID:
+        if len(total.left_paths) < MAX_LISTED:
             total.left_paths.append(path)
     elif saved and not saved.has(path, live.stat):
         total.unsaved.append(path)
     else:
-        # By version: what somebody else sets in between is not lost without a word.
+        # Conditional writes fail instead of silently discarding a concurrent change.
         if not same_data:
             _result(client.set_async(path, entry.data, version=live.stat.version), path)
         if not same_acl:
@@ -402,8 +403,8 @@ def _acls(acl: Iterable[Acl]) -> list[Any]:
     return [ACL(a.perms, Id(a.scheme, a.id)) for a in acl]
 
 
-def _result(answer: Any, path: str, *expected: type[Exception]) -> Any:
-    """Wait for an answer. Errors become BdopsErrors, except the `expected` ones."""
+def _result(response: Any, path: str, *expected: type[Exception]) -> Any:
+    """Wait for a response. Convert errors to BdopsError, except the `expected` ones."""
     from kazoo.exceptions import (
         AuthFailedError,
         ConnectionLoss,
@@ -416,7 +417,7 @@ def _result(answer: Any, path: str, *expected: type[Exception]) -> Any:
     from kazoo.handlers.threading import KazooTimeoutError
 
     try:
-        return answer.get(timeout=request_timeout(ANSWER_S))
+        return response.get(timeout=request_timeout(RESPONSE_S))
     except expected:
         raise
     except UnimplementedError:
@@ -426,11 +427,11 @@ def _result(answer: Any, path: str, *expected: type[Exception]) -> Any:
             code="ZK_IMPORT_FAILED",
         ) from None
     except (AuthFailedError, SessionClosedRequireSaslError):
-        raise  # `session` has the words
+        raise  # `session` translates these.
     except NoAuthError:
         raise NotAuthorised(
-            f"the ACL does not let us read or write {path}",
-            hint="`user` and `password`, or `sasl`, of the zk settings must be somebody whom it names",
+            f"the ACL denies reading or writing {path}",
+            hint="Set `user` and `password`, or `sasl`, in the zk settings to an identity that the ACL allows.",
             code="ZK_NO_AUTH",
         ) from None
     except (KazooTimeoutError, ConnectionLoss, SessionExpiredError) as e:

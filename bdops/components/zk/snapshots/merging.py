@@ -1,6 +1,6 @@
-"""A snapshot and the transactions after it, as one snapshot in ZooKeeper's own format. Pure but for reading.
+"""Merge a snapshot and the transaction logs after it into one snapshot in ZooKeeper's format.
 
-The snapshot is read twice and never held: once for the sessions and their znodes, once to be written anew.
+The snapshot is streamed twice: once for the sessions and their znodes, and once to rewrite it.
 """
 
 from __future__ import annotations
@@ -25,18 +25,18 @@ from bdops.components.zk.snapshots.format import (
 from bdops.components.zk.snapshots.transactions import Changes, transactions
 
 OPEN_ACL = -1
-"""The reference of "anyone may do anything", which is in no table (ReferenceCountedACLCache)."""
+"""The reference of the open ACL, which is not stored in the table (ReferenceCountedACLCache)."""
 CHUNK_BYTES = 1 << 18
-Opened = Callable[[], AbstractContextManager[Stream]]
+StreamOpener = Callable[[], AbstractContextManager[Stream]]
 
 
-def merged(snapshot: Opened, logs: Sequence[Opened], *, since: int, until: int) -> Iterator[bytes]:
-    """The tree after transaction `until`, in pieces: `snapshot`, begun after transaction `since`, with the logs on top.
+def merge_logs(snapshot: StreamOpener, logs: Sequence[StreamOpener], *, since: int, until: int) -> Iterator[bytes]:
+    """Yield, in chunks, a snapshot of the tree after transaction `until`.
 
-    Raises Damaged when something cannot be read, or when the logs end too early.
+    `snapshot` was started after transaction `since`. Raise Damaged if a file is unreadable or the logs end too early.
     """
     if since > until:
-        raise Damaged(f"it was begun after transaction {since:#x}, and the server is at {until:#x}")
+        raise Damaged(f"it was started after transaction {since:#x}, but the server is at {until:#x}")
     with snapshot() as stream:
         reader = SnapshotReader(stream)
         ephemerals = {node.path: node.owner for node in reader if node.ephemeral}
@@ -47,27 +47,29 @@ def merged(snapshot: Opened, logs: Sequence[Opened], *, since: int, until: int) 
                 if transaction.zxid > until:
                     break
                 changes.play(transaction)
-    # An election begins a new epoch, whose transaction 0 is in no log.
+    # An election starts a new epoch, whose transaction 0 is never logged.
     if changes.last_zxid < until and until & 0xFFFFFFFF:
-        raise Damaged(f"its logs end at transaction {changes.last_zxid:#x}, and the server is at {until:#x}")
+        raise Damaged(f"its logs end at transaction {changes.last_zxid:#x}, but the server is at {until:#x}")
     with snapshot() as stream:
-        yield from _sealed(_written(SnapshotReader(stream), changes))
+        yield from _with_seal(_serialize(SnapshotReader(stream), changes))
 
 
 def new_tree() -> bytes:
-    """The snapshot of a server that has no transaction yet (3.4: the constructor of DataTree)."""
+    """Return the snapshot of a server without transactions, as DataTree's constructor builds it in 3.4."""
     open_to_all = (Acl(31, "world", "anyone"),)
     acls = _Acls((), ())
     nodes = [Node(path, b"", open_to_all, *[0] * 9) for path in (b"", b"/zookeeper", b"/zookeeper/quota")]
     head = struct.pack(">iiqi", MAGIC, VERSION, -1, 0) + acls.table
-    return b"".join(_sealed([head, *(_node(node, acls) for node in nodes), _text(b"/")]))
+    return b"".join(_with_seal([head, *(_node(node, acls) for node in nodes), _text(b"/")]))
 
 
-def _written(reader: SnapshotReader, changes: Changes) -> Iterator[bytes]:
-    """All of the file but its seal."""
-    nodes = iter(_changed(reader, changes))
-    first = next(nodes)  # up to here the reader knows no ACLs
-    acls = _Acls(reader.acls, (*(n.acl for n in changes.created.values()), *(a for a, _ in changes.guarded.values())))
+def _serialize(reader: SnapshotReader, changes: Changes) -> Iterator[bytes]:
+    """Yield the file without its final seal."""
+    nodes = iter(_apply_changes(reader, changes))
+    first = next(nodes)  # The reader has the ACL table only after the first znode.
+    acls = _Acls(
+        reader.acls, (*(n.acl for n in changes.created.values()), *(a for a, _ in changes.acl_changes.values()))
+    )
     yield struct.pack(">iiq", MAGIC, VERSION, -1)
     yield struct.pack(">i", len(changes.sessions))
     yield b"".join(struct.pack(">qi", *session) for session in changes.sessions.items())
@@ -77,8 +79,8 @@ def _written(reader: SnapshotReader, changes: Changes) -> Iterator[bytes]:
     yield _text(b"/")
 
 
-def _changed(snapshot: Iterable[Node], changes: Changes) -> Iterator[Node]:
-    """The znodes as they are by now, each after its parent and before its parent's next sibling."""
+def _apply_changes(snapshot: Iterable[Node], changes: Changes) -> Iterator[Node]:
+    """Yield the updated znodes in depth-first order."""
     new: dict[bytes, list[Node]] = {}
     for node in changes.created.values():
         new.setdefault(node.path.rpartition(b"/")[0], []).append(node)
@@ -86,8 +88,8 @@ def _changed(snapshot: Iterable[Node], changes: Changes) -> Iterator[Node]:
     def with_new_below(node: Node) -> Iterator[Node]:
         stack = [node]
         while stack:
-            yield (one := stack.pop())
-            stack += new.get(one.path, ())
+            yield (current := stack.pop())
+            stack += new.get(current.path, ())
 
     for node in snapshot:
         if node.path in changes.deleted or node.path in changes.created:
@@ -95,8 +97,8 @@ def _changed(snapshot: Iterable[Node], changes: Changes) -> Iterator[Node]:
         if written := changes.written.get(node.path):
             node.data, node.version = written.data, written.version
             node.mzxid, node.mtime_ms = written.mzxid, written.mtime_ms
-        if guarded := changes.guarded.get(node.path):
-            node.acl, node.aversion = guarded
+        if acl_change := changes.acl_changes.get(node.path):
+            node.acl, node.aversion = acl_change
         if children := changes.children.get(node.path):
             node.cversion, node.pzxid = max(node.cversion, children[0]), max(node.pzxid, children[1])
         yield from with_new_below(node)
@@ -104,7 +106,7 @@ def _changed(snapshot: Iterable[Node], changes: Changes) -> Iterator[Node]:
 
 @dataclass(frozen=True, slots=True, init=False)
 class _Acls:
-    """Each ACL by its number in the file's table."""
+    """The ACL table of the new file, and each ACL's number in it."""
 
     numbers: Mapping[tuple[Acl, ...], int]
     table: bytes
@@ -132,8 +134,8 @@ def _text(raw: bytes) -> bytes:
     return struct.pack(">i", len(raw)) + raw
 
 
-def _sealed(parts: Iterable[bytes]) -> Iterator[bytes]:
-    """The parts in larger pieces, and their checksum at the end."""
+def _with_seal(parts: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield the parts in larger chunks, followed by their checksum."""
     adler, waiting, size = 1, [], 0
     for part in parts:
         waiting.append(part)

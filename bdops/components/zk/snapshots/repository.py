@@ -1,4 +1,4 @@
-"""The snapshots of one ensemble in a folder: files in ZooKeeper's own format, each with its record beside it."""
+"""The snapshot repository of one ensemble: a directory of files in ZooKeeper's format, each with a record."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.servers import LOST_PERCENT, znodes_missing
 from bdops.components.zk.settings import SETTINGS
 from bdops.components.zk.snapshots import logical, restore, restore_test
-from bdops.components.zk.snapshots.format import Damaged, Node, SnapshotReader, Stream, Summary, summarise
+from bdops.components.zk.snapshots.format import Damaged, Node, SnapshotReader, Stream, Summary, summarize
 from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED, REPLAYS_LOG
 from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots, tree_of_files
 from bdops.components.zk.state import Server, ZkState, Zxid
@@ -52,26 +52,26 @@ from bdops.transport.file_transfer import local_file
 from bdops.transport.ssh.pool import SshPool
 
 READ_S = 20.0
-ANSWER_S = 120.0
-"""The server writes its snapshot to its own disk before it begins to answer."""
+RESPONSE_S = 120.0
+"""The server writes the snapshot to its own disk before it starts to respond."""
 WHAT_MAX = 1000
 MANY = f"{UNNAMED}{WHAT_MAX} znodes below the root"
-"""What is in a snapshot with so many that their names are not kept."""
+"""The contents recorded for a snapshot with too many top-level znodes to list."""
 OWN_ZNODES = "/bdops-"
-"""The lease of a job is among them, and is a new znode in each snapshot."""
+"""The prefix of bdops' own znodes, such as a job's lease, which is new in every snapshot."""
 SUBTREES = "subtrees"
 """The key of a record's `state` with the czxid of each znode below the root, and its number of descendants."""
 REFILLED = "refilled"
 """The key of a record's `state` with the subtrees that have lost most znodes of the previous snapshot."""
-NUMBERED = re.compile(rb"\d{10}$")
-"""How a sequential znode ends: those come and go, and nobody asks for one of them."""
-OUR_OWN = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE", "NAME_TAKEN")
-"""What is wrong here, and no other server mends."""
+SEQUENTIAL_SUFFIX = re.compile(rb"\d{10}$")
+"""The suffix of sequential znodes. They are short-lived, so their names are not recorded."""
+LOCAL_ERRORS = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE", "NAME_TAKEN")
+"""The codes of local errors, which trying another server cannot fix."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Import(SnapshotArgs):
-    """What a step is told that creates the znodes of an `export`, a file, below the znode `under`.
+    """The arguments of a step that imports the file `export` below the znode `under`.
 
     `saved_in` is the snapshot that the job takes first.
     """
@@ -84,30 +84,28 @@ class Import(SnapshotArgs):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Manner:
-    """What tells an import, a restore and a drill apart. Any step about a snapshot can be read as this."""
+class StepKind:
+    """The arguments that distinguish an import, a restore and a restore test. Any snapshot step can be read as this."""
 
     export: str | None = None
     restored_zxid: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class ZkVault(FileRepository):
-    """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
-
-    # -- reading -------------------------------------------------------------------------------------------------
+class ZkRepository(FileRepository):
+    """The snapshots of a deployment in a local or mounted directory."""
 
     def verify(self, record: SnapshotRecord) -> Summary:
-        """Read a snapshot to its end. Raises OperationFailed (BACKUP_DAMAGED) when it is not what was written.
+        """Read a whole snapshot and return its summary.
 
-        That is noted in the record: a damaged one does not count any more. Raises ConfigError when it cannot be read.
+        If it is damaged, mark its record so that it no longer counts as a backup, and raise OperationFailed.
         """
         with self.files.noting(record):
             try:
                 with self.files.opened(record) as source:
-                    found = summarise(source)
-                if told := differences(record, found):
-                    raise Damaged(f"not what its record says: {told}")
+                    found = summarize(source)
+                if mismatch := differences(record, found):
+                    raise Damaged(f"it does not match its record: {mismatch}")
             except Damaged as e:
                 why = f"{record.id} is damaged: {e}"
                 raise OperationFailed(why, where=self.destination, code="BACKUP_DAMAGED") from None
@@ -116,7 +114,7 @@ class ZkVault(FileRepository):
     def census_of(self, record: SnapshotRecord) -> Measurements:
         state = record.state
         refilled = state.get(REFILLED, ())
-        tree = Measurement("the tree", "znodes", _lasting(state), refilled="/" in refilled)
+        tree = Measurement("the tree", "znodes", _non_ephemeral_count(state), refilled="/" in refilled)
         subtrees = (
             Measurement(f"znode {name}", "descendants", below, czxid, part=True, refilled=name in refilled)
             for name, (czxid, below) in state.get(SUBTREES, {}).items()
@@ -128,61 +126,63 @@ class ZkVault(FileRepository):
 
     @contextmanager
     def nodes(self, record: SnapshotRecord | None) -> Iterator[Iterator[Node]]:
-        """The znodes of a snapshot, or (None) of the most advanced server now, streamed. Raises BdopsError."""
+        """Stream the znodes of a snapshot, or of the most up-to-date server if `record` is None."""
         if record is not None:
             file = self.files.file_of(record)
             with self.files.reading(file):
                 source = file.open("rb", buffering=0)
             with source:
-                yield self._told(SnapshotReader(source), file)
+                yield self._read_nodes(SnapshotReader(source), file)
             return
         instance = self._instance(server := self._servers()[0])
         if sends_snapshots(server.version, instance.settings):
-            with snapshot_stream(endpoint_of(instance), timeout_s=ANSWER_S) as stream:
-                yield self._told(SnapshotReader(stream), Path(instance.name))
+            with snapshot_stream(endpoint_of(instance), timeout_s=RESPONSE_S) as stream:
+                yield self._read_nodes(SnapshotReader(stream), Path(instance.name))
             return
         with (
             TemporaryDirectory(prefix="bdops-zk-") as copies,
-            self._copied(instance, Path(copies), lambda _: None) as tree,
+            self._copy_tree(instance, Path(copies), lambda _: None) as tree,
         ):
-            yield self._told(SnapshotReader(tree), Path(instance.name))
+            yield self._read_nodes(SnapshotReader(tree), Path(instance.name))
 
     @contextmanager
-    def _copied(self, instance: Instance, copies: Path, show: Callable[[str], None]) -> Iterator[PartsStream]:
-        """A server's tree, from its files, which are copied over SSH into the empty directory `copies`."""
+    def _copy_tree(self, instance: Instance, copies: Path, show: Callable[[str], None]) -> Iterator[PartsStream]:
+        """Stream a server's tree from its files, which are copied over SSH into the empty directory `copies`."""
         with (
             SshPool([i.host for i in self.deployment.instances]) as hosts,
-            tree_of_files(hosts, instance, copies, partial(_position, instance), show) as (until, parts),
+            tree_of_files(hosts, instance, copies, partial(_last_zxid, instance), show) as (until, parts),
         ):
             yield PartsStream(parts, f"{until:#x}")
 
-    def _told(self, reader: SnapshotReader, where: Path) -> Iterator[Node]:
-        """What reading raises, as a BdopsError; what is done with the znodes raises its own."""
+    def _read_nodes(self, reader: SnapshotReader, where: Path) -> Iterator[Node]:
+        """Yield the znodes and convert read errors to BdopsError. The consumer's errors pass through unchanged."""
         try:
             with self.files.reading(where):
                 yield from reader
         except Damaged as e:
-            raise OperationFailed(f"it is no whole snapshot: {e}", where=str(where), code="BACKUP_DAMAGED") from None
-
-    # -- acts ----------------------------------------------------------------------------------------------------
+            raise OperationFailed(
+                f"the snapshot is incomplete or damaged: {e}", where=str(where), code="BACKUP_DAMAGED"
+            ) from None
 
     def act(self, step: Step, name: str) -> Action:
-        manner = step_arguments(step, Manner)
-        imports, restores = manner.export is not None, manner.restored_zxid is not None
+        kind = step_arguments(step, StepKind)
+        imports, restores = kind.export is not None, kind.restored_zxid is not None
         acts: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
             RESTORE_TEST: self.testing(
-                snapshot_action(lambda s, c: self._start_drill(step_arguments(s, TempServerArgs), c), _drill_serves)
+                snapshot_action(
+                    lambda s, c: self._start_temp_server(step_arguments(s, TempServerArgs), c), _temp_server_progress
+                )
             ),
             COMPARE: Action(self._compare_restored) if restores else self.testing(Action(self._compare)),
-            RESTORE: Action(self._import) if imports else Action(self._restore, abandon=self._require_whole),
+            RESTORE: Action(self._import) if imports else Action(self._restore, abandon=self._require_not_partial),
         }
         return acts.get(name) or FileRepository.act(self, step, name)
 
     def _restore(self, step: Step, context: ActionContext) -> None:
         file = self._planned_file(step)
         if before := context.previous_step(CREATE):
-            save_again(lambda: self._keep_again(step_arguments(before, CreateArgs), context), context)
+            save_again(lambda: self._save_again(step_arguments(before, CreateArgs), context), context)
             restore.require_no_clients(self.deployment)  # The gate may be minutes old by now.
         restore.restore(self.deployment, file, context)
 
@@ -191,17 +191,20 @@ class ZkVault(FileRepository):
         require_as_planned(record := self.files.existing(planned.id), planned)
         return self.files.file_of(record)
 
-    def _keep_again(self, before: CreateArgs, context: ActionContext) -> SnapshotRecord:
-        """Clients may have written during the pause. The leader is restored last, so it has the old tree longest."""
+    def _save_again(self, before: CreateArgs, context: ActionContext) -> SnapshotRecord:
+        """Save the tree again, since clients may have written during the pause.
+
+        The leader is used because it is restored last, and so keeps the old tree longest.
+        """
         again = replace(before, id=next_name(before.id, self.files.find))
         context.say(f"the job was paused: the tree is saved again, as {again.id}")
         leader = max(self._servers(), key=lambda server: server.mode == "leader")
-        record = self.files.create(again, lambda asked: self._of_server(leader, asked, context))
+        record = self.files.create(again, lambda requested: self._from_server(leader, requested, context))
         if context.attempt > 1:
             context.say(f"the restore had begun, so {again.id} may have the restored tree. {before.id} has the old one")
         return record
 
-    def _start_drill(self, args: TempServerArgs, context: ActionContext) -> None:
+    def _start_temp_server(self, args: TempServerArgs, context: ActionContext) -> None:
         record = self.files.existing(args.id)
         restore_test.start(args, self.files.file_of(record), self.verify(record), context)
 
@@ -211,23 +214,23 @@ class ZkVault(FileRepository):
     def _compare(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, TempServerArgs)
         if not restore_test.serves(Path(args.folder)):
-            # A machine that was started anew has ended it.
-            self._start_drill(args, context)
+            # The temporary server is gone, for example after a reboot.
+            self._start_temp_server(args, context)
         restore_test.compare(args, self.file(args.id), context)
 
-    def _require_whole(self, step: Step) -> str | None:
-        """Raises OperationFailed when some servers were restored and others not: that must be finished."""
-        planned = step_arguments(step, restore.Restored)
+    def _require_not_partial(self, step: Step) -> str | None:
+        """Raise OperationFailed if only some servers were restored, because that restore must be finished."""
+        planned = step_arguments(step, restore.RestoreArgs)
         if planned.before:
             self.files.discard_unfinished(next_name(planned.before, self.files.find))
         if not (record := self.files.find(planned.id)) or not is_as_planned(record, planned):
             return (
-                "the planned snapshot is gone, so bdops cannot tell whether some servers have got it. Was the job cut "
-                "off in this step? Then their trees may differ: restore a snapshot before clients come back"
+                "the planned snapshot is gone, so bdops cannot tell whether some servers received it. If the job was "
+                "interrupted in this step, their trees may differ: restore a snapshot before clients reconnect"
             )
-        if there := restore.half_done(self.deployment, self.files.file_of(record)):
+        if restored := restore.partly_restored(self.deployment, self.files.file_of(record)):
             raise OperationFailed(
-                f"{there} has been restored, and the others not: finish that",
+                f"{restored} has been restored, but the others have not; the restore must be finished",
                 where=self.deployment.name,
                 hint="bdops jobs resume",
                 code="RESTORE_HALF_DONE",
@@ -235,7 +238,7 @@ class ZkVault(FileRepository):
         return None
 
     def file(self, id: str) -> Path:
-        """The file of a snapshot. Raises OperationFailed when it is gone."""
+        """Return the file of a snapshot. Raise OperationFailed if it is gone."""
         return self.files.file_of(self.files.existing(id))
 
     def _import(self, step: Step, context: ActionContext) -> None:
@@ -244,7 +247,7 @@ class ZkVault(FileRepository):
             raise OperationFailed(
                 "the file was changed after the plan was made",
                 where=args.export,
-                hint="put the old file back and resume. Or end this job with `bdops jobs abort`, and import again",
+                hint="Put the old file back and resume, or end this job with `bdops jobs abort` and import again.",
                 code="EXPORT_CHANGED",
             )
         former = context.previous_step(CREATE)
@@ -252,8 +255,8 @@ class ZkVault(FileRepository):
         saved = None
         if before and not context.accepts(IMPORT_NOT_SAVED):
             # The destination of this step is the directory of the export.
-            saved = ZkVault.of(before.destination, self.deployment)._saved_versions(before, context)
-        total = logical.put_in(
+            saved = ZkRepository.of(before.destination, self.deployment)._saved_versions(before, context)
+        total = logical.import_znodes(
             self.deployment, Path(args.export), args.under, overwrite=args.overwrite, saved=saved, context=context
         )
         context.say(str(total))
@@ -268,7 +271,7 @@ class ZkVault(FileRepository):
     def _saved_versions(self, before: CreateArgs, context: ActionContext) -> logical.SavedVersions | None:
         """Read the safety snapshot of an import, after a pause a new one. None if its failure was accepted."""
         if context.previous_step(CREATE):
-            record = save_again(lambda: self._keep_again(before, context), context)
+            record = save_again(lambda: self._save_again(before, context), context)
         else:
             record = self.files.existing(before.id)
         if record is None:
@@ -277,25 +280,27 @@ class ZkVault(FileRepository):
             return logical.SavedVersions.of(nodes, int(record.state.get("started_zxid") or "0", 16))
 
     def _create(self, step: Step, context: ActionContext) -> None:
-        record = self.files.create(step_arguments(step, CreateArgs), lambda asked: self._of_any_server(asked, context))
+        record = self.files.create(
+            step_arguments(step, CreateArgs), lambda requested: self._from_any_server(requested, context)
+        )
         state = record.state
         context.say(
-            f"{record.id}: {state['znodes']:,} znodes, {format_size(record.size_bytes or 0)} of {state['server']}, "
+            f"{record.id}: {state['znodes']:,} znodes, {format_size(record.size_bytes or 0)} from {state['server']}, "
             f"up to {state['zxid']}"
-            + ("" if state["consistent"] else "; written while clients wrote: not the tree of one moment")
+            + ("" if state["consistent"] else "; not point-in-time: clients wrote while it was taken")
         )
 
     def _servers(self) -> list[Server]:
-        """Those that serve, the one to ask first. Raises Unreachable when none does.
+        """Return the serving servers, best source first. Raise Unreachable if there are none.
 
-        Raises OperationFailed where they have no tree in common: a snapshot of one would have nothing of the others.
+        Raise OperationFailed if one is standalone, because a snapshot of one server would then miss the others' data.
         """
-        servers = in_order(read_state(self.deployment, timeout_s=READ_S))
+        servers = source_servers(read_state(self.deployment, timeout_s=READ_S))
         if not servers:
-            raise Unreachable("no server serves", where=self.deployment.name, hint="bdops zk status")
-        if alone := [ensemble.short_name(s.name) for s in servers if s.mode == "standalone" and len(servers) > 1]:
+            raise Unreachable("no server is serving", where=self.deployment.name, hint="bdops zk status")
+        if standalone := [ensemble.short_name(s.name) for s in servers if s.mode == "standalone" and len(servers) > 1]:
             raise OperationFailed(
-                f"not one ensemble: {', '.join(alone)} alone, with data that the others do not have",
+                f"the servers are not one ensemble; standalone, with separate data: {', '.join(standalone)}",
                 where=self.deployment.name,
                 hint=str(Advice("zk.config.standalone").render()),
                 code="ZK_NO_ENSEMBLE",
@@ -305,59 +310,61 @@ class ZkVault(FileRepository):
     def _instance(self, server: Server) -> Instance:
         return next(i for i in self.deployment.instances if i.name == server.name)
 
-    def _of_any_server(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
-        """From the most advanced server; from the next one where that fails, as when it is killed meanwhile."""
+    def _from_any_server(self, requested: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
+        """Take the snapshot from the most up-to-date server, and fall back to the next if that fails."""
         first: BdopsError | None = None
         for server in self._servers():
             try:
-                return self._of_server(server, asked, context)
+                return self._from_server(server, requested, context)
             except BdopsError as e:
-                if e.code in OUR_OWN:
+                if e.code in LOCAL_ERRORS:
                     raise
                 first = first or e
                 context.say(f"{ensemble.short_name(server.name)}: {e.message}")
         assert first is not None
         raise first
 
-    def _of_server(self, server: Server, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
+    def _from_server(self, server: Server, requested: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         instance = self._instance(server)
         is_risk_accepted = replays_log(server.version, instance.settings) and context.accepts(REPLAYS_LOG)
         if sends_snapshots(server.version, instance.settings) or is_risk_accepted:
             endpoint = endpoint_of(instance)
 
             def copied() -> SnapshotRecord:
-                with snapshot_stream(endpoint, timeout_s=ANSWER_S) as stream:
-                    return self._written(server, asked, stream, context)
+                with snapshot_stream(endpoint, timeout_s=RESPONSE_S) as stream:
+                    return self._store(server, requested, stream, context)
 
             try:
                 return retry_rate_limited(
                     copied, f"{ensemble.short_name(server.name)} to take another snapshot", context
                 )
             except NotAuthorised as e:
-                # The AdminServer takes digest identities alone: with Kerberos there may be none that may do all.
+                # The AdminServer accepts only digest identities. With Kerberos, none may have full access.
                 if instance.settings.sasl is None:
                     raise
                 context.say(f"{ensemble.short_name(server.name)}: {e.message}; its files are copied by SSH instead")
-        with self.files.copies(asked.id) as copies, self._copied(instance, copies, context.waiting) as tree:
-            return self._written(server, asked, tree, context)
+        with self.files.copies(requested.id) as copies, self._copy_tree(instance, copies, context.waiting) as tree:
+            return self._store(server, requested, tree, context)
 
-    def _written(self, server: Server, asked: SnapshotRecord, stream: Sent, context: ActionContext) -> SnapshotRecord:
-        """The record of a snapshot that is written to its file as it comes. Raises OperationFailed when it is none."""
+    def _store(
+        self, server: Server, requested: SnapshotRecord, stream: IncomingSnapshot, context: ActionContext
+    ) -> SnapshotRecord:
+        """Write a streamed snapshot to its file and return its record. Raise OperationFailed if it is invalid."""
         began = time.monotonic()
         previous = newest_good(self.records())
-        top = Top(previous=previous.state if previous else {})
-        name = f"{asked.id}{SETTINGS.snapshot_files[0]}"
+        top = TopLevelZnodes(previous=previous.state if previous else {})
+        name = f"{requested.id}{SETTINGS.snapshot_files[0]}"
         reader = SnapshotReader(tee := Tee(stream))
         try:
             size, sha256 = self.files.write_file(
-                name, chunks(reader, tee, top, lambda n: context.waiting(_how_far(n, stream)))
+                name, chunks(reader, tee, top, lambda n: context.waiting(_progress_text(n, stream)))
             )
         except Damaged as e:
             raise OperationFailed(
-                f"what {server.name} sent is no snapshot: {e}", where=server.name, code="SNAPSHOT_NOT_GOOD"
+                f"{server.name} sent an invalid snapshot: {e}", where=server.name, code="SNAPSHOT_NOT_GOOD"
             ) from None
         return replace(
-            asked,
+            requested,
             status="complete",
             what=top.what,
             size_bytes=size,
@@ -374,41 +381,41 @@ class ZkVault(FileRepository):
         )
 
 
-def _lasting(state: Mapping[str, Any]) -> int | None:
+def _non_ephemeral_count(state: Mapping[str, Any]) -> int | None:
     """Return the number of znodes in a snapshot that are not ephemeral."""
     return int(state["znodes"] - state.get("ephemerals", 0)) if "znodes" in state else None
 
 
-def _position(instance: Instance) -> int:
-    """The last transaction that a server has applied. Raises Unreachable when it does not tell."""
+def _last_zxid(instance: Instance) -> int:
+    """Return the last transaction that a server has applied. Raise Unreachable if it is not reported."""
     server = read_server(instance, timeout_s=READ_S)
     if not server.zxid:
-        raise Unreachable(server.error or "it does not tell its last transaction", where=instance.name)
+        raise Unreachable(server.error or "it does not report its last transaction", where=instance.name)
     return int(server.zxid, 16)
 
 
-def _drill_serves(step: Step) -> Progress:
+def _temp_server_progress(step: Step) -> Progress:
     folder = Path(step_arguments(step, TempServerArgs).folder)
-    return DONE if restore_test.serves(folder) else pending("the throw-away server to serve")
+    return DONE if restore_test.serves(folder) else pending("the temporary server to start")
 
 
-def in_order(state: ZkState) -> list[Server]:
-    """The servers that serve, the most advanced first; of two that are equal the one that does not lead.
+def source_servers(state: ZkState) -> list[Server]:
+    """Return the serving servers, most up-to-date first, and followers before an equally current leader.
 
-    Those that have lost data are the last, however advanced they are.
+    Servers that have lost data always come last.
     """
     serving = [s for s in state.servers or () if s.serving and s.zxid and not s.read_only]
     missing = znodes_missing(state)
 
     def good(server: Server) -> tuple[bool, Zxid, bool]:
-        whole = missing.get(server.name, 0) < LOST_PERCENT
-        return whole, Zxid.of(server.zxid or "0"), server.mode not in ("leader", "standalone")
+        intact = missing.get(server.name, 0) < LOST_PERCENT
+        return intact, Zxid.of(server.zxid or "0"), server.mode not in ("leader", "standalone")
 
     return sorted(serving, key=good, reverse=True)
 
 
 def facts(found: Summary) -> dict[str, Any]:
-    """What a record keeps of a snapshot: enough to tell whether another reading finds the same."""
+    """Return the totals that a record stores, so that a later read can be checked against them."""
     zxid = found.last_zxid if found.last_zxid is not None else found.newest_zxid
     return {
         "zxid": f"{zxid:#x}",
@@ -423,22 +430,22 @@ def facts(found: Summary) -> dict[str, Any]:
 
 
 def differences(record: SnapshotRecord, found: Summary) -> str:
-    """How a reading differs from the record; nothing when it does not."""
-    told = facts(found)
-    del told["ephemerals"]  # Older records miscount them where `myid` is 128 or more, and the digest covers owners.
-    wrong = [k for k, v in told.items() if k in record.state and record.state[k] != v]
-    return "; ".join(f"{k} is {told[k]}, and was {record.state[k]}" for k in wrong)
+    """Describe how a summary differs from the record. The result is empty if they match."""
+    actual = facts(found)
+    del actual["ephemerals"]  # Older records miscount them where `myid` is 128 or more, and the digest covers owners.
+    wrong = [k for k, v in actual.items() if k in record.state and record.state[k] != v]
+    return "; ".join(f"{k} is {actual[k]}, and was {record.state[k]}" for k in wrong)
 
 
-class Sent(Stream, Protocol):
-    """A snapshot on its way. `started_zxid`: the last transaction that was in it from the start."""
+class IncomingSnapshot(Stream, Protocol):
+    """A snapshot being received. `started_zxid` is the last transaction applied before it was started."""
 
     started_zxid: str | None
     size_bytes: int | None
 
 
 class PartsStream:
-    """A snapshot that comes in pieces, as a stream."""
+    """Presents an iterator of chunks as a stream."""
 
     size_bytes: int | None = None
 
@@ -446,12 +453,12 @@ class PartsStream:
         self._parts, self.started_zxid = parts, started_zxid
 
     def read(self, size: int, /) -> bytes:
-        """The next piece, of whatever size."""
+        """Return the next chunk, whatever its size."""
         return next(self._parts, b"")
 
 
 class Tee:
-    """A stream that keeps what was read of it until it is taken."""
+    """A stream that keeps the bytes read from it until they are drained."""
 
     def __init__(self, stream: Stream) -> None:
         self._stream = stream
@@ -469,10 +476,10 @@ class Tee:
 
 
 @dataclass(slots=True)
-class Top:
-    """The znodes below the root, in little memory: the first names, and a digest of all, whatever their order.
+class TopLevelZnodes:
+    """Collects the top-level znodes in bounded memory: the first names, and an order-independent digest of all.
 
-    `previous` is the state of the snapshot before. `survivors` counts its znodes that still exist, in each subtree.
+    `previous` is the state of the previous snapshot. `survivors` counts its znodes that still exist in each subtree.
     """
 
     names: list[str] = field(default_factory=list)
@@ -486,11 +493,11 @@ class Top:
         self.previous_zxid = int(self.previous.get("zxid", "0"), 16)
 
     def count(self, node: Node) -> None:
-        """Take in a znode that is not ephemeral. A snapshot has each znode before its descendants."""
+        """Count a non-ephemeral znode. A snapshot lists each znode before its descendants."""
         survives = node.czxid <= self.previous_zxid
         self.survivors["/"] += survives
         if node.path.count(b"/") == 1:
-            if not node.owner and not NUMBERED.search(node.path):
+            if not node.owner and not SEQUENTIAL_SUFFIX.search(node.path):
                 self.add(node.name)
                 if len(self.names) <= WHAT_MAX and not node.name.startswith(OWN_ZNODES):
                     self.subtrees[node.name] = [f"{node.czxid:#x}", 0]
@@ -509,28 +516,27 @@ class Top:
 
     @property
     def state(self) -> dict[str, Any]:
-        """What a record keeps of the subtrees, or in place of too many names."""
+        """The record's state entries for the subtrees, or their digest if there are too many."""
         before = {name: below for name, (_, below) in self.previous.get(SUBTREES, {}).items() if name in self.subtrees}
-        before["/"] = _lasting(self.previous)
+        before["/"] = _non_ephemeral_count(self.previous)
         refilled = [name for name, count in before.items() if is_refilled(count, self.survivors[name])]
         named = {SUBTREES: self.subtrees} if len(self.names) <= WHAT_MAX else {NAMES_DIGEST: f"{self.digest:016x}"}
         return {**named, **({REFILLED: refilled} if refilled else {})}
 
 
-def chunks(reader: SnapshotReader, tee: Tee, top: Top, tell: Callable[[int], None]) -> Iterator[bytes]:
-    """The bytes as they come, read as a snapshot meanwhile. Raises Damaged.
-
-    `top` gets the znodes below the root that last.
-    """
+def chunks(
+    reader: SnapshotReader, tee: Tee, top: TopLevelZnodes, report_progress: Callable[[int], None]
+) -> Iterator[bytes]:
+    """Yield the received bytes while parsing them, and pass the non-ephemeral znodes to `top`."""
     for node in reader:
         if not node.ephemeral:
             top.count(node)
         if tee.read_bytes:
             yield from tee.taken()
-            tell(reader.position)
+            report_progress(reader.position)
     yield from tee.taken()
 
 
-def _how_far(position: int, stream: Sent) -> str:
+def _progress_text(position: int, stream: IncomingSnapshot) -> str:
     of = f" of {format_size(stream.size_bytes)}" if stream.size_bytes else ""
     return f"the snapshot: {format_size(position)}{of}"

@@ -1,4 +1,4 @@
-"""A throw-away server on this machine that is started from a snapshot, and what it is compared with."""
+"""Test a snapshot by starting a temporary local server from it and comparing that server's tree."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from bdops.components.zk.snapshots.format import (
     Node,
     SnapshotReader,
     Summary,
-    summarise,
+    summarize,
 )
 from bdops.core.units import plural
 from bdops.errors import ConfigError, OperationFailed, Unreachable
@@ -40,17 +40,17 @@ MAIN = "org.apache.zookeeper.server.ZooKeeperServerMain"
 SETTINGS_FILE = "drill.json"
 SUPER = "super"
 TICK_MS = 60_000
-"""Sessions of the snapshot begin anew, and end after two ticks at the earliest: until then ephemerals are there."""
+"""A long tick keeps ephemeral znodes alive: restored sessions expire after two ticks at the earliest."""
 START_S = 120.0
-ANSWER_S = 120.0
+RESPONSE_S = 120.0
 SAMPLE = 50
 SMALLEST_HEAP_MB = 128
 BIGGEST_ZNODE_BYTES = 256 << 20
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Drill:
-    """Where a drill's server is. `password` is of its own superuser, and nobody else's."""
+class TempServer:
+    """The location of a temporary server, and the password of its own superuser."""
 
     folder: Path
     client_port: int
@@ -62,47 +62,44 @@ class Drill:
         return Endpoint(address=(LOCALHOST, self.admin_port), identity=f"{SUPER}:{self.password}")
 
 
-# -- the server --------------------------------------------------------------------------------------------------
-
-
 def start(args: TempServerArgs, snapshot: Path, summary: Summary, context: ActionContext) -> None:
-    """Start the server from a copy of the snapshot, unless it runs, and wait until it serves.
+    """Start the server from a copy of the snapshot, unless it is running, and wait until it serves.
 
-    Raises OperationFailed with the end of its log, ConfigError without a Java.
+    Raise OperationFailed with the end of its log if it fails, or ConfigError if Java is missing.
     """
     folder = Path(args.folder)
     if not temp_server.processes(folder):
         temp_server.remove(folder)
-        temp_server.launch(folder, _prepared(args, folder, snapshot, summary))
+        temp_server.launch(folder, _prepare(args, folder, snapshot, summary))
     temp_server.wait_until_serving(
         folder,
         lambda: serves(folder),
         context,
-        what="the throw-away server",
+        what="the temporary server",
         timeout_s=START_S,
-        hint="`zookeeper_home` of the zk settings names another ZooKeeper",
+        hint="Set `zookeeper_home` in the zk settings to use another ZooKeeper installation.",
     )
 
 
 def serves(folder: Path) -> bool:
-    drill = _load(folder)
-    if drill is None or not temp_server.processes(folder):
+    server = _load(folder)
+    if server is None or not temp_server.processes(folder):
         return False
     try:
-        with socket.create_connection((LOCALHOST, drill.client_port), timeout=2) as connection:
+        with socket.create_connection((LOCALHOST, server.client_port), timeout=2) as connection:
             connection.sendall(b"srvr")
             answer = connection.makefile("rb").read(4096)
-        with socket.create_connection((LOCALHOST, drill.admin_port), timeout=2):
+        with socket.create_connection((LOCALHOST, server.admin_port), timeout=2):
             pass
     except OSError:
         return False
     return b"Mode: standalone" in answer
 
 
-def _prepared(args: TempServerArgs, folder: Path, snapshot: Path, summary: Summary) -> list[str]:
-    """The folder with all that the server needs; its command line."""
+def _prepare(args: TempServerArgs, folder: Path, snapshot: Path, summary: Summary) -> list[str]:
+    """Create the server's directory and return its command line."""
     data = folder / "data" / "version-2"
-    drill = Drill(
+    server = TempServer(
         folder=folder,
         client_port=temp_server.free_port(),
         admin_port=temp_server.free_port(),
@@ -112,17 +109,17 @@ def _prepared(args: TempServerArgs, folder: Path, snapshot: Path, summary: Summa
         folder.mkdir(mode=0o700, parents=True)
         data.mkdir(parents=True)
         _copy(snapshot, data / f"snapshot.{summary.last_zxid or summary.newest_zxid:x}")
-        (folder / "zoo.cfg").write_text(_config(drill))
+        (folder / "zoo.cfg").write_text(_config(server))
         settings = folder / SETTINGS_FILE
         settings.touch(mode=0o600)
-        settings.write_text(json.dumps({k: getattr(drill, k) for k in ("client_port", "admin_port", "password")}))
+        settings.write_text(json.dumps({k: getattr(server, k) for k in ("client_port", "admin_port", "password")}))
     except OSError as e:
-        raise ConfigError(f"a throw-away server cannot be prepared: {e.strerror or e}", where=str(folder)) from None
-    return _argv(args, drill, summary)
+        raise ConfigError(f"a temporary server cannot be prepared: {e.strerror or e}", where=str(folder)) from None
+    return _argv(args, server, summary)
 
 
 def _copy(source: Path, target: Path) -> None:
-    """A copy by the name that the server looks for; unzipped, so that it needs no setting."""
+    """Copy a snapshot, decompressing it so that the server needs no compression setting."""
     import gzip
 
     with source.open("rb") as file:
@@ -131,14 +128,14 @@ def _copy(source: Path, target: Path) -> None:
         shutil.copyfileobj(file, out, CHUNK_BYTES)
 
 
-def _config(drill: Drill) -> str:
+def _config(server: TempServer) -> str:
     settings = {
         "tickTime": TICK_MS,
-        "dataDir": drill.folder / "data",
-        "clientPort": drill.client_port,
+        "dataDir": server.folder / "data",
+        "clientPort": server.client_port,
         "clientPortAddress": LOCALHOST,
         "admin.serverAddress": LOCALHOST,
-        "admin.serverPort": drill.admin_port,
+        "admin.serverPort": server.admin_port,
         "admin.rateLimiterIntervalInMS": 1,
         "serializeLastProcessedZxid.enabled": "true",
         "4lw.commands.whitelist": "srvr",
@@ -146,42 +143,39 @@ def _config(drill: Drill) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
-def _argv(args: TempServerArgs, drill: Drill, summary: Summary) -> list[str]:
-    digest = hashlib.sha1(f"{SUPER}:{drill.password}".encode(), usedforsecurity=False).digest()
-    # A znode takes some hundred bytes beside its data, and the snapshot that is read back takes as much again.
+def _argv(args: TempServerArgs, server: TempServer, summary: Summary) -> list[str]:
+    digest = hashlib.sha1(f"{SUPER}:{server.password}".encode(), usedforsecurity=False).digest()
+    # A znode needs a few hundred bytes besides its data, and reading the snapshot back doubles that.
     heap_mb = SMALLEST_HEAP_MB + (summary.data_bytes * 2 + summary.znodes * 1000) // 2**20
     return [
         args.java,
         f"-Xmx{heap_mb}m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
-        temp_server.marker(drill.folder),
+        temp_server.marker(server.folder),
         f"-Djute.maxbuffer={BIGGEST_ZNODE_BYTES}",
         "-Dzookeeper.extendedTypesEnabled=true",
-        # Empty containers and znodes that have had their time stay as they are in the snapshot.
+        # Keep empty containers and expired TTL znodes as they are in the snapshot.
         "-Dznode.container.checkIntervalMs=86400000",
         f"-Dzookeeper.DigestAuthenticationProvider.superDigest={SUPER}:{base64.b64encode(digest).decode()}",
         "-Dzookeeper.jmx.log4j.disable=true",
         "-cp",
         args.class_path,
         MAIN,
-        str(drill.folder / "zoo.cfg"),
+        str(server.folder / "zoo.cfg"),
     ]
 
 
-def _load(folder: Path) -> Drill | None:
+def _load(folder: Path) -> TempServer | None:
     try:
-        return Drill(folder=folder, **json.loads((folder / SETTINGS_FILE).read_text()))
+        return TempServer(folder=folder, **json.loads((folder / SETTINGS_FILE).read_text()))
     except (OSError, ValueError, TypeError):
         return None
 
 
-# -- the comparison ----------------------------------------------------------------------------------------------
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sampled:
-    """What one znode must be when a client reads it."""
+    """The values that a client must read from one znode."""
 
     path: str
     data: bytes
@@ -192,44 +186,44 @@ class Sampled:
 
 
 def compare(args: TempServerArgs, snapshot: Path, context: ActionContext) -> None:
-    """Hold the server's whole tree against the snapshot: count, ephemerals, digest, ACLs; then read some as a client.
+    """Compare the server's counts and digests with the snapshot, then read a sample of znodes as a client.
 
-    Raises OperationFailed (DRILL_DIFFERS) with what is not the same.
+    Raise OperationFailed with the differences.
     """
-    drill = _load(Path(args.folder))
-    if drill is None:
-        raise OperationFailed("the throw-away server is gone", where=args.folder)
+    server = _load(Path(args.folder))
+    if server is None:
+        raise OperationFailed("the temporary server is gone", where=args.folder)
     try:
         with snapshot.open("rb") as source:
-            wanted, sample = sampled(SnapshotReader(source))
-        with snapshot_stream(drill.endpoint, timeout_s=ANSWER_S) as stream:
-            found = summarise(stream)
+            wanted, sample = sample_znodes(SnapshotReader(source))
+        with snapshot_stream(server.endpoint, timeout_s=RESPONSE_S) as stream:
+            found = summarize(stream)
     except Damaged as e:
         raise OperationFailed(f"a snapshot is damaged: {e}", where=str(snapshot), code="BACKUP_DAMAGED") from None
     except OSError as e:
         raise ConfigError(f"the snapshot cannot be read: {e.strerror or e}", where=str(snapshot)) from None
     wrong = differing(wanted, found)
-    with _client(drill) as client:
-        wrong += [why for one in sample if (why := _differs(client, one))]
+    with _client(server) as client:
+        wrong += [why for expected in sample if (why := _differs(client, expected))]
     if wrong:
         raise OperationFailed(f"the restored tree differs: {'; '.join(wrong[:5])}", where=args.id, code="DRILL_DIFFERS")
     context.say(
-        f"a throw-away server has all {plural(found.znodes, 'znode')} ({found.ephemerals:,} ephemeral), digest "
+        f"a temporary server has all {plural(found.znodes, 'znode')} ({found.ephemerals:,} ephemeral), digest "
         f"{found.digest:#x}, ACLs {found.acl_digest:#x}; "
         f"{plural(len(sample), 'sampled znode')} read with data, ACL and owner"
     )
 
 
-def sampled(reader: SnapshotReader, size: int = SAMPLE) -> tuple[Summary, list[Sampled]]:
-    """A snapshot's summary, and a random sample of its znodes (the server's own apart). Raises Damaged. Pure."""
-    chance = random.Random(7)
+def sample_znodes(reader: SnapshotReader, size: int = SAMPLE) -> tuple[Summary, list[Sampled]]:
+    """Return a snapshot's summary and a random sample of its znodes, excluding ZooKeeper's own."""
+    rng = random.Random(7)
     sample: list[Sampled] = []
     seen = 0
     for node in reader:
         if node.path.startswith(b"/zookeeper"):
             continue
         seen += 1
-        at = chance.randrange(seen)
+        at = rng.randrange(seen)
         if len(sample) < size:
             sample.append(_sampled(node))
         elif at < size:
@@ -249,7 +243,7 @@ def _sampled(node: Node) -> Sampled:
 
 
 def differing(wanted: Summary, found: Summary) -> list[str]:
-    """What two summaries of the same tree do not have in common, in words. Pure."""
+    """Describe the differences between two summaries."""
     names = ("znodes", "ephemerals", "digest", "acl_digest")
     pairs = ((n, getattr(wanted, n), getattr(found, n)) for n in names)
     return [
@@ -257,34 +251,36 @@ def differing(wanted: Summary, found: Summary) -> list[str]:
     ]
 
 
-def _differs(client: KazooClient, one: Sampled) -> str | None:
+def _differs(client: KazooClient, expected: Sampled) -> str | None:
     from kazoo.exceptions import KazooException
 
     try:
-        data, stat = client.get(one.path)
-        entries, _ = client.get_acls(one.path)
+        data, stat = client.get(expected.path)
+        entries, _ = client.get_acls(expected.path)
     except KazooException as e:
-        return f"{one.path}: {type(e).__name__}"
+        return f"{expected.path}: {type(e).__name__}"
     acl = frozenset(Acl(a.perms, a.id.scheme, a.id.id) for a in entries)
-    if (data or b"", stat.version, stat.mzxid) != (one.data, one.version, one.mzxid):
-        return f"{one.path}: its data or version"
-    if acl != one.acl:
-        return f"{one.path}: its ACL"
-    return None if stat.ephemeralOwner == one.owner else f"{one.path}: its owner"
+    if (data or b"", stat.version, stat.mzxid) != (expected.data, expected.version, expected.mzxid):
+        return f"{expected.path}: its data or version"
+    if acl != expected.acl:
+        return f"{expected.path}: its ACL"
+    return None if stat.ephemeralOwner == expected.owner else f"{expected.path}: its owner"
 
 
 @contextmanager
-def _client(drill: Drill) -> Iterator[KazooClient]:
-    """A session of the server's superuser with a drill's server."""
+def _client(server: TempServer) -> Iterator[KazooClient]:
+    """Open a superuser session with the temporary server."""
     from kazoo.client import KazooClient
     from kazoo.handlers.threading import KazooTimeoutError
 
-    client = KazooClient(hosts=f"{LOCALHOST}:{drill.client_port}", auth_data=[("digest", f"{SUPER}:{drill.password}")])
+    client = KazooClient(
+        hosts=f"{LOCALHOST}:{server.client_port}", auth_data=[("digest", f"{SUPER}:{server.password}")]
+    )
     try:
         client.start(timeout=30)
         yield client
     except KazooTimeoutError:
-        raise Unreachable("the throw-away server gives no session", code="ZK_NO_SESSION") from None
+        raise Unreachable("the temporary server did not accept a session", code="ZK_NO_SESSION") from None
     finally:
         client.stop()
         client.close()

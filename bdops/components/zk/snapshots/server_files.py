@@ -1,6 +1,6 @@
-"""The files that a server's tree is in, copied from its host over SSH: for servers that cannot send a snapshot.
+"""Build a snapshot from a server's data files, copied over SSH, for servers that cannot send one.
 
-ZooKeeper has a command for that since 3.9. Nothing is written on the host.
+ZooKeeper has had a snapshot command only since 3.9. Nothing is written on the host.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import BinaryIO
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots import data_directories
 from bdops.components.zk.snapshots.data_directories import VERSION
-from bdops.components.zk.snapshots.merging import Opened, merged, new_tree
+from bdops.components.zk.snapshots.merging import StreamOpener, merge_logs, new_tree
 from bdops.core.model import Instance
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed
@@ -25,17 +25,17 @@ from bdops.transport.ssh.pool import SshPool
 
 SENDS_SINCE = (3, 9)
 """The first version whose AdminServer sends snapshots."""
-WHOLE = "000000012f"
-"""How a snapshot ends that was written to its end (Util.isValidSnapshot)."""
-FIRST = (1, 0x100000001)
-"""The first transaction of a server alone, and that of an ensemble."""
+COMPLETE_SUFFIX = "000000012f"
+"""The last bytes of a complete snapshot (Util.isValidSnapshot)."""
+FIRST_ZXIDS = (1, 0x100000001)
+"""The first zxid of a standalone server and of an ensemble."""
 READ_BYTES_PER_S = 1 << 20
-"""So slow a connection is waited for."""
+"""The slowest download rate that the timeout allows for."""
 READ_S = 120.0
 MAX_ERROR_BYTES = 1 << 16
 
-# Parameters: folders. The newest snapshots and logs in them: the last bytes of each, its size, its path. There may be
-# thousands, as ZooKeeper purges none unless it is told to.
+# Prints the last bytes, size and path of the newest snapshots and logs. There may be thousands, because ZooKeeper
+# does not purge by default. Parameters: the directories.
 _LIST = """\
 for folder; do
   for kind in snapshot log; do
@@ -52,7 +52,7 @@ _READ = 'exec cat -- "$1"'
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataFile:
-    """A snapshot or a log. `zxid`: a log's first transaction; the last one before a snapshot was begun."""
+    """A snapshot or a transaction log. `zxid` is a log's first transaction, or the last one before a snapshot."""
 
     path: str
     zxid: int
@@ -83,70 +83,74 @@ def replays_log(version: str | None, settings: Settings) -> bool:
     return settings.admin_port is not None and re.match(r"3\.9\.[0-3]\b", version or "") is not None
 
 
-def listed(answer: str) -> list[DataFile]:
-    """The answer of the script that lists. Pure."""
+def parse_listing(output: str) -> list[DataFile]:
+    """Parse the output of the _LIST script."""
     found = []
-    for line in answer.splitlines():
+    for line in output.splitlines():
         match = re.fullmatch(r"@file ([0-9a-f]*) +(\d+) (/.*/(?:snapshot|log)\.([0-9a-f]+)(?:\.gz)?)", line)
         if match:
             found.append(DataFile(path=match[3], zxid=int(match[4], 16), size_bytes=int(match[2]), end=match[1]))
     return found
 
 
-def chosen(files: Sequence[DataFile]) -> tuple[DataFile, ...]:
-    """The newest whole snapshot, and the logs that go on from it, in their order. None where there is no snapshot.
+def choose_files(files: Sequence[DataFile]) -> tuple[DataFile, ...]:
+    """Return the newest complete snapshot and the logs that follow it, or nothing if there is no snapshot.
 
-    A new server of 3.4 has logs alone until it has written many transactions. Those are its tree if none is missing:
-    its snapshots may only be unreadable.
+    A new 3.4 server has only logs at first. They are accepted only if they start at the first transaction, since
+    snapshots may also be missing from the list because they are unreadable.
     """
     logs = sorted((f for f in files if not f.is_snapshot), key=lambda f: f.zxid)
-    if logs and len(logs) == len(files) and logs[0].zxid in FIRST:
+    if logs and len(logs) == len(files) and logs[0].zxid in FIRST_ZXIDS:
         return tuple(logs)
-    whole = [f for f in files if f.is_snapshot and f.size_bytes and (f.end == WHOLE or f.name.endswith(".gz"))]
-    if not whole:
+    complete = [
+        f for f in files if f.is_snapshot and f.size_bytes and (f.end == COMPLETE_SUFFIX or f.name.endswith(".gz"))
+    ]
+    if not complete:
         return ()
-    snapshot = max(whole, key=lambda f: f.zxid)
-    # The log that was written to when the snapshot began has what came after as well.
+    snapshot = max(complete, key=lambda f: f.zxid)
+    # The log that was open when the snapshot started also contains later transactions.
     first = max((n for n, f in enumerate(logs) if f.zxid <= snapshot.zxid + 1), default=0)
     return (snapshot, *logs[first:])
 
 
 @contextmanager
 def tree_of_files(
-    hosts: SshPool, instance: Instance, folder: Path, position: Callable[[], int], tell: Callable[[str], None]
+    hosts: SshPool,
+    instance: Instance,
+    folder: Path,
+    position: Callable[[], int],
+    report_progress: Callable[[str], None],
 ) -> Iterator[tuple[int, Iterator[bytes]]]:
-    """A server's tree as a snapshot, in pieces, and its last transaction. `position` asks the server for that.
+    """Yield a server's last zxid and its tree as snapshot chunks.
 
-    `folder`, here and empty, gets copies of its files.
-
-    Raises what the host raises, ConfigError where its folders are not known, and OperationFailed for what is not there.
+    `position` reads that zxid from the server. The files are copied to the empty local directory `folder`.
     """
-    where = data_directories.data_folders(hosts, instance)
+    where = data_directories.find_directories(hosts, instance)
 
     def found(*, snapshots: bool) -> list[DataFile]:
         answer = data_directories.run_script(hosts, instance, _LIST, [f"{each}/{VERSION}" for each in where.each])
-        return [f for f in listed(answer) if f.is_snapshot == snapshots]
+        return [f for f in parse_listing(answer) if f.is_snapshot == snapshots]
 
-    # A snapshot has some of what clients wrote while it was written, which the logs make whole. So it is there first,
-    # then the server tells how far it is, and a log that it has begun meanwhile counts.
-    whole = found(snapshots=True)
+    # A snapshot contains some of the writes made while it was taken, and the logs complete them. So list the
+    # snapshots first, then read the server's zxid, and list the logs last to include any that started meanwhile.
+    snapshot_files = found(snapshots=True)
     until = position()
-    files = chosen([*whole, *found(snapshots=False)])
+    files = choose_files([*snapshot_files, *found(snapshots=False)])
     if not files:
         raise OperationFailed(
-            f"there is no whole snapshot in {where.data}/{VERSION} that may be read",
+            f"there is no complete, readable snapshot in {where.data}/{VERSION}",
             where=instance.host.name,
-            hint="may the user that logs in read there? `sudo: true` of its service",
+            hint="Give the SSH user read access, or set `sudo: true` for the service.",
             code="ZK_NO_SNAPSHOT_FILE",
         )
     for file in files:
-        tell(f"{file.name}, {format_size(file.size_bytes)}")
+        report_progress(f"{file.name}, {format_size(file.size_bytes)}")
         _copy(hosts, instance, file, folder)
-    opened: list[Opened] = [partial(_opened, folder / file.name) for file in files]
+    opened: list[StreamOpener] = [partial(_opened, folder / file.name) for file in files]
     if files[0].is_snapshot:
-        yield until, merged(opened[0], opened[1:], since=files[0].zxid, until=until)
+        yield until, merge_logs(opened[0], opened[1:], since=files[0].zxid, until=until)
     else:
-        yield until, merged(partial(BytesIO, new_tree()), opened, since=0, until=until)
+        yield until, merge_logs(partial(BytesIO, new_tree()), opened, since=0, until=until)
 
 
 def _opened(path: Path) -> BinaryIO:
@@ -154,7 +158,7 @@ def _opened(path: Path) -> BinaryIO:
 
 
 def _copy(hosts: SshPool, instance: Instance, file: DataFile, folder: Path) -> None:
-    """Raises OperationFailed when less comes than was there: a log grows, and a snapshot stays as it is."""
+    """Copy a file. Raise OperationFailed if it is shorter than listed: logs only grow and snapshots never change."""
     with (folder / file.name).open("wb") as copy:
         done = hosts.run(
             instance.host,
@@ -165,15 +169,15 @@ def _copy(hosts: SshPool, instance: Instance, file: DataFile, folder: Path) -> N
         )
     if (folder / file.name).stat().st_size < file.size_bytes:
         raise OperationFailed(
-            f"{file.path} could not be read to its end: {done.stderr.strip() or 'it is shorter by now'}",
+            f"{file.path} could not be read completely: {done.stderr.strip() or 'it has become shorter'}",
             where=instance.host.name,
-            hint="may the user that logs in read there? `sudo: true` of its service",
+            hint="Give the SSH user read access, or set `sudo: true` for the service.",
             code="ZK_DATA_DIR",
         )
 
 
 def _write(file: BinaryIO, part: bytes) -> None:
-    """Raises OperationFailed when there is no room here, not on the host."""
+    """Write to the local copy, and report a failure as a local error."""
     try:
         file.write(part)
     except OSError as e:

@@ -1,8 +1,8 @@
-"""ZooKeeper's own transaction logs, and what they do to the tree of a snapshot. Pure but for reading.
+"""Read ZooKeeper's transaction logs and collect their changes to a snapshot's tree.
 
-The layout is that of FileTxnLog and SerializeUtils (ZooKeeper 3.4 to 3.9): a header, then transactions, each with its
-Adler-32 and an end mark; the rest of a file is zeros. What each one does is what DataTree.processTxn does. A snapshot
-is written while clients write, so transactions that are in it may be played again: all that they set is absolute.
+The layout follows FileTxnLog and SerializeUtils (ZooKeeper 3.4 to 3.9): a header, transactions with an Adler-32 and an
+end marker each, and zero padding. The effects follow DataTree.processTxn. Transactions set absolute values, so
+replaying one that the snapshot already contains is harmless.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ CREATE_CONTAINER, DELETE_CONTAINER, CREATE_TTL, OPEN_SESSION, CLOSE_SESSION, ERR
 TTL = -1 << 56
 """The highest byte of a TTL znode's owner; the rest is its time (EphemeralType)."""
 _HEADER = struct.Struct(">qiqqi")
-"""TxnHeader: session, its counter, zxid, time, what it is."""
+"""TxnHeader: session ID, cxid, zxid, time and type."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Transaction:
-    """One entry of a log. `kind` is an OpCode, `body` what it says."""
+    """One log entry. `kind` is an OpCode, and `body` is the serialized record."""
 
     zxid: int
     session: int
@@ -38,24 +38,24 @@ class Transaction:
 
 
 def transactions(stream: Stream) -> Iterator[Transaction]:
-    """The transactions of a log, up to the one that is being written. Raises Damaged for a file that is no log."""
+    """Yield the complete transactions of a log. Raise Damaged if the file is not a transaction log."""
     buffer, at = _filled(stream, b"", 0, 16)
     if not buffer.strip(b"\0"):
-        return  # just made
+        return  # The log was just created.
     if not buffer.startswith(MAGIC):
-        raise Damaged(f"no log of ZooKeeper: it begins with {buffer[:4].hex()}")
+        raise Damaged(f"not a ZooKeeper transaction log: it begins with {buffer[:4].hex()}")
     at = 16
     while True:
         buffer, at = _filled(stream, buffer, at, 12)
         if len(buffer) - at < 12:
             return
-        told, length = struct.unpack_from(">qi", buffer, at)
+        checksum, length = struct.unpack_from(">qi", buffer, at)
         if not 0 < length <= MAX_FIELD_BYTES:
             return
         buffer, at = _filled(stream, buffer, at, 12 + length + 1)
         end = at + 12 + length
         body = buffer[at + 12 : end]
-        if buffer[end : end + 1] != END or zlib.adler32(body) != told:
+        if buffer[end : end + 1] != END or zlib.adler32(body) != checksum:
             return
         at = end + 1
         session, _, zxid, time_ms, kind = _HEADER.unpack_from(body)
@@ -63,7 +63,7 @@ def transactions(stream: Stream) -> Iterator[Transaction]:
 
 
 def _filled(stream: Stream, buffer: bytes, at: int, wanted: int) -> tuple[bytes, int]:
-    """A buffer with at least so many bytes from `at` on, unless the stream ends; and where they begin in it."""
+    """Return a buffer with `wanted` bytes from `at` on, unless the stream ends first, and their offset."""
     if len(buffer) - at >= wanted:
         return buffer, at
     parts, have = [buffer[at:]], len(buffer) - at
@@ -74,7 +74,7 @@ def _filled(stream: Stream, buffer: bytes, at: int, wanted: int) -> tuple[bytes,
 
 
 class _Fields:
-    """The fields of a transaction, one after the other."""
+    """Reads the fields of a transaction in order."""
 
     def __init__(self, body: bytes) -> None:
         self._body, self._at = body, 0
@@ -99,14 +99,14 @@ class _Fields:
             return None
         self._at += length
         if self._at > len(self._body):
-            raise Damaged("a transaction ends in the middle")
+            raise Damaged("a transaction is truncated")
         return self._body[self._at - length : self._at]
 
     def text(self) -> bytes:
         return self.buffer() or b""
 
     def path(self) -> bytes:
-        """A znode's, as a snapshot has it: the root's is empty there."""
+        """Read a path. The root becomes empty, as in a snapshot."""
         path = self.text()
         return b"" if path == b"/" else path
 
@@ -126,12 +126,12 @@ class Written:
 
 @dataclass(slots=True)
 class Changes:
-    """What transactions change in a snapshot's tree.
+    """The changes that transactions make to a snapshot's tree.
 
-    sessions: the time-out of each, by its id; ephemerals: the owner of each ephemeral znode. Both begin as they are in
-        the snapshot.
-    created: znodes that are new, or there anew; deleted: paths; written, guarded: new data and new ACLs (with their
-        version) of znodes of the snapshot; children: for each of its parents, the count of changes and the newest one.
+    sessions, ephemerals: each session's timeout and each ephemeral znode's owner, starting from the snapshot's.
+    created, deleted: the znodes that were created or recreated, and the paths that were deleted.
+    written, acl_changes: the new data and the new ACL (with its version) of znodes in the snapshot.
+    children: the new cversion and pzxid of parents in the snapshot.
     """
 
     sessions: dict[int, int]
@@ -140,7 +140,7 @@ class Changes:
     created: dict[bytes, Node] = field(default_factory=dict)
     deleted: set[bytes] = field(default_factory=set)
     written: dict[bytes, Written] = field(default_factory=dict)
-    guarded: dict[bytes, tuple[tuple[Acl, ...], int]] = field(default_factory=dict)
+    acl_changes: dict[bytes, tuple[tuple[Acl, ...], int]] = field(default_factory=dict)
     children: dict[bytes, tuple[int, int]] = field(default_factory=dict)
     _owned: dict[int, set[bytes]] = field(default_factory=dict)
 
@@ -148,54 +148,54 @@ class Changes:
         for path, owner in self.ephemerals.items():
             self._owned.setdefault(owner, set()).add(path)
 
-    def play(self, one: Transaction) -> None:
-        """Add a transaction; those of before are passed over. Raises Damaged when one is missing or unreadable."""
-        if one.zxid <= self.last_zxid:
+    def play(self, transaction: Transaction) -> None:
+        """Apply a transaction unless it is already included. Raise Damaged if one is missing or unreadable."""
+        if transaction.zxid <= self.last_zxid:
             return
-        # They are numbered without a gap, from 1 in each epoch.
-        if one.zxid != self.last_zxid + 1 and one.zxid & 0xFFFFFFFF != 1:
-            raise Damaged(f"a log is missing: transaction {one.zxid:#x} comes after {self.last_zxid:#x}")
+        # Zxids are consecutive, and start at 1 in each epoch.
+        if transaction.zxid != self.last_zxid + 1 and transaction.zxid & 0xFFFFFFFF != 1:
+            raise Damaged(f"a log is missing: transaction {transaction.zxid:#x} comes after {self.last_zxid:#x}")
         try:
-            if one.kind == MULTI:
-                self._multi(one)
+            if transaction.kind == MULTI:
+                self._multi(transaction)
             else:
-                self._do(one, one.kind, _Fields(one.body))
+                self._apply(transaction, transaction.kind, _Fields(transaction.body))
         except (struct.error, IndexError, UnicodeDecodeError) as e:
-            raise Damaged(f"transaction {one.zxid:#x} cannot be read: {e}") from None
-        self.last_zxid = one.zxid
+            raise Damaged(f"transaction {transaction.zxid:#x} cannot be read: {e}") from None
+        self.last_zxid = transaction.zxid
 
-    def _multi(self, one: Transaction) -> None:
-        fields = _Fields(one.body)
+    def _multi(self, transaction: Transaction) -> None:
+        fields = _Fields(transaction.body)
         parts = [(fields.number(), fields.buffer() or b"") for _ in range(fields.number())]
         if any(kind == ERROR for kind, _ in parts):
-            return  # one that failed has undone them all
+            return  # One failed operation cancels all of them.
         for kind, body in parts:
-            self._do(one, kind, _Fields(body))
+            self._apply(transaction, kind, _Fields(body))
 
-    def _do(self, one: Transaction, kind: int, fields: _Fields) -> None:
+    def _apply(self, transaction: Transaction, kind: int, fields: _Fields) -> None:
         if kind in (CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL):
-            self._create(one, kind, fields)
+            self._create(transaction, kind, fields)
         elif kind in (DELETE, DELETE_CONTAINER):
-            self._delete(fields.path(), one.zxid)
+            self._delete(fields.path(), transaction.zxid)
         elif kind in (SET_DATA, RECONFIG):
-            self._set_data(one, fields)
+            self._set_data(transaction, fields)
         elif kind == SET_ACL:
             self._set_acl(fields)
         elif kind == OPEN_SESSION:
-            self.sessions[one.session] = fields.number()
+            self.sessions[transaction.session] = fields.number()
         elif kind == CLOSE_SESSION:
-            self._close_session(one)
+            self._close_session(transaction)
 
-    def _create(self, one: Transaction, kind: int, fields: _Fields) -> None:
+    def _create(self, transaction: Transaction, kind: int, fields: _Fields) -> None:
         path, data, acl = fields.path(), fields.buffer(), fields.acl()
         ephemeral = fields.flag() if kind in (CREATE, CREATE_2) else False
         cversion = fields.number()
-        owner = one.session if ephemeral else 0
+        owner = transaction.session if ephemeral else 0
         if kind == CREATE_CONTAINER:
             owner = CONTAINER
         elif kind == CREATE_TTL:
             owner = TTL | fields.long()
-        zxid, at = one.zxid, one.time_ms
+        zxid, at = transaction.zxid, transaction.time_ms
         self._forget(path)
         self.deleted.discard(path)
         self.created[path] = Node(path, data, acl, zxid, zxid, zxid, at, at, 0, 0, 0, owner)
@@ -210,13 +210,13 @@ class Changes:
         self._note_child(path, 0, zxid)
 
     def _forget(self, path: bytes) -> None:
-        for known in (self.created, self.written, self.guarded, self.children):
+        for known in (self.created, self.written, self.acl_changes, self.children):
             known.pop(path, None)
         if owner := self.ephemerals.pop(path, 0):
             self._owned[owner].discard(path)
 
     def _note_child(self, path: bytes, cversion: int, zxid: int) -> None:
-        """The parent's count of new children, and its newest change."""
+        """Update the parent's cversion and pzxid."""
         parent = path.rpartition(b"/")[0]
         if node := self.created.get(parent):
             node.cversion, node.pzxid = max(node.cversion, cversion), max(node.pzxid, zxid)
@@ -224,22 +224,22 @@ class Changes:
             before = self.children.get(parent, (0, 0))
             self.children[parent] = (max(before[0], cversion), max(before[1], zxid))
 
-    def _set_data(self, one: Transaction, fields: _Fields) -> None:
+    def _set_data(self, transaction: Transaction, fields: _Fields) -> None:
         path, data, version = fields.path(), fields.buffer(), fields.number()
         if node := self.created.get(path):
-            node.data, node.mzxid, node.mtime_ms, node.version = data, one.zxid, one.time_ms, version
+            node.data, node.mzxid, node.mtime_ms, node.version = data, transaction.zxid, transaction.time_ms, version
         else:
-            self.written[path] = Written(data, one.zxid, one.time_ms, version)
+            self.written[path] = Written(data, transaction.zxid, transaction.time_ms, version)
 
     def _set_acl(self, fields: _Fields) -> None:
         path, acl, aversion = fields.path(), fields.acl(), fields.number()
         if node := self.created.get(path):
             node.acl, node.aversion = acl, aversion
         else:
-            self.guarded[path] = (acl, aversion)
+            self.acl_changes[path] = (acl, aversion)
 
-    def _close_session(self, one: Transaction) -> None:
-        self.sessions.pop(one.session, None)
-        for path in sorted(self._owned.pop(one.session, ())):
+    def _close_session(self, transaction: Transaction) -> None:
+        self.sessions.pop(transaction.session, None)
+        for path in sorted(self._owned.pop(transaction.session, ())):
             self.ephemerals.pop(path, None)
-            self._delete(path, one.zxid)
+            self._delete(path, transaction.zxid)

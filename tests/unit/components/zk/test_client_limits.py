@@ -17,7 +17,7 @@ from bdops.components.zk.client.admin import AdminServer
 from bdops.components.zk.client.session import ensemble_config
 from bdops.components.zk.client.transfer import Endpoint, snapshot_stream
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots.format import Damaged, summarise
+from bdops.components.zk.snapshots.format import Damaged, summarize
 from bdops.core.model import Host, Instance
 from bdops.errors import Unreachable
 from tests.support.servers import Handler, http, serving
@@ -91,9 +91,9 @@ def test_a_dripping_snapshot_ends_at_the_deadline() -> None:
 
 def test_a_compressed_snapshot_is_unpacked_in_pieces() -> None:
     packed = gzip.compress(bytes(64 << 20), compresslevel=1)
-    assert peak_mib(lambda: summarise(io.BytesIO(packed)), Damaged) < 16
+    assert peak_mib(lambda: summarize(io.BytesIO(packed)), Damaged) < 16
     large = written([node(""), node("/a", bytes(5 << 20))])
-    assert summarise(io.BytesIO(gzip.compress(large))) == summarise(io.BytesIO(large))
+    assert summarize(io.BytesIO(gzip.compress(large))) == summarize(io.BytesIO(large))
 
 
 @pytest.mark.parametrize(
@@ -107,4 +107,4 @@ def test_a_compressed_snapshot_is_unpacked_in_pieces() -> None:
 )
 def test_a_snapshot_with_an_oversized_or_invalid_table_is_refused(body: bytes, message: str) -> None:
     with pytest.raises(Damaged, match=message):
-        summarise(io.BytesIO(HEADER + body))
+        summarize(io.BytesIO(HEADER + body))

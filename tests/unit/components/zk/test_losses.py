@@ -7,8 +7,8 @@ from pathlib import Path
 from bdops.components.zk.operations import members
 from bdops.components.zk.operations.losses import removed_members, snapshot_before
 from bdops.components.zk.snapshots.logical import Exported, export_lines
-from bdops.components.zk.snapshots.planning import importing, replacing, snapshot_before_import
-from bdops.components.zk.snapshots.repository import ZkVault
+from bdops.components.zk.snapshots.planning import plan_import, plan_restore, snapshot_before_import
+from bdops.components.zk.snapshots.repository import ZkRepository
 from bdops.core.loss import LossQuery
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
@@ -23,7 +23,7 @@ def query(targets: tuple[Target, ...], action: str) -> LossQuery:
 
 
 def test_a_restore_is_saved_by_a_held_snapshot() -> None:
-    targets = replacing(ONE, "prod", [Target(name="node1", acts=("restart",))], ASKED).targets
+    targets = plan_restore(ONE, "prod", [Target(name="node1", acts=("restart",))], ASKED).targets
     assert snapshot_before(query(targets, RESTORE)) == "prod-before-20260301-040506"
     assert query(targets, CREATE).step.args["hold"]
 
@@ -31,12 +31,14 @@ def test_a_restore_is_saved_by_a_held_snapshot() -> None:
 def test_an_import_is_saved_only_if_its_job_takes_a_snapshot(tmp_path: Path) -> None:
     file = tmp_path / "config.json"
     file.write_bytes(b"".join(export_lines([], "/config", "live", Exported())))
-    vault = ZkVault.of(tmp_path / "snapshots", Deployment(cluster="prod", component="zk", instances=(), settings=None))
-    saved = importing(file, None, overwrite=True, before=snapshot_before_import(vault, file, ASKED)).targets
+    vault = ZkRepository.of(
+        tmp_path / "snapshots", Deployment(cluster="prod", component="zk", instances=(), settings=None)
+    )
+    saved = plan_import(file, None, overwrite=True, before=snapshot_before_import(vault, file, ASKED)).targets
     assert [(target.acts, target.rank) for target in saved] == [((CREATE,), 0), ((RESTORE,), 1)]
     assert (saved[0].args["destination"], bool(saved[0].args["hold"])) == (vault.destination, True)
     assert snapshot_before(query(saved, RESTORE)) == saved[0].name
-    assert snapshot_before(query(importing(file, None, overwrite=True).targets, RESTORE)) is None
+    assert snapshot_before(query(plan_import(file, None, overwrite=True).targets, RESTORE)) is None
 
 
 def test_only_a_member_that_leaves_is_a_loss() -> None:

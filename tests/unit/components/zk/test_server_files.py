@@ -17,15 +17,15 @@ import pytest
 
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots import data_directories
-from bdops.components.zk.snapshots.data_directories import DataFolders
-from bdops.components.zk.snapshots.format import Acl, Damaged, Node, SnapshotReader, summarise
-from bdops.components.zk.snapshots.merging import merged, new_tree
+from bdops.components.zk.snapshots.data_directories import DataDirectories
+from bdops.components.zk.snapshots.format import Acl, Damaged, Node, SnapshotReader, summarize
+from bdops.components.zk.snapshots.merging import merge_logs, new_tree
 from bdops.components.zk.snapshots.server_files import (
     _LIST,
-    WHOLE,
+    COMPLETE_SUFFIX,
     DataFile,
-    chosen,
-    listed,
+    choose_files,
+    parse_listing,
     sends_snapshots,
     tree_of_files,
 )
@@ -49,7 +49,7 @@ LAST = 0x100000027
 def tree(*logs: bytes, until: int, snapshot: bytes | None = None, since: int = 0) -> bytes:
     whole = snapshot or (FILES / "snapshot.0").read_bytes()
     opened = [partial(io.BytesIO, log) for log in logs]
-    return b"".join(merged(partial(io.BytesIO, whole), opened, since=since, until=until))
+    return b"".join(merge_logs(partial(io.BytesIO, whole), opened, since=since, until=until))
 
 
 def log(*entries: Transaction) -> bytes:
@@ -68,8 +68,8 @@ def nodes(snapshot: bytes) -> dict[str, Node]:
 def test_the_tree_has_the_digest_that_the_server_says() -> None:
     """Written, deleted, made anew, sequential, ephemeral, guarded, in transactions that held and that did not."""
     told, mine = (
-        summarise(io.BytesIO((FILES / "told.zksnap").read_bytes())),
-        summarise(io.BytesIO(tree(*LOGS, until=LAST))),
+        summarize(io.BytesIO((FILES / "told.zksnap").read_bytes())),
+        summarize(io.BytesIO(tree(*LOGS, until=LAST))),
     )
     assert told.digest_agrees is True
     assert (mine.digest, mine.acl_digest, mine.znodes) == (told.digest, told.acl_digest, told.znodes)
@@ -80,8 +80,8 @@ def test_what_a_snapshot_has_already_may_be_played_again(at: int) -> None:
     """A server writes its snapshot while clients write: it has some of what came after it was begun."""
     whole = tree(*LOGS, until=LAST)
     for since in (at, at - 3):
-        found = summarise(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
-        assert found.digest == summarise(io.BytesIO(whole)).digest
+        found = summarize(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
+        assert found.digest == summarize(io.BytesIO(whole)).digest
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_the_tree_of_a_new_server_is_in_its_logs_alone() -> None:
 
 
 def test_a_missing_log_is_no_small_tree() -> None:
-    with pytest.raises(Damaged, match="its logs end at transaction 0x100000009, and the server is at 0x100000027"):
+    with pytest.raises(Damaged, match="its logs end at transaction 0x100000009, but the server is at 0x100000027"):
         tree(LOGS[0], until=LAST)
 
 
@@ -135,17 +135,17 @@ def test_a_transaction_may_come_in_several_parts() -> None:
 
 
 def test_a_file_that_is_no_log_is_damage() -> None:
-    with pytest.raises(Damaged, match="no log of ZooKeeper"):
+    with pytest.raises(Damaged, match="not a ZooKeeper transaction log"):
         list(transactions(io.BytesIO(b"PK\3\4" + bytes(60))))
 
 
 def test_the_newest_whole_snapshot_and_the_logs_that_go_on_from_it() -> None:
     folder = "/var/lib/zookeeper/version-2"
-    files = listed(
+    files = parse_listing(
         "\n".join(
             [
-                f"@file {WHOLE} 900 {folder}/snapshot.0",
-                f"@file {WHOLE} 900 {folder}/snapshot.10000000f",
+                f"@file {COMPLETE_SUFFIX} 900 {folder}/snapshot.0",
+                f"@file {COMPLETE_SUFFIX} 900 {folder}/snapshot.10000000f",
                 f"@file 0000000000 400 {folder}/snapshot.200000003",
                 f"@file 0000000000 67108880 {folder}/log.100000001",
                 f"@file 0000000000 67108880 {folder}/log.10000000a",
@@ -155,18 +155,18 @@ def test_the_newest_whole_snapshot_and_the_logs_that_go_on_from_it() -> None:
             ]
         )
     )
-    assert [f.name for f in chosen(files)] == ["snapshot.10000000f", "log.100000010", "log.200000001"]
+    assert [f.name for f in choose_files(files)] == ["snapshot.10000000f", "log.100000010", "log.200000001"]
     logs = [f for f in files if not f.is_snapshot]
-    assert next(f.name for f in chosen(logs)) == "log.100000001"  # all there ever were: a new server of 3.4
-    assert chosen(logs[1:]) == ()
-    assert chosen(logs[3:]) == ()  # an epoch's first transaction, and not the ensemble's
-    assert chosen(files[2:]) == ()  # a snapshot that is being written
+    assert next(f.name for f in choose_files(logs)) == "log.100000001"  # all there ever were: a new server of 3.4
+    assert choose_files(logs[1:]) == ()
+    assert choose_files(logs[3:]) == ()  # an epoch's first transaction, and not the ensemble's
+    assert choose_files(files[2:]) == ()  # a snapshot that is being written
 
 
 def test_a_log_that_was_open_when_the_snapshot_began_counts() -> None:
     logs = [DataFile(path=f"/d/log.{zxid:x}", zxid=zxid, size_bytes=9, end="") for zxid in (1, 5, 90)]
-    snapshot = DataFile(path="/d/snapshot.32", zxid=50, size_bytes=9, end=WHOLE)
-    assert [f.zxid for f in chosen([*logs, snapshot])] == [50, 5, 90]
+    snapshot = DataFile(path="/d/snapshot.32", zxid=50, size_bytes=9, end=COMPLETE_SUFFIX)
+    assert [f.zxid for f in choose_files([*logs, snapshot])] == [50, 5, 90]
 
 
 @pytest.mark.parametrize(
@@ -198,7 +198,7 @@ def test_a_log_that_is_missing_in_the_middle_is_damage() -> None:
 
 
 def test_a_snapshot_that_was_begun_later_is_not_the_tree_of_before() -> None:
-    with pytest.raises(Damaged, match="begun after transaction 0x100000020, and the server is at 0x100000010"):
+    with pytest.raises(Damaged, match="started after transaction 0x100000020, but the server is at 0x100000010"):
         tree(*LOGS, until=0x100000010, since=0x100000020)
 
 
@@ -239,8 +239,8 @@ def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
     copies.mkdir()
     (version_2 / "snapshot.100000003").write_bytes(tree(*LOGS, until=0x100000005))
     (version_2 / "log.100000001").write_bytes(LOGS[0])
-    folders = DataFolders(data=str(version_2.parent), log=str(version_2.parent))
-    monkeypatch.setattr(data_directories, "data_folders", lambda *_: folders)
+    folders = DataDirectories(data=str(version_2.parent), log=str(version_2.parent))
+    monkeypatch.setattr(data_directories, "find_directories", lambda *_: folders)
 
     def position() -> int:
         (version_2 / "log.10000000a").write_bytes(LOGS[1])
@@ -252,7 +252,7 @@ def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
     with tree_of_files(hosts, instance, copies, position, lambda _: None) as (until, parts):
         found = b"".join(parts)
     assert until == LAST
-    assert summarise(io.BytesIO(found)).digest == summarise(io.BytesIO(tree(*LOGS, until=LAST))).digest
+    assert summarize(io.BytesIO(found)).digest == summarize(io.BytesIO(tree(*LOGS, until=LAST))).digest
 
 
 def test_copies_of_two_clusters_in_one_folder_are_apart_and_killed_ones_go_with_their_snapshot(tmp_path: Path) -> None:
@@ -275,4 +275,4 @@ def test_of_the_thousands_of_files_that_nobody_purges_the_newest_are_looked_at(t
             os.utime(tmp_path / name, (number, number))
     done = subprocess.run(("sh", "-c", _LIST, "x", str(tmp_path)), capture_output=True, text=True, check=True)
     for one in (True, False):
-        assert sorted(f.zxid for f in listed(done.stdout) if f.is_snapshot is one) == list(range(201, 301))
+        assert sorted(f.zxid for f in parse_listing(done.stdout) if f.is_snapshot is one) == list(range(201, 301))

@@ -18,10 +18,18 @@ from hypothesis import given
 
 from bdops.components.zk.client.transfer import Endpoint, RateLimited, refusal, retry_rate_limited, snapshot_stream
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots.format import Damaged, SnapshotReader, summarise
+from bdops.components.zk.snapshots.format import Damaged, SnapshotReader, summarize
 from bdops.components.zk.snapshots.logical import check_export, read_export, write_new
-from bdops.components.zk.snapshots.repository import Tee, Top, ZkVault, chunks, differences, facts, in_order
-from bdops.components.zk.snapshots.restore import clients_in
+from bdops.components.zk.snapshots.repository import (
+    Tee,
+    TopLevelZnodes,
+    ZkRepository,
+    chunks,
+    differences,
+    facts,
+    source_servers,
+)
+from bdops.components.zk.snapshots.restore import parse_clients
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable, UsageError
@@ -72,7 +80,7 @@ def test_a_damaged_export_is_refused_before_anything_is_created(damage: object, 
 def test_an_export_replaces_no_file_and_leaves_no_half_of_one(tmp_path: Path) -> None:
     file = tmp_path / "x.json"
     write_new(file, [b"{}"])
-    with pytest.raises(UsageError, match="is there already"):
+    with pytest.raises(UsageError, match="already exists"):
         write_new(file, [b"[]"])
     assert file.read_bytes() == b"{}"
 
@@ -123,7 +131,7 @@ def test_the_most_advanced_server_is_asked_first_and_of_equals_one_that_does_not
             server("unread", None, "follower"),
         ),
     )
-    assert [s.name for s in in_order(state)] == ["equal", "leader", "behind"]
+    assert [s.name for s in source_servers(state)] == ["equal", "leader", "behind"]
 
 
 def test_bytes_are_passed_on_as_they_are_while_they_are_read() -> None:
@@ -134,13 +142,13 @@ def test_bytes_are_passed_on_as_they_are_while_they_are_read() -> None:
             return super().read(100)
 
     tee = Tee(Stream(SMALL))  # type: ignore[arg-type]
-    reader, top = SnapshotReader(tee), Top()
+    reader, top = SnapshotReader(tee), TopLevelZnodes()
     assert b"".join(chunks(reader, tee, top, lambda n: None)) == SMALL
     assert sorted(top.names) == ["/app", "/queue", "/zookeeper"]
 
 
 def test_a_record_knows_whether_another_reading_found_the_same() -> None:
-    found = summarise(io.BytesIO(SMALL))
+    found = summarize(io.BytesIO(SMALL))
     record = SnapshotRecord(
         id="x", destination="/d", what=(), taken_at=datetime.now(UTC), status="complete", state=facts(found)
     )
@@ -151,12 +159,12 @@ def test_a_record_knows_whether_another_reading_found_the_same() -> None:
 
 
 @pytest.fixture
-def vault(tmp_path: Path) -> ZkVault:
+def vault(tmp_path: Path) -> ZkRepository:
     """With one snapshot."""
     deployment = Deployment(cluster="prod", component="zk", instances=(), settings=Settings())
-    vault = ZkVault.of(tmp_path, deployment)
+    vault = ZkRepository.of(tmp_path, deployment)
     size, digest = vault.files.write_file("one.zksnap", [SMALL])
-    state = {FILE: "one.zksnap", SHA256: digest, **facts(summarise(io.BytesIO(SMALL)))}
+    state = {FILE: "one.zksnap", SHA256: digest, **facts(summarize(io.BytesIO(SMALL)))}
     vault.files.write(
         SnapshotRecord(
             id="one",
@@ -171,7 +179,7 @@ def vault(tmp_path: Path) -> ZkVault:
     return vault
 
 
-def test_a_damaged_one_counts_no_more_and_is_still_held(vault: ZkVault) -> None:
+def test_a_damaged_one_counts_no_more_and_is_still_held(vault: ZkRepository) -> None:
     (record,) = vault.records()
     assert vault.verify(record).znodes == 14
     file = vault.files.file_of(record)
@@ -186,7 +194,7 @@ def test_a_damaged_one_counts_no_more_and_is_still_held(vault: ZkVault) -> None:
     assert (found.good, found.hold) == (False, "audit")
 
 
-def test_one_whose_record_tells_something_else_is_damaged(vault: ZkVault) -> None:
+def test_one_whose_record_tells_something_else_is_damaged(vault: ZkRepository) -> None:
     (record,) = vault.records()
     vault.files.write(replace(record, state={**record.state, "znodes": 15}))
     with pytest.raises(OperationFailed, match="znodes is 14, and was 15"):
@@ -194,7 +202,7 @@ def test_one_whose_record_tells_something_else_is_damaged(vault: ZkVault) -> Non
     assert not vault.records()[0].good
 
 
-def test_one_that_cannot_be_read_now_still_counts(vault: ZkVault) -> None:
+def test_one_that_cannot_be_read_now_still_counts(vault: ZkRepository) -> None:
     (record,) = vault.records()
     file = vault.files.file_of(record)
     file.unlink()
@@ -206,7 +214,7 @@ def test_one_that_cannot_be_read_now_still_counts(vault: ZkVault) -> None:
     assert vault.records() == (record,)
 
 
-def test_only_what_reading_raises_is_told_of_the_snapshot(vault: ZkVault) -> None:
+def test_only_what_reading_raises_is_told_of_the_snapshot(vault: ZkRepository) -> None:
     """A pipe that is closed while differences are printed is no damage."""
     (record,) = vault.records()
 
@@ -240,8 +248,8 @@ def test_a_server_that_says_too_early_is_asked_again() -> None:
 
 def test_clients_of_the_admin_servers_answer() -> None:
     answer = {"connections": [{"remote_socket_address": "/10.0.0.1:5000"}], "secure_connections": [{}]}
-    assert clients_in(answer) == ["10.0.0.1:5000", "?"]
-    assert clients_in({"connections": [], "secure_connections": None}) == []
+    assert parse_clients(answer) == ["10.0.0.1:5000", "?"]
+    assert parse_clients({"connections": [], "secure_connections": None}) == []
 
 
 @contextmanager
@@ -279,9 +287,11 @@ def test_a_server_that_stops_in_the_middle_leaves_no_file(tmp_path: Path) -> Non
             pytest.raises((Unreachable, Damaged)),
             snapshot_stream(endpoint, timeout_s=20) as stream,
         ):
-            folder.write_file("x.zksnap", chunks(SnapshotReader(tee := Tee(stream)), tee, Top(), lambda n: None))
+            folder.write_file(
+                "x.zksnap", chunks(SnapshotReader(tee := Tee(stream)), tee, TopLevelZnodes(), lambda n: None)
+            )
         assert list(tmp_path.iterdir()) == []
     with admin_server(200, SMALL, len(SMALL)) as endpoint, snapshot_stream(endpoint, timeout_s=20) as stream:
         assert stream.started_zxid == "0xe"
-        folder.write_file("x.zksnap", chunks(SnapshotReader(tee := Tee(stream)), tee, Top(), lambda n: None))
+        folder.write_file("x.zksnap", chunks(SnapshotReader(tee := Tee(stream)), tee, TopLevelZnodes(), lambda n: None))
     assert (tmp_path / "x.zksnap").read_bytes() == SMALL

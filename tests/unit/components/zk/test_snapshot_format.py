@@ -12,11 +12,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.zk.snapshots.diff import acl_text, below, compared
-from bdops.components.zk.snapshots.format import CONTAINER, Acl, Damaged, Node, SnapshotReader, Summary, summarise
+from bdops.components.zk.snapshots.diff import acl_text, diff_trees, subtree_nodes
+from bdops.components.zk.snapshots.format import CONTAINER, Acl, Damaged, Node, SnapshotReader, Summary, summarize
 from bdops.components.zk.snapshots.restore import differing
 from bdops.components.zk.snapshots.restore_test import differing as drill_differing
-from bdops.components.zk.snapshots.restore_test import sampled
+from bdops.components.zk.snapshots.restore_test import sample_znodes
 from bdops.errors import OperationFailed
 
 SMALL = (Path(__file__).parent / "data" / "small.zksnap").read_bytes()
@@ -59,9 +59,9 @@ def written(nodes: list[Node], digest: int | None = None) -> bytes:
 
 
 def test_the_file_of_a_real_server_has_the_digest_that_the_server_says() -> None:
-    found = summarise(io.BytesIO(SMALL))
+    found = summarize(io.BytesIO(SMALL))
     assert found.digest_agrees is True
-    assert found.digest == found.told_digest
+    assert found.digest == found.stored_digest
     assert (found.znodes, found.ephemerals, found.sessions, found.last_zxid) == (14, 1, 1, 14)
     assert found.bytes == len(SMALL)
 
@@ -79,7 +79,7 @@ def test_what_is_in_a_real_file() -> None:
 
 
 def test_a_zipped_file_is_the_same() -> None:
-    assert summarise(io.BytesIO(gzip.compress(SMALL))).digest == summarise(io.BytesIO(SMALL)).digest
+    assert summarize(io.BytesIO(gzip.compress(SMALL))).digest == summarize(io.BytesIO(SMALL)).digest
 
 
 @pytest.mark.parametrize("at", range(0, len(SMALL), 23))
@@ -87,32 +87,32 @@ def test_any_byte_that_changes_is_seen(at: int) -> None:
     damaged = bytearray(SMALL)
     damaged[at] ^= 0x55
     with pytest.raises(Damaged):
-        summarise(io.BytesIO(bytes(damaged)))
+        summarize(io.BytesIO(bytes(damaged)))
 
 
 @pytest.mark.parametrize("length", [0, 3, 40, 1000, len(SMALL) - 30, len(SMALL) - 1])
 def test_a_file_that_ends_too_early_is_seen(length: int) -> None:
     # Without its last part a file is one of an older server, and whole; all other ends are in the middle.
     with pytest.raises(Damaged):
-        summarise(io.BytesIO(SMALL[:length]))
+        summarize(io.BytesIO(SMALL[:length]))
 
 
 def test_bytes_after_the_end_are_seen() -> None:
-    with pytest.raises(Damaged, match="follow after its end"):
-        summarise(io.BytesIO(SMALL + b"x"))
+    with pytest.raises(Damaged, match="follow its end"):
+        summarize(io.BytesIO(SMALL + b"x"))
 
 
 def test_a_znode_without_a_parent_is_seen() -> None:
-    with pytest.raises(Damaged, match="/a/b has no parent"):
-        summarise(io.BytesIO(written([node(""), node("/c"), node("/a/b")])))
+    with pytest.raises(Damaged, match="/a/b is not preceded by its parent"):
+        summarize(io.BytesIO(written([node(""), node("/c"), node("/a/b")])))
 
 
 def test_a_digest_that_is_not_that_of_the_tree_is_told_and_is_no_damage() -> None:
     nodes = [node(""), node("/a", b"1")]
     right = sum(n.digest for n in nodes)
-    assert summarise(io.BytesIO(written(nodes, right))).digest_agrees is True
-    assert summarise(io.BytesIO(written(nodes, right + 1))).digest_agrees is False
-    assert summarise(io.BytesIO(written(nodes))).digest_agrees is None
+    assert summarize(io.BytesIO(written(nodes, right))).digest_agrees is True
+    assert summarize(io.BytesIO(written(nodes, right + 1))).digest_agrees is False
+    assert summarize(io.BytesIO(written(nodes))).digest_agrees is None
 
 
 def test_kinds_by_the_owner() -> None:
@@ -161,7 +161,7 @@ def test_differences_are_those_of_two_dictionaries(before: list[Node], after: li
         }
 
     old, new = seen(before), seen(after)
-    with compared(before, after) as found:
+    with diff_trees(before, after) as found:
         told = {d.path: d.change for d in found.differences()}
     assert {p for p, c in told.items() if c == "added"} == new.keys() - old.keys()
     assert {p for p, c in told.items() if c == "removed"} == old.keys() - new.keys()
@@ -171,13 +171,13 @@ def test_differences_are_those_of_two_dictionaries(before: list[Node], after: li
 
 
 def test_how_many_znodes_were_compared_is_told() -> None:
-    with compared([node(""), node("/a"), node("/e", owner=5)], [node("")]) as found:
+    with diff_trees([node(""), node("/a"), node("/e", owner=5)], [node("")]) as found:
         assert (found.totals.before, found.totals.after) == (2, 1)
 
 
 def test_what_the_temporary_database_does_not_take_is_an_error_of_the_comparison() -> None:
     twice = [node(""), node("/a"), node("/a")]
-    with pytest.raises(OperationFailed) as raised, compared(twice, []):
+    with pytest.raises(OperationFailed) as raised, diff_trees(twice, []):
         pass
     assert raised.value.code == "ZK_DIFF_FAILED"
 
@@ -185,15 +185,15 @@ def test_what_the_temporary_database_does_not_take_is_an_error_of_the_comparison
 def test_differences_below_a_root_and_with_ephemerals() -> None:
     old = [node(""), node("/a"), node("/a/x", b"1"), node("/ab", b"1")]
     new = [node(""), node("/a"), node("/a/x", b"2"), node("/a/e", owner=5), node("/ab", b"2")]
-    with compared(old, new, root="/a") as found:
+    with diff_trees(old, new, root="/a") as found:
         assert [(d.path, d.change) for d in found.differences()] == [("/a/x", "data")]
-    with compared(old, new, root="/a", ephemerals=True) as found:
+    with diff_trees(old, new, root="/a", ephemerals=True) as found:
         assert [(d.path, d.kind) for d in found.differences()] == [("/a/e", "ephemeral"), ("/a/x", "persistent")]
 
 
 def test_the_servers_own_znodes_are_no_part_of_a_subtree() -> None:
     nodes = [node(""), node("/zookeeper"), node("/zookeeper/config"), node("/zookeeperlike")]
-    assert [n.name for n in below(nodes, "/")] == ["/", "/zookeeperlike"]
+    assert [n.name for n in subtree_nodes(nodes, "/")] == ["/", "/zookeeperlike"]
 
 
 def test_an_acl_reads_the_same_in_any_order() -> None:
@@ -212,8 +212,8 @@ def test_lasting_znodes_are_the_same_when_the_ephemeral_ones_are_gone(nodes: lis
     for n in kept:
         n.pzxid += 1
         n.cversion += 1
-    after = summarise(io.BytesIO(written(kept)))
-    before = summarise(io.BytesIO(written(nodes)))
+    after = summarize(io.BytesIO(written(kept)))
+    before = summarize(io.BytesIO(written(nodes)))
     assert (before.lasting, before.lasting_digest) == (after.lasting, after.lasting_digest)
     assert not differing(before, {"a": after})
 
@@ -229,8 +229,8 @@ def test_lasting_znodes_are_the_same_when_the_ephemeral_ones_are_gone(nodes: lis
     ],
 )
 def test_a_tree_that_is_not_the_same_is_seen_after_a_restore(other: list[Node]) -> None:
-    wanted = summarise(io.BytesIO(written([node(""), node("/a", b"1")])))
-    found = summarise(io.BytesIO(written(other)))
+    wanted = summarize(io.BytesIO(written([node(""), node("/a", b"1")])))
+    found = summarize(io.BytesIO(written(other)))
     assert set(differing(wanted, {"one": wanted, "two": found})) == {"two"}
     assert drill_differing(wanted, found)
     assert not drill_differing(wanted, wanted)
@@ -238,7 +238,7 @@ def test_a_tree_that_is_not_the_same_is_seen_after_a_restore(other: list[Node]) 
 
 def test_a_sample_is_of_the_whole_tree_and_never_of_the_servers_own_znodes() -> None:
     nodes = [node(""), node("/zookeeper"), node("/zookeeper/config"), *(node(f"/n{i}") for i in range(500))]
-    summary, sample = sampled(SnapshotReader(io.BytesIO(written(nodes))), 20)
+    summary, sample = sample_znodes(SnapshotReader(io.BytesIO(written(nodes))), 20)
     assert summary.znodes == 503
     assert len({s.path for s in sample}) == 20
     assert not [s for s in sample if s.path.startswith("/zookeeper")]

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.zk.snapshots.logical import Exported, export_lines
-from bdops.components.zk.snapshots.planning import importing, replacing, require_way
+from bdops.components.zk.snapshots.planning import plan_import, plan_restore, require_snapshot_source
 from bdops.components.zk.snapshots.risks import REPLAYS_LOG
 from bdops.core.plan import GATE, Target
 from bdops.errors import ConfigError
@@ -23,8 +23,8 @@ from tests.support.zk.snapshots import ASKED, ONE
 
 def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -> None:
     restarts = [Target(name=f"node{n}", acts=("restart",), rank=n, role="server", note="") for n in range(3)]
-    found = replacing(ONE, "prod", restarts, ASKED)
-    assert found.replaces == "all that prod has"
+    found = plan_restore(ONE, "prod", restarts, ASKED)
+    assert found.replaces == "all data of prod"
     assert [t.rank for t in found.targets] == [0, 1, 2, 3, 4, 5]
     kept, restored, *others, compared = found.targets
     assert (kept.name, kept.acts) == ("prod-before-20260301-040506", (GATE, CREATE))
@@ -69,19 +69,19 @@ def test_without_a_way_to_a_snapshot_no_job_is_made(
     (cluster,) = load_inventory(file, {"zk": settings("zk")}).clusters
     state = state_of("leader", "follower", "refused")
     state = replace(state, servers=tuple(replace(s, version=version) for s in state.servers or ()))
-    with nullcontext() if way else pytest.raises(ConfigError, match="no server sends snapshots"):
-        require_way(state, cluster.deployments[0].instances)
+    with nullcontext() if way else pytest.raises(ConfigError, match="no server can send snapshots"):
+        require_snapshot_source(state, cluster.deployments[0].instances)
     if (version, admin_port) == ("3.9.2", 8080):
-        require_way(state, cluster.deployments[0].instances, accepted=[REPLAYS_LOG])
+        require_snapshot_source(state, cluster.deployments[0].instances, accepted=[REPLAYS_LOG])
 
 
 def test_an_export_goes_where_it_was_or_where_it_is_told_to(tmp_path: Path) -> None:
     file = tmp_path / "config.json"
     file.write_bytes(b"".join(export_lines([], "/config", "live", Exported())))
-    (target,) = importing(file, None, overwrite=False).targets
+    (target,) = plan_import(file, None, overwrite=False).targets
     assert target.args == {
         "id": "config.json", "destination": str(tmp_path), "export": str(file), "under": "/config", "overwrite": False,
         "sha256": sha256(file.read_bytes()).hexdigest(), "saved_in": None,
     }  # fmt: skip
-    (target,) = importing(file, "/other", overwrite=True).targets
-    assert target.note == "0 znodes at /other; those that differ are set"
+    (target,) = plan_import(file, "/other", overwrite=True).targets
+    assert target.note == "0 znodes at /other; those that differ are overwritten"

@@ -13,9 +13,22 @@ import pytest
 
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.snapshots import data_directories, rebuild
-from bdops.components.zk.snapshots.data_directories import DataFolders, Found, folders_in, looked
+from bdops.components.zk.snapshots.data_directories import (
+    DataDirectories,
+    DirectoryContents,
+    parse_contents,
+    parse_directories,
+)
 from bdops.components.zk.snapshots.format import SnapshotReader
-from bdops.components.zk.snapshots.rebuild import HAS_DATA, RUNS, UNKNOWN, Look, Rebuilding, compare, rule_against
+from bdops.components.zk.snapshots.rebuild import (
+    HAS_DATA,
+    RUNS,
+    UNKNOWN,
+    RebuildArgs,
+    ServerInspection,
+    compare,
+    violated_rule,
+)
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
 from tests.support.zk.builders import state_of
@@ -24,28 +37,28 @@ from tests.unit.components.zk.test_snapshot_format import node, written
 STOPPED = ServiceProcess(ServiceStatus("stopped", "STOPPED"), None)
 RUNNING = ServiceProcess(ServiceStatus("running", "RUNNING"), object())  # type: ignore[arg-type]
 HIDDEN = ServiceProcess(ServiceStatus("unknown", "hidepid"), None)
-PLACED, BEGUN = (Found(placed=True, aside=True),), (Found(aside=True),)
+PLACED, BEGUN = (DirectoryContents(placed=True, aside=True),), (DirectoryContents(aside=True),)
 
 
 @pytest.mark.parametrize(
     ("one", "rule"),
     [
-        (Look(process=STOPPED, serving=False, folders=(Found(files=9),)), None),
-        (Look(process=RUNNING, serving=True, names=["zookeeper"]), None),
-        (Look(process=RUNNING, serving=True, names=["config", "zookeeper"]), HAS_DATA),
-        (Look(process=RUNNING, serving=True, names=["config", "zookeeper"], folders=BEGUN), HAS_DATA),
-        (Look(process=RUNNING, serving=True, names=["config", "zookeeper"], folders=PLACED), None),
-        (Look(process=RUNNING, serving=False), RUNS),
-        (Look(process=RUNNING, serving=False, folders=BEGUN), None),
-        (Look(process=RUNNING, serving=True), UNKNOWN),
-        (Look(process=STOPPED, serving=True), UNKNOWN),
-        (Look(process=HIDDEN, serving=False), UNKNOWN),
-        (Look(process=STOPPED, error="no route"), UNKNOWN),
-        (Look(), UNKNOWN),
+        (ServerInspection(process=STOPPED, serving=False, folders=(DirectoryContents(files=9),)), None),
+        (ServerInspection(process=RUNNING, serving=True, names=["zookeeper"]), None),
+        (ServerInspection(process=RUNNING, serving=True, names=["config", "zookeeper"]), HAS_DATA),
+        (ServerInspection(process=RUNNING, serving=True, names=["config", "zookeeper"], folders=BEGUN), HAS_DATA),
+        (ServerInspection(process=RUNNING, serving=True, names=["config", "zookeeper"], folders=PLACED), None),
+        (ServerInspection(process=RUNNING, serving=False), RUNS),
+        (ServerInspection(process=RUNNING, serving=False, folders=BEGUN), None),
+        (ServerInspection(process=RUNNING, serving=True), UNKNOWN),
+        (ServerInspection(process=STOPPED, serving=True), UNKNOWN),
+        (ServerInspection(process=HIDDEN, serving=False), UNKNOWN),
+        (ServerInspection(process=STOPPED, error="no route"), UNKNOWN),
+        (ServerInspection(), UNKNOWN),
     ],
 )
-def test_only_what_is_down_or_empty_or_ours_already_may_be_overwritten(one: Look, rule: str | None) -> None:
-    assert rule_against(one) == rule
+def test_only_what_is_down_or_empty_or_ours_already_may_be_overwritten(one: ServerInspection, rule: str | None) -> None:
+    assert violated_rule(one) == rule
 
 
 @pytest.mark.parametrize(
@@ -57,12 +70,12 @@ def test_only_what_is_down_or_empty_or_ours_already_may_be_overwritten(one: Look
     ],
 )
 def test_the_folders_are_as_zoo_cfg_and_conf_say(text: str, data: str, log: str) -> None:
-    assert folders_in(text) == DataFolders(data=data, log=log)
+    assert parse_directories(text) == DataDirectories(data=data, log=log)
 
 
 @pytest.mark.parametrize("text", ["", "dataDir=relative\n", "dataLogDir=/b\n", "conf is not executed"])
 def test_what_names_no_folder_is_not_known(text: str) -> None:
-    assert folders_in(text) is None
+    assert parse_directories(text) is None
 
 
 def sh(script: str, *words: object) -> str:
@@ -109,8 +122,8 @@ def test_the_file_takes_the_place_of_all_and_all_is_kept_and_goes_back(server: P
     assert (server / "data" / "bdops-aside-S" / "version-2" / "snapshot.1").read_text() == "snapshot.1"
     assert (server / "log" / "bdops-aside-S" / "version-2" / "log.1").read_text() == "log.1"
     (new.parent / "currentEpoch").write_text("0")
-    told = looked(sh(data_directories._LOOK, "S", server / "data", server / "log", server / "nowhere"))
-    assert [(f.there, f.myid, f.placed, f.files, f.grown, f.logs) for f in told] == [
+    told = parse_contents(sh(data_directories._INSPECT, "S", server / "data", server / "log", server / "nowhere"))
+    assert [(f.there, f.myid, f.placed, f.files, f.non_snapshots, f.logs) for f in told] == [
         (True, True, True, 2, 1, 0), (True, False, True, 0, 0, 0), (False, False, False, 0, 0, 0),
     ]  # fmt: skip
     assert sh(data_directories._PUT_BACK, "S", server / "data", server / "log") == "ok\n"
@@ -136,7 +149,7 @@ def test_what_a_server_wrote_between_two_attempts_is_kept_as_well(server: Path) 
 
 def test_tidied_up_nothing_is_left_but_what_was_moved_aside(server: Path) -> None:
     placed(server)
-    assert sh(data_directories._TIDY, "S", server / "data", server / "log") == "ok\n"
+    assert sh(data_directories._CLEAN_UP, "S", server / "data", server / "log") == "ok\n"
     assert [p.name for p in (server / "data" / "version-2").iterdir()] == ["snapshot.5"]
     assert (server / "data" / "bdops-aside-S" / "version-2" / "snapshot.1").exists()
 
@@ -166,7 +179,7 @@ def test_the_same_tree_is_the_same_and_what_clients_did_since_is_told_from_what_
     assert held([root, system, a]) == (0, ["/b: removed", "/b/c: removed"])
     assert held([*OLD, node("/d", mzxid=13)]) == (1, [])
     assert held([*OLD, node("/d", mzxid=9)]) == (0, ["/d: added"])
-    wanted = Rebuilding(
+    wanted = RebuildArgs(
         id="one", destination="/b", stamp="S", zxid="0x1", sha256="", folders={}, taken_down=(), lasting=1,
         lasting_digest="0x0",
     )  # fmt: skip
@@ -189,7 +202,7 @@ def test_a_zipped_snapshot_is_named_so_that_the_server_unzips_it(tmp_path: Path)
     ],
 )
 def test_all_serve_behind_one_leader_or_it_is_said_who_does_not(conditions: Any, missing: str | None) -> None:
-    assert rebuild.not_whole(state_of(*conditions)) == missing
+    assert rebuild.missing_for_quorum(state_of(*conditions)) == missing
 
 
 @pytest.mark.parametrize(
@@ -214,12 +227,12 @@ def test_a_folder_without_transactions_is_not_all_that_a_server_has(
     monkeypatch.setattr(data_directories, "run_script", lambda pool, instance, script, words: sh(script, *words))
     both = str(server / "data"), str(server / "log")
 
-    def told(*named: str) -> DataFolders | None:
+    def told(*named: str) -> DataDirectories | None:
         instance: Any = SimpleNamespace(settings=SimpleNamespace(data_dirs=named))
-        return data_directories._told_by_inventory(None, instance)  # type: ignore[arg-type]
+        return data_directories._from_inventory(None, instance)  # type: ignore[arg-type]
 
-    assert told(*both) == told(*reversed(both)) == DataFolders(data=both[0], log=both[1])
+    assert told(*both) == told(*reversed(both)) == DataDirectories(data=both[0], log=both[1])
     assert told(both[0]) is None
     (server / "data" / "version-2" / "log.2").write_text("")
-    assert told(both[0]) == DataFolders(data=both[0], log=both[0])
+    assert told(both[0]) == DataDirectories(data=both[0], log=both[0])
     assert told() is None

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.zk.snapshots.format import CONTAINER, Acl, summarise
+from bdops.components.zk.snapshots.format import CONTAINER, Acl, summarize
 from bdops.components.zk.snapshots.logical import read_export
 from bdops.errors import ConfigError
 from tests.support.zk.snapshots import exported
@@ -27,7 +27,7 @@ def test_an_ephemeral_znode_is_not_exported(myid: int) -> None:
     text, report = exported(nodes)
     assert [entry.path for entry in read_export(text.splitlines(), "x")] == ["/", "/kept"]
     assert report.ephemerals == ["/controller"]
-    assert summarise(io.BytesIO(written(nodes))).ephemerals == 1
+    assert summarize(io.BytesIO(written(nodes))).ephemerals == 1
 
 
 def test_a_listed_session_of_myid_255_is_no_ttl() -> None:
