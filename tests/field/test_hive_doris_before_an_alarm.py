@@ -14,7 +14,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates.rules import gate_facts as doris_facts
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Transaction, Transactions
 from bdops.components.hive.state_database import DatabaseState
@@ -23,7 +23,7 @@ from tests.field.test_reports_hive_doris import OLAP, result
 from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed, measured
 
 HOUR = 3600
-POOL = {servers.TEZ_POOL: "true", servers.TEZ_QUEUES: "etl", servers.TEZ_SESSIONS: "1"}
+POOL = {cluster.TEZ_POOL: "true", cluster.TEZ_QUEUES: "etl", cluster.TEZ_SESSIONS: "1"}
 WELL = replace(
     OLAP,
     servers=tuple(replace(s, answers=True, error=None, settings={}) for s in OLAP.servers or ()),
@@ -97,7 +97,7 @@ def test_a_usual_cluster_has_nothing_worth_a_look(state: HiveState | doris.Doris
         (open_for(running(1, "FINISHED", 5 * HOUR), 5 * HOUR), "Have its client close it"),
         (with_rows(NOTIFICATION_LOG=60_000_000), "timetolive"),
         (replace(with_rows(COMPLETED_TXN_COMPONENTS=200_000), compactions=()), "`Initiator`"),
-        (changed(HEALTHY, S4, settings={servers.URIS: "thrift://old:9083,thrift://node2:9083"}), "old:9083"),
+        (changed(HEALTHY, S4, settings={cluster.URIS: "thrift://old:9083,thrift://node2:9083"}), "old:9083"),
         (changed(HEALTHY, M1, M2, version="3.1.3"), "newer calls fail"),
         (first_be(version="3.0.8-rc01"), "be1/be runs 3.0.8"),
         (first_be(tablets=0, group="etl"), "the group etl"),
@@ -147,7 +147,7 @@ def test_connections_that_all_work_are_no_leak() -> None:
         (HEALTHY, M1, "it alone runs the initiator"),
         (running(9, elapsed_s=30), S4, "9 statements"),
         (compacting(HEALTHY, 60), S4, "it compacts shop.t"),
-        (changed(HEALTHY, S3, settings={servers.WORKERS: "0"}), S4, "it alone has workers"),
+        (changed(HEALTHY, S3, settings={cluster.WORKERS: "0"}), S4, "it alone has workers"),
         (measured(old_used_bytes=99, old_max_bytes=100), S3, "heap is nearly full"),
         (changed(HEALTHY, M1, canary_ms=9000), M2, "takes seconds"),
     ],

@@ -16,7 +16,7 @@ import pytest
 from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import HiveState, Metrics, Query, Session
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession, DatabaseState
 from bdops.logs.matcher import explain
@@ -37,7 +37,7 @@ OF_A_SCHEDULER = Session(id="s", user="ds", address="10.0.0.9", operations=0, ag
 
 def holding(count: int) -> HiveState:
     sessions, metrics = (OF_A_SCHEDULER,) * count, Metrics(connections=count)
-    return changed(HEALTHY, S4, settings={servers.THREADS: "500"}, sessions=sessions, metrics=metrics)
+    return changed(HEALTHY, S4, settings={cluster.THREADS: "500"}, sessions=sessions, metrics=metrics)
 
 
 def busy_with(sql: str) -> HiveState:
@@ -57,7 +57,7 @@ def test_a_server_whose_threads_are_all_at_work_needs_more() -> None:
     queries = (Query(id="q", state="RUNNING", user="ds", elapsed_s=20),) * 500
     found = result(changed(holding(500), S4, queries=queries, **HANGS), "HIVE_SESSIONS")
     assert found.severity is Severity.CRITICAL
-    assert servers.THREADS in (found.hint or "")
+    assert cluster.THREADS in (found.hint or "")
 
 
 def test_a_scheduler_that_keeps_opening_connections_is_named() -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import HiveState, Lock, Query
 from bdops.components.hive.state_database import Blocker, DatabaseState
@@ -80,8 +80,8 @@ def test_a_slow_statement_that_may_have_a_job_leads_to_yarn(sql: str) -> None:
 def test_a_lock_outlives_its_holder() -> None:
     # https://www.miaokee.com/1418086.html
     left = Lock(id=5, table="shop.t", acquired_at=ago(25 * HOUR), heard_at=ago(25 * HOUR))
-    state = replace(changed(HEALTHY, M1, settings={servers.INITIATOR: "false"}), locks=(left,))
-    assert servers.INITIATOR in (result(state, "HIVE_LOCKS").hint or "")
+    state = replace(changed(HEALTHY, M1, settings={cluster.INITIATOR: "false"}), locks=(left,))
+    assert cluster.INITIATOR in (result(state, "HIVE_LOCKS").hint or "")
 
 
 def test_the_driver_misreads_a_statement() -> None:

@@ -12,7 +12,7 @@ import pytest
 
 from bdops.components.doris.gates import rules as doris_gates
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates import restart as gates
 from bdops.components.hive.operations import restart
 from bdops.logs.java_libraries import meaning_of
@@ -43,7 +43,7 @@ def hive_advice(text: str) -> str:
 )
 def test_a_stop_that_ends_tokens_is_refused(settings: dict[str, str], loses: bool) -> None:
     # https://github.com/trinodb/trino/issues/10534
-    assert settings.keys() <= set(servers.METASTORE_CONF)
+    assert settings.keys() <= set(cluster.METASTORE_CONF)
     obstacles = gates.gate_facts(changed(HEALTHY, M1, settings=settings)).obstacles
     assert [(one.rule, one.instances) for one in obstacles] == [("HIVE_TOKENS", {M1})] * loses
 

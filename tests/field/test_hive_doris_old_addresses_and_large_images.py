@@ -15,7 +15,7 @@ import pytest
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import Heap, Process
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL
@@ -26,7 +26,7 @@ from tests.support.hive.recorded import Recorded, printed
 from tests.unit.components.hive.test_hive import GONE, HANGS, HEALTHY, M1, S3, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-one-gzip-file.json.gz"
-MOVED = {servers.URIS: "thrift://old1:9083"}
+MOVED = {cluster.URIS: "thrift://old1:9083"}
 
 
 def doris_advice(text: str) -> str:
@@ -58,7 +58,7 @@ def test_a_server_that_fails_and_asks_an_unknown_metastore_is_told_so(failure: s
     state = changed(HEALTHY, S4, settings=MOVED, **{**HANGS, "failure": failure})
     first = (result(state, "HIVE_SERVER_DOWN").hint or "").splitlines()[0]
     assert "old1:9083" in first
-    assert servers.URIS in first
+    assert cluster.URIS in first
 
 
 def test_an_address_through_which_another_server_works_is_not_blamed() -> None:

@@ -11,7 +11,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.checks import causation
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import POOL, WELL, first_be, looks, running
 from tests.field.test_reports_hive_doris import result
@@ -57,9 +57,9 @@ def test_the_connections_of_a_metastore_are_said_to_be_unseen() -> None:
 
 def test_statements_wait_for_a_session_of_the_pool() -> None:
     # https://community.cloudera.com/t5/Community-Articles/HiveServer2-configurations-deep-dive/ta-p/248615
-    settings = {**POOL, servers.TEZ_SESSIONS: "3"}
-    assert servers.TEZ_SESSIONS in looks(running(8, sql="SELECT count(*) FROM t", settings=settings))
-    assert servers.TEZ_SESSIONS not in looks(running(8, sql="DROP TABLE t", settings=settings))
+    settings = {**POOL, cluster.TEZ_SESSIONS: "3"}
+    assert cluster.TEZ_SESSIONS in looks(running(8, sql="SELECT count(*) FROM t", settings=settings))
+    assert cluster.TEZ_SESSIONS not in looks(running(8, sql="DROP TABLE t", settings=settings))
 
 
 def test_a_routine_load_stands_still_at_the_quota() -> None:

@@ -11,7 +11,7 @@ from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import HiveState
 from bdops.core.gate import Permission
@@ -105,8 +105,8 @@ def test_a_metastore_waits_for_a_compaction_that_its_start_would_hand_out_again(
         compacting(SHARED, "node4.example.com-61"),
         compacting(SHARED, "node1-61", "ready for cleaning"),
         compacting(changed(HEALTHY, S3, names=("node2:10000",)), "node2-61"),
-        compacting(changed(SHARED, S3, settings={servers.WORKERS: "0"}), None),
-        compacting(changed(SHARED, M1, M2, settings={servers.WORKERS_IN: "metastore"}), "node1-61"),
+        compacting(changed(SHARED, S3, settings={cluster.WORKERS: "0"}), None),
+        compacting(changed(SHARED, M1, M2, settings={cluster.WORKERS_IN: "metastore"}), "node1-61"),
     ],
 )
 def test_other_compactions_hold_no_metastore_up(state: HiveState) -> None:

@@ -15,7 +15,7 @@ from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.collect import parse
 from bdops.components.hive.collect.collector import _table_waits
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.settings import Database
@@ -218,7 +218,7 @@ def test_a_compaction_that_waits_is_put_down_to_its_workers() -> None:
     queued = Compaction(table="a.t", state="initiated", queued_at=NOW - timedelta(hours=2))
     state = replace(HEALTHY, compactions=(queued,))
     assert "more workers do not help" in hint(state, "COMPACTION_AGE")
-    assert "above 0" in hint(changed(state, S3, S4, settings={servers.WORKERS: "0"}), "COMPACTION_AGE")
+    assert "above 0" in hint(changed(state, S3, S4, settings={cluster.WORKERS: "0"}), "COMPACTION_AGE")
     busy = Compaction(table="a.u", state="working", started_at=NOW)
     assert "raise" in hint(replace(state, compactions=(queued, busy)), "COMPACTION_AGE")
 
@@ -236,7 +236,7 @@ def test_a_healthy_hive_stays_ok() -> None:
 
 
 def test_an_initiator_that_is_on_in_a_metastore_that_does_not_lead() -> None:
-    assert "leader.hostname" in hint(changed(HEALTHY, M1, M2, settings={servers.LEADER: "gone"}), "COMPACTOR")
+    assert "leader.hostname" in hint(changed(HEALTHY, M1, M2, settings={cluster.LEADER: "gone"}), "COMPACTOR")
 
 
 def test_znodes_that_lead_clients_nowhere() -> None:

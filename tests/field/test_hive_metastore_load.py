@@ -11,7 +11,7 @@ from bdops.checks.engine import WORTH_A_LOOK, run_checks
 from bdops.checks.model import Severity
 from bdops.components.hive.collect.metastore_load import load_of
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import Heap, HiveState, Process
 from bdops.components.hive.state_database import DatabaseLoad
 from bdops.diagnosis.causes import CauseGraph, find_problems
@@ -22,7 +22,7 @@ from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed
 
 GB = 2**30
 CALM = Heap(uptime_s=86400, gc_s=100, old_max_bytes=4 * GB)
-TOLD = changed(HEALTHY, M1, M2, settings={servers.METASTORE_THREADS: "1000"})
+TOLD = changed(HEALTHY, M1, M2, settings={cluster.METASTORE_THREADS: "1000"})
 
 
 def seen(state: HiveState = TOLD, **fields: Any) -> HiveState:
@@ -43,7 +43,7 @@ def test_a_busy_metastore_is_no_alarm() -> None:
 @pytest.mark.parametrize("code", ["HIVE_SESSIONS", "HIVE_HEAP"])
 def test_without_ssh_the_summary_says_what_was_not_read(code: str) -> None:
     state = replace(TOLD, processes=tuple(Process(name=name, error="no login") for name in (M1, M2)))
-    alone = replace(state, servers=tuple(servers.servers(state, "metastore")))
+    alone = replace(state, servers=tuple(cluster.servers(state, "metastore")))
     for one in (result(state, code), result(alone, code)):
         assert (one.severity.value, "not read" in one.summary, "no login" in one.summary) == ("ok", True, True)
 

@@ -24,7 +24,7 @@ from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import HiveState, Query
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
@@ -112,10 +112,10 @@ def test_locks_that_were_not_read_are_not_none() -> None:
 
 def test_compaction_that_was_never_turned_on() -> None:
     # https://github.com/bloomberg/chef-bach/issues/730
-    state = changed(HEALTHY, M1, M2, conf={servers.INITIATOR: "false", servers.WORKERS: "0"})
+    state = changed(HEALTHY, M1, M2, conf={cluster.INITIATOR: "false", cluster.WORKERS: "0"})
     found = result(state, "HIVE_COMPACTOR")
     assert [one.object for one in found.objects] == ["initiator", "workers"]
-    assert servers.INITIATOR in (found.hint or "")
+    assert cluster.INITIATOR in (found.hint or "")
 
 
 def test_a_server_that_hangs_names_the_statement_that_it_compiles() -> None:

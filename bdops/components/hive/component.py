@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from bdops.checks.pages import with_texts
 from bdops.components.hive.checks import CHECKS
 from bdops.components.hive.checks.causation import CAUSATION
+from bdops.components.hive.checks.work import named_work
 from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.collect.endpoints import DOORS
-from bdops.components.hive.facts.servers import serving
-from bdops.components.hive.facts.work import named_work
+from bdops.components.hive.facts.cluster import serving
 from bdops.components.hive.gates.restart import READINGS, RULES, gate_facts
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState

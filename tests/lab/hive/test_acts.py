@@ -18,7 +18,7 @@ from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.metastore import any_metastore
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.client.wire import FIRST_TRY_S
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.errors import BdopsError
@@ -176,7 +176,7 @@ def test_a_znode_that_may_be_its_own_stops_the_job(optional_lab: Lab, optional_b
 def found_in_zookeeper(lab: Lab) -> Server:
     """As the JDBC driver does: any server that is registered, and the next one if that gives no session."""
     znodes = read_discovery(lab.deployment("hive").settings, 30).znodes
-    *others, last = (servers.address_in(z).partition(":")[0] for z in random.sample(znodes, len(znodes)))
+    *others, last = (cluster.address_in(z).partition(":")[0] for z in random.sample(znodes, len(znodes)))
     for host in others:
         try:
             return Server(hive.instance(lab, SERVER, host), timeout_s=180)

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.collect.collector import read_state
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers
 from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -52,13 +52,13 @@ def test_its_lock_is_named_with_the_setting_that_would_end_it(
         said = " ".join(optional_bdops("hive", "check", *PATIENT).stdout.split())
         assert "has had no heartbeat for 3" in said
         assert f"ABORT TRANSACTIONS {lock.transaction}" in said
-        assert f"`{standing.HOUSEKEEPING}` is off in all" in said
+        assert f"`{cluster.HOUSEKEEPING}` is off in all" in said
 
-        start_anew(lab, EVERY_SECOND | {standing.HOUSEKEEPING: "true", standing.TXN_TIMEOUT: "10m"})
+        start_anew(lab, EVERY_SECOND | {cluster.HOUSEKEEPING: "true", cluster.TXN_TIMEOUT: "10m"})
         eventually(lambda: not held(), 120)
         assert ids(lab, "SELECT id FROM orphan") == [1]
-        metastore, _ = standing.servers(read_state(lab.deployment("hive"), timeout_s=30), METASTORE)
-        assert standing.seconds_of(metastore, standing.TXN_TIMEOUT, "s") == 600
+        metastore, _ = cluster.servers(read_state(lab.deployment("hive"), timeout_s=30), METASTORE)
+        assert cluster.seconds_of(metastore, cluster.TXN_TIMEOUT, "s") == 600
     finally:
         start_anew(lab, {})
         ids(lab, *(f"ABORT TRANSACTIONS {one.transaction}" for one in held()), "DROP TABLE orphan")

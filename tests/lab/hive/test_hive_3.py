@@ -16,7 +16,7 @@ from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.collect.collector import read_state
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.tables import catalog, statements
@@ -169,7 +169,7 @@ def test_counters_and_settings_are_read_and_raise_no_alarm(optional_lab: Lab) ->
     assert {"NEXT_TXN_ID", "MDatabase in SEQUENCE_TABLE"} <= {counter.name for counter in state.counters or ()}
     assert (state.apart, len(state.schema_versions or ())) == ((), 1)
     assert [result(state, code).objects for code in ("HIVE_DATABASE", "HIVE_SERVERS_DIFFER")] == [(), ()]
-    assert not [server for server in state.servers or () if standing.HOUSEKEEPING in server.conf]
+    assert not [server for server in state.servers or () if cluster.HOUSEKEEPING in server.conf]
 
 
 def test_a_counter_that_is_behind_transactions_which_have_left_txns(owner: Owner) -> None:

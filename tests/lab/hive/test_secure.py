@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from bdops.components.hive.client.server import Server, StatementFailed
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import logins, servers
 from bdops.components.hive.lab.releases import RELEASES, release_of
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -192,7 +192,7 @@ def test_a_metastore_stays_whose_tokens_are_in_its_memory(site: Site) -> None:
 
     assert "HIVE_TOKENS" not in site.bdops("hive", "can-stop", "node2").stdout
     usual = "org.apache.hadoop.hive.thrift.MemoryTokenStore" if release_of(site.lab).before_3 else ""
-    restart({standing.TOKEN_STORE: usual})
+    restart({cluster.TOKEN_STORE: usual})
     try:
         answer = site.bdops("hive", "can-stop", "node2")
     finally:

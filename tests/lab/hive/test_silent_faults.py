@@ -14,7 +14,7 @@ from bdops.components.hive.client import database
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.collect.collector import read_database, read_state
 from bdops.components.hive.collect.site_files import USER
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers
 from bdops.components.hive.operations.driver import SITE_FILES_S, HiveActor
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -197,18 +197,18 @@ def test_servers_with_another_database_and_another_zone(optional_lab: Lab, tmp_p
     assert checked(lab, "HIVE_SERVERS_DIFFER").summary == "no difference is seen"
     database.run(servers.database_of(lab), "pg_dump", ["--format=custom", "--file", dump], timeout_s=600)
     ids(lab, "SELECT 1")
-    copy = {URL: f"{servers.site(lab, METASTORE, 'node2')[URL]}_copy", standing.WAREHOUSES[1]: str(tmp_path)}
+    copy = {URL: f"{servers.site(lab, METASTORE, 'node2')[URL]}_copy", cluster.WAREHOUSES[1]: str(tmp_path)}
     try:
         servers.sql(lab, "CREATE DATABASE metastore_copy", "postgres")
         database.run(servers.database_of(lab), "pg_restore", ["--dbname", "metastore_copy", dump], timeout_s=600)
-        for role, host, changed in ((SERVER, "node4", {standing.ZONE: "Asia/Tokyo"}), (METASTORE, "node2", copy)):
+        for role, host, changed in ((SERVER, "node4", {cluster.ZONE: "Asia/Tokyo"}), (METASTORE, "node2", copy)):
             lab.stop(role, host)
             servers.write_site(lab, role, host, changed)
             lab.start(role, host)
             servers.await_serving(lab, role, [host])
         found = {one.object: one.detail for one in checked(lab, "HIVE_SERVERS_DIFFER").objects}
         assert "it lacks transaction" in found.pop(servers.instance(lab, METASTORE, "node2").name)
-        assert {*found} == {standing.ZONE, standing.WAREHOUSES[1]}
+        assert {*found} == {cluster.ZONE, cluster.WAREHOUSES[1]}
     finally:
         start_anew(lab, {})
         servers.sql(lab, "DROP DATABASE IF EXISTS metastore_copy", "postgres")

@@ -8,7 +8,7 @@ from bdops.components.hive.advisor.examine import opened
 from bdops.components.hive.advisor.prove import refuse_local_mode
 from bdops.components.hive.client.discovery import read_discovery
 from bdops.components.hive.client.server import Server
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.settings import SERVER
 from bdops.lab.lab import Lab
@@ -21,7 +21,7 @@ PATIENT = ("--timeout", "30s")
 
 def registered(lab: Lab) -> list[str]:
     znodes = read_discovery(lab.deployment("hive").settings, 30).znodes
-    return sorted(servers.address_in(znode).partition(":")[0] for znode in znodes)
+    return sorted(cluster.address_in(znode).partition(":")[0] for znode in znodes)
 
 
 def test_a_minor_compaction_merges_the_deltas_and_writes_no_base(optional_lab: Lab, optional_bdops: Bdops) -> None:

@@ -13,7 +13,7 @@ from bdops.components.hive.checks.compactor import NO_WORKER
 from bdops.components.hive.checks.database import GROWING
 from bdops.components.hive.checks.verdicts import hint_for, remarked, verdict
 from bdops.components.hive.collect.parse import NOT_TRIED, UNCLEANED
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState
@@ -186,25 +186,25 @@ def judge_queue(state: HiveState, limits: Limits) -> Verdict:
         return replace(found, hint=HELD_WORKERS)
     if found.findings and found.findings[0].object in {one.name for one in working}:
         return replace(found, hint=STILL_WORKING)
-    if servers.compaction_workers(state) == 0:
+    if cluster.compaction_workers(state) == 0:
         return replace(found, hint=NO_WORKER)
     return found if working else replace(found, hint=WORKERS_IDLE)
 
 
 def _has_no_cleaner(state: HiveState) -> bool:
-    return {m.conf.get(servers.CLEANER, "").lower() for m in servers.servers(state, METASTORE)} == {"false"}
+    return {m.conf.get(cluster.CLEANER, "").lower() for m in cluster.servers(state, METASTORE)} == {"false"}
 
 
 def what_holds_the_cleaner(state: HiveState, one: Compaction) -> str | None:
     if one.error and (known := describe_error(one.error, LOG_RULES)):
         return known.full_advice
     if _has_no_cleaner(state):
-        return f"No metastore runs the cleaner: set `{servers.CLEANER}` on one (HIVE_COMPACTOR)"
-    if servers.compacts_without_transactions(state):
+        return f"No metastore runs the cleaner: set `{cluster.CLEANER}` on one (HIVE_COMPACTOR)"
+    if cluster.compacts_without_transactions(state):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table]
         step = f"Let their work end: {format_list(held, 2)}" if held else f"Has `SHOW LOCKS` none? {ITS_CLEANER}"
         return f"In this Hive the cleaner waits for older locks on the table. {step}"
-    if any(m.conf.get(servers.BY_WRITE_IDS, "").lower() == "true" for m in servers.servers(state, METASTORE)):
+    if any(m.conf.get(cluster.BY_WRITE_IDS, "").lower() == "true" for m in cluster.servers(state, METASTORE)):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table and lock.transaction]
         step = f"Let the older of these end: {format_list(held, 2)}" if held else f"Has it none? {ITS_CLEANER}"
         return f"This cleaner waits only for transactions that MIN_HISTORY_WRITE_ID lists for the table. {step}"
@@ -292,7 +292,7 @@ def _lasting_refusal(one: Compaction) -> LogRule | None:
 
 def judge_failed(state: HiveState, limits: Limits) -> Verdict:
     every, limit = state.compactions or (), limits[FAILED.name]
-    told = (servers.number(m, servers.GIVES_UP) for m in servers.servers(state, METASTORE))
+    told = (cluster.number(m, cluster.GIVES_UP) for m in cluster.servers(state, METASTORE))
     gives_up_at = next(filter(None, told), GIVES_UP_AT)
     # Before Hive 4 an error of the initiator is `attempted`, without a text.
     failed = [

@@ -8,16 +8,16 @@ from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import verdict
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
 from bdops.core.units import format_list
 
 ALIKE = {
-    servers.TXN_MANAGER: "they do not see each other's locks, and only DbTxnManager can use transactional tables",
-    servers.LOCKS_ON: "one of them takes no locks",
-    servers.ZONE: "the same query can give other times and dates (LOCAL is the zone of its JVM)",
-    **dict.fromkeys(servers.WAREHOUSES, "new databases and tables can get other folders"),
+    cluster.TXN_MANAGER: "they do not see each other's locks, and only DbTxnManager can use transactional tables",
+    cluster.LOCKS_ON: "one of them takes no locks",
+    cluster.ZONE: "the same query can give other times and dates (LOCAL is the zone of its JVM)",
+    **dict.fromkeys(cluster.WAREHOUSES, "new databases and tables can get other folders"),
 }
 """Settings that servers of one role should share, and what follows if they do not."""
 UNTOLD = "A HiveServer2 tells its settings on its `web_port`. `bdops hive status` shows where bdops does not get in."
@@ -44,7 +44,7 @@ def _differing(state: HiveState) -> Iterator[Finding]:
 
 
 def judge_agreement(state: HiveState, limits: Limits) -> Verdict | None:
-    roles = [servers.servers(state, role) for role in (METASTORE, SERVER)]
+    roles = [cluster.servers(state, role) for role in (METASTORE, SERVER)]
     is_compared = state.apart is not None or any(sum(bool(one.conf) for one in role) > 1 for role in roles)
     if not is_compared and not any(sum(one.failure in (None, "ours") for one in role) > 1 for role in roles):
         return None

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import remarked, verdict
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.units import format_list, plural
@@ -47,34 +47,34 @@ def _none_begun(state: HiveState) -> Iterator[str]:
 
 
 def _would_lead_badly(metastore: Server) -> bool:
-    chores = (metastore.conf.get(key, "").lower() for key in (servers.INITIATOR, servers.CLEANER))
-    return metastore.conf.get(servers.ELECTION) == "lock" and "false" in chores
+    chores = (metastore.conf.get(key, "").lower() for key in (cluster.INITIATOR, cluster.CLEANER))
+    return metastore.conf.get(cluster.ELECTION) == "lock" and "false" in chores
 
 
 def judge_compactor(state: HiveState, limits: Limits) -> Verdict | None:
-    every = servers.servers(state, METASTORE)
+    every = cluster.servers(state, METASTORE)
     if not state.transactions or not state.transactions.newest_id:
         return None
-    on = [m for m in every if servers.initiates(m)]
-    if not on and (silent := [m.short for m in every if servers.INITIATOR not in m.conf]):
+    on = [m for m in every if cluster.initiates(m)]
+    if not on and (silent := [m.short for m in every if cluster.INITIATOR not in m.conf]):
         return Verdict(f"no initiator is known; {format_list(silent)} did not tell", severity=Severity.UNKNOWN)
     findings = []
     if not on:
         findings.append(Finding("initiator", Severity.CRITICAL, "it runs in no metastore: no compaction is begun"))
-    elif on[1:] and any(m.conf.get(servers.ELECTION) != "lock" for m in on):
+    elif on[1:] and any(m.conf.get(cluster.ELECTION) != "lock" for m in on):
         detail = f"it runs in {plural(len(on), 'metastore')}, {format_list(m.short for m in on)}, and one is enough"
         findings.append(Finding("initiator", Severity.WARNING, detail))
-    if on and all(m.conf.get(servers.CLEANER, "").lower() == "false" for m in every):
+    if on and all(m.conf.get(cluster.CLEANER, "").lower() == "false" for m in every):
         findings.append(
             Finding("cleaner", Severity.WARNING, "it runs in no metastore: compacted files are never deleted")
         )
     elif on and (off := [m.short for m in every if _would_lead_badly(m)]):
         detail = f"the initiator or the cleaner is off in {format_list(off)}: it stops if that is elected as the leader"
         findings.append(Finding("election", Severity.WARNING, detail))
-    if servers.compaction_workers(state) == 0:
+    if cluster.compaction_workers(state) == 0:
         findings.append(Finding("workers", Severity.CRITICAL, "no server that serves has one: nothing is compacted"))
     found = verdict(findings, remarked(f"the initiator runs in {format_list(m.short for m in on)}", _none_begun(state)))
-    is_passed_over = not on and any(m.conf.get(servers.INITIATOR, "").lower() == "true" for m in every)
+    is_passed_over = not on and any(m.conf.get(cluster.INITIATOR, "").lower() == "true" for m in every)
     if on and len(findings) == 1:
         return replace(found, hint=BY_CHORE[findings[0].object])
     return replace(found, hint=NOT_THE_LEADER) if is_passed_over else found

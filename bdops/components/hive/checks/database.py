@@ -9,7 +9,7 @@ from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verd
 from bdops.components.hive.checks import writes
 from bdops.components.hive.checks.metastores import EVENTS, MANY_EVENTS, database_load
 from bdops.components.hive.checks.verdicts import advised, remarked, verdict
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import DatabaseLoad, TableWaits
@@ -89,7 +89,7 @@ def judge_database(state: HiveState, limits: Limits) -> Verdict | None:
     found = _answers(state, limits)
     if not found or found.findings or not state.database:
         return found
-    serves = any(not server.failure for server in servers.servers(state, METASTORE))
+    serves = any(not server.failure for server in cluster.servers(state, METASTORE))
     if serves and state.database_load and state.database_load.in_use is False:
         detail = "a metastore serves, and nobody is connected to the database that the inventory names"
         return replace(verdict([Finding(state.database.where or "", Severity.WARNING, detail)], ""), hint=NOT_IN_USE)
@@ -113,7 +113,7 @@ def _answers(state: HiveState, limits: Limits) -> Verdict | None:
     database, limit = state.database, limits[LOCK_WAIT.name]
     if not database or not database.where:
         return None
-    metastores = servers.servers(state, METASTORE)
+    metastores = cluster.servers(state, METASTORE)
     if database.failure:
         in_use = any(not m.failure for m in metastores)
         severity = Severity.UNKNOWN if database.failure == "ours" or in_use else Severity.CRITICAL
@@ -140,7 +140,7 @@ def _answers(state: HiveState, limits: Limits) -> Verdict | None:
     if any(not blocker.waited_s for blocker in database.blockers):
         good = "it answers. Sessions wait for a lock, and only a user with `pg_read_all_stats` sees for how long"
     found = verdict(findings, good, [limit.metric(round(longest))])
-    hosts = {host for m in metastores for host in servers.hosts_of(m)}
+    hosts = {host for m in metastores for host in cluster.hosts_of(m)}
     first = max(database.blockers, key=lambda one: one.waited_s, default=None)
     is_own = first and first.address in hosts and "JDBC" in (first.program or "")
     return replace(found, hint=OWN_LOCK) if is_own else found

@@ -10,7 +10,7 @@ from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verd
 from bdops.components.hive.checks import metastores
 from bdops.components.hive.checks.metastores import PAUSED_S, WARM_S
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, remarked, untold, verdict
-from bdops.components.hive.facts import servers, stages
+from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.state import HiveState, Metrics, Server
 from bdops.core.units import format_duration, format_list, format_size, plural
 
@@ -55,10 +55,10 @@ ALL_AT_WORK = (
 
 def judge_sessions(state: HiveState, limits: Limits) -> Verdict | None:
     limit, findings, shares, hints = limits[THREADS.name], [], [], {}
-    for server in servers.with_a_process(state):
-        if server.conf.get(servers.TRANSPORT, "").lower() == "http":
+    for server in cluster.with_a_process(state):
+        if server.conf.get(cluster.TRANSPORT, "").lower() == "http":
             continue
-        used, most = servers.connections(server), servers.most_connections(server)
+        used, most = cluster.connections(server), cluster.most_connections(server)
         if used is None or not most:
             findings.append(untold(server, NO_METRICS))
             continue
@@ -85,13 +85,13 @@ def judge_sessions(state: HiveState, limits: Limits) -> Verdict | None:
 def judge_files(state: HiveState, limits: Limits) -> Verdict | None:
     limit, findings, shares = limits[FILES.name], [], []
     leaks = []
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         used, most = server.metrics.open_files, server.metrics.max_open_files
         if used is not None and most:
             shares.append(100 * used / most)
             beside = "" if server.sessions is None else f", for {plural(len(server.sessions), 'session')}"
             detail = f"{used:,} of {most:,} files and sockets are open{beside}"
-            clients = servers.connections(server)
+            clients = cluster.connections(server)
             if clients is not None and used >= OWN_FILES + SESSION_FILES * clients:
                 leaks.append(f"{server.short}: {detail}. {FILES_LEAK}")
             findings.append(about(server, limit.severity(shares[-1]), detail))
@@ -103,7 +103,7 @@ def judge_files(state: HiveState, limits: Limits) -> Verdict | None:
 
 def _one_sided(state: HiveState) -> Iterator[str]:
     counts = {
-        s.short: n for s in servers.with_a_process(state) if not s.failure and (n := servers.connections(s)) is not None
+        s.short: n for s in cluster.with_a_process(state) if not s.failure and (n := cluster.connections(s)) is not None
     }
     most = max(counts.values(), default=0)
     if most >= MANY_SESSIONS and 10 * min(counts.values()) < most:
@@ -115,11 +115,11 @@ def _one_sided(state: HiveState) -> Iterator[str]:
 
 def _short_timeouts(state: HiveState) -> Iterator[str]:
     for setting, unit, what in (
-        (servers.IDLE_SESSION, "ms", "idle sessions"),
-        (servers.QUERY_TIMEOUT, "s", "statements"),
+        (cluster.IDLE_SESSION, "ms", "idle sessions"),
+        (cluster.QUERY_TIMEOUT, "s", "statements"),
     ):
         least = min(
-            filter(None, (servers.seconds_of(s, setting, unit) for s in servers.with_a_process(state))),
+            filter(None, (cluster.seconds_of(s, setting, unit) for s in cluster.with_a_process(state))),
             default=IDLE_S,
         )
         if least < IDLE_S:
@@ -127,7 +127,7 @@ def _short_timeouts(state: HiveState) -> Iterator[str]:
 
 
 def _long_idle(server: Server) -> int:
-    return sum((idle_s or 0) >= IDLE_S for idle_s in servers.idle_times(server))
+    return sum((idle_s or 0) >= IDLE_S for idle_s in cluster.idle_times(server))
 
 
 def _who_takes_threads(state: HiveState, server: Server, used: int) -> str | None:
@@ -145,7 +145,7 @@ def _who_takes_threads(state: HiveState, server: Server, used: int) -> str | Non
 
 def _left_open(state: HiveState) -> Iterator[str]:
     """Sessions outlive their connections, and statements their use, until a timeout. Both take heap."""
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         if (idle := _long_idle(server)) >= MANY_SESSIONS:
             yield f"{server.short} has {idle} sessions idle for an hour or more (`bdops hive sessions`: whose)"
         most = max(server.sessions or (), key=lambda one: one.operations or 0, default=None)
@@ -155,7 +155,7 @@ def _left_open(state: HiveState) -> Iterator[str]:
 
 def _strained(state: HiveState) -> Iterator[str]:
     """The mean since its start hides what a server has come to lately."""
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         m = server.metrics
         if m.gc_s and m.uptime_s and m.uptime_s >= WARM_S and (each_s := 60 * m.gc_s / m.uptime_s) >= PAUSED_S:
             said = f"{server.short} has collected garbage for {each_s:.0f} s of each minute since its start"
@@ -216,7 +216,7 @@ def _pauses(server: Server, limits: Limits) -> Iterator[Finding]:
 
 def judge_heap(state: HiveState, limits: Limits) -> Verdict | None:
     findings, shares, hints = [], [], {}
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         m = server.metrics
         if m.old_used_bytes is None or not m.old_max_bytes:
             findings.append(untold(server))

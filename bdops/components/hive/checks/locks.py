@@ -10,7 +10,7 @@ from dataclasses import replace
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.statements import LATE_S, RECENT_S, SHORT_WAIT_S
 from bdops.components.hive.checks.verdicts import remarked, verdict
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.facts.waits import OVERDUE_S, age_s, lock_named, zookeeper_lock_named
 from bdops.components.hive.state import HiveState, Lock, ZooKeeperLock
 from bdops.core.units import format_duration, plural
@@ -139,7 +139,7 @@ def _forgotten(state: HiveState, limits: Limits) -> Iterator[Finding]:
 def _of_zookeeper(state: HiveState) -> tuple[str, list[str]]:
     """What the summary says of the locks there, and what is worth a look."""
     if state.zookeeper_locks is None:
-        if not servers.lock_namespaces(state):
+        if not cluster.lock_namespaces(state):
             return "", []
         why = state.unread.get("zookeeper_locks", "the inventory names no `zookeeper`")
         return f"; those in ZooKeeper are not read ({why}): `SHOW LOCKS` in Hive has them", []

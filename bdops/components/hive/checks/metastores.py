@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from bdops.checks.model import Finding, Metric, Threshold
 from bdops.components.hive.checks.verdicts import about
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Heap, HiveState, Process, Server
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
@@ -80,10 +80,10 @@ class Part:
 def _running(state: HiveState) -> list[tuple[Server, Process]]:
     if state.processes is None:
         why = state.unread.get("processes", "the state does not have it")
-        told = {m.name: Process(name=m.name, error=why) for m in servers.servers(state, METASTORE)}
+        told = {m.name: Process(name=m.name, error=why) for m in cluster.servers(state, METASTORE)}
     else:
         told = {process.name: process for process in state.processes}
-    return [(m, told[m.name]) for m in servers.servers(state, METASTORE) if m.failure != "refused" and m.name in told]
+    return [(m, told[m.name]) for m in cluster.servers(state, METASTORE) if m.failure != "refused" and m.name in told]
 
 
 def _not_read(what: str, untold: list[tuple[Server, Process]]) -> Iterator[str]:
@@ -100,10 +100,10 @@ def _client(state: HiveState, address: str) -> str:
 
 def _most_threads(state: HiveState, metastore: Server) -> tuple[int, bool]:
     """Its limit, and whether it has told it. One that is full tells nothing: the others are likely set alike."""
-    if own := servers.number(metastore, servers.METASTORE_THREADS):
+    if own := cluster.number(metastore, cluster.METASTORE_THREADS):
         return own, True
-    others = (servers.number(m, servers.METASTORE_THREADS) for m in servers.servers(state, METASTORE))
-    return max(filter(None, others), default=servers.USUAL_METASTORE_THREADS), False
+    others = (cluster.number(m, cluster.METASTORE_THREADS) for m in cluster.servers(state, METASTORE))
+    return max(filter(None, others), default=cluster.USUAL_METASTORE_THREADS), False
 
 
 def connections(state: HiveState, limit: Threshold) -> Part:

@@ -9,12 +9,12 @@ from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Thresho
 from bdops.components.hive.checks.database import large_tables
 from bdops.components.hive.checks.metastores import long_statements, why_long
 from bdops.components.hive.checks.verdicts import about, advised, remarked, verdict
-from bdops.components.hive.facts import servers, stages
+from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.units import format_duration, format_list
 
-CANARY = Threshold("canary", "ms", servers.SLOW_METASTORE_MS, 10_000)
+CANARY = Threshold("canary", "ms", cluster.SLOW_METASTORE_MS, 10_000)
 YOUNG_S, DAY_S = 900, 24 * 3600
 NOT_A_HOST = ("0.0.0.0:", "localhost:", "127.0.0.1:")
 SLOW_SESSION_MS = 5000
@@ -140,44 +140,44 @@ def _remarks(every: list[Server]) -> Iterator[str]:
 
 def _strange(state: HiveState, server: Server) -> list[str]:
     """The metastores that a HiveServer2 asks, and the inventory lacks."""
-    known = servers.servers(state, METASTORE)
+    known = cluster.servers(state, METASTORE)
     return [
         address
-        for address in servers.metastore_addresses(server)
-        if not any(servers.is_called(m, address) for m in known)
+        for address in cluster.metastore_addresses(server)
+        if not any(cluster.is_called(m, address) for m in known)
     ]
 
 
 def _with_old_address(state: HiveState, found: Verdict | None) -> Verdict | None:
     """Where the first server that fails asks a metastore that is not known, and that no server works with."""
-    if not found or not found.findings or not servers.servers(state, METASTORE):
+    if not found or not found.findings or not cluster.servers(state, METASTORE):
         return found
-    every = servers.servers(state, SERVER)
+    every = cluster.servers(state, SERVER)
     first = next(one for one in every if one.name == found.findings[0].object)
-    working = {address for one in every if not one.failure for address in servers.metastore_addresses(one)}
+    working = {address for one in every if not one.failure for address in cluster.metastore_addresses(one)}
     strange = [one for one in _strange(state, first) if one not in working]
     if not strange or first.failure == "ours" or found.findings[0].blames[1:]:
         return found
     moved = (
         f"It asks the metastore {format_list(strange)}, which the inventory lacks. Was that moved or removed? "
-        f"Then correct `{servers.URIS}` on this server, and restart it."
+        f"Then correct `{cluster.URIS}` on this server, and restart it."
     )
     return replace(found, hint=f"{moved}\n- {found.hint}" if found.hint else moved)
 
 
 def _misfits(state: HiveState) -> Iterator[str]:
     """Between HiveServer2 and the metastores."""
-    metastores = servers.servers(state, METASTORE)
+    metastores = cluster.servers(state, METASTORE)
     oldest = min(filter(None, (metastore.major for metastore in metastores)), default=None)
-    for server in servers.servers(state, SERVER):
-        addresses = servers.metastore_addresses(server)
+    for server in cluster.servers(state, SERVER):
+        addresses = cluster.metastore_addresses(server)
         strange = _strange(state, server)
         if strange and strange != addresses:
             yield (
                 f"{server.short} also asks the metastore {format_list(strange)}, which the inventory lacks: is it gone?"
             )
-        if metastores and servers.URIS in server.conf and not addresses:
-            yield f"{server.short} has no `{servers.URIS}`: it goes to the database itself, with its own settings"
+        if metastores and cluster.URIS in server.conf and not addresses:
+            yield f"{server.short} has no `{cluster.URIS}`: it goes to the database itself, with its own settings"
         if oldest and (server.major or 0) > oldest:
             yield f"{server.short} is of Hive {server.version}, a metastore of {oldest}: newer calls fail there"
         elif oldest and server.major is not None and server.major < oldest:
@@ -193,7 +193,7 @@ def _by_failure(found: Verdict | None, every: list[Server], hints: dict[str, str
 
 
 def judge_metastores(state: HiveState, limits: Limits) -> Verdict | None:
-    every = servers.servers(state, METASTORE)
+    every = cluster.servers(state, METASTORE)
     hints = METASTORE_HINTS
     if any(not m.failure for m in every):
         hints = hints | {"refused": f"{hints['refused']}\n- {ANOTHER_SERVES}"}
@@ -217,15 +217,15 @@ def _compiles(server: Server) -> str | None:
 
 def _young_metastores(state: HiveState) -> list[str]:
     young = {process.name for process in state.processes or () if process.heap and process.heap.uptime_s < YOUNG_S}
-    return [server.short for server in servers.servers(state, METASTORE) if server.name in young]
+    return [server.short for server in cluster.servers(state, METASTORE) if server.name in young]
 
 
 def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
-    every, findings, held_up, waiting = servers.servers(state, SERVER), [], 0, 0
+    every, findings, held_up, waiting = cluster.servers(state, SERVER), [], 0, 0
     hangs_by_itself = cannot_start = False
     for server in (s for s in every if s.failure):
         finding = _down(server)
-        asked = servers.metastores_of(state, server) or servers.servers(state, METASTORE)
+        asked = cluster.metastores_of(state, server) or cluster.servers(state, METASTORE)
         # One that hangs is enough: a client stays with the metastore that took its connection.
         hanging = [m for m in asked if m.failure in ("silent", "error")]
         causes = asked if all(m.failure not in (None, "ours") for m in asked) else hanging
@@ -236,7 +236,7 @@ def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
         statement = None if causes else _compiles(server)
         # Its web port still answers, and none of its metastores is fast.
         may_wait = server.failure == "silent" and server.queries is not None and not causes and not statement
-        slow = asked if may_wait and servers.slow_ones(asked) == asked else []
+        slow = asked if may_wait and cluster.slow_ones(asked) == asked else []
         hangs_by_itself |= server.failure == "silent" and not causes and not slow
         if statement:
             finding, held_up = replace(finding, detail=f"{finding.detail}; {statement}"), held_up + 1
@@ -262,7 +262,7 @@ def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
 
 def judge_slow(state: HiveState, limits: Limits) -> Verdict | None:
     limit = limits[CANARY.name]
-    timed = [(m, m.canary_ms) for m in servers.servers(state, METASTORE) if m.canary_ms is not None]
+    timed = [(m, m.canary_ms) for m in cluster.servers(state, METASTORE) if m.canary_ms is not None]
     if not timed:
         return None
     slowest, fastest = max(ms for _, ms in timed), min(ms for _, ms in timed)
@@ -287,19 +287,19 @@ def judge_slow(state: HiveState, limits: Limits) -> Verdict | None:
 
 
 def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
-    found, every = state.discovery, servers.servers(state, SERVER)
+    found, every = state.discovery, cluster.servers(state, SERVER)
     if not found or not found.path or not every:
         return None
-    known = {znode for server in every for znode in servers.znodes_of(server, found.znodes)}
-    strangers = sorted(servers.address_in(znode) for znode in {*found.znodes} - known)
-    absent = [s for s in every if not s.failure and not servers.is_registered(state, s)]
+    known = {znode for server in every for znode in cluster.znodes_of(server, found.znodes)}
+    strangers = sorted(cluster.address_in(znode) for znode in {*found.znodes} - known)
+    absent = [s for s in every if not s.failure and not cluster.is_registered(state, s)]
     detail = f"it serves, and has no znode in {found.path}: new clients do not find it"
     if strangers and absent:
         detail = (
             f"no znode in {found.path} has its name. Is it one of {format_list(strangers, 3)}? Then set `server_name`"
         )
         if {stranger.rpartition(":")[0] for stranger in strangers} & {
-            host for s in absent for host in servers.hosts_of(s)
+            host for s in absent for host in cluster.hosts_of(s)
         }:
             detail += ". Where only the port differs, name the server's own in the inventory, and not a proxy's"
     if not found.exists:
@@ -311,7 +311,7 @@ def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
     dead = (
         f"{s.short} does not serve, and still has a znode: clients are sent to it"
         for s in every
-        if s.failure not in (None, "ours") and servers.is_registered(state, s)
+        if s.failure not in (None, "ours") and cluster.is_registered(state, s)
     )
     local = [
         f"clients on other hosts cannot reach {stranger}: set `hive.server2.thrift.bind.host` to its host's name"

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, hint_for, remarked, untold, verdict
-from bdops.components.hive.facts import metadata_statements, servers, stages, waits
+from bdops.components.hive.facts import cluster, metadata_statements, stages, waits
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.units import format_duration, plural
@@ -84,7 +84,7 @@ _MISSPELT = re.compile(r"ParseException|\[Error 1000[1-4]\]")
 
 def judge_compiling(state: HiveState, limits: Limits) -> Verdict | None:
     findings, remarks, hints = [], [], {}
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         counted = server.metrics.waiting_to_compile
         if server.queries is None and counted is None:
             findings.append(untold(server, NO_METRICS))
@@ -177,7 +177,7 @@ def _doing(state: HiveState, query: Query, stage: str) -> str:
 
 
 def judge_age(state: HiveState, limits: Limits) -> Verdict | None:
-    telling = [server for server in servers.with_a_process(state) if server.queries is not None]
+    telling = [server for server in cluster.with_a_process(state) if server.queries is not None]
     if not telling:
         return None
     # Those that wait to compile have their own check.
@@ -239,7 +239,7 @@ def with_advice(error: str) -> str:
 
 def _lesser_failures(state: HiveState) -> Iterator[str]:
     """Those that do not count: older ones, mistakes of their users, and statements that ran out of time."""
-    every = [q for server in servers.with_a_process(state) for q in (*(server.history or ()), *(server.queries or ()))]
+    every = [q for server in cluster.with_a_process(state) for q in (*(server.history or ()), *(server.queries or ()))]
     errors = sorted((q for q in every if q.state == "ERROR" and q.error), key=lambda q: q.ended_at or state.taken_at)
     own = [q.error or "" for q in errors if _OWN_MISTAKE.search(q.error or "") and not q.sql.startswith(_TRIAL)]
     if older := [q for q in errors if not _OWN_MISTAKE.search(q.error or "")]:
@@ -256,7 +256,7 @@ def _lesser_failures(state: HiveState) -> Iterator[str]:
 
 
 def _no_longer_listed(state: HiveState) -> Iterator[str]:
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         failed, rest = server.metrics.failed or 0, server.metrics.succeeded or 0
         listed = sum(q.state == "ERROR" for q in (*(server.history or ()), *(server.queries or ())))
         if len(server.history or ()) >= KEPT and failed - listed >= FEW and 10 * failed >= failed + rest:
@@ -269,7 +269,7 @@ def _no_longer_listed(state: HiveState) -> Iterator[str]:
 def judge_failing(state: HiveState, limits: Limits) -> Verdict | None:
     limit, findings, total = limits[FAILED.name], [], 0
     seen: list[str] = []
-    for server in servers.with_a_process(state):
+    for server in cluster.with_a_process(state):
         m = server.metrics
         if server.history is not None:
             ended = [q for q in (*server.history, *(server.queries or ())) if q.state in ("FINISHED", "ERROR")]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bdops.checks.model import Finding, Severity
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import SAMPLE, IdCounter
@@ -87,7 +87,7 @@ def _refused_sessions(state: HiveState) -> int:
     load = state.database_load
     if not load or not load.read_only or not load.in_use:
         return 0
-    hosts = {host for server in servers.servers(state, METASTORE) for host in servers.hosts_of(server)}
+    hosts = {host for server in cluster.servers(state, METASTORE) for host in cluster.hosts_of(server)}
     near = (count for client, count in load.clients.items() if client.partition(" from ")[2] in hosts)
     return max((count for count in (load.own_sessions, *near) if count >= POOL), default=0)
 

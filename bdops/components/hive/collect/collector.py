@@ -22,7 +22,7 @@ from bdops.components.hive.collect.ids import read_apart, read_counters, read_sc
 from bdops.components.hive.collect.metastore_load import read_database_load, read_processes
 from bdops.components.hive.collect.site_files import read_site_files
 from bdops.components.hive.collect.web import read_web
-from bdops.components.hive.facts.servers import METASTORE_CONF, lock_namespaces
+from bdops.components.hive.facts.cluster import METASTORE_CONF, lock_namespaces
 from bdops.components.hive.settings import METASTORE, SERVER, Database, with_role
 from bdops.components.hive.state import ExpectedServer, HiveState, Server
 from bdops.components.hive.state_database import Blocker, DatabaseState, Failure, TableWaits

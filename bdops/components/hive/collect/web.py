@@ -14,7 +14,7 @@ from bdops.collect.parallel import describe_error
 from bdops.components.hive.client.html_status import FrontPage
 from bdops.components.hive.client.wire import negotiation
 from bdops.components.hive.collect import parse
-from bdops.components.hive.facts.servers import SERVER_CONF
+from bdops.components.hive.facts.cluster import SERVER_CONF
 from bdops.components.hive.settings import Settings
 from bdops.components.hive.state import Metrics
 from bdops.core.model import Instance, Tls

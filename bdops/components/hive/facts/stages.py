@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import Query, Server
 from bdops.core.units import format_duration, format_list, plural
 
@@ -51,9 +51,9 @@ def long_compile(server: Server) -> Query | None:
 
 def _places(server: Server) -> int | None:
     """How many statements it compiles at once; None without a limit. Hive's default where that is not told."""
-    if server.conf.get(servers.COMPILES_IN_PARALLEL, "").strip().lower() != "true":
+    if server.conf.get(cluster.COMPILES_IN_PARALLEL, "").strip().lower() != "true":
         return 1
-    limit = server.conf.get(servers.COMPILE_LIMIT, "").strip()
+    limit = server.conf.get(cluster.COMPILE_LIMIT, "").strip()
     return int(limit) or None if limit.isdecimal() else None
 
 
@@ -62,7 +62,7 @@ def is_jammed(server: Server) -> bool:
     if not (places := _places(server)):
         return False
     stages = by_stage(server)
-    if servers.COMPILES_IN_PARALLEL not in server.conf:
+    if cluster.COMPILES_IN_PARALLEL not in server.conf:
         return len(stages[COMPILING]) <= 1 and longest_s(stages[TO_COMPILE]) >= JAM_S
     # In parallel compilation, a statement also waits for another one of its own session.
     is_full = places == 1 or len(stages[COMPILING]) >= places
@@ -87,6 +87,6 @@ def why_in_line(server: Server) -> str:
     """Which setting makes its statements wait for the compiler."""
     if not (places := _places(server)):
         return "It compiles one statement at a time for each session: give each client its own connection"
-    if server.conf.get(servers.COMPILES_IN_PARALLEL, "").strip().lower() == "true":
-        return f"It compiles at most {places} at a time (`{servers.COMPILE_LIMIT}`), and one for each session"
-    return f"It compiles one statement at a time, unless `{servers.COMPILES_IN_PARALLEL}` is true"
+    if server.conf.get(cluster.COMPILES_IN_PARALLEL, "").strip().lower() == "true":
+        return f"It compiles at most {places} at a time (`{cluster.COMPILE_LIMIT}`), and one for each session"
+    return f"It compiles one statement at a time, unless `{cluster.COMPILES_IN_PARALLEL}` is true"

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from datetime import datetime
 from functools import cache, partial
 
-from bdops.components.hive.facts import servers, stages
+from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Server, Transaction, ZooKeeperLock
 from bdops.components.hive.tables.statements import quoted
@@ -53,7 +53,7 @@ def silent_s(state: HiveState, one: Lock | Transaction) -> float:
         one = transaction_of(state, one) or one
     if (since_s := age_s(state, one.heard_at)) <= USUAL_TXN_TIMEOUT_S:
         return 0
-    timeouts = (servers.seconds_of(m, servers.TXN_TIMEOUT, "s") for m in servers.servers(state, METASTORE))
+    timeouts = (cluster.seconds_of(m, cluster.TXN_TIMEOUT, "s") for m in cluster.servers(state, METASTORE))
     return since_s if all(since_s > (limit or 0) for limit in timeouts) else 0
 
 
@@ -61,8 +61,8 @@ def why_not_ended(state: HiveState) -> str:
     """Why the metastores have left a transaction or a lock that has no heartbeat."""
     switches = {
         (key, m.conf.get(key, "").lower())
-        for m in servers.servers(state, METASTORE)
-        for key in [servers.HOUSEKEEPING if {servers.HOUSEKEEPING, servers.CLEANER} & {*m.conf} else servers.INITIATOR]
+        for m in cluster.servers(state, METASTORE)
+        for key in [cluster.HOUSEKEEPING if {cluster.HOUSEKEEPING, cluster.CLEANER} & {*m.conf} else cluster.INITIATOR]
     }
     if {value for _, value in switches} == {"false"}:
         return (
@@ -70,8 +70,8 @@ def why_not_ended(state: HiveState) -> str:
             "Read `bdops docs HIVE_LOCKS` before you set it."
         )
     return (
-        f"The metastore should have ended it after `{servers.TXN_TIMEOUT}`. It does so only with "
-        f"`{servers.HOUSEKEEPING}` (before Hive 4: `{servers.INITIATOR}`). "
+        f"The metastore should have ended it after `{cluster.TXN_TIMEOUT}`. It does so only with "
+        f"`{cluster.HOUSEKEEPING}` (before Hive 4: `{cluster.INITIATOR}`). "
         "Those start other chores too: read `bdops docs HIVE_LOCKS` first."
     )
 
@@ -190,15 +190,15 @@ def has_no_job(query: Query) -> bool:
 
 def behind_the_pool(server: Server) -> str | None:
     """A statement that waits for a session of Tez counts as running, and has no application in YARN."""
-    queues = [name for name in server.conf.get(servers.TEZ_QUEUES, "").split(",") if name.strip()]
-    size = len(queues) * (servers.number(server, servers.TEZ_SESSIONS) or 0)
+    queues = [name for name in server.conf.get(cluster.TEZ_QUEUES, "").split(",") if name.strip()]
+    size = len(queues) * (cluster.number(server, cluster.TEZ_SESSIONS) or 0)
     # One that waits for a lock, or only fetches, has begun no task.
     running = sum(q.stage != "compiled" and not has_no_job(q) for q in stages.by_stage(server)[stages.RUNNING])
-    if server.conf.get(servers.TEZ_POOL, "").lower() != "true" or not 0 < size < running:
+    if server.conf.get(cluster.TEZ_POOL, "").lower() != "true" or not 0 < size < running:
         return None
     return (
         f"{running} statements run there, and its pool of Tez sessions has {size}: the others may wait for one. "
-        f"Raise `{servers.TEZ_SESSIONS}` if YARN has room."
+        f"Raise `{cluster.TEZ_SESSIONS}` if YARN has room."
     )
 
 
@@ -206,7 +206,7 @@ def _statement_of(state: HiveState, transaction: Transaction) -> str | None:
     """By its locks. Time and user only give a guess: who waits for a transaction often began right after it."""
     open_s = age_s(state, transaction.started_at)
     told = {lock.query: lock.transaction for lock in state.locks or () if lock.query}
-    every = [(server, query) for server in servers.servers(state, SERVER) for query in server.queries or ()]
+    every = [(server, query) for server in cluster.servers(state, SERVER) for query in server.queries or ()]
     if is_sure := transaction.id in told.values():
         found = [(server, query) for server, query in every if told.get(query.id) == transaction.id]
     else:
@@ -237,7 +237,7 @@ def owner_of(state: HiveState, transaction: Transaction) -> str | None:
             f"It has had no heartbeat for {format_duration(silent)}. "
             "Leave it if replication has opened it (REPL_TXN_MAP), or a compaction still works in it.\n"
             "- A wrong clock looks the same. Does its heartbeat in `SHOW TRANSACTIONS` stand still for "
-            f"`{servers.TXN_TIMEOUT}`? Then its client has probably died. "
+            f"`{cluster.TXN_TIMEOUT}`? Then its client has probably died. "
             f"`ABORT TRANSACTIONS {transaction.id}` ends it, and its work is lost.\n"
             f"- {AFTER_ABORT}\n"
             f"- {why_not_ended(state)}"
@@ -246,7 +246,7 @@ def owner_of(state: HiveState, transaction: Transaction) -> str | None:
         (lock.query for lock in state.locks or () if lock.query and lock.transaction == transaction.id), None
     ):
         return f"It is of {id}, which no HiveServer2 lists as open. Ask {transaction.user} on {transaction.host}."
-    if servers.compacts_without_transactions(state):
+    if cluster.compacts_without_transactions(state):
         return None
     open_s = age_s(state, transaction.started_at)
     locked = {lock.table for lock in state.locks or () if lock.transaction == transaction.id}
@@ -280,11 +280,11 @@ def _worker_finder(state: HiveState) -> Callable[[str], Server | None]:
 
 
 def _worker_on(state: HiveState, host: str) -> Server | None:
-    places = {m.conf.get(servers.WORKERS_IN, METASTORE) for m in servers.servers(state, METASTORE) if m.conf}
+    places = {m.conf.get(cluster.WORKERS_IN, METASTORE) for m in cluster.servers(state, METASTORE) if m.conf}
     there = [
         s
-        for s in servers.servers(state, SERVER if "hs2" in places else METASTORE)
-        if any(servers.is_called(s, f"{host}:{name.rpartition(':')[2]}") for name in s.names)
+        for s in cluster.servers(state, SERVER if "hs2" in places else METASTORE)
+        if any(cluster.is_called(s, f"{host}:{name.rpartition(':')[2]}") for name in s.names)
     ]
     return there[0] if len(there) == 1 and places else None
 

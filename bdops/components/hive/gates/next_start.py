@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from bdops.components.hive.facts.servers import VERIFIES
+from bdops.components.hive.facts.cluster import VERIFIES
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server, SiteFile
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import combinations
 
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.facts import stages
 from bdops.components.hive.facts.waits import behind_a_lock, lost_worker, worker_of
 from bdops.components.hive.gates import next_start
@@ -73,9 +73,9 @@ _STOP_WORKERS = "Stop the HiveServer2 on that host first, and start it last"
 
 def gate_facts(state: HiveState) -> GateFacts:
     """One metastore and one HiveServer2 must stay, and each HiveServer2 must keep a metastore of its own list."""
-    metastores, servers = standing.servers(state, METASTORE), standing.servers(state, SERVER)
-    takes = {s.name: not s.failure and standing.is_registered(state, s) is not False for s in servers}
-    room = {s.name: Member(standing.most_connections(s) if takes[s.name] else 0, _load(s)) for s in servers}
+    metastores, servers = cluster.servers(state, METASTORE), cluster.servers(state, SERVER)
+    takes = {s.name: not s.failure and cluster.is_registered(state, s) is not False for s in servers}
+    room = {s.name: Member(cluster.most_connections(s) if takes[s.name] else 0, _load(s)) for s in servers}
     serving = {m.name: Member(int(not m.failure)) for m in metastores}
     pools = [
         Pool(rule=LAST_METASTORE, name="metastores", members=serving, acceptable=True),
@@ -145,12 +145,12 @@ def side_effects(state: HiveState, server: Server) -> Iterator[str]:
     """The costs of a stop that no drain takes away."""
     if compaction := _first_compactions(state).get(server.name):
         yield f"it compacts {compaction}, which must then begin anew"
-    if [m for m in standing.servers(state, METASTORE) if not m.failure and standing.initiates(m)] == [server]:
+    if [m for m in cluster.servers(state, METASTORE) if not m.failure and cluster.initiates(m)] == [server]:
         yield "it alone runs the initiator: no compaction is begun while it is down"
     without = replace(state, servers=tuple(s for s in state.servers or () if s.name != server.name))
-    if without.servers and standing.compaction_workers(state) and standing.compaction_workers(without) == 0:
+    if without.servers and cluster.compaction_workers(state) and cluster.compaction_workers(without) == 0:
         yield "it alone has workers: nothing is compacted while it is down"
-    peers = [s for s in standing.servers(without, server.role) if not s.failure]
+    peers = [s for s in cluster.servers(without, server.role) if not s.failure]
     if peers and all(map(_is_heap_full, peers)):
         yield (
             f"its clients go to {format_list((s.short for s in peers), 3)}, whose heap is nearly full: restart "
@@ -160,7 +160,7 @@ def side_effects(state: HiveState, server: Server) -> Iterator[str]:
         yield f"its clients go to {format_list((s.short for s in peers), 3)}, where a simple call takes seconds"
     if server.role == METASTORE and state.database and any(b.waited_s >= LONG_S for b in state.database.blockers):
         yield "a lock in its database keeps others waiting, and it may not start again until that ends (HIVE_DATABASE)"
-    if server.role == METASTORE and (silent := standing.without_queries(state)):
+    if server.role == METASTORE and (silent := cluster.without_queries(state)):
         yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {format_list(silent, 3)}"
     if unseen := ", ".join(next_start.not_checked(state, server)):
         yield f"not checked for its next start: {unseen}"
@@ -178,18 +178,18 @@ def _no_start(state: HiveState) -> Iterator[Obstacle]:
 def _tokens(state: HiveState) -> Iterator[Obstacle]:
     harm = (
         "its delegation tokens are only in its memory. After a stop, jobs and Trino that hold one are refused until "
-        f"they get a new one, also by the other metastores. `{standing.TOKEN_STORE}` can keep them in the database"
+        f"they get a new one, also by the other metastores. `{cluster.TOKEN_STORE}` can keep them in the database"
     )
-    for server in standing.servers(state, METASTORE):
+    for server in cluster.servers(state, METASTORE):
         if not server.failure and _forgets_tokens(server):
             yield Obstacle(TOKENS, server.short, harm, Permission.REFUSE, frozenset({server.name}), acceptable=True)
 
 
 def _forgets_tokens(server: Server) -> bool:
     """Where no store is set, a metastore keeps them in memory, and tells no class or that of its manager."""
-    store = server.conf.get(standing.TOKEN_STORE, "").rpartition(".")[2]
+    store = server.conf.get(cluster.TOKEN_STORE, "").rpartition(".")[2]
     in_memory = store in ("", "MemoryTokenStore", "MetastoreDelegationTokenManager")
-    return in_memory and server.conf.get(standing.SASL, "").lower() == "true"
+    return in_memory and server.conf.get(cluster.SASL, "").lower() == "true"
 
 
 def _is_heap_full(server: Server) -> bool:
@@ -198,15 +198,15 @@ def _is_heap_full(server: Server) -> bool:
 
 
 def _load(server: Server) -> int | None:
-    return 0 if server.failure else standing.connections(server)
+    return 0 if server.failure else cluster.connections(server)
 
 
 def _own_lists(state: HiveState) -> Iterator[Budget]:
-    every = {m.name for m in standing.servers(state, METASTORE) if not m.failure}
-    for server in standing.servers(state, SERVER):
-        known = frozenset(m.name for m in standing.metastores_of(state, server) or () if not m.failure)
+    every = {m.name for m in cluster.servers(state, METASTORE) if not m.failure}
+    for server in cluster.servers(state, SERVER):
+        known = frozenset(m.name for m in cluster.metastores_of(state, server) or () if not m.failure)
         if known and known != every and not server.failure:
-            harm = f"it would have no metastore: its `{standing.URIS}` is {server.conf[standing.URIS]}"
+            harm = f"it would have no metastore: its `{cluster.URIS}` is {server.conf[cluster.URIS]}"
             yield Budget(LAST_METASTORE, known, len(known) - 1, harm, (server.short,), acceptable=True)
 
 
@@ -215,7 +215,7 @@ def _compacting(state: HiveState) -> Iterator[Obstacle]:
 
     Where metastores elect a leader by a lock, the stop of any of them can start the initiator of another.
     """
-    for metastore in standing.initiators_beside_workers(state):
+    for metastore in cluster.initiators_beside_workers(state):
         stops = initiator_starters(state, metastore)
         for name, harm, verdict in _compactions_at_risk(state, metastore):
             yield Obstacle(COMPACTING, name, harm, verdict, stops, acceptable=True)
@@ -223,7 +223,7 @@ def _compacting(state: HiveState) -> Iterator[Obstacle]:
 
 def initiator_starters(state: HiveState, metastore: Server) -> frozenset[str]:
     """Return the metastores whose restart can start the initiator of this one."""
-    electing = {m.name for m in standing.servers(state, METASTORE) if m.conf.get(standing.ELECTION) == "lock"}
+    electing = {m.name for m in cluster.servers(state, METASTORE) if m.conf.get(cluster.ELECTION) == "lock"}
     return frozenset({metastore.name} | (electing if metastore.name in electing else set()))
 
 
@@ -232,7 +232,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
     if state.compactions is None:
         yield metastore.short, f"its host may run a compaction: they were not read. {_DOUBLES}", Permission.UNKNOWN
         return
-    for working in standing.compactions_beside(state, metastore):
+    for working in cluster.compactions_beside(state, metastore):
         # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
         harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
         gone = f". But its worker seems to be gone ({lost}): if it is, accept the risk" if lost else ""
@@ -240,17 +240,17 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
     if queued := [compaction.name for compaction in state.compactions if compaction.state == "initiated"]:
         harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
         yield format_list(queued, 3), harm, Permission.WAIT
-    peers = [m for m in standing.servers(state, METASTORE) if m != metastore and not m.failure]
-    if state.compactions and (initiators := [peer.short for peer in peers if standing.initiates(peer)]):
+    peers = [m for m in cluster.servers(state, METASTORE) if m != metastore and not m.failure]
+    if state.compactions and (initiators := [peer.short for peer in peers if cluster.initiates(peer)]):
         harm = f"{format_list(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
         yield metastore.short, harm, Permission.REFUSE
 
 
 def _ddl(state: HiveState) -> Iterator[Obstacle]:
     """A metastore does not finish its calls on SIGTERM, and Hive does not tell at which one a statement is."""
-    for server in standing.servers(state, SERVER):
-        known = standing.metastores_of(state, server)
-        metastores = standing.servers(state, METASTORE) if known is None else known
+    for server in cluster.servers(state, SERVER):
+        known = cluster.metastores_of(state, server)
+        metastores = cluster.servers(state, METASTORE) if known is None else known
         names = frozenset(m.name for m in metastores if not m.failure)
         for query in server.queries or ():
             if names and _is_long_ddl(query) and not behind_a_lock(state, query):
@@ -282,8 +282,8 @@ def _same_server(one: Server, other: Server) -> str | None:
 def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
     """A drain deletes a server's znodes, and a HiveServer2 that loses its own shuts down."""
     znodes = state.discovery.znodes if state.discovery and state.discovery.removable else ()
-    servers = standing.servers(state, SERVER)
-    fitting = {s.name: {standing.address_in(one).lower() for one in standing.znodes_of(s, znodes)} for s in servers}
+    servers = cluster.servers(state, SERVER)
+    fitting = {s.name: {cluster.address_in(one).lower() for one in cluster.znodes_of(s, znodes)} for s in servers}
     for server in servers:
         own = fitting[server.name]
         if others := [s.short for s in servers if s != server and own & fitting[s.name]]:
@@ -298,9 +298,9 @@ def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
 
 def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
     """A sound HiveServer2 is silent too for a session that has picked a metastore that hangs, or is slow."""
-    servers = standing.servers(state, SERVER)
-    metastores = standing.servers(state, METASTORE)
-    hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *standing.slow_ones(metastores))]
+    servers = cluster.servers(state, SERVER)
+    metastores = cluster.servers(state, METASTORE)
+    hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *cluster.slow_ones(metastores))]
     for one in servers if hung and all(s.failure for s in servers) else ():
         if one.failure == "silent" and one.queries is not None:
             harm = (
@@ -310,7 +310,7 @@ def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
 
 
 def _obstacles(state: HiveState) -> Iterator[Obstacle]:
-    metastores, servers = standing.servers(state, METASTORE), standing.servers(state, SERVER)
+    metastores, servers = cluster.servers(state, METASTORE), cluster.servers(state, SERVER)
     for role in (metastores, servers):
         names = frozenset(s.name for s in role)
         for one in (s for s in role if s.failure == "ours"):
@@ -325,7 +325,7 @@ def _obstacles(state: HiveState) -> Iterator[Obstacle]:
     if state.discovery is None:
         why = state.unread.get("discovery", "it was not read")
         yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
-    elif {standing.is_registered(state, s) for s in servers if not s.failure} == {False}:
+    elif {cluster.is_registered(state, s) for s in servers if not s.failure} == {False}:
         why = "none of those that serve is in it by its name: see `zookeeper_namespace` and `server_name`"
         yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
     database = state.database

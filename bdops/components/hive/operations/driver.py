@@ -16,7 +16,7 @@ from bdops.components.hive.client.server import StatementFailed, runs_tez_itself
 from bdops.components.hive.collect.collector import is_refused, names_of, read_state
 from bdops.components.hive.collect.site_files import read_site_files
 from bdops.components.hive.collect.web import read_web
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates import compaction
 from bdops.components.hive.gates.restart import LOCAL_TEZ, NO_WORKER, READINGS, UNKNOWN, gate_facts
 from bdops.components.hive.operations import kill, losses, maintenance, restart
@@ -117,8 +117,8 @@ class HiveActor(BaseDriver):
         if self._has_failed and (why := compaction.after_failure(self._deployment)):
             return (Reason(rule=LOCAL_TEZ, verdict=Permission.REFUSE, objects=(step.name,), harm=why),)
         harms = self._compaction_risks(step)
-        if servers.compaction_workers(self.read(timeout_s=request_timeout(ASK_S))) == 0:
-            harms[NO_WORKER] = f"it would wait for ever: `{servers.WORKERS}` is 0 in all servers of the inventory"
+        if cluster.compaction_workers(self.read(timeout_s=request_timeout(ASK_S))) == 0:
+            harms[NO_WORKER] = f"it would wait for ever: `{cluster.WORKERS}` is 0 in all servers of the inventory"
         return tuple(
             Reason(rule=rule, verdict=Permission.REFUSE, objects=(step.name,), harm=harm, acceptable=True)
             for rule, harm in harms.items()
@@ -283,14 +283,14 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
     """
     found = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
-    fitting = servers.znodes_of(server, found.znodes) if found.removable else []
-    own = [znode for znode in fitting if servers.is_surely_its_own(server, znode, resolve_addresses)]
+    fitting = cluster.znodes_of(server, found.znodes) if found.removable else []
+    own = [znode for znode in fitting if cluster.is_surely_its_own(server, znode, resolve_addresses)]
     return own, [znode for znode in fitting if znode not in own]
 
 
 def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
     """Raises StateUnknown, unless the risk is accepted that clients go on coming."""
-    names = format_list(map(servers.address_in, znodes), 3)
+    names = format_list(map(cluster.address_in, znodes), 3)
     why = f"{names} in ZooKeeper may be {instance.name} or another server: DNS does not lead that name to its address"
     if not context.accepts(UNKNOWN):
         raise StateUnknown(

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bdops.components.hive.collect.parse import SHOWN_CHARS
-from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.facts import stages
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState, Query, Server
@@ -39,13 +39,13 @@ class Kill:
 
 def kill_targets(state: HiveState, ids: Sequence[str]) -> list[Target]:
     """One for each query. Raises UsageError for one that does not run, StateUnknown where that is not told. Pure."""
-    servers = standing.servers(state, SERVER)
+    servers = cluster.servers(state, SERVER)
     running = {q.id: (s, q) for s in servers for q in s.queries or () if q.runs and re.fullmatch(r"[\w.@-]+", q.id)}
     # `queries` shows the id of its operation while a statement waits for the compiler.
     by_operation = {q.operation: id for id, (_, q) in running.items()}
     ids = [by_operation.get(one, one) for one in ids]
     if absent := [one for one in ids if one not in running]:
-        if unread := [q.id for s in servers for q in standing.open_results(s) if q.id in absent]:
+        if unread := [q.id for s in servers for q in cluster.open_results(s) if q.id in absent]:
             raise UsageError(
                 f"{format_list(unread)} has finished, and its result is still open. Nothing was killed",
                 hint="KILL QUERY does not close a result. Have its client do that: bdops hive sessions",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
 
-from bdops.components.hive.facts.servers import hosts_of, initiators_beside_workers, servers
+from bdops.components.hive.facts.cluster import hosts_of, initiators_beside_workers, servers
 from bdops.components.hive.facts.waits import lost_worker, worker_of
 from bdops.components.hive.gates.restart import (
     COMPACTING,

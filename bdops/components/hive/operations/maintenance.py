@@ -15,7 +15,7 @@ from bdops.components.hive.client.metastore import Metastore, any_metastore, sha
 from bdops.components.hive.client.server import any_server
 from bdops.components.hive.collect import parse
 from bdops.components.hive.collect.collector import read_state
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
 from bdops.components.hive.state import Compaction
 from bdops.components.hive.tables import catalog, collect, compaction, identity, statements
@@ -327,7 +327,7 @@ def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate
         entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
     pool, taken, at_work = queue_of(entries, ours.id)
     if pace.is_stalled(taken, at_work=at_work):
-        setting = f"hive.compactor.worker.{pool}.threads" if pool != DEFAULT_POOL else servers.WORKERS
+        setting = f"hive.compactor.worker.{pool}.threads" if pool != DEFAULT_POOL else cluster.WORKERS
         raise StillRunning(
             f"no worker has taken compaction {ours.id}, or another of its queue, for {format_duration(UNTAKEN_S)}",
             where=ours.name,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from bdops.components.hive.facts import servers, stages
+from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.gates import next_start
 from bdops.components.hive.gates.restart import side_effects
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -23,7 +23,7 @@ GRACE_S = 1800
 
 def _grace_s(server: Server) -> float | None:
     """How long it waits for its statements after SIGTERM; None before Hive 4, which does not."""
-    if (told := servers.seconds_of(server, servers.GRACE, "s")) is not None:
+    if (told := cluster.seconds_of(server, cluster.GRACE, "s")) is not None:
         return told or None
     return GRACE_S if (server.major or 0) >= 4 else None
 
@@ -40,7 +40,7 @@ def _is_drained(state: HiveState, server: Server) -> bool:
 def _keeps_a_dead_connection(server: Server) -> bool:
     """Hive 2.3 does not connect anew to ask for locks. 3.1 and 4.0 were seen to go on."""
     may_be_2 = server.major == 2 or (server.major is None and not server.failure)
-    return server.role == SERVER and may_be_2 and not servers.is_without_transactions(server)
+    return server.role == SERVER and may_be_2 and not cluster.is_without_transactions(server)
 
 
 def _serves(server: Server) -> bool:
@@ -74,7 +74,7 @@ def consequences(state: HiveState, instances: Collection[str], verb: str, idle_s
     chosen = [s for s in state.servers or () if s.name in instances and not s.failure and verb != "start"]
     if any(s.role == METASTORE for s in chosen):
         yield "Clients that know only one metastore (Trino, Spark, ...) fail while it is down. bdops cannot see them."
-        waits = "" if servers.without_queries(state) else "bdops waits for long DDL, and "
+        waits = "" if cluster.without_queries(state) else "bdops waits for long DDL, and "
         yield (
             f"A metastore cannot be drained. {waits}Hive repeats most calls at another one. "
             "A statement that takes its locks, writes metadata or lists tables at the moment of the stop may fail."
@@ -115,6 +115,6 @@ def verify_started(state: HiveState, name: str) -> Progress:
         return pending(f"{server.short} to serve: {server.error}")
     if server.role == SERVER and state.discovery is None:
         return pending(f"ZooKeeper to tell whether it is registered: {state.unread.get('discovery')}")
-    if server.role == SERVER and servers.is_registered(state, server) is False:
+    if server.role == SERVER and cluster.is_registered(state, server) is False:
         return pending(f"{server.short} to register in ZooKeeper")
     return DONE

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.report import Column, Report, Table
@@ -30,14 +30,14 @@ def _servers(state: HiveState) -> Sequence[Server]:
 
 def status(state: HiveState) -> Report:
     """Each server, and how transactions and compactions stand."""
-    serving = servers.serving(state)
+    serving = cluster.serving(state)
     rows = [
         {
             "server": s.short,
             "state": {True: "serves", False: "down", None: "unknown"}[serving[s.name]],
             "version": s.version,
             "answer_ms": s.canary_ms,
-            "registered": servers.is_registered(state, s) if s.role == SERVER else None,
+            "registered": cluster.is_registered(state, s) if s.role == SERVER else None,
             "sessions": s.metrics.open_sessions if s.sessions is None else len(s.sessions),
             "queries": None if s.queries is None else sum(q.runs for q in s.queries),
             "uptime_s": s.metrics.uptime_s,
@@ -59,7 +59,7 @@ def status(state: HiveState) -> Report:
     counts = [
         f"{sum(not s.failure for s in every)} of {len(every)} {title}"
         for role, title in ((METASTORE, "metastores"), (SERVER, "HiveServer2"))
-        if (every := servers.servers(state, role))
+        if (every := cluster.servers(state, role))
     ]
     waiting = None if state.compactions is None else sum(c.state in ("initiated", "working") for c in state.compactions)
     told = set(serving.values())
@@ -105,7 +105,7 @@ def sessions(state: HiveState) -> Report:
         {"session": one.id, "server": s.short, "user": one.user, "from": one.address}
         | {"statements": one.operations, "age_s": one.age_s, "idle_s": idle_s}
         for s in _servers(state)
-        for one, idle_s in zip(s.sessions or (), servers.idle_times(s), strict=True)
+        for one, idle_s in zip(s.sessions or (), cluster.idle_times(s), strict=True)
     ]
     rows.sort(key=lambda row: -(row["idle_s"] or 0))
     names = map(Column, ("session", "server", "user", "from", "statements"))
@@ -131,7 +131,7 @@ def queries(state: HiveState, *, ended: bool = False) -> Report:
     times = Column("elapsed_s", "time", "s"), Column("runtime_s", "until result", "s", wide=not ended)
     columns = (*names, *times, Column("sql"), Column("error", wide=not ended))
     count = plural(len(rows), "query", "queries")
-    if not ended and (unread := sum(len(servers.open_results(s)) for s in _servers(state))):
+    if not ended and (unread := sum(len(cluster.open_results(s)) for s in _servers(state))):
         count += f", and {plural(unread, 'open result')} that a client may still read (--ended)"
     table = Table(name="queries", columns=columns, rows=rows)
     return _report(state, "history" if ended else "queries", table, count)

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from bdops.components.hive.checks.work import named_work
 from bdops.components.hive.collect import parse
-from bdops.components.hive.facts.work import named_work
 from bdops.components.hive.operations import kill
 from bdops.components.hive.state import Query, Session
 from bdops.components.hive.views import lists

@@ -16,7 +16,7 @@ from bdops.collect.state_file import load_state
 from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.facts.waits import behind_a_lock, has_no_job
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import kill, maintenance, restart
@@ -91,7 +91,7 @@ LOCKED = DatabaseState(where="db", rows={"TXNS": 1}, blockers=(Blocker(pid=7, wa
         (ONLY_S3, {"SERVER_UNREGISTERED": "critical"}),
         (changed(HEALTHY, S4, names=("alias:10000",)), {"SERVER_UNREGISTERED": "unknown"}),
         (measured(connections=27), {"SESSIONS": "critical"}),
-        (changed(measured(connections=27), S4, settings={servers.TRANSPORT: "http"}), {}),
+        (changed(measured(connections=27), S4, settings={cluster.TRANSPORT: "http"}), {}),
         (measured(old_used_bytes=90, old_max_bytes=100), {"HEAP": "warning"}),
         (measured(gc_s=300, uptime_s=600), {"HEAP": "warning"}),
         (changed(measured(waiting_to_compile=1), S4, queries=COMPILING), {"COMPILE_QUEUE": "warning"}),
@@ -113,19 +113,19 @@ LOCKED = DatabaseState(where="db", rows={"TXNS": 1}, blockers=(Blocker(pid=7, wa
         (replace(HEALTHY, database=DatabaseState()), {"TXN_TABLES": "unknown"}),
         (replace(HEALTHY, database=DatabaseState(), transactions=Transactions()), {}),
         (replace(HEALTHY, database=LOCKED), {"DATABASE": "warning"}),
-        (changed(HEALTHY, M1, settings={servers.INITIATOR: "false"}), {"COMPACTOR": "critical"}),
-        (changed(HEALTHY, M2, settings={servers.INITIATOR: "true"}), {"COMPACTOR": "warning"}),
+        (changed(HEALTHY, M1, settings={cluster.INITIATOR: "false"}), {"COMPACTOR": "critical"}),
+        (changed(HEALTHY, M2, settings={cluster.INITIATOR: "true"}), {"COMPACTOR": "warning"}),
         (
             changed(
                 HEALTHY,
                 M1,
                 M2,
-                settings={servers.INITIATOR: "true", servers.CLEANER: "true", servers.ELECTION: "lock"},
+                settings={cluster.INITIATOR: "true", cluster.CLEANER: "true", cluster.ELECTION: "lock"},
             ),
             {},
         ),
-        (changed(HEALTHY, M1, M2, settings={servers.INITIATOR: "true", servers.LEADER: "node2"}), {}),
-        (changed(HEALTHY, S3, S4, settings={servers.WORKERS: "0"}), {"COMPACTOR": "critical"}),
+        (changed(HEALTHY, M1, M2, settings={cluster.INITIATOR: "true", cluster.LEADER: "node2"}), {}),
+        (changed(HEALTHY, S3, S4, settings={cluster.WORKERS: "0"}), {"COMPACTOR": "critical"}),
     ],
 )
 def test_what_the_checks_find(state: HiveState, expected: dict[str, str]) -> None:
@@ -156,7 +156,7 @@ def test_a_lock_in_the_database_explains_all_that_hangs() -> None:
         (HEALTHY, (M1, M2), {"HIVE_LAST_METASTORE"}),
         (changed(HEALTHY, M2, **GONE), (M1,), {"HIVE_LAST_METASTORE"}),
         (changed(HEALTHY, M2, **GONE), (M2,), set()),
-        (changed(HEALTHY, S3, settings={servers.URIS: "thrift://node1:9083"}), (M1,), {"HIVE_LAST_METASTORE"}),
+        (changed(HEALTHY, S3, settings={cluster.URIS: "thrift://node1:9083"}), (M1,), {"HIVE_LAST_METASTORE"}),
         (ONLY_S3, (S3,), {"HIVE_LAST_SERVER"}),
         (ONLY_S3, (S4,), set()),
         (measured(connections=30), (S4,), {"HIVE_ROOM"}),
@@ -340,7 +340,7 @@ def test_who_may_wait_for_a_lock_in_zookeeper(id: str, sql: str, only_reads: boo
 
 
 def test_locks_in_zookeeper_that_were_not_read_are_not_none() -> None:
-    state = changed(HEALTHY, S4, settings={servers.LOCKS_ON: "true", servers.TXN_MANAGER: "x.DummyTxnManager"})
+    state = changed(HEALTHY, S4, settings={cluster.LOCKS_ON: "true", cluster.TXN_MANAGER: "x.DummyTxnManager"})
     (result,) = (r for r in run_checks(COMPONENT.checks, state, component="hive") if r.code == "HIVE_LOCKS")
     assert "those in ZooKeeper are not read" in result.summary
 

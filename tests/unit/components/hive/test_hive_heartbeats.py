@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.state import Compaction, HiveState, Lock, Transaction, Transactions
 from tests.field.test_reports_hive_doris import result
 from tests.unit.components.hive.test_hive import HEALTHY
 
-HIVE_4 = {servers.CLEANER: "true", servers.INITIATOR: "true"}
+HIVE_4 = {cluster.CLEANER: "true", cluster.INITIATOR: "true"}
 
 
 def silent_for(minutes: int | None, conf: dict[str, str]) -> HiveState:
@@ -31,7 +31,7 @@ def silent_for(minutes: int | None, conf: dict[str, str]) -> HiveState:
     ("minutes", "timeout", "tables"), [(None, "", []), (2, "", []), (20, "3600", []), (20, "300s", ["shop.b"])]
 )
 def test_a_lock_goes_by_the_heartbeat_of_its_transaction(minutes: int | None, timeout: str, tables: list[str]) -> None:
-    found = result(silent_for(minutes, {servers.TXN_TIMEOUT: timeout}), "HIVE_LOCKS")
+    found = result(silent_for(minutes, {cluster.TXN_TIMEOUT: timeout}), "HIVE_LOCKS")
     assert [one.object for one in found.objects] == tables
 
 
@@ -44,9 +44,9 @@ def test_one_without_locks_may_be_of_replication() -> None:
 @pytest.mark.parametrize(
     ("conf", "said"),
     [
-        (HIVE_4 | {servers.HOUSEKEEPING: "false"}, f"`{servers.HOUSEKEEPING}` is off"),
-        ({servers.INITIATOR: "false"}, f"`{servers.INITIATOR}` is off"),
-        (HIVE_4 | {servers.HOUSEKEEPING: "true"}, "should have ended it"),
+        (HIVE_4 | {cluster.HOUSEKEEPING: "false"}, f"`{cluster.HOUSEKEEPING}` is off"),
+        ({cluster.INITIATOR: "false"}, f"`{cluster.INITIATOR}` is off"),
+        (HIVE_4 | {cluster.HOUSEKEEPING: "true"}, "should have ended it"),
         ({}, "should have ended it"),
     ],
 )

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.checks.metastores import _who_takes_threads
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import losses, maintenance
 from bdops.components.hive.operations.driver import HiveActor
@@ -71,11 +71,11 @@ def test_sessions_that_were_not_reported_are_unknown() -> None:
         (replace(SHARED, compactions=(DONE,)), []),
         (replace(SHARED, compactions=(replace(DONE, state="initiated"),)), [(Permission.WAIT, {M1})]),
         (
-            changed(replace(SHARED, compactions=(DONE,)), M2, settings={servers.INITIATOR: "true"}),
+            changed(replace(SHARED, compactions=(DONE,)), M2, settings={cluster.INITIATOR: "true"}),
             [(Permission.REFUSE, {M1})],
         ),
         (
-            changed(replace(SHARED, compactions=(WORKING,)), M1, M2, settings={servers.ELECTION: "lock"}),
+            changed(replace(SHARED, compactions=(WORKING,)), M1, M2, settings={cluster.ELECTION: "lock"}),
             [(Permission.WAIT, {M1, M2})],
         ),
     ],
@@ -132,7 +132,7 @@ def test_a_delta_with_the_row_ids_of_another_write(second: str, ids: tuple[int, 
     ("state", "refused"),
     [
         (SHARED, [M1]),
-        (changed(SHARED, M1, M2, settings={servers.ELECTION: "lock"}), [M1, M2]),
+        (changed(SHARED, M1, M2, settings={cluster.ELECTION: "lock"}), [M1, M2]),
         (changed(SHARED, S3, **GONE), []),
         (changed(SHARED, M2, **GONE), []),
         (HEALTHY, []),

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.hive.collect import parse
 from bdops.components.hive.collect.site_files import CREDENTIAL_STORE, PASSWORD, URL, USER, parsed
-from bdops.components.hive.facts.servers import VERIFIES
+from bdops.components.hive.facts.cluster import VERIFIES
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations.restart import consequences
 from bdops.components.hive.settings import Database

@@ -15,7 +15,7 @@ from bdops.components.hive.advisor.timeline import slow_steps
 from bdops.components.hive.checks.acid import what_holds_the_cleaner
 from bdops.components.hive.checks.causation import CAUSATION
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.facts import servers, stages, waits
+from bdops.components.hive.facts import cluster, stages, waits
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import (
     Compaction,
@@ -157,7 +157,7 @@ def last_server(state: HiveState) -> Server:
 
 
 def test_a_cleaner_that_goes_by_write_ids_blames_no_other_transaction() -> None:
-    state = changed(HEALTHY, M1, M2, settings={servers.BY_WRITE_IDS: "true"})
+    state = changed(HEALTHY, M1, M2, settings={cluster.BY_WRITE_IDS: "true"})
     one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=NOW, cleaned_after=10**6)
     assert "Transaction 26" in (what_holds_the_cleaner(HEALTHY, one) or "")
     assert "Transaction 26" not in (what_holds_the_cleaner(state, one) or "")
@@ -196,7 +196,7 @@ def test_one_slow_metastore_beside_a_fast_one_does_not_excuse_a_silent_server() 
     assert "slow metastore" not in result(state, "HIVE_SERVER_DOWN").summary
 
 
-@pytest.mark.parametrize(("conf", "is_jammed"), [({}, False), ({servers.COMPILES_IN_PARALLEL: "false"}, True)])
+@pytest.mark.parametrize(("conf", "is_jammed"), [({}, False), ({cluster.COMPILES_IN_PARALLEL: "false"}, True)])
 def test_a_long_compile_is_a_jam_only_where_one_compiles_at_a_time(conf: dict[str, str], is_jammed: bool) -> None:
     query = Query(id="q", state="RUNNING", stage="compiling", sql="SELECT 1", elapsed_s=90)
     assert stages.is_jammed(last_server(changed(HEALTHY, S4, conf=conf, queries=(query,)))) is is_jammed

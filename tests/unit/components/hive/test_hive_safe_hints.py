@@ -8,7 +8,7 @@ from datetime import timedelta
 from bdops.checks.engine import run_checks
 from bdops.components.hive.checks.acid import what_holds_the_cleaner
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query
 from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, OLD, S3, S4, changed, found
 
@@ -59,8 +59,8 @@ def test_a_writer_is_not_taken_for_a_compaction_that_began_with_it() -> None:
 
 
 def test_with_an_election_each_metastore_needs_the_initiator() -> None:
-    chores = dict.fromkeys((servers.INITIATOR, servers.CLEANER), "true")
-    elected = changed(HEALTHY, M1, M2, settings={servers.ELECTION: "lock", **chores})
+    chores = dict.fromkeys((cluster.INITIATOR, cluster.CLEANER), "true")
+    elected = changed(HEALTHY, M1, M2, settings={cluster.ELECTION: "lock", **chores})
     assert found(elected) == {}
     for chore in chores:
         assert found(changed(elected, M2, settings={chore: "false"})) == {"COMPACTOR": "warning"}

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import Discovery, HiveState, Server
 from bdops.core.gate import evaluate
@@ -33,8 +33,8 @@ def test_no_other_server_is_taken_out(names: str, registered: str, own: str, ans
     znodes = tuple(f"serverUri={host}:10000;version=4" for host in ("node3", *registered.split()))
     state = changed(HEALTHY, S4, names=tuple(f"{host}:10000" for host in names.split()))
     state = replace(state, discovery=Discovery(path="/hs2", znodes=znodes, removable=True))
-    found = servers.znodes_of((state.servers or ())[-1], znodes)
-    assert [servers.address_in(one).rpartition(":")[0] for one in found] == own.split()
+    found = cluster.znodes_of((state.servers or ())[-1], znodes)
+    assert [cluster.address_in(one).rpartition(":")[0] for one in found] == own.split()
     assert verdict(state, S4, "HIVE_UNKNOWN") == answer
 
 
@@ -50,7 +50,7 @@ def test_no_other_server_is_taken_out(names: str, registered: str, own: str, ans
 )
 def test_a_short_name_is_no_proof(address: str, leads_to: tuple[str, ...], is_own: bool) -> None:
     server = Server(name=S4, role="hiveserver2", names=("node4:10000", "10.0.0.4:10000"))
-    assert servers.is_surely_its_own(server, f"serverUri={address};version=4", lambda _: leads_to) is is_own
+    assert cluster.is_surely_its_own(server, f"serverUri={address};version=4", lambda _: leads_to) is is_own
 
 
 def test_a_server_that_waits_for_a_metastore_is_not_taken_for_down() -> None:

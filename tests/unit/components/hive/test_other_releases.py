@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.hive.facts import servers
+from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import restart
 from bdops.components.hive.state import Compaction
@@ -20,8 +20,8 @@ from tests.unit.components.hive.test_hive import HEALTHY, M1, NOW, S3, S4, chang
     ("text", "seconds"), [("2hours", 7200), ("0sec", 0), ("5 MIN", 300), ("500msec", 0.5), ("9L", 9), ("soon", None)]
 )
 def test_a_time_in_any_spelling(text: str, seconds: float | None) -> None:
-    server = replace((HEALTHY.servers or ())[0], conf={servers.GRACE: text})
-    assert servers.seconds_of(server, servers.GRACE, "s") == seconds
+    server = replace((HEALTHY.servers or ())[0], conf={cluster.GRACE: text})
+    assert cluster.seconds_of(server, cluster.GRACE, "s") == seconds
 
 
 def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
@@ -42,7 +42,7 @@ def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
     ],
 )
 def test_a_plan_tells_that_sessions_of_hive_2_keep_a_dead_connection(version: str, manager: str, is_told: bool) -> None:
-    state = changed(HEALTHY, S3, S4, version=version, conf={servers.TXN_MANAGER: manager} if manager else {})
+    state = changed(HEALTHY, S3, S4, version=version, conf={cluster.TXN_MANAGER: manager} if manager else {})
     said = [" ".join(restart.consequences(state, [one], "restart", 60)) for one in (M1, S3)]
     assert ["`SELECT 1`" in one for one in said] == [is_told, False]
 

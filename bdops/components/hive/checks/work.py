@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from bdops.checks.engine import with_step
 from bdops.components.hive.checks.acid import UNCLEANED, failure_of, what_holds_the_cleaner
 from bdops.components.hive.checks.statements import next_step, with_advice
-from bdops.components.hive.facts import servers, stages, waits
+from bdops.components.hive.facts import cluster, stages, waits
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState, Lock, Query, Server
 from bdops.core.units import format_duration, plural
@@ -21,7 +21,7 @@ SHOWN = 3
 
 def named_work(state: HiveState, word: str) -> list[Work]:
     """The statement with this id, or the table (`db.table`) that has locks or compactions."""
-    for server in servers.servers(state, SERVER):
+    for server in cluster.servers(state, SERVER):
         for query in (*(server.queries or ()), *(server.history or ())):
             if word in (query.id, query.operation):
                 return [_statement(state, server, query)]
@@ -39,7 +39,7 @@ def _statement(state: HiveState, server: Server, query: Query) -> Work:
         step = "see whether its client ended, timed out or lost its connection. A write may still have taken effect"
         error = f" (its last error: {query.error})" if query.error else ""
         return Work(names=(query.id,), said=with_step(f"{said}, while it ran{error}", step), is_well=False)
-    if query in servers.open_results(server):
+    if query in cluster.open_results(server):
         said += (
             f". Its client has not closed the result after {format_duration(query.elapsed_s or 0)}, and may still read"
         )
@@ -83,7 +83,7 @@ def _table(state: HiveState, table: str) -> Iterator[Work]:
     told = f"{table} has {plural(len(locks) + len(kept), 'lock')}: " if locks or kept else f"{table}: "
     step = "`bdops hive tables --problems --files` looks at its files" if is_well else "`SHOW LOCKS` in Hive has more"
     if left := [lock for lock in waits.left_in_zookeeper(state) if lock.table == table]:
-        is_well, step = is_well and bool(servers.without_queries(state)), waits.whose_lock(left[0])
+        is_well, step = is_well and bool(cluster.without_queries(state)), waits.whose_lock(left[0])
     uncleaned = next((one for one in every if one.state == UNCLEANED), None)
     if is_well and uncleaned and (held := what_holds_the_cleaner(state, uncleaned)):
         step = f"That is usual for a while. If it lasts: {' '.join(held.splitlines())}"
