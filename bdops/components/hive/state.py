@@ -132,6 +132,7 @@ class Server:
     conf: Mapping[str, str] = field(default_factory=dict)
     conf_is_late: bool = False
     web_error: str | None = None
+    web_timed_out: bool = False
     metrics: Metrics = Metrics()
     sessions: tuple[Session, ...] | None = None
     queries: tuple[Query, ...] | None = None

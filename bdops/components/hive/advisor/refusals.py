@@ -18,7 +18,7 @@ from sqlglot.optimizer.scope import find_all_in_scope
 
 from bdops.components.hive.advisor import reading, sql
 from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS, RESERVED
-from bdops.components.hive.checks.verdicts import hint_for
+from bdops.components.hive.checks.verdicts import diagnose_error
 from bdops.core.units import format_list
 
 _NO_NAMES = {
@@ -97,7 +97,7 @@ def next_step(error: str, statement: sql.Statement) -> str | None:
         )
     if "which the script makes" in error and "Table not found" in error:
         return "Make that table first, and ask again"
-    return cause(error, statement.text) or (hint_for(error) or "").replace(_TO_ADVISE, "") or None
+    return cause(error, statement.text) or str(diagnose_error(error) or "").replace(_TO_ADVISE, "") or None
 
 
 def cause(error: str, text: str) -> str | None:

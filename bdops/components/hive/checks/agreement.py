@@ -1,11 +1,11 @@
-"""Does a client get the same from each server? Pure."""
+"""The check that clients get the same behavior from every server of a role."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import verdict
 from bdops.components.hive.facts import cluster
@@ -13,55 +13,52 @@ from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
 from bdops.core.units import format_list
 
-ALIKE = {
-    cluster.TXN_MANAGER: "they do not see each other's locks, and only DbTxnManager can use transactional tables",
-    cluster.LOCKS_ON: "one of them takes no locks",
-    cluster.ZONE: "the same query can give other times and dates (LOCAL is the zone of its JVM)",
-    **dict.fromkeys(cluster.WAREHOUSES, "new databases and tables can get other folders"),
+EFFECT_OF_MISMATCH = {
+    cluster.TXN_MANAGER: "the servers do not see each other's locks, and only DbTxnManager can use ACID tables",
+    cluster.LOCKS_ON: "one server takes no locks",
+    cluster.ZONE: "the same query can return different times and dates (LOCAL is the JVM's zone)",
+    **dict.fromkeys(cluster.WAREHOUSES, "new databases and tables can get different directories"),
 }
-"""Settings that servers of one role should share, and what follows if they do not."""
-UNTOLD = "A HiveServer2 tells its settings on its `web_port`. `bdops hive status` shows where bdops does not get in."
-TWO_DATABASES = (
-    "Compare `javax.jdo.option.ConnectionURL` of the metastores. One may use a copy, a late replica, or a Derby of "
-    "its own.\n"
-    "- Dump both databases before you change one: each may have tables and writes that the other lacks. "
-    'Then see "After a restore" in docs/hive.md.\n'
-    "- Is it the same database? Then compare their `metastore.catalog.default` and `hive.metastore.filter.hook`."
-)
 
 
-def _plain(value: str) -> str:
-    """One file system can have several names, so only the path of a folder counts."""
+def _normalized(value: str) -> str:
+    """Normalize a setting for comparison. A file system can have several names, so only the path of a URI counts."""
     return re.sub(r"^(?:\w+:(?://[^/]*)?|etc/)", "", value.strip().lower()).rstrip("/").replace("gmt", "utc")
 
 
-def _differing(state: HiveState) -> Iterator[Finding]:
-    for key, effect in ALIKE.items():
-        told = [(server.short, server.conf[key]) for server in state.servers or () if key in server.conf]
-        kinds = {_plain(value): f"{value} on {name}" for name, value in told}
-        if len(kinds) > 1:
-            yield Finding(key, Severity.WARNING, f"it is {format_list(kinds.values(), 3)}: {effect}")
+def _setting_findings(state: HiveState) -> Iterator[Finding]:
+    for key, effect in EFFECT_OF_MISMATCH.items():
+        values = {_normalized(s.conf[key]): f"{s.conf[key]} on {s.short}" for s in state.servers or () if key in s.conf}
+        if len(values) > 1:
+            yield Finding(key, Severity.WARNING, f"set to {format_list(values.values(), 3)}; {effect}")
 
 
-def judge_agreement(state: HiveState, limits: Limits) -> Verdict | None:
+def _content_findings(state: HiveState) -> Iterator[Finding]:
+    short_names = {server.name: server.short for server in state.servers or ()}
+    for gap in state.apart or ():
+        detail = f"lacks {gap.lacks}, which {short_names.get(gap.other)} has"
+        yield Finding(gap.name, Severity.WARNING, detail, (gap.name,))
+
+
+def _coverage_gaps(state: HiveState) -> Iterator[str]:
+    if unreported := [server.short for server in state.servers or () if not server.conf]:
+        yield f"{format_list(unreported, 3)} reported no settings"
+    if reason := state.unread.get("apart"):
+        yield f"metastore contents not compared ({reason})"
+
+
+def check_agreement(state: HiveState, limits: Limits) -> Verdict | None:
     roles = [cluster.servers(state, role) for role in (METASTORE, SERVER)]
-    is_compared = state.apart is not None or any(sum(bool(one.conf) for one in role) > 1 for role in roles)
-    if not is_compared and not any(sum(one.failure in (None, "ours") for one in role) > 1 for role in roles):
+    if state.apart is not None or any(sum(bool(server.conf) for server in role) > 1 for role in roles):
+        return verdict(
+            (*_content_findings(state), *_setting_findings(state)),
+            "; ".join(("no differences found", *_coverage_gaps(state))),
+            advice=[Advice("hive.agreement.different_databases")] if state.apart else (),
+        )
+    if not any(sum(server.failure in (None, "ours") for server in role) > 1 for role in roles):
         return None
-    short = {server.name: server.short for server in state.servers or ()}
-    apart = [
-        Finding(one.name, Severity.WARNING, f"it lacks {one.lacks}, which {short.get(one.other)} has", (one.name,))
-        for one in state.apart or ()
-    ]
-    good = "no difference is seen" if is_compared else "nothing is compared"
-    if silent := [server.short for server in state.servers or () if not server.conf]:
-        good += f"; {format_list(silent, 3)} told no settings"
-    if why := state.unread.get("apart"):
-        good += f"; the metastores' contents are not compared ({why})"
-    if not is_compared:
-        return Verdict(good, severity=Severity.UNKNOWN, hint=UNTOLD)
-    found = verdict((*apart, *_differing(state)), good)
-    return replace(found, hint=TWO_DATABASES) if apart else found
+    summary = "; ".join(("nothing could be compared", *_coverage_gaps(state)))
+    return Verdict(summary, severity=Severity.UNKNOWN, advice=[Advice("hive.agreement.settings_not_reported")])
 
 
-CHECKS = (Check("HIVE_SERVERS_DIFFER", judge_agreement, needs=("servers",), uses=("apart",)),)
+CHECKS = (Check("HIVE_SERVERS_DIFFER", check_agreement, needs=("servers",), uses=("apart",)),)

@@ -1,27 +1,23 @@
-"""What the checks of Hive can explain, and what explains them."""
+"""Declares which Hive checks can explain which others, for `bdops why`."""
 
 from __future__ import annotations
 
 from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
 
-_UNSEEN = """not looked at in Hive:
-- Errors of clients, older logs, and the progress of a slow statement: give them to `bdops hive log FILE`.
-- Single failures: `bdops hive queries --ended`.
-- Slow SQL: `bdops hive queries`, `bdops hive advise`, `jstack` of a slow task. For slow DDL, count the partitions.
+_UNSEEN = """not checked in Hive:
+- Client errors, older logs and the progress of a slow statement: pass them to `bdops hive log FILE`.
+- Individual failures: `bdops hive queries --ended`.
+- Slow SQL: `bdops hive queries` and `bdops hive advise`. For slow DDL, count the partitions.
 - Tables and their files: `bdops hive tables --problems --files`.
-- Many short statements in its database: `SHOW FULL PROCESSLIST` or `pg_stat_activity`. `EXPLAIN` what is frequent.
-- What `bdops hive check -v` calls not read of a metastore: `ss -tn` and `jstat -gcutil PID` on its host.
-- Is a client cut off in long statements? Try it straight at a HiveServer2: a load balancer or a firewall ends \
-silent connections. A client that polls is never silent: PyHive does that with `async_=True`.
-- Does an application stay in YARN after its query? A session keeps it: `bdops hive sessions`.
-- Is a table never compacted? `bdops hive compact` does it now. See its `no_auto_compaction`, and \
-`metastore.compactor.fetch.size`: with more candidates than that, Hive 4 may pass the same ones over.
-- Does /tmp fill? Sessions, also of the CLI and Spark, leave `_resources` folders (`hive.downloaded.resources.dir`) \
-and `.pipeout` files. Remove only those of sessions that have ended.
-- Are rows missing? Partitions written past Hive need `MSCK REPAIR TABLE`. If its database was restored, stop all \
-writes: `bdops docs hive` says why."""
+- Many short statements in the metastore database: `SHOW FULL PROCESSLIST` or `pg_stat_activity`.
+- Clients that are cut off in long statements: a load balancer or firewall may close idle connections.
+- YARN applications that outlive their query: an open session keeps them (`bdops hive sessions`).
+- Tables that are never compacted: check `no_auto_compaction` and `metastore.compactor.fetch.size`.
+- A full /tmp: remove `_resources` directories and `.pipeout` files, but only those of sessions that have ended.
+- Missing rows: partitions written outside Hive need `MSCK REPAIR TABLE`. If the metastore database was restored, \
+stop all writes and read `bdops docs hive`."""
 
-_IN_ERRORS = (
+_NAMED_IN_ERRORS = (
     ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
     ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
     ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby"),
@@ -57,7 +53,7 @@ CAUSATION = Causation(
         "HIVE_QUERIES_FAILING": (
             ExternalDependency(("HIVE_LOCKS",), sign="Locks on the underlying objects|Lock acquisition"),
             ExternalDependency(("ZK_QUORUM", "ZK_CLIENT_CONNECTIONS"), sign="KeeperErrorCode = ConnectionLoss"),
-            *_IN_ERRORS,
+            *_NAMED_IN_ERRORS,
             ExternalDependency(
                 ("HIVE_DATABASE",), sign="communicating with the metastore|duplicate key value|Duplicate entry"
             ),
@@ -69,10 +65,13 @@ CAUSATION = Causation(
             ExternalDependency(("HIVE_OPEN_FILES",), sign="Too many open files"),
             ExternalDependency(("HIVE_METASTORE_SLOW",), sign="Read timed out|Timeout when executing method"),
         ),
-        "HIVE_QUERY_AGE": (ExternalDependency(("HIVE_LOCKS",), named=True, sign="^it has been waiting for a lock"),),
-        "HIVE_COMPACTION_FAILED": _IN_ERRORS[:3],
+        "HIVE_QUERY_AGE": (ExternalDependency(("HIVE_LOCKS",), named=True, sign="^waiting for a lock"),),
+        "HIVE_COMPACTION_FAILED": _NAMED_IN_ERRORS[:3],
         "HIVE_CLEANING_AGE": (ExternalDependency(("HIVE_COMPACTOR",), sign="off in all metastores"),),
-        "HIVE_SERVER_DOWN": (*_IN_ERRORS[:3], ExternalDependency(("HIVE_METASTORE_SLOW",), sign="a slow metastore")),
+        "HIVE_SERVER_DOWN": (
+            *_NAMED_IN_ERRORS[:3],
+            ExternalDependency(("HIVE_METASTORE_SLOW",), sign="a slow metastore"),
+        ),
         "HIVE_SERVER_UNREGISTERED": (ExternalDependency(("ZK_QUORUM",)),),
     },
     only_critical=frozenset({"HIVE_SESSIONS", "HIVE_HEAP", "HIVE_OPEN_FILES"}),

@@ -1,74 +1,47 @@
-"""How statements fare on HiveServer2: do they wait, take long or fail? Pure."""
+"""Checks of statements on HiveServer2 that wait to compile, run for long, or fail."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.hive.checks.verdicts import NO_METRICS, about, hint_for, remarked, untold, verdict
-from bdops.components.hive.facts import cluster, metadata_statements, stages, waits
-from bdops.components.hive.log_lines import LOG_RULES
+from bdops.components.hive.checks.verdicts import (
+    SQL_SHOWN,
+    AnyAdvice,
+    diagnose_error,
+    diagnosed_verdict,
+    metrics_missing,
+    server_finding,
+)
+from bdops.components.hive.facts import cluster, stages, waits
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.units import format_duration, plural
-from bdops.logs.matcher import describe_error
 
-COMPILING = Threshold("waiting", "s", 60, 300)
+COMPILE_WAIT = Threshold("waiting", "s", 60, 300)
 FAILED = Threshold("failed", "%", 10, 50)
 WAITING = Threshold("waiting", "s", 600, None)
 RUNNING = Threshold("running", "s", 6 * 3600, None)
-STAGES = {
-    stages.COMPILING: (
-        WAITING,
-        (
-            "Does it read very many partitions, or is its text huge? Else `jstack PID` of that server shows what it "
-            "waits for: often the metastore, or a file system."
-        ),
-    ),
-    stages.FOR_A_THREAD: (
-        WAITING,
-        (
-            "All of `hive.server2.async.exec.threads` are taken. `bdops hive queries` shows by what: do those get on? "
-            "Then raise it, or add a server."
-        ),
-    ),
-    waits.FOR_A_LOCK: (WAITING, None),
-    waits.MAYBE_FOR_A_LOCK: (RUNNING, None),
-    stages.RUNNING: (RUNNING, None),
+THRESHOLD_BY_STAGE = {
+    stages.COMPILING: WAITING,
+    stages.FOR_A_THREAD: WAITING,
+    waits.FOR_A_LOCK: WAITING,
+    waits.MAYBE_FOR_A_LOCK: RUNNING,
+    stages.RUNNING: RUNNING,
 }
-"""By the stage of a statement: its limit, and a hint other than the check's own."""
-IN_FRONT = (
-    "The statement in front may read very many partitions, or wait for the metastore or a file system: `jstack PID` "
-    "of that server tells which.\n"
-    "- Have its owner cancel it. A kill would wait in the same queue.\n"
-    "- Does it not end? Restart that server: its open statements then fail."
-)
-IF_SLOW = (
-    "Is that too long? `bdops yarn apps` shows whether it waits for room, and `bdops hive advise --running` what makes "
-    "it slow. One task that is left means a skewed key"
-)
-IF_NO_JOB = (
-    "It starts no job, so most often it waits for a lock (`SHOW LOCKS`, or ZooKeeper) or for the metastore. `jstack "
-    "PID` of its HiveServer2 tells. `jstack PID` of the metastore shows whether that waits for its database, for "
-    "files, or for a listener such as Sentry's"
-)
-IF_ALL_SLOW = (
-    "Is that unusual? `bdops yarn apps` shows whether they wait for room. Those without an application wait in the "
-    "server, for a session of Tez or for HDFS: `jstack PID` tells which"
-)
-SHORT_WAIT_S, LATE_S, MANY_RUNNING, FLOOD = 10, 60, 10, 50
+"""Statements that wait to compile are absent, because HIVE_COMPILE_QUEUE covers them."""
+WAITS_FOR_LOCK = "hive.query.waits_for_lock"
+SHORT_WAIT_S, LATE_S = 10, 60
+NOTABLE_RUNNING_S, NOTABLE_FINISHED_S = 600, 3600
+MANY_RUNNING, MANY_OF_ONE_USER = 10, 50
 RECENT_S = 900
-KEPT = 25
+HISTORY_SIZE = 25
 """The default of `hive.server2.webui.max.historic.queries`."""
-NOTABLE_S = 600
-"""A statement that has run so long is no alarm, but may be why somebody asks."""
-LONG_RUN_S = 3600
-"""The same, of one that has ended."""
-FEW = 3
-"""Fewer failures than this are no pattern."""
-_OWN_MISTAKE = re.compile(
+MIN_PATTERN = 3
+"""Fewer failed or slow statements than this are not a pattern."""
+_USER_ERROR = re.compile(
     r"\bParseException|SemanticException (\[Error 10(?!265|327)\d{3}\]|[Ll]ine )|HiveAccessControlException"
     r"|SemanticException \d+:\d+ (?!Error creating|Unable to|.*Exception)|ValidationFailureSemanticException"
     r"|Found in more than One Tables|SemanticException Schema of both sides of union"
@@ -76,231 +49,258 @@ _OWN_MISTAKE = re.compile(
     r"|Database \S+ is not empty|cannot find field"
     r"|Cannot drop a (?:base table|view)|Table \S+ is not locked|Duplicate column name|Invalid column reference)"
 )
-"""10265 is a server without a transaction manager, 10327 a table that has lost files. DDL is checked as it runs."""
-_TRIAL = ("EXPLAIN DEPENDENCY ", "EXPLAIN FORMATTED ")
-"""`hive advise` tries forms of a query so, until Hive takes one."""
-_MISSPELT = re.compile(r"ParseException|\[Error 1000[1-4]\]")
+"""Errors 10265 (no transaction manager) and 10327 (missing files) are the server's. DDL is validated as it runs."""
+_ADVISOR_PROBES = ("EXPLAIN DEPENDENCY ", "EXPLAIN FORMATTED ")
+"""`hive advise` tries forms of a query with these prefixes until Hive accepts one."""
+_TYPO = re.compile(r"ParseException|\[Error 1000[1-4]\]")
+
+Diagnoses = dict[Finding, list[AnyAdvice]]
 
 
-def judge_compiling(state: HiveState, limits: Limits) -> Verdict | None:
-    findings, remarks, hints = [], [], {}
+def check_compile_queue(state: HiveState, limits: Limits) -> Verdict | None:
+    diagnoses: Diagnoses = {}
+    notices = []
     for server in cluster.with_a_process(state):
-        counted = server.metrics.waiting_to_compile
-        if server.queries is None and counted is None:
-            findings.append(untold(server, NO_METRICS))
-        elif server.queries is None and counted:
-            findings.append(about(server, Severity.UNKNOWN, f"{counted} wait to compile; it does not tell how long"))
+        count = server.metrics.waiting_to_compile
+        if server.queries is None and count is None:
+            diagnoses[metrics_missing(server)] = []
+        elif server.queries is None and count:
+            detail = f"{count} statements are waiting to compile, for an unknown time"
+            diagnoses[server_finding(server, Severity.UNKNOWN, detail)] = []
         else:
-            waited_s, queue = stages.longest_s(stages.by_stage(server)[stages.TO_COMPILE]), stages.compile_queue(server)
-            findings.append(about(server, limits[COMPILING.name].severity(waited_s), queue or ""))
-            hints[server.name] = f"{IN_FRONT}\n- {stages.why_in_line(server)}."
+            waited_s = stages.longest_s(stages.by_stage(server)[stages.TO_COMPILE])
+            severity = limits[COMPILE_WAIT.name].severity(waited_s)
+            finding = server_finding(server, severity, stages.compile_queue(server) or "")
+            diagnoses[finding] = [Advice("hive.compile.blocked"), diagnose_compile_limit(server)]
             if waited_s >= SHORT_WAIT_S:
-                remarks.append(f"{server.short} has {queue}. {stages.why_in_line(server)}")
-    found = verdict(findings, remarked("no statement waits long to compile", remarks))
-    if found.findings:
-        return replace(found, hint=hints.get(found.findings[0].object))
-    return found if findings else None
+                notices += [Advice("hive.compile.queue", server=server.short, age=waited_s), diagnose_compile_limit(server)]
+    return diagnosed_verdict(diagnoses, "no long waits to compile", notices=notices) if diagnoses else None
 
 
-def _without_a_job(query: Query) -> str:
-    return ". ".join(filter(None, (IF_NO_JOB, metadata_statements.why_it_took_long(query.sql))))
+def diagnose_compile_limit(server: Server) -> Advice:
+    """Name the setting that makes statements on this server queue for the compiler."""
+    if not (slots := stages.compile_slots(server)):
+        return Advice("hive.compile.per_session")
+    if server.conf.get(cluster.COMPILES_IN_PARALLEL, "").strip().lower() == "true":
+        return Advice("hive.compile.global_limit", slots=slots)
+    return Advice("hive.compile.serial")
 
 
-def _in_pool(server: Server, query: Query) -> str | None:
-    pool = waits.behind_the_pool(server)
-    return f"{pool}\n{IF_SLOW}" if pool and not waits.has_no_job(query) else None
-
-
-def next_step(state: HiveState, server: Server, query: Query) -> str:
-    """For a statement that has not ended."""
-    stage = stages.stage_of(server, query) or stages.RUNNING
-    if stage == stages.TO_COMPILE:
-        return f"{server.short} has {stages.compile_queue(server)}. {stages.why_in_line(server)}"
-    if step := STAGES[stage][1] or waits.behind_a_lock(state, query):
-        return step
-    if waits.has_no_job(query):
-        return _without_a_job(query)
-    return " ".join(filter(None, (waits.behind_the_pool(server), IF_SLOW)))
-
-
-def _piled_up(state: HiveState, server: Server) -> Iterator[str]:
-    """Many statements that are late together have one cause, long before any of them is an alarm."""
-    staged = waits.by_stage(state, server)
-    late = {stage: sum((q.elapsed_s or 0) >= LATE_S for q in its) for stage, its in staged.items()}
-    if (first := stages.long_compile(server)) and (first.elapsed_s or 0) < NOTABLE_S:
-        said = f"{first.id} has been compiling for {format_duration(first.elapsed_s or 0)}: {first.sql[:120]}"
-        yield f"{said}. {STAGES[stages.COMPILING][1]}"
-    if waiting := late[stages.FOR_A_THREAD]:
-        step = STAGES[stages.FOR_A_THREAD][1]
-        yield f"{server.short} has {plural(waiting, 'statement')} waiting for a thread. {step}"
-    elif late[stages.RUNNING] > 1 and (pool := waits.behind_the_pool(server)):
-        yield f"{server.short}: {pool}"
-    elif late[stages.RUNNING] >= MANY_RUNNING:
-        yield f"{server.short} has {late[stages.RUNNING]} statements that have run for over a minute. {IF_ALL_SLOW}"
-    for user, count in Counter(q.user for q in server.queries or () if q.runs).most_common(1):
-        if count >= FLOOD:
-            yield f"{user} runs {count} statements at once on {server.short} (`bdops hive queries`: which)"
-
-
-def _slow_on_metadata(servers: Sequence[Server]) -> Iterator[str]:
-    """Such statements take a second as a rule. One slow one may only have waited for a lock."""
-    every = (q for server in servers for q in server.history or ())
-    slow = [q for q in every if q.took_s >= LATE_S and q.state == "FINISHED" and waits.has_no_job(q)]
-    if len(slow) >= FEW:
-        worst = max(slow, key=lambda q: q.took_s)
-        lead = metadata_statements.why_slow(worst.sql) or _without_a_job(worst)
-        yield (
-            f"{len(slow)} statements on metadata took over a minute, one of {worst.user} "
-            f"{format_duration(worst.took_s)}: {worst.sql[:120]}. {lead}"
-        )
-
-
-def _waiting_on_metadata(
-    state: HiveState, running: Sequence[tuple[Server, Query]], told: Query | None
-) -> Iterator[str]:
-    """Several statements that start no job, such as DDL, and still run after a minute. `told` is named already."""
-    late = ((server, q) for server, q in running if (q.elapsed_s or 0) >= LATE_S)
-    slow = [(server, q) for server, q in late if waits.has_no_job(q)]
-    if len(slow) >= FEW:
-        server, worst = max(slow, key=lambda pair: pair[1].elapsed_s or 0)
-        said = f"{len(slow)} statements on metadata have run for over a minute"
-        if worst is not told:
-            said += f", {worst.id} for {format_duration(worst.elapsed_s or 0)}: {worst.sql[:120]}"
-            said += f". {next_step(state, server, worst)}"
-        yield said
-
-
-def _doing(state: HiveState, query: Query, stage: str) -> str:
-    if stage == waits.FOR_A_LOCK and (lock := waits.asked_lock(state, query)):
-        return f"{stage} on {lock.table}"
-    return stages.RUNNING if stage == waits.MAYBE_FOR_A_LOCK else stage
-
-
-def judge_age(state: HiveState, limits: Limits) -> Verdict | None:
-    telling = [server for server in cluster.with_a_process(state) if server.queries is not None]
-    if not telling:
+def check_query_age(state: HiveState, limits: Limits) -> Verdict | None:
+    servers = [server for server in cluster.with_a_process(state) if server.queries is not None]
+    if not servers:
         return None
-    # Those that wait to compile have their own check.
-    staged = [
-        (server, q, stage)
-        for server in telling
-        for stage, its in waits.by_stage(state, server).items()
-        for q in its
-        if stage in STAGES
+    running = [
+        (server, query, stage)
+        for server in servers
+        for stage, queries in waits.by_stage(state, server).items()
+        if stage in THRESHOLD_BY_STAGE
+        for query in queries
     ]
-    running, late = [(server, q) for server, q, _ in staged], []
-    for server, query, stage in sorted(staged, key=lambda one: -(one[1].elapsed_s or 0)):
-        limit, hint = STAGES[stage]
-        age_s = query.elapsed_s or 0
-        if (severity := limits[limit.name].severity(age_s)) is not Severity.OK:
-            hint = hint or waits.behind_a_lock(state, query) or _in_pool(server, query)
-            doing = _doing(state, query, stage)
-            detail = f"it has been {doing} for {format_duration(age_s)} on {server.short}, for {query.user}"
-            late.append((Finding(query.id, severity, f"{detail}: {query.sql[:120]}", (server.name,)), hint))
-    good = f"{plural(len(running), 'statement')} on {plural(len(telling), 'server')}, none for long"
-    longest = None
-    if (longest_s := max((q.elapsed_s or 0 for _, q in running), default=0)) >= NOTABLE_S:
-        server, longest = max(running, key=lambda pair: pair[1].elapsed_s or 0)
-        good = good.replace("none for long", f"the longest for {format_duration(longest_s)}")
-        step = next_step(state, server, longest)
-        good = remarked(good, [f"{longest.id} has run for {format_duration(longest_s)}: {longest.sql[:120]}. {step}"])
-    good = remarked(good, (said for server in telling for said in _piled_up(state, server)))
-    executing = [(server, q) for server, q, stage in staged if not STAGES[stage][1]]
-    good = remarked(good, (*_slow_on_metadata(telling), *_waiting_on_metadata(state, executing, longest)))
-    ended = (q for server in telling for q in server.history or () if q.took_s >= LONG_RUN_S)
-    if slowest := max(ended, key=lambda q: q.took_s, default=None):
-        took = format_duration(slowest.took_s)
-        good = remarked(good, [f"{slowest.id} took {took} (`bdops hive advise` says why): {slowest.sql[:120]}"])
-    found = verdict((finding for finding, _ in late), good)
-    return replace(found, hint=dict(late)[found.findings[0]]) if late else found
+    running.sort(key=lambda entry: -(entry[1].elapsed_s or 0))
+    diagnoses = {}
+    for server, query, stage in running:
+        if (severity := limits[THRESHOLD_BY_STAGE[stage].name].severity(query.elapsed_s or 0)) is not Severity.OK:
+            diagnoses[_age_finding(state, server, query, stage, severity)] = [_diagnose_stage(state, server, query, stage)]
+    summary = f"{plural(len(running), 'statement')} running on {plural(len(servers), 'server')}"
+    return diagnosed_verdict(diagnoses, summary, notices=_age_notices(state, servers, running))
 
 
-def _commonest(errors: Sequence[str]) -> tuple[str, int]:
-    """With how often it comes. Errors that differ only in numbers and ids are the same."""
-    kinds = [re.sub(r"\w*\d\w*", "", error) for error in errors]
-    ((kind, times),) = Counter(kinds).most_common(1)
-    return errors[kinds.index(kind)], times
+def _age_finding(state: HiveState, server: Server, query: Query, stage: str, severity: Severity) -> Finding:
+    activity, cause = stages.RUNNING if stage == waits.MAYBE_FOR_A_LOCK else stage, None
+    if stage == waits.FOR_A_LOCK and (lock := waits.asked_lock(state, query)):
+        activity, cause = f"{stage} on {lock.table}", WAITS_FOR_LOCK
+    age = format_duration(query.elapsed_s or 0)
+    detail = f"{activity} for {age} on {server.short}, user {query.user}: {query.sql[:SQL_SHOWN]}"
+    return Finding(query.id, severity, detail, (server.name,), cause=cause)
 
 
-def _with_what(errors: Sequence[str]) -> str:
-    """Hive 4.0.1 lists no error for a statement that fails without a job."""
-    said = f", {silent} with no error told (see its log)" if (silent := errors.count("")) else ""
-    if not any(errors):
-        return said
-    error, times = _commonest([*filter(None, errors)])
-    return f"{said}, {times} with: {error}"
+def diagnose_query(state: HiveState, server: Server, query: Query) -> Advice:
+    """Explain why a statement has not finished yet."""
+    return _diagnose_stage(state, server, query, stages.stage_of(server, query) or stages.RUNNING)
 
 
-def with_advice(error: str) -> str:
-    """For the summary of a check that is ok, which has no hint."""
-    known = describe_error(error, LOG_RULES)
-    return f"{error} ({known.meaning}. {known.advice})" if known else error
+def _diagnose_stage(state: HiveState, server: Server, query: Query, stage: str) -> Advice:
+    if stage == stages.TO_COMPILE:
+        return diagnose_compile_limit(server)
+    if stage == stages.COMPILING:
+        return Advice("hive.query.compiling", query=query.id, age=query.elapsed_s or 0)
+    if stage == stages.FOR_A_THREAD:
+        return Advice("hive.query.waits_for_thread", server=server.short)
+    if lock_wait := diagnose_lock_wait(state, query):
+        return lock_wait
+    if waits.has_no_job(query):
+        return Advice("hive.query.metadata_only")
+    return _diagnose_tez_pool(server) or Advice("hive.query.slow")
 
 
-def _lesser_failures(state: HiveState) -> Iterator[str]:
-    """Those that do not count: older ones, mistakes of their users, and statements that ran out of time."""
-    every = [q for server in cluster.with_a_process(state) for q in (*(server.history or ()), *(server.queries or ()))]
-    errors = sorted((q for q in every if q.state == "ERROR" and q.error), key=lambda q: q.ended_at or state.taken_at)
-    own = [q.error or "" for q in errors if _OWN_MISTAKE.search(q.error or "") and not q.sql.startswith(_TRIAL)]
-    if older := [q for q in errors if not _OWN_MISTAKE.search(q.error or "")]:
-        ago = format_duration((state.taken_at - (older[-1].ended_at or state.taken_at)).total_seconds())
-        yield f"one failed {ago} ago with: {with_advice(older[-1].error or '')}"
-    # One or two misspelt names are nothing. A right that is missing, or the same refusal again and again, may be.
-    if len(own) >= FEW or not all(map(_MISSPELT.search, own)):
-        error, times = _commonest(own)
-        yield f"{len(own)} refused for their SQL or rights, {times} with: {with_advice(error)}"
-    if (cancelled := sum(q.state == "CANCELED" and q.took_s >= LATE_S for q in every)) >= FEW:
-        yield f"{cancelled} were cancelled after a minute or more: does a client, or a proxy between, time out?"
-    if late := sum(q.state == "TIMEDOUT" for q in every):
-        yield f"{late} ran out of time (`hive.query.timeout.seconds`, or their client's limit)"
+def diagnose_lock_wait(state: HiveState, query: Query) -> Advice | None:
+    """Name the lock for which a statement waits, or may be waiting."""
+    if lock := waits.asked_lock(state, query):
+        if lock.query:
+            return Advice("hive.query.waits_for_lock", table=lock.table)
+        return Advice("hive.query.user_waits_for_lock", table=lock.table, user=query.user)
+    if held := waits.zookeeper_blocker(state, query):
+        name, statement = waits.zookeeper_lock_named(state, held), waits.show_locks(held)
+        return Advice("hive.query.may_wait_in_zookeeper", table=held.table, lock=name, statement=statement)
+    return None
 
 
-def _no_longer_listed(state: HiveState) -> Iterator[str]:
+def _diagnose_tez_pool(server: Server) -> Advice | None:
+    """A statement that waits for a Tez session is listed as running, but has no YARN application."""
+    if server.conf.get(cluster.TEZ_POOL, "").lower() != "true":
+        return None
+    queues = [name for name in server.conf.get(cluster.TEZ_QUEUES, "").split(",") if name.strip()]
+    size = len(queues) * (cluster.number(server, cluster.TEZ_SESSIONS) or 0)
+    # A statement that waits for a lock or only fetches rows has started no task.
+    running = sum(q.stage != "compiled" and not waits.has_no_job(q) for q in stages.by_stage(server)[stages.RUNNING])
+    return Advice("hive.query.tez_pool", server=server.short, running=running, size=size) if 0 < size < running else None
+
+
+def _age_notices(
+    state: HiveState, servers: Sequence[Server], running: Sequence[tuple[Server, Query, str]]
+) -> Iterator[Advice]:
+    for server, query, _ in running[:1]:
+        if (age_s := query.elapsed_s or 0) >= NOTABLE_RUNNING_S:
+            yield Advice("hive.query.long_running", query=query.id, age=age_s, sql=query.sql[:SQL_SHOWN])
+            yield diagnose_query(state, server, query)
+    for server in servers:
+        yield from _backlog_notices(state, server)
+    history = [query for server in servers for query in server.history or ()]
+    executing = [query for _, query, stage in running if stage not in (stages.COMPILING, stages.FOR_A_THREAD)]
+    yield from _slow_metadata([query for query in history if query.state == "FINISHED"])
+    yield from _slow_metadata(executing)
+    slowest = max(history, key=lambda query: query.took_s, default=None)
+    if slowest and slowest.took_s >= NOTABLE_FINISHED_S:
+        yield Advice("hive.query.took_long", query=slowest.id, age=slowest.took_s, sql=slowest.sql[:SQL_SHOWN])
+
+
+def _backlog_notices(state: HiveState, server: Server) -> Iterator[Advice]:
+    """Statements that are late together have a common cause, long before any of them reaches a threshold."""
+    by_stage = waits.by_stage(state, server)
+    late = {stage: sum((q.elapsed_s or 0) >= LATE_S for q in queries) for stage, queries in by_stage.items()}
+    if (query := stages.long_compile(server)) and (query.elapsed_s or 0) < NOTABLE_RUNNING_S:
+        yield Advice("hive.query.compiling", query=query.id, age=query.elapsed_s or 0)
+    if late[stages.FOR_A_THREAD]:
+        yield Advice("hive.query.waits_for_thread", server=server.short)
+    elif late[stages.RUNNING] > 1 and (pool := _diagnose_tez_pool(server)):
+        yield pool
+    elif late[stages.RUNNING] >= MANY_RUNNING:
+        yield Advice("hive.query.many_slow", server=server.short, count=late[stages.RUNNING])
+    for user, count in Counter(q.user for q in server.queries or () if q.runs).most_common(1):
+        if count >= MANY_OF_ONE_USER:
+            yield Advice("hive.query.many_of_one_user", user=user, count=count, server=server.short)
+
+
+def _slow_metadata(queries: Sequence[Query]) -> Iterator[Advice]:
+    """Metadata statements normally take a second. A single slow one may only have waited for a lock."""
+    slow = [query for query in queries if query.took_s >= LATE_S and waits.has_no_job(query)]
+    if len(slow) >= MIN_PATTERN:
+        slowest = max(slow, key=lambda query: query.took_s)
+        yield Advice("hive.query.slow_metadata", count=len(slow), age=slowest.took_s, sql=slowest.sql[:SQL_SHOWN])
+
+
+def check_failing(state: HiveState, limits: Limits) -> Verdict | None:
+    diagnoses: Diagnoses = {}
+    all_errors, all_total = [], 0
     for server in cluster.with_a_process(state):
-        failed, rest = server.metrics.failed or 0, server.metrics.succeeded or 0
-        listed = sum(q.state == "ERROR" for q in (*(server.history or ()), *(server.queries or ())))
-        if len(server.history or ()) >= KEPT and failed - listed >= FEW and 10 * failed >= failed + rest:
-            yield (
-                f"{server.short} counts about {failed} failed of {failed + rest} lately, mistakes in SQL included. "
-                f"It lists only its last {len(server.history or ())} statements: its log has the errors"
-            )
-
-
-def judge_failing(state: HiveState, limits: Limits) -> Verdict | None:
-    limit, findings, total = limits[FAILED.name], [], 0
-    seen: list[str] = []
-    for server in cluster.with_a_process(state):
-        m = server.metrics
+        metrics, errors = server.metrics, []
         if server.history is not None:
-            ended = [q for q in (*server.history, *(server.queries or ())) if q.state in ("FINISHED", "ERROR")]
-            recent = [q for q in ended if not q.ended_at or (state.taken_at - q.ended_at).total_seconds() <= RECENT_S]
-            errors = [q.error or "" for q in recent if q.state == "ERROR" and not _OWN_MISTAKE.search(q.error or "")]
-            failed, every = len(errors), len(recent)
-            why = _with_what(errors)
-            seen += filter(None, errors)
-        elif m.failed is not None and m.succeeded is not None:
-            failed, every, why = m.failed, m.failed + m.succeeded, " lately, mistakes in SQL included"
+            errors, total = _recent_errors(state, server)
+            failed, breakdown = len(errors), _error_breakdown(errors)
+        elif metrics.failed is not None and metrics.succeeded is not None:
+            failed, total, breakdown = metrics.failed, metrics.failed + metrics.succeeded, ", including SQL errors"
         else:
-            findings.append(untold(server, NO_METRICS))
+            diagnoses[metrics_missing(server)] = []
             continue
-        total += every
-        severity = limit.severity(100 * failed / every) if failed >= FEW else Severity.OK
-        findings.append(about(server, severity, f"{failed} of its last {every} statements failed{why}"))
-    good = f"few or none of the last {total} statements failed" if total else "no statement has ended lately"
-    if seen:
-        error = with_advice(_commonest(seen)[0])
-        good = remarked(f"{len(seen)} of the last {total} statements failed", [f"a statement failed with: {error}"])
+        severity = limits[FAILED.name].severity(100 * failed / total) if failed >= MIN_PATTERN else Severity.OK
+        finding = server_finding(server, severity, f"{failed} of the last {total} statements failed{breakdown}")
+        diagnoses[finding] = [diagnose_error(_most_common_error(errors)[0])]
+        all_errors += filter(None, errors)
+        all_total += total
+    summary = f"few or none of the last {all_total} statements failed" if all_total else "no statement ended recently"
+    return diagnosed_verdict(diagnoses, summary, notices=_failure_notices(state, all_errors)) if diagnoses else None
+
+
+def is_recent(state: HiveState, query: Query) -> bool:
+    return waits.age_s(state, query.ended_at) <= RECENT_S
+
+
+def _all_queries(server: Server) -> tuple[Query, ...]:
+    return (*(server.history or ()), *(server.queries or ()))
+
+
+def _is_user_error(query: Query) -> bool:
+    return bool(_USER_ERROR.search(query.error or ""))
+
+
+def _recent_errors(state: HiveState, server: Server) -> tuple[list[str], int]:
+    """Return the errors that are not the user's fault, and the number of statements that ended recently."""
+    recent = [q for q in _all_queries(server) if q.state in ("FINISHED", "ERROR") and is_recent(state, q)]
+    return [q.error or "" for q in recent if q.state == "ERROR" and not _is_user_error(q)], len(recent)
+
+
+def _most_common_error(errors: Sequence[str]) -> tuple[str, int]:
+    """Return the most common error and its count. Errors that differ only in numbers and IDs count as one."""
+    if not (errors := [error for error in errors if error]):
+        return "", 0
+    patterns = [re.sub(r"\w*\d\w*", "", error) for error in errors]
+    ((pattern, count),) = Counter(patterns).most_common(1)
+    return errors[patterns.index(pattern)], count
+
+
+def _error_breakdown(errors: Sequence[str]) -> str:
+    """Hive 4.0.1 lists no error for a statement that fails without a job."""
+    without_message = f", {errors.count('')} without an error message (see the log)" if "" in errors else ""
+    error, count = _most_common_error(errors)
+    return f"{without_message}, {count} with: {error}" if count else without_message
+
+
+def _failure_notices(state: HiveState, recent_errors: Sequence[str]) -> Iterator[AnyAdvice]:
+    servers = cluster.with_a_process(state)
+    queries = [query for server in servers for query in _all_queries(server)]
+    if recent_errors:
+        error, _ = _most_common_error(recent_errors)
+        yield from (Advice("hive.failures.recent", count=len(recent_errors), error=error), diagnose_error(error))
     else:
-        good = remarked(good, _lesser_failures(state))
-    found = verdict(findings, remarked(good, _no_longer_listed(state)))
-    if found.findings and found.findings[0].severity is not Severity.UNKNOWN:
-        return replace(found, hint=hint_for(found.findings[0].detail))
-    return found if findings else None
+        yield from _uncounted_errors(state, queries)
+        yield from _interruptions(queries)
+    for server in servers:
+        failed = server.metrics.failed or 0
+        total = failed + (server.metrics.succeeded or 0)
+        unlisted = failed - sum(query.state == "ERROR" for query in _all_queries(server))
+        if len(server.history or ()) >= HISTORY_SIZE and unlisted >= MIN_PATTERN and 10 * failed >= total:
+            yield Advice("hive.failures.beyond_history", server=server.short, failed=failed, total=total)
 
 
-LOCKS = ("locks", "zookeeper_locks")
+def _uncounted_errors(state: HiveState, queries: Sequence[Query]) -> Iterator[AnyAdvice]:
+    """Yield notices for the failures that the check does not count: older ones, and users' own errors."""
+    failed = sorted((q for q in queries if q.state == "ERROR" and q.error), key=lambda q: q.ended_at or state.taken_at)
+    if older := [query for query in failed if not _is_user_error(query)]:
+        yield Advice("hive.failures.older", ago=waits.age_s(state, older[-1].ended_at), error=older[-1].error)
+        yield diagnose_error(older[-1].error)
+    rejected = [q.error or "" for q in failed if _is_user_error(q) and not q.sql.startswith(_ADVISOR_PROBES)]
+    # One or two typos mean nothing. A missing privilege, or the same rejection repeatedly, may matter.
+    if len(rejected) >= MIN_PATTERN or not all(map(_TYPO.search, rejected)):
+        error, _ = _most_common_error(rejected)
+        yield from (Advice("hive.failures.rejected", count=len(rejected), error=error), diagnose_error(error))
+
+
+def _interruptions(queries: Sequence[Query]) -> Iterator[Advice]:
+    if (cancelled := sum(q.state == "CANCELED" and q.took_s >= LATE_S for q in queries)) >= MIN_PATTERN:
+        yield Advice("hive.failures.cancelled", count=cancelled)
+    if timed_out := sum(query.state == "TIMEDOUT" for query in queries):
+        yield Advice("hive.failures.timed_out", count=timed_out)
+
+
 CHECKS = (
-    Check("HIVE_COMPILE_QUEUE", judge_compiling, needs=("servers",), thresholds=(COMPILING,)),
-    Check("HIVE_QUERY_AGE", judge_age, needs=("servers",), uses=LOCKS, thresholds=(WAITING, RUNNING)),
-    Check("HIVE_QUERIES_FAILING", judge_failing, needs=("servers",), thresholds=(FAILED,)),
+    Check("HIVE_COMPILE_QUEUE", check_compile_queue, needs=("servers",), thresholds=(COMPILE_WAIT,)),
+    Check(
+        "HIVE_QUERY_AGE",
+        check_query_age,
+        needs=("servers",),
+        uses=("locks", "zookeeper_locks"),
+        thresholds=(WAITING, RUNNING),
+    ),
+    Check("HIVE_QUERIES_FAILING", check_failing, needs=("servers",), thresholds=(FAILED,)),
 )

@@ -1,54 +1,76 @@
-"""What Hive's checks have in common. Pure."""
+"""Helpers that build the findings and verdicts of the Hive checks."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
-from bdops.logs.matcher import NOT_THE_CAUSE, describe_error, match_error
+from bdops.logs.matcher import LogRule, describe_error, match_error
 
-NO_METRICS = ": is `hive.server2.metrics.enabled` on?"
+SQL_SHOWN = 120
+"""A message quotes at most this many characters of a statement."""
+
+AnyAdvice = Advice | Hint | None
 
 
-def about(server: Server, severity: Severity, detail: str) -> Finding:
+def server_finding(server: Server, severity: Severity, detail: str) -> Finding:
     return Finding(server.name, severity, detail, (server.name,))
 
 
-def untold(server: Server, more: str = "") -> Finding:
-    """That a HiveServer2's web port has not told what a check needs."""
-    return about(server, Severity.UNKNOWN, server.web_error or f"{NOT_REPORTED}{more}")
+def metrics_missing(server: Server) -> Finding:
+    """Return the finding for a HiveServer2 whose web port did not report the metrics that a check needs."""
+    detail = server.web_error or "metrics not reported; check `hive.server2.metrics.enabled`"
+    return server_finding(server, Severity.UNKNOWN, detail)
 
 
-def verdict(findings: Iterable[Finding], good: str, metrics: Iterable[Metric] = ()) -> Verdict:
-    """Of the findings that are not ok, the worst first. `good` is the summary without any."""
-    bad = sorted((f for f in findings if f.severity is not Severity.OK), key=lambda f: -f.severity.rank)
-    if not bad:
-        return Verdict(good, metrics=tuple(metrics))
-    more = f" (and {len(bad) - 1} more)" if bad[1:] else ""
-    name = bad[0].object.split("/", 2)[-1] if bad[0].object in bad[0].blames else bad[0].object
-    return Verdict(f"{name}: {bad[0].detail}{more}", tuple(bad), tuple(metrics))
+def verdict(
+    findings: Iterable[Finding],
+    ok_summary: str = "",
+    metrics: Iterable[Metric] = (),
+    *,
+    advice: Iterable[AnyAdvice] = (),
+    notices: Iterable[AnyAdvice] = (),
+) -> Verdict:
+    """Build a verdict from the findings that are not OK, worst first.
+
+    Notices are kept only if there is no such finding, because they describe the same facts below the thresholds.
+    """
+    problems = sorted((f for f in findings if f.severity is not Severity.OK), key=lambda f: -f.severity.rank)
+    if not problems:
+        return Verdict(ok_summary, metrics=tuple(metrics), notices=list(notices))
+    worst = problems[0]
+    more = f" (and {len(problems) - 1} more)" if problems[1:] else ""
+    name = worst.object.split("/", 2)[-1] if worst.object in worst.blames else worst.object
+    return Verdict(f"{name}: {worst.detail}{more}", tuple(problems), tuple(metrics), advice=list(advice))
 
 
-def advised(found: Verdict | None) -> Verdict | None:
-    """With the advice for the error in its summary, where that is a known one and says more than the state does."""
-    known = match_error(found.summary, LOG_RULES) if found and found.findings else None
-    if not found or not known or (found.hint and known.tag == NO_SESSION):
-        return found
-    return replace(found, hint=known.full_advice)
+def diagnosed_verdict(
+    diagnoses: Mapping[Finding, Iterable[AnyAdvice]],
+    ok_summary: str = "",
+    metrics: Iterable[Metric] = (),
+    *,
+    notices: Iterable[AnyAdvice] = (),
+) -> Verdict:
+    """Build a verdict from findings that each have their own advice. It gets the advice of the worst finding."""
+    result = verdict(diagnoses, ok_summary, metrics, notices=notices)
+    return replace(result, advice=list(diagnoses[result.findings[0]])) if result.findings else result
 
 
-def hint_for(error: str) -> str | None:
-    """For the error of a statement or a compaction. None where nothing can be read from it."""
-    known = describe_error(error, LOG_RULES)
-    if known is None:
-        return None
-    return f"{known.full_advice}\n{NOT_THE_CAUSE}" if known.is_inferred else known.full_advice
+def diagnose_error(error: str | None) -> Hint | None:
+    """Return the advice of the log rule that matches the error of a statement or compaction."""
+    rule = describe_error(error, LOG_RULES) if error else None
+    return rule_hint(rule) if rule else None
 
 
-def remarked(summary: str, remarks: Iterable[str]) -> str:
-    """A good summary, with what is no alarm and may still be why somebody asks."""
-    return WORTH_A_LOOK.join((summary, *remarks))
+def diagnose_connection_error(error: str | None) -> Hint | None:
+    """Return the advice of the log rule for a failed connection, unless the rule only says that it failed."""
+    rule = match_error(error, LOG_RULES) if error else None
+    return rule_hint(rule) if rule and rule.key != NO_SESSION else None
+
+
+def rule_hint(rule: LogRule) -> Hint:
+    return Hint(f"hive.log.{rule.key or 'known_error'}", rule.hint)

@@ -20,7 +20,7 @@ from bdops.components.hive.state import Metrics
 from bdops.core.model import Instance, Tls
 from bdops.errors import BdopsError
 from bdops.transport.http import CHALLENGE, Http, Response
-from bdops.transport.http_errors import NotHttp, short_reason
+from bdops.transport.http_errors import NotHttp, TimedOut, short_reason
 
 WATCH_GC_S, STARTED_S = 2.0, 60
 PAGES: dict[str, tuple[str, Callable[[Any], Any]]] = {
@@ -69,6 +69,9 @@ def read_web(
                 found.setdefault(
                     "web_error", describe_error(e) + ("" if settings.web_tls else ": does it want `web_tls`?")
                 )
+            except TimedOut as e:
+                found.setdefault("web_error", describe_error(e))
+                found["web_timed_out"] = True
             except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
                 found.setdefault("web_error", describe_error(e))
         if "metrics" in found and fields == tuple(PAGES) and not web.is_overloaded:

@@ -7,9 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import combinations
 
-from bdops.components.hive.facts import cluster
-from bdops.components.hive.facts import stages
-from bdops.components.hive.facts.waits import behind_a_lock, lost_worker, worker_of
+from bdops.components.hive.facts import cluster, stages
+from bdops.components.hive.facts.waits import lost_worker, may_wait_for_lock, worker_of
 from bdops.components.hive.gates import next_start
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Query, Server
@@ -235,7 +234,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
     for working in cluster.compactions_beside(state, metastore):
         # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
         harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
-        gone = f". But its worker seems to be gone ({lost}): if it is, accept the risk" if lost else ""
+        gone = f". {lost.render()} If the worker is gone, accept the risk" if lost else ""
         yield working.name, harm + gone, Permission.WAIT
     if queued := [compaction.name for compaction in state.compactions if compaction.state == "initiated"]:
         harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
@@ -253,7 +252,7 @@ def _ddl(state: HiveState) -> Iterator[Obstacle]:
         metastores = cluster.servers(state, METASTORE) if known is None else known
         names = frozenset(m.name for m in metastores if not m.failure)
         for query in server.queries or ():
-            if names and _is_long_ddl(query) and not behind_a_lock(state, query):
+            if names and _is_long_ddl(query) and not may_wait_for_lock(state, query):
                 harm = (
                     f"`{query.sql[:80]}` has run on {server.short} for "
                     f"{format_duration(query.elapsed_s or 0)}. It may fail, or end half done, if its metastore stops"

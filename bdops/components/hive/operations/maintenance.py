@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import unquote
 
-from bdops.components.hive.checks.verdicts import hint_for
+from bdops.components.hive.checks.verdicts import diagnose_error
 from bdops.components.hive.client.metastore import Metastore, any_metastore, shapes
 from bdops.components.hive.client.server import any_server
 from bdops.components.hive.collect import parse
@@ -313,8 +313,8 @@ def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContex
                     )
                 if not now.error:
                     hint += ". Is the table insert-only? Hive 3.1.3 fails each compaction of those: write a copy"
-                if now.state != "refused" and (known := hint_for(now.error or "")):
-                    hint = f"{known}.\nAfter that, {hint}"
+                if now.state != "refused" and (known := diagnose_error(now.error)):
+                    hint = f"{known}\nAfter that, {hint}"
                 raise OperationFailed(why, where=now.name, hint=hint)
             context.waiting(f"compaction {now.id} of {now.name}: {now.state}")
         context.pause_if_due()
@@ -345,9 +345,9 @@ def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate)
     heard_s = next((one.heard_at.timestamp() for one in oldest if one.id == ours.transaction and one.heard_at), 0)
     if pace.is_stalled(int(heard_s), at_work=not lost) and lost:
         raise OperationFailed(
-            f"the worker of compaction {ours.id} seems to be gone: {lost}",
+            f"the worker of compaction {ours.id} seems to be gone. {lost.render()}",
             where=ours.name,
-            hint=f"{waits.HANDED_ON}. Wait for that",
+            hint="Wait until Hive reassigns the compaction, then resume the job.",
             code="HIVE_COMPACTION_ORPHANED",
         )
 

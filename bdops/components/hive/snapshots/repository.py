@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from bdops.components.hive.checks.database import NOT_IN_USE
+from bdops.checks.advice import Advice
 from bdops.components.hive.client import database as postgres
 from bdops.components.hive.client import mysql
 from bdops.components.hive.collect.metastore_load import read_database_load
@@ -79,7 +79,8 @@ class HiveVault(FileRepository):
     def _create(self, step: Step, context: ActionContext) -> None:
         with suppress(BdopsError):  # the dump tells what is wrong
             if read_database_load(self.database(), ASK_S).in_use is False:
-                context.say(f"nobody is connected to {self.database().name}. Does a metastore run? {NOT_IN_USE}")
+                advice = Advice("hive.database.not_in_use").render()
+                context.say(f"nobody is connected to {self.database().name}. {advice}")
         record = self.files.create(step_arguments(step, CreateArgs), lambda asked: self._dumped(asked, context))
         rows = record.state["rows"]
         context.say(

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from itertools import dropwhile, pairwise
 from typing import Any
 
-from bdops.components.hive.checks.verdicts import hint_for
+from bdops.components.hive.checks.verdicts import diagnose_error
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.definition import PLAIN_SERDE, declare_anew
 from bdops.components.hive.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
@@ -78,7 +78,10 @@ def failure(table: Table, part: Part, error: str) -> str:
     """The note for a SELECT that failed. What Hive's message quotes is left out: it may be a value."""
     error = _QUOTED.sub("...", error)
     of_json = _ODD_JSON if "json" in table.serde.lower() and "SerDeException" in error and "Json" not in error else None
-    said = (f"Hive cannot read {_name(table, part)}: {shorten_line(error).rstrip('.')}", of_json or hint_for(error))
+    said = (
+        f"Hive cannot read {_name(table, part)}: {shorten_line(error).rstrip('.')}",
+        of_json or str(diagnose_error(error) or ""),
+    )
     return ". ".join(filter(None, said)).replace("\n", " ")
 
 
