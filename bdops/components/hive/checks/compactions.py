@@ -9,13 +9,14 @@ from datetime import datetime
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.acid import HOUR_S, diagnose_transaction
-from bdops.components.hive.checks.verdicts import AnyAdvice, diagnose_error, diagnosed_verdict, rule_hint, verdict
+from bdops.components.hive.checks.verdicts import AnyAdvice, diagnose_error, diagnosed_verdict, verdict
 from bdops.components.hive.collect.parse import NOT_TRIED, UNCLEANED
 from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState, Transaction
 from bdops.core.units import format_duration, format_list
+from bdops.logs.check import rule_hint
 
 WORKER_TIMEOUT_S = 24 * HOUR_S
 """The default of `hive.compactor.worker.timeout`."""
@@ -134,7 +135,7 @@ def _uncleaned_since(compaction: Compaction) -> datetime | None:
 
 
 def _uncleaned_detail(compaction: Compaction, age_s: float, cause: str | None) -> str:
-    reason = "; the cleaner is off in all metastores" if cause == CLEANER_OFF else ""
+    reason = ", because the cleaner is off" if cause == CLEANER_OFF else ""
     error = f": {compaction.error}" if compaction.error else ""
     return f"compacted {format_duration(age_s)} ago and not yet cleaned{reason}{error}"
 
@@ -245,8 +246,8 @@ def _diagnose_failure_cause(compaction: Compaction) -> AnyAdvice:
 
 def _diagnose_permanent_refusal(compaction: Compaction) -> AnyAdvice:
     """Return advice if Hive will refuse the next compaction for the same reason."""
-    rules = LOG_RULES.troubles()["never_compacted"] if compaction.error else ()
-    return next((rule_hint(rule) for rule in rules if rule.lines_in(compaction.error or "")), None)
+    rules = LOG_RULES.group("never_compacted") if compaction.error else ()
+    return next((rule_hint(rule) for rule in rules if rule.matching_lines(compaction.error or "")), None)
 
 
 def _failure_notices(compactions: Sequence[Compaction], failed: Sequence[Compaction]) -> Iterator[AnyAdvice]:

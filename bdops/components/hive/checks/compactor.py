@@ -37,7 +37,10 @@ def _initiator_problems(metastores: list[Server], initiators: list[Server]) -> I
     if not initiators:
         finding = Finding("initiator", Severity.CRITICAL, "not running in any metastore, so no compaction is scheduled")
         is_enabled = any(m.conf.get(cluster.INITIATOR, "").lower() == "true" for m in metastores)
-        yield finding, [Advice("hive.compactor.not_on_leader") if is_enabled else Advice("hive.compactor.initiator_off")]
+        yield (
+            finding,
+            [Advice("hive.compactor.not_on_leader") if is_enabled else Advice("hive.compactor.initiator_off")],
+        )
     elif initiators[1:] and any(m.conf.get(cluster.ELECTION) != "lock" for m in initiators):
         detail = f"running in {plural(len(initiators), 'metastore')} instead of one: {format_list(m.short for m in initiators)}"
         yield Finding("initiator", Severity.WARNING, detail), [Advice("hive.compactor.several_initiators")]

@@ -140,7 +140,9 @@ def _notices(state: HiveState, database: DatabaseState) -> Iterator[Advice | Non
     if share >= BUSY_PERCENT:
         yield Advice("hive.database.connections", percent=share)
     yield diagnose_long_statement(load)
-    if idle := next((session for session in load.longest if session.is_idle and session.elapsed_s >= LONG_IDLE_S), None):
+    if idle := next(
+        (session for session in load.longest if session.is_idle and session.elapsed_s >= LONG_IDLE_S), None
+    ):
         yield Advice("hive.database.idle_in_transaction", session=_session_name(idle), age=idle.elapsed_s)
     if load.refused:
         yield Advice("hive.database.refused_connections", count=load.refused)

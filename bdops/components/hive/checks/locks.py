@@ -117,7 +117,9 @@ def _timeout_findings(state: HiveState) -> Iterator[Finding]:
 def _zookeeper_waiters(state: HiveState, min_wait_s: float) -> Counter[ZooKeeperLock]:
     """Estimate how many statements wait for each ZooKeeper lock. A waiting statement leaves no znode."""
     queries = (q for server in state.servers or () for q in waits.by_stage(state, server)[waits.MAYBE_FOR_A_LOCK])
-    return Counter(filter(None, (waits.zookeeper_blocker(state, q) for q in queries if (q.elapsed_s or 0) >= min_wait_s)))
+    return Counter(
+        filter(None, (waits.zookeeper_blocker(state, q) for q in queries if (q.elapsed_s or 0) >= min_wait_s))
+    )
 
 
 def _zookeeper_findings(state: HiveState, limit: Threshold) -> Iterator[Finding]:
@@ -135,7 +137,9 @@ def _zookeeper_findings(state: HiveState, limit: Threshold) -> Iterator[Finding]
             effect = f"seems to block {plural(waiters[lock], 'statement')}"
         else:
             continue
-        yield Finding(lock.table, Severity.WARNING, f"{zookeeper_lock_named(state, lock)}, {effect}", cause=IN_ZOOKEEPER)
+        yield Finding(
+            lock.table, Severity.WARNING, f"{zookeeper_lock_named(state, lock)}, {effect}", cause=IN_ZOOKEEPER
+        )
 
 
 def _zookeeper_summary(state: HiveState) -> Iterator[str]:

@@ -59,7 +59,9 @@ def _server_notices(servers: Sequence[Server]) -> Iterator[Advice]:
 
 def check_metastores(state: HiveState, limits: Limits) -> Verdict | None:
     metastores = cluster.servers(state, METASTORE)
-    return _availability(metastores, {_down_finding(m): _diagnose_metastore(m, metastores) for m in metastores if m.failure})
+    return _availability(
+        metastores, {_down_finding(m): _diagnose_metastore(m, metastores) for m in metastores if m.failure}
+    )
 
 
 def _diagnose_metastore(metastore: Server, metastores: Sequence[Server]) -> list[AnyAdvice]:
@@ -165,7 +167,10 @@ def check_metastore_latency(state: HiveState, limits: Limits) -> Verdict | None:
         advice = [diagnose_long_statement(state.database_load), *large_tables(state)]
     notice = Advice("hive.metastore.high_latency", server=slowest.short, ms=slowest_ms)
     return verdict(
-        (server_finding(m, limit.severity(ms), f"listing the databases takes {format_duration(ms / 1000)}") for m, ms in timed),
+        (
+            server_finding(m, limit.severity(ms), f"listing the databases takes {format_duration(ms / 1000)}")
+            for m, ms in timed
+        ),
         f"the slowest metastore lists the databases in {format_duration(slowest_ms / 1000)}",
         [limit.metric(slowest_ms)],
         advice=advice,
@@ -217,7 +222,11 @@ def _registration_notices(state: HiveState, servers: Sequence[Server], unknown: 
 CHECKS = (
     Check("HIVE_METASTORE_DOWN", check_metastores, needs=("servers",)),
     Check(
-        "HIVE_METASTORE_SLOW", check_metastore_latency, needs=("servers",), uses=("database_load",), thresholds=(CANARY,)
+        "HIVE_METASTORE_SLOW",
+        check_metastore_latency,
+        needs=("servers",),
+        uses=("database_load",),
+        thresholds=(CANARY,),
     ),
     Check("HIVE_SERVER_DOWN", check_hiveservers, needs=("servers",)),
     Check("HIVE_SERVER_UNREGISTERED", check_registered, needs=("servers", "discovery")),

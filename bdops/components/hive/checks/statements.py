@@ -73,7 +73,10 @@ def check_compile_queue(state: HiveState, limits: Limits) -> Verdict | None:
             finding = server_finding(server, severity, stages.compile_queue(server) or "")
             diagnoses[finding] = [Advice("hive.compile.blocked"), diagnose_compile_limit(server)]
             if waited_s >= SHORT_WAIT_S:
-                notices += [Advice("hive.compile.queue", server=server.short, age=waited_s), diagnose_compile_limit(server)]
+                notices += [
+                    Advice("hive.compile.queue", server=server.short, age=waited_s),
+                    diagnose_compile_limit(server),
+                ]
     return diagnosed_verdict(diagnoses, "no long waits to compile", notices=notices) if diagnoses else None
 
 
@@ -101,7 +104,9 @@ def check_query_age(state: HiveState, limits: Limits) -> Verdict | None:
     diagnoses = {}
     for server, query, stage in running:
         if (severity := limits[THRESHOLD_BY_STAGE[stage].name].severity(query.elapsed_s or 0)) is not Severity.OK:
-            diagnoses[_age_finding(state, server, query, stage, severity)] = [_diagnose_stage(state, server, query, stage)]
+            diagnoses[_age_finding(state, server, query, stage, severity)] = [
+                _diagnose_stage(state, server, query, stage)
+            ]
     summary = f"{plural(len(running), 'statement')} running on {plural(len(servers), 'server')}"
     return diagnosed_verdict(diagnoses, summary, notices=_age_notices(state, servers, running))
 
@@ -154,7 +159,9 @@ def _diagnose_tez_pool(server: Server) -> Advice | None:
     size = len(queues) * (cluster.number(server, cluster.TEZ_SESSIONS) or 0)
     # A statement that waits for a lock or only fetches rows has started no task.
     running = sum(q.stage != "compiled" and not waits.has_no_job(q) for q in stages.by_stage(server)[stages.RUNNING])
-    return Advice("hive.query.tez_pool", server=server.short, running=running, size=size) if 0 < size < running else None
+    return (
+        Advice("hive.query.tez_pool", server=server.short, running=running, size=size) if 0 < size < running else None
+    )
 
 
 def _age_notices(

@@ -9,7 +9,8 @@ from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
-from bdops.logs.matcher import LogRule, describe_error, match_error
+from bdops.logs.check import error_hint, rule_hint
+from bdops.logs.matcher import match_error
 
 SQL_SHOWN = 120
 """A message quotes at most this many characters of a statement."""
@@ -62,15 +63,10 @@ def diagnosed_verdict(
 
 def diagnose_error(error: str | None) -> Hint | None:
     """Return the advice of the log rule that matches the error of a statement or compaction."""
-    rule = describe_error(error, LOG_RULES) if error else None
-    return rule_hint(rule) if rule else None
+    return error_hint(error, LOG_RULES)
 
 
 def diagnose_connection_error(error: str | None) -> Hint | None:
     """Return the advice of the log rule for a failed connection, unless the rule only says that it failed."""
     rule = match_error(error, LOG_RULES) if error else None
-    return rule_hint(rule) if rule and rule.key != NO_SESSION else None
-
-
-def rule_hint(rule: LogRule) -> Hint:
-    return Hint(f"hive.log.{rule.key or 'known_error'}", rule.hint)
+    return rule_hint(rule) if rule and rule.tag != NO_SESSION else None

@@ -48,7 +48,9 @@ def _statement(state: HiveState, server: Server, query: Query) -> Work:
         text = _with_advice(f"{status}, while it was running{error}", [Advice("hive.work.closed_while_running")])
         return Work(names=(query.id,), said=text, is_well=False)
     if query in cluster.open_results(server):
-        status += f". The result is still open after {format_duration(query.elapsed_s or 0)}; the client may be fetching"
+        status += (
+            f". The result is still open after {format_duration(query.elapsed_s or 0)}; the client may be fetching"
+        )
     if query.error:
         text = _with_advice(f"{status}: {query.error}", [diagnose_error(query.error)])
         return Work(names=(query.id,), said=text, is_well=False)

@@ -27,7 +27,9 @@ def problems(state: HiveState, where: str) -> Iterator[tuple[Finding, Advice]]:
         yield Finding(where, Severity.WARNING, detail), Advice("hive.database.missing_privileges")
     for counter in state.counters or ():
         if not counter.rows and counter.name.startswith("NEXT_WRITE_ID"):
-            detail = f"the counter {counter.name} is missing, but {counter.table} has ID {counter.taken}; writes can fail"
+            detail = (
+                f"the counter {counter.name} is missing, but {counter.table} has ID {counter.taken}; writes can fail"
+            )
             yield Finding(where, Severity.WARNING, detail), Advice("hive.database.write_id_missing")
         elif counter.rows != 1:
             detail = f"{counter.name} has {plural(counter.rows, 'row')} instead of one"

@@ -245,6 +245,10 @@ hive.metastore.returns_errors:
   text: The metastore is running but returns errors, usually from its database. Read its log.
   command: [bdops, logs, "{instance}"]
 
+hive.next_start.do_not_restart:
+  text: Do not restart this server until you have fixed its configuration, or confirmed that it is correct.
+  command: [bdops, docs, HIVE_NEXT_START]
+
 hive.open_files.leak:
   text: "{server} has {files:,} open files for {connections:count connection} and may be leaking them. List them with `ls -l /proc/PID/fd`."
 

@@ -7,8 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bdops.components.hive.collect.parse import SHOWN_CHARS
-from bdops.components.hive.facts import cluster
-from bdops.components.hive.facts import stages
+from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.plan import Target
