@@ -16,7 +16,7 @@ from bdops.components.hive.state import Compaction, Query
 from bdops.logs.matcher import explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import DATA, HEALTHY, M1, M2, NOW, S4, changed, failing, found
+from tests.support.hive.states import DATA, HEALTHY, M1, M2, NOW, S4, changed, failing, found
 
 CLEANER = "metastore.compactor.cleaner.on"
 TEZ = "FAILED: Execution Error, return code 2 from TezTask. Vertex failed, vertexName=Map 1, diagnostics=[Task failed"

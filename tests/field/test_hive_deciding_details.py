@@ -10,7 +10,7 @@ from bdops.components.hive.state import Query
 from bdops.logs.matcher import explain
 from tests.field.test_hive_common import hint_for
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, NOW, S4, changed, failing
+from tests.support.hive.states import HEALTHY, NOW, S4, changed, failing
 
 CODE = "FAILED: Execution Error, return code "
 DDL = f"{CODE}1 from DDLTask. "

@@ -13,7 +13,7 @@ from bdops.components.hive.state import HiveState, Lock, Transaction, Transactio
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, looks, open_for, running
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed
+from tests.support.hive.states import HANGS, HEALTHY, M1, M2, changed
 
 READER = Lock(id=9, table="shop.t", only_reads=True, user="ann", host="new", acquired_at=ago(60))
 WAITER = Lock(id=5, table="shop.t", only_reads=True, waits=True, blocked_by=4, transaction=7, user="etl", host="old")

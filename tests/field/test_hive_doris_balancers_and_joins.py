@@ -15,8 +15,8 @@ from bdops.components.hive.state import Lock
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.logs.matcher import LogRules, explain
 from tests.field.test_reports_hive_doris import OLAP, result
+from tests.support.hive.states import HEALTHY
 from tests.unit.components.doris.test_doris_checks import judged, seen, set_
-from tests.unit.components.hive.test_hive import HEALTHY
 
 OLD_ACID = (
     "PrestoException: Hive transactional tables are supported with Hive 3.0 and only after a major compaction has "

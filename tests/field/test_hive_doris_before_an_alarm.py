@@ -20,7 +20,7 @@ from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Tran
 from bdops.components.hive.state_database import DatabaseState
 from bdops.render.why import worth_a_look
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed, measured
+from tests.support.hive.states import HEALTHY, M1, M2, NOW, S3, S4, changed, measured
 
 HOUR = 3600
 POOL = {cluster.TEZ_POOL: "true", cluster.TEZ_QUEUES: "etl", cluster.TEZ_SESSIONS: "1"}

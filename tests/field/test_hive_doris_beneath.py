@@ -22,7 +22,7 @@ from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import OLAP, locked, ms_ago, result
 from tests.support.hive import recorded
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive import HEALTHY, M1, S3, S4, changed, failing
+from tests.support.hive.states import HEALTHY, M1, S3, S4, changed, failing
 
 MINOR, MAJOR = 1, 2
 REFUSED_BY_THE_DATABASE = [

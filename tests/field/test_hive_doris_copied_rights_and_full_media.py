@@ -23,7 +23,7 @@ from tests.field.test_hive_doris_last_replicas_and_long_listings import LISTING,
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.queries import BAD
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed
+from tests.support.hive.states import HEALTHY, M1, M2, changed
 
 SWITCH = "`hive.privilege.synchronizer`"
 SWOLLEN = with_rows(TBL_COL_PRIVS=300_000_000, PART_COL_STATS=21_000_000)

@@ -19,7 +19,7 @@ from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load
-from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, S3, changed
+from tests.support.hive.states import GONE, HEALTHY, M1, S3, changed
 
 FILE = Path(__file__).with_name("data") / "hive-set-reducers.json.gz"
 FILTERED = "SELECT k, v FROM kv WHERE city <> 'c1' "

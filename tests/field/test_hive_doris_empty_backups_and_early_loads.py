@@ -15,7 +15,7 @@ from tests.field import test_hive_doris_waits_and_leftovers as waits
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.states import HEALTHY, S4, changed
 
 OF_NOTHING = "d41d8cd98f00b204e9800998ecf8427e"
 UNREADABLE = (

@@ -22,8 +22,8 @@ from bdops.logs.matcher import entries_since_start, explain, most_severe
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import ms_ago, reported, result, with_backend
 from tests.support.hive.queries import BAD, MORE_BAD
+from tests.support.hive.states import HEALTHY, M1, M2, S4, changed, failing
 from tests.unit.components.doris.test_doris_gates import against
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S4, changed, failing
 from tests.unit.components.hive.test_hive_advice import advised
 
 DAY = 24 * 60

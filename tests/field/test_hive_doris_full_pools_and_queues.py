@@ -13,7 +13,7 @@ from bdops.components.hive.state import Lock, Metrics, Session
 from tests.field.test_hive_doris_before_an_alarm import WELL, ago, first_be, looks, running
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.states import HEALTHY, S4, changed
 
 # https://support.huaweicloud.com/intl/en-us/usermanual-mrs/ has the pages that are named ALM-... below.
 

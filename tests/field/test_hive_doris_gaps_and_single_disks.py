@@ -14,7 +14,7 @@ from bdops.components.hive.state import HiveState, Lock, Metrics, Session
 from bdops.render.logs import log_report
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, NOW, S4, changed
+from tests.support.hive.states import HEALTHY, M1, NOW, S4, changed
 
 UP = replace(
     OLAP,

@@ -15,7 +15,7 @@ from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, open_fo
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said, timed_out
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive import HEALTHY
+from tests.support.hive.states import HEALTHY
 from tests.unit.components.hive.test_hive_advice import advised
 
 

@@ -22,7 +22,7 @@ from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.states import HEALTHY, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-searches-and-partition-keys.json.gz"
 TOLD = {

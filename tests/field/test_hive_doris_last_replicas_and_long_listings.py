@@ -23,7 +23,7 @@ from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.test_hive import GONE, HANGS, HEALTHY, M1, M2, S4, changed
+from tests.support.hive.states import GONE, HANGS, HEALTHY, M1, M2, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-windows-and-dense-files.json.gz"
 SLOW = {

@@ -25,7 +25,7 @@ from bdops.render.logs import log_report
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load
-from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.support.hive.states import HEALTHY, M1, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-ors-and-fetches.json.gz"
 TOLD = {

@@ -19,7 +19,7 @@ from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed
+from tests.support.hive.states import HEALTHY, M1, M2, changed
 
 FILE = Path(__file__).with_name("data") / "hive-constant-keys.json.gz"
 GIB = 1 << 30

@@ -16,7 +16,7 @@ from bdops.components.hive.state_database import Blocker, DatabaseState
 from bdops.logs.matcher import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be, looks
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.support.hive.states import HEALTHY, M1, S4, changed
 
 GIB = 2**30
 SEGMENT = "W0709 10:00:00.1 7 beta_rowset.cpp:55] failed to open segment. /d/data/0/12/1/02_0.dat under rowset 02"

@@ -12,7 +12,7 @@ from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.logs.matcher import explain
 from tests.field.test_doris_families import WELL, says, tablets
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import failing
+from tests.support.hive.states import failing
 
 NESTED = "Query 1 failed: Hive table 'a.b' is corrupt. Found sub-directory {}in bucket directory for partition: p=1"
 MISCOUNTED = (

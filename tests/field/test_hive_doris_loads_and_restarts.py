@@ -16,7 +16,7 @@ from bdops.components.hive.state import Query, Transaction, Transactions
 from bdops.diagnosis.causes import unseen_notes
 from bdops.logs.matcher import entries_since_start, explain, most_relevant_entry
 from tests.field.test_reports_hive_doris import NO_LOCK, OLAP, result
-from tests.unit.components.hive.test_hive import HEALTHY, NOW, S4, changed, failing
+from tests.support.hive.states import HEALTHY, NOW, S4, changed, failing
 
 ALIVE = replace(OLAP, backends=tuple(replace(be, alive=True, error=None) for be in OLAP.backends or ()))
 

@@ -13,7 +13,7 @@ from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, S4, changed
+from tests.support.hive.states import HANGS, HEALTHY, M1, S4, changed
 
 NEWEST = "hdfs://nn/shop.db/t/metadata/00042-1f0c2a7e-55aa-4c1d-9e11-0123456789ab.metadata.json"
 INSERT = 'JDODataStoreException: Insert of object "M@1" using statement "INSERT INTO PART_COL_STATS" failed : '

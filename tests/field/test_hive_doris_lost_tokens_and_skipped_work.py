@@ -19,7 +19,7 @@ from bdops.logs.java_libraries import meaning_of
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_old_addresses_and_large_images import doris_advice, read, told
 from tests.support.doris.answers import Cluster
-from tests.unit.components.hive.test_hive import HEALTHY, M1, changed
+from tests.support.hive.states import HEALTHY, M1, changed
 
 SASL, STORE = "hive.metastore.sasl.enabled", "hive.cluster.delegation.token.store.class"
 SECURITY = "org.apache.hadoop.hive.metastore.security."

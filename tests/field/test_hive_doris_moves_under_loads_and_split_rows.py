@@ -18,7 +18,7 @@ from bdops.components.hive.tables.facts import Table
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M2, changed
+from tests.support.hive.states import HEALTHY, M2, changed
 
 NO_TABLET = "tablet writer write failed, res = -215"
 COPIES = tuple(Repair(tablet=n, state="FINISHED") for n in range(9))

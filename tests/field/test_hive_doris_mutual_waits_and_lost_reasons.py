@@ -15,7 +15,7 @@ from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
 from tests.support.doris.stand_in import served
-from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, changed
+from tests.support.hive.states import GONE, HEALTHY, M1, changed
 
 MOVE = "FAILED: Execution Error, return code 1 from org.apache.hadoop.hive.ql.exec.MoveTask."
 

@@ -21,7 +21,7 @@ from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.test_hive import HEALTHY, failing, measured
+from tests.support.hive.states import HEALTHY, failing, measured
 from tests.unit.components.hive.test_hive_advice import KEPT
 
 STANDBY = "RemoteException(StandbyException): Operation category READ is not supported in state standby"

@@ -16,7 +16,7 @@ from tests.field.test_hive_doris_mutual_waits_and_lost_reasons import hint, read
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
-from tests.unit.components.hive.test_hive import HEALTHY
+from tests.support.hive.states import HEALTHY
 
 TRANSFER = "[2024-05-20 13:02:15] notify new FE type transfer: "
 

@@ -23,7 +23,7 @@ from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
 from tests.support.doris.stand_in import served
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.test_hive import GONE, HANGS, HEALTHY, M1, S3, S4, changed
+from tests.support.hive.states import GONE, HANGS, HEALTHY, M1, S3, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-one-gzip-file.json.gz"
 MOVED = {cluster.URIS: "thrift://old1:9083"}

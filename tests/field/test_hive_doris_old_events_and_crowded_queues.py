@@ -14,7 +14,7 @@ from bdops.components.hive.state import Heap, HiveState, Process, Query
 from tests.field.test_hive_doris_before_an_alarm import POOL, WELL, looks, with_rows
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.support.hive.states import HEALTHY, M1, S4, changed
 
 GROUP = doris.Colocation(id="11.7", name="11_old", is_stable=False)
 FEED = doris.RoutineLoad(name="shop.feed", lag=0, committed=52_000, aborted=900)

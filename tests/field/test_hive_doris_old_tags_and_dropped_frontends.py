@@ -15,8 +15,8 @@ from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.support.hive.queries import BAD
+from tests.support.hive.states import HEALTHY, M1
 from tests.unit.components.hive import test_hive_advice
-from tests.unit.components.hive.test_hive import HEALTHY, M1
 
 GIB = 1 << 30
 NO_ROLE = "2025-01-06 10:00:00,000 ERROR (stateListener|29) [Env.transferToMaster():17] failed to transfer to master.\n"

@@ -19,7 +19,7 @@ from bdops.diagnosis.causes import unseen_notes
 from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive import HEALTHY, NOW, failing
+from tests.support.hive.states import HEALTHY, NOW, failing
 from tests.unit.components.hive.test_hive_advice import advised
 
 

@@ -15,7 +15,7 @@ from bdops.components.hive.state import Compaction, HiveState, Session
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import result, with_backend
-from tests.unit.components.hive.test_hive import HEALTHY, S4, changed, failing, measured
+from tests.support.hive.states import HEALTHY, S4, changed, failing, measured
 
 CALL = "FAILED: SemanticException java.net.ConnectException: Call From new/10.0.0.4 to old:8020 failed on"
 NO_TAG = "no proper tag is chose for tablet 10657"

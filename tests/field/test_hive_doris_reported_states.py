@@ -18,7 +18,7 @@ from tests.field.test_doris_families import routine, seen
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S3, changed
+from tests.support.hive.states import HEALTHY, M1, M2, S3, changed
 
 
 @pytest.mark.parametrize(("elsewhere", "is_the_rack"), [(S3, False), ("lab/hive/node9/metastore", True)])

@@ -14,7 +14,7 @@ from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed, failing
+from tests.support.hive.states import HEALTHY, M1, M2, changed, failing
 
 FAILED_CHECK = "*** Check failure stack trace: ***\n    @ 0x1b4ae3d  google::LogMessage::Fail()\n"
 IN_COMPACTION = "    @ 0xf2eee4  doris::CondColumn::del_eval()\n    @ 0xf2eee5  doris::BaseCompaction::compact()\n"

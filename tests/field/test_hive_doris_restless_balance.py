@@ -17,7 +17,7 @@ from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_gaps_and_single_disks import told
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, changed
+from tests.support.hive.states import HEALTHY, M1, M2, NOW, changed
 
 COUNTS = "DORIS_TABLET_COUNTS"
 BES = WELL.backends or ()

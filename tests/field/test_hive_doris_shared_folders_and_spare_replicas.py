@@ -19,7 +19,7 @@ from tests.field.test_hive_slow_queries_and_tables import notes
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Be, Cluster
 from tests.support.doris.stand_in import served
-from tests.unit.components.hive.test_hive import HEALTHY
+from tests.support.hive.states import HEALTHY
 from tests.unit.components.hive.test_hive_tables import table
 
 

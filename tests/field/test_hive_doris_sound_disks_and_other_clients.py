@@ -13,7 +13,7 @@ from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_scripts_and_plans import DAY
 from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed
+from tests.support.hive.states import HEALTHY, M1, M2, changed
 
 TIMED_OUT = "hms:9083: java.net.SocketTimeoutException: Read timed out"
 

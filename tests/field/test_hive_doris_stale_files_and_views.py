@@ -13,7 +13,7 @@ from bdops.components.hive.state import HiveState, Lock
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_gaps_and_single_disks import told
 from tests.field.test_hive_doris_waits_and_leftovers import said
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, changed
+from tests.support.hive.states import HEALTHY, M1, M2, NOW, S3, changed
 
 THREE = (WELL.backends or ())[:3]
 NO_INDEX = (

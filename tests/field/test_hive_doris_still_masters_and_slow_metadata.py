@@ -21,7 +21,7 @@ from bdops.logs.matcher import describe_error
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.states import HEALTHY, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-buckets-and-crumbs.json.gz"
 TOLD = {

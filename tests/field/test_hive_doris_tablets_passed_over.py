@@ -13,7 +13,7 @@ from bdops.components.hive.state import Compaction, Lock
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed
+from tests.support.hive.states import HANGS, HEALTHY, M1, M2, changed
 
 LEAVING = first_be(draining=True, tablets=5)
 WRITE_FAILED = "2023-03-02 11:07:50,050 ERROR ({}|65) [EditLog.logEdit():872] Fatal Error : write stream Exception"

@@ -18,7 +18,7 @@ from bdops.core.gate import evaluate
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, looks, running, with_rows
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S4, changed
+from tests.support.hive.states import HEALTHY, M1, M2, S4, changed
 
 KEPT = Session(id="s", user="hue", operations=0, age_s=600, idle_s=30)
 ABANDONED = "WARN 37 ROUTINE_LOAD_TASK=fa-b6, error_msg={task has been abandoned when scheduling task}"

@@ -19,7 +19,7 @@ from bdops.logs.matcher import entries_since_start, explain, most_severe
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S3, changed, failing
+from tests.support.hive.states import HEALTHY, M1, M2, S3, changed, failing
 from tests.unit.components.hive.test_hive_advice import advised
 
 NO_ROOM_FOR_LOCKS = "java.sql.SQLException: The total number of locks exceeds the lock table size"

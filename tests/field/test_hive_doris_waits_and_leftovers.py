@@ -12,7 +12,7 @@ from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.logs.matcher import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, changed
+from tests.support.hive.states import HEALTHY, M1, changed
 
 NOT_MADE = "Create replicas failed. Error: Error replicas: 10001=501, 10001=502"
 TAKEN = "NodeConflictException: New or moved node:a_9010_2. It conflicts with the socket already used by the member: a"

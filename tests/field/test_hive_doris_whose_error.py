@@ -14,7 +14,7 @@ from bdops.components.hive.state import Lock
 from bdops.logs.matcher import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, failing
+from tests.support.hive.states import HEALTHY, failing
 
 NO_COLUMN = (
     "FAILED: SemanticException org.apache.hadoop.hive.ql.metadata.HiveException: The column KEY._col6:0._col0 is not "

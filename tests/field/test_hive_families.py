@@ -35,20 +35,7 @@ from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.test_hive import (
-    GONE,
-    HANGS,
-    HEALTHY,
-    M1,
-    M2,
-    NOW,
-    S3,
-    S4,
-    changed,
-    failing,
-    found,
-    measured,
-)
+from tests.support.hive.states import GONE, HANGS, HEALTHY, M1, M2, NOW, S3, S4, changed, failing, found, measured
 
 KEPT = recorded.load()
 CODE = "Error: Error while processing statement: FAILED: Execution Error, return code"

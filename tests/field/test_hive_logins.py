@@ -19,7 +19,7 @@ from bdops.components.hive.settings import METASTORE, SERVER, Settings
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.views import lists
 from bdops.core.model import Deployment, Host, Instance
-from tests.unit.components.hive.test_hive import found
+from tests.support.hive.states import found
 
 Reply = Callable[[bytes], bytes | None]
 """What a server says to a client's first bytes before it closes; None: it waits for more."""

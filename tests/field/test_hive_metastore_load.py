@@ -18,7 +18,7 @@ from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.errors import StateUnknown
 from bdops.transport.listeners import collections_of, parse_listener
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed, found
+from tests.support.hive.states import HANGS, HEALTHY, M1, M2, changed, found
 
 GB = 2**30
 CALM = Heap(uptime_s=86400, gc_s=100, old_max_bytes=4 * GB)

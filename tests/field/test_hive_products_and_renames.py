@@ -22,7 +22,7 @@ from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_families import remark
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, S3, changed
+from tests.support.hive.states import HANGS, HEALTHY, S3, changed
 
 FILE = Path(__file__).with_name("data") / "hive-products.json.gz"
 FIRST = "SELECT id, x, y FROM reg LATERAL VIEW explode(a1) e1 AS x LATERAL VIEW "

@@ -9,7 +9,7 @@ from bdops.components.hive.log_lines import LOG_RULES
 from bdops.logs.evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import failing
+from tests.support.hive.states import failing
 
 HIVE = "org.apache.hadoop.hive"
 FAILED = f"FAILED: Execution Error, return code 1 from {HIVE}.ql.exec"

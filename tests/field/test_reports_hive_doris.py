@@ -30,7 +30,7 @@ from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.support.hive import recorded
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed
+from tests.support.hive.states import HEALTHY, M1, M2, NOW, S3, S4, changed
 
 OLAP: DorisState = load_state(
     Path(__file__).parents[1] / "unit/components/doris/data/backend_down.json", {"doris": DorisState}

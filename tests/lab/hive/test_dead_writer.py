@@ -18,9 +18,9 @@ from bdops.components.hive.state import Lock
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_acts import PATIENT
 from tests.lab.hive.test_losses import FULL, GO
 from tests.lab.hive.test_restore import ids, start_anew
+from tests.support.hive.states import result
 
 pytestmark = pytest.mark.thorough
 
@@ -33,7 +33,7 @@ EVERY_SECOND = {"metastore.acid.housekeeper.interval": "1s"}
 
 
 def test_its_lock_is_named_with_the_setting_that_would_end_it(
-    optional_lab: Lab, optional_bdops: Bdops, eventually: Callable[..., Any]
+    optional_lab: Lab, eventually: Callable[..., Any]
 ) -> None:
     def held() -> list[Lock]:
         locks = read_state(lab.deployment("hive"), timeout_s=30).locks
@@ -49,10 +49,10 @@ def test_its_lock_is_named_with_the_setting_that_would_end_it(
             lab.kill(SERVER, "node3")
         servers.sql(lab, HALF_AN_HOUR_AGO.format(lock.transaction))
         start_anew(lab, EVERY_SECOND)
-        said = " ".join(optional_bdops("hive", "check", *PATIENT).stdout.split())
+        said = " ".join(map(str, result(read_state(lab.deployment("hive"), timeout_s=30), "HIVE_LOCKS").advice))
         assert "has had no heartbeat for 3" in said
         assert f"ABORT TRANSACTIONS {lock.transaction}" in said
-        assert f"`{cluster.HOUSEKEEPING}` is off in all" in said
+        assert f"{cluster.HOUSEKEEPING} is off in all" in said
 
         start_anew(lab, EVERY_SECOND | {cluster.HOUSEKEEPING: "true", cluster.TXN_TIMEOUT: "10m"})
         eventually(lambda: not held(), 120)
@@ -78,8 +78,8 @@ def test_a_compaction_whose_worker_was_killed_is_named_and_not_waited_for(
                 act(SERVER, host)
         servers.await_serving(lab, SERVER, hosts)
         servers.sql(lab, f"{HALF_AN_HOUR_AGO.format(transaction)}; {BEGUN_HALF_AN_HOUR_AGO.format(transaction)}")
-        lost = f"its transaction {transaction} has had no heartbeat for 3"
-        assert lost in " ".join(optional_bdops("hive", "check", "-v", *PATIENT).stdout.split())
+        lost = f"transaction {transaction} has had no heartbeat for 3"
+        assert lost in result(read_state(lab.deployment("hive"), timeout_s=30), "HIVE_COMPACTION_AGE").notices[0].text
         monkeypatch.setattr(maintenance, "QUEUE_EVERY_S", 0.0)
         monkeypatch.setattr(maintenance, "GONE_S", 0.0)
         looks = iter(range(5))

@@ -22,7 +22,6 @@ from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.tables import catalog, statements
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_acts import (
     PATIENT,
     server,
@@ -38,6 +37,7 @@ from tests.lab.hive.test_followed import test_a_shared_folder_is_seen_in_any_par
 from tests.lab.hive.test_losses import test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction
 from tests.lab.hive.test_queues import test_one_statement_that_compiles_holds_up_all, test_statements_wait_for_a_thread
 from tests.lab.hive.test_transactions import test_a_delta_that_the_metastore_does_not_know_is_seen
+from tests.support.hive.states import result
 from tests.support.labs import own_lab
 
 __all__ = [

@@ -21,7 +21,7 @@ from bdops.components.hive.state import Process
 from bdops.core.model import Deployment
 from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
-from tests.conftest import Bdops
+from tests.support.hive.states import result
 
 KEEPS_40_MB = """
 import java.net.*;
@@ -90,15 +90,15 @@ def test_the_database_tells_its_connections_and_a_long_statement(optional_lab: L
     assert "SELECT ? AS word, pg_sleep(13)" in load.longest[0].sql
 
 
-def test_a_server_near_its_limit_of_files_is_named(optional_lab: Lab, optional_bdops: Bdops) -> None:
+def test_a_server_near_its_limit_of_files_is_named(optional_lab: Lab) -> None:
     pid = optional_lab.pid(SERVER, "node3")
     assert pid
     before = resource.prlimit(pid, resource.RLIMIT_NOFILE)
     limit = round(len(list(Path(f"/proc/{pid}/fd").iterdir())) / 0.87)
     resource.prlimit(pid, resource.RLIMIT_NOFILE, (limit, before[1]))
     try:
-        said = " ".join(optional_bdops("hive", "check", "--timeout", "30s").stdout.split())
+        said = result(read_state(optional_lab.deployment("hive"), timeout_s=30), "HIVE_OPEN_FILES").summary
     finally:
         resource.prlimit(pid, resource.RLIMIT_NOFILE, before)
-    assert "HIVE_OPEN_FILES: node3" in said
+    assert said.startswith("node3")
     assert f"of {limit:,} files and sockets are open" in said

@@ -9,8 +9,10 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.advice import Advice
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
+from bdops.components.hive.checks.statements import diagnose_lock_wait
 from bdops.components.hive.client.server import Server
 from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.component import COMPONENT
@@ -21,8 +23,8 @@ from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_queues import later
+from tests.support.hive.states import result
 
 pytestmark = pytest.mark.thorough
 
@@ -49,10 +51,12 @@ def old_style(optional_lab: Lab) -> Iterator[Lab]:
 def test_a_forgotten_lock_and_the_statement_behind_it(old_style: Lab, optional_bdops: Bdops, eventually) -> None:
     instance = hive.instance(old_style, SERVER, HOST)
 
-    def behind() -> list[str]:
+    def behind() -> list[Advice]:
         state = read_state(old_style.deployment("hive"), timeout_s=30)
         queries = [query for server in state.servers or () for query in server.queries or ()]
-        return [said for query in queries if query.stage == "compiled" and (said := waits.behind_a_lock(state, query))]
+        return [
+            advice for query in queries if query.stage == "compiled" and (advice := diagnose_lock_wait(state, query))
+        ]
 
     with Server(instance, timeout_s=120) as owner, Server(instance, timeout_s=120) as reader:
         owner.execute("CREATE EXTERNAL TABLE IF NOT EXISTS held (id int) PARTITIONED BY (d int)")
@@ -61,9 +65,12 @@ def test_a_forgotten_lock_and_the_statement_behind_it(old_style: Lab, optional_b
         with ThreadPoolExecutor(1) as beside:
             try:
                 reading = beside.submit(reader.execute, "SELECT * FROM held")
-                said = eventually(behind, 60)[0]
-                assert "default.held, which has an exclusive lock in ZooKeeper from LOCK TABLE on d=1" in said
-                assert ("default@held@d=1", "EXCLUSIVE") in owner.execute(said.split("`")[1]).rows
+                advice = eventually(behind, 60)[0]
+                assert (
+                    "default.held, which has an exclusive lock in ZooKeeper from LOCK TABLE on d=1"
+                    in advice.render().text
+                )
+                assert ("default@held@d=1", "EXCLUSIVE") in owner.execute(advice.values["statement"]).rows
                 assert "from LOCK TABLE" in optional_bdops("why", "default.held", "--timeout", "30s").stdout
                 assert waits.MAYBE_FOR_A_LOCK in optional_bdops("hive", "queries", "--timeout", "30s").stdout
                 state = read_state(old_style.deployment("hive"), timeout_s=30)
@@ -126,5 +133,5 @@ def test_a_writer_waits_for_the_reader_of_its_partition(old_style: Lab, eventual
         owner.execute("DROP TABLE shared")
     assert "HIVE_DDL_RUNS" not in {obstacle.rule for obstacle in gate_facts(later(state, 60)).obstacles}
     found = result(replace(later(state, 3600), taken_at=state.taken_at + timedelta(hours=1)), "HIVE_LOCKS")
-    assert "on d=1, held for 1 h, seems to keep 1 statement waiting" in found.summary
-    assert "UNLOCK TABLE" in (found.hint or "")
+    assert "on d=1, held for 1 h, seems to block 1 statement" in found.summary
+    assert found.cause == "hive.locks.in_zookeeper"

@@ -27,8 +27,8 @@ from bdops.core.gate import evaluate
 from bdops.errors import BdopsError, Unreachable
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_acts import PATIENT
+from tests.support.hive.states import result
 from tests.support.servers import serving
 
 HOST = "node4"
@@ -104,7 +104,7 @@ def test_one_statement_that_compiles_holds_up_all(optional_lab: Lab, optional_bd
     found = result(later(state, 300), "HIVE_COMPILE_QUEUE")
     assert found.severity is Severity.CRITICAL
     assert ("2 statements waiting" in found.summary, "LOAD DATA" in found.summary) == (True, True), found.summary
-    assert "one statement at a time" in (found.hint or "")
+    assert "hive.compile.serial" in found.causes
     jammed, free = (servers.instance(optional_lab, SERVER, host).name for host in (HOST, "node3"))
     facts = gate_facts(later(state, 300))
     assert [reason.rule for reason in evaluate(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
@@ -148,7 +148,7 @@ def test_the_limit_of_parallel_compilation_is_named(optional_lab: Lab, eventuall
         for _ in range(5):
             run(LOAD)
         state = eventually(lambda: with_stages(optional_lab, {stages.COMPILING: 3, stages.TO_COMPILE: 2}), 90)
-    assert "at most 3 at a time" in (result(later(state, 60), "HIVE_COMPILE_QUEUE").hint or "")
+    assert "at most 3 at a time" in result(later(state, 60), "HIVE_COMPILE_QUEUE").advice[-1].text
 
 
 @pytest.mark.thorough
@@ -162,5 +162,5 @@ def test_statements_wait_for_a_thread(optional_lab: Lab, eventually, compiles_la
         run("SHOW TABLES")
         state = eventually(lambda: with_stages(optional_lab, {stages.RUNNING: 1, stages.FOR_A_THREAD: 1}), 50)
     found = result(later(state, 600), "HIVE_QUERY_AGE")
-    assert (found.severity, "hive.server2.async.exec.threads" in (found.hint or "")) == (Severity.WARNING, True)
+    assert (found.severity, found.cause) == (Severity.WARNING, "hive.query.waits_for_thread")
     assert result(later(state, 600), "HIVE_COMPILE_QUEUE").severity is Severity.OK

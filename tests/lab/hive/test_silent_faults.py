@@ -23,12 +23,12 @@ from bdops.lab import security
 from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
-from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_acts import PATIENT
 from tests.lab.hive.test_advice import Owner, owner
 from tests.lab.hive.test_folders import noted
 from tests.lab.hive.test_losses import FULL
 from tests.lab.hive.test_restore import URL, ids, start_anew
+from tests.support.hive.states import result
 
 __all__ = ["owner"]
 
@@ -40,7 +40,7 @@ TXNS_AT = """SELECT setval('"TXNS_TXN_ID_seq"', {})"""
 WRITES_AT = """UPDATE "NEXT_WRITE_ID" SET "NWI_NEXT" = "NWI_NEXT" + {} WHERE "NWI_TABLE" = 'counted'"""
 FAULTS = {
     "NEXT_WRITE_ID of shop.counted": (WRITES_AT.format(-1), WRITES_AT.format(1)),
-    "it is read-only": (
+    "is read-only": (
         f"ALTER DATABASE metastore SET {READ_ONLY} = on",
         f"SET {READ_ONLY} = off; ALTER DATABASE metastore RESET {READ_ONLY}",
     ),
@@ -194,7 +194,7 @@ def test_a_deleted_delta(optional_bdops: Bdops, owner: Owner) -> None:
 
 def test_servers_with_another_database_and_another_zone(optional_lab: Lab, tmp_path: Path) -> None:
     lab, dump = optional_lab, str(tmp_path / "dump")
-    assert checked(lab, "HIVE_SERVERS_DIFFER").summary == "no difference is seen"
+    assert checked(lab, "HIVE_SERVERS_DIFFER").summary == "no differences found"
     database.run(servers.database_of(lab), "pg_dump", ["--format=custom", "--file", dump], timeout_s=600)
     ids(lab, "SELECT 1")
     copy = {URL: f"{servers.site(lab, METASTORE, 'node2')[URL]}_copy", cluster.WAREHOUSES[1]: str(tmp_path)}
@@ -207,7 +207,7 @@ def test_servers_with_another_database_and_another_zone(optional_lab: Lab, tmp_p
             lab.start(role, host)
             servers.await_serving(lab, role, [host])
         found = {one.object: one.detail for one in checked(lab, "HIVE_SERVERS_DIFFER").objects}
-        assert "it lacks transaction" in found.pop(servers.instance(lab, METASTORE, "node2").name)
+        assert "lacks transaction" in found.pop(servers.instance(lab, METASTORE, "node2").name)
         assert {*found} == {cluster.ZONE, cluster.WAREHOUSES[1]}
     finally:
         start_anew(lab, {})

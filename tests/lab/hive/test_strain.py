@@ -7,8 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from bdops.checks.advice import render_all
 from bdops.checks.model import Severity
-from bdops.components.hive.checks.acid import what_holds_the_cleaner
+from bdops.components.hive.checks.compactions import diagnose_cleaner
 from bdops.components.hive.client.metastore import Metastore, shapes
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.collect.collector import read_state
@@ -57,7 +58,7 @@ def test_mistakes_in_ddl_are_no_failures_of_the_server(owner: Owner) -> None:
         with pytest.raises(StatementFailed):
             owner.run(sql)
     found = checked(owner.lab, "HIVE_QUERIES_FAILING")
-    assert (found.severity, "a statement failed with" in found.summary) == (Severity.OK, False), found.summary
+    assert (found.severity, "hive.failures.recent" in found.causes) == (Severity.OK, False), found.summary
 
 
 def test_the_transaction_that_holds_the_cleaner_is_told_by_its_id(owner: Owner, eventually) -> None:
@@ -76,4 +77,4 @@ def test_the_transaction_that_holds_the_cleaner_is_told_by_its_id(owner: Owner, 
             metastore.call("abort_txn", shapes().AbortTxnRequest(id))
     (one,) = (c for c in state.compactions if c.table == f"shop.{table}")
     assert one.cleaned_after > id
-    assert f"Transaction {id} of reader" in (what_holds_the_cleaner(state, one) or "")
+    assert f"transaction {id} of reader" in render_all(diagnose_cleaner(state, one))[0].text

@@ -20,7 +20,7 @@ from bdops.components.hive.client.server import Answer, StatementFailed
 from bdops.components.hive.tables.facts import Table
 from bdops.core.step_arguments import as_json, from_json
 
-FILE = Path(__file__).parents[2] / "unit/components/hive/advice-4.0.1.json.gz"
+FILE = Path(__file__).with_name("data") / "advice-4.0.1.json.gz"
 NOT_RECORDED = {ENGINE: "tez", SHARED_GROUPS: "true"}
 """The settings of the lab that older recordings lack."""
 

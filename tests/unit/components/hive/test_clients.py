@@ -12,8 +12,7 @@ from bdops.components.hive.operations import kill
 from bdops.components.hive.state import Query, Session
 from bdops.components.hive.views import lists
 from bdops.errors import UsageError
-from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, NOW, S4, changed
+from tests.support.hive.states import HEALTHY, NOW, S4, changed, result
 
 NOW_MS = int(NOW.timestamp() * 1000)
 
@@ -33,13 +32,13 @@ def test_a_session_that_waits_for_its_statement_is_not_idle(state: str, is_idle:
 @pytest.mark.parametrize(("runtime", "is_slow"), [(259, False), (7_100_000, True), (None, True)])
 def test_the_wait_for_its_client_makes_no_statement_slow(sql: str, runtime: int | None, is_slow: bool) -> None:
     state = changed(HEALTHY, S4, history=told("FINISHED", sql=sql, runtime=runtime, endTime=NOW_MS) * 3)
-    assert ("took" in result(state, "HIVE_QUERY_AGE").summary) == is_slow
+    assert ("hive.query.took_long" in result(state, "HIVE_QUERY_AGE").causes) == is_slow
 
 
 def test_an_open_result_is_told() -> None:
     state = changed(HEALTHY, S4, queries=told("FINISHED", runtime=259))
     assert "1 open result" in lists.queries(state).summary
-    assert "FINISHED after 259 ms. Its client has not closed" in named_work(state, "q")[0].said
+    assert "FINISHED after 259 ms. The result is still open" in named_work(state, "q")[0].said
     with pytest.raises(UsageError, match="result is still open"):
         kill.kill_targets(state, ["q"])
 
@@ -54,7 +53,7 @@ def test_a_statement_whose_client_has_left_does_not_run() -> None:
 def test_one_error_does_not_speak_for_those_that_are_not_told() -> None:
     history = told("ERROR", endTime=NOW_MS) * 3 + told("ERROR", "AlreadyExistsException", endTime=NOW_MS)
     said = result(changed(HEALTHY, S4, history=history), "HIVE_QUERIES_FAILING").summary
-    assert "3 with no error told (see its log), 1 with: AlreadyExists" in said
+    assert "3 without an error message (see the log), 1 with: AlreadyExists" in said
 
 
 def test_a_statement_that_never_ran_took_no_decades() -> None:

@@ -5,19 +5,17 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 from datetime import timedelta
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from bdops.checks.engine import run_checks
-from bdops.collect.state_file import load_state
 from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT
 from bdops.components.hive.facts import cluster
-from bdops.components.hive.facts.waits import behind_a_lock, has_no_job
+from bdops.components.hive.facts.waits import has_no_job, may_wait_for_lock
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import kill, maintenance, restart
 from bdops.components.hive.settings import Database
@@ -28,9 +26,7 @@ from bdops.components.hive.state import (
     HiveState,
     Metrics,
     Query,
-    Server,
     Session,
-    Transaction,
     Transactions,
     ZooKeeperLock,
 )
@@ -40,41 +36,29 @@ from bdops.core.gate import evaluate
 from bdops.core.plan import STOP_TAKES_S
 from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.errors import OperationFailed, StateUnknown, UsageError
+from tests.support.hive.states import (
+    DATA,
+    GONE,
+    HANGS,
+    HEALTHY,
+    M1,
+    M2,
+    NOW,
+    OLD,
+    ONLY_S3,
+    S3,
+    S4,
+    changed,
+    failing,
+    found,
+    measured,
+    result,
+)
 
-DATA = Path(__file__).with_name("data")
-HEALTHY: HiveState = load_state(DATA / "healthy.json", {"hive": HiveState})
-M1, M2, S3, S4 = (server.name for server in HEALTHY.servers or ())
-NOW = HEALTHY.taken_at
-GONE = {"failure": "refused", "error": "connection refused", "conf": {}, "canary_ms": None}
-HANGS = {"failure": "silent", "error": "no answer", "canary_ms": None}
-
-
-def changed(state: HiveState, *names: str, settings: dict[str, str] | None = None, **fields: Any) -> HiveState:
-    def one(server: Server) -> Server:
-        return replace(server, **{"conf": {**server.conf, **(settings or {})}, **fields})
-
-    return replace(state, servers=tuple(one(s) if s.name in names else s for s in state.servers or ()))
-
-
-def measured(**fields: Any) -> HiveState:
-    return changed(HEALTHY, S4, metrics=replace((HEALTHY.servers or ())[-1].metrics, **fields))
-
-
-def failing(error: str) -> HiveState:
-    return changed(HEALTHY, S4, history=(Query(id="q", state="ERROR", error=error, ended_at=NOW),) * 3)
-
-
-def found(state: HiveState) -> dict[str, str]:
-    results = run_checks(COMPONENT.checks, state, component="hive")
-    return {r.code.removeprefix("HIVE_"): r.severity.value for r in results if r.severity.value != "ok"}
-
-
-ONLY_S3 = replace(HEALTHY, discovery=Discovery(path="/hs2", znodes=("serverUri=node3.example.com:10000;version=4",)))
 COMPILING = (
     Query(id="q1", state="RUNNING", sql="SELECT 1", stage="compiling", elapsed_s=400),
     Query(id="op2", operation="op2", state="RUNNING", elapsed_s=70),
 )
-OLD = Transactions(newest_id=9, open=1, oldest=(Transaction(id=1, started_at=NOW - timedelta(hours=25)),))
 QUEUED = Compaction(table="a.b", state="initiated", queued_at=NOW - timedelta(hours=13))
 LOCKED = DatabaseState(where="db", rows={"TXNS": 1}, blockers=(Blocker(pid=7, waited_s=20),))
 
@@ -336,13 +320,13 @@ def test_a_lock_in_zookeeper_warns_once_it_is_forgotten(state: HiveState, warns:
 )
 def test_who_may_wait_for_a_lock_in_zookeeper(id: str, sql: str, only_reads: bool, waits: bool) -> None:
     state = locked_in_zookeeper(5, query="holder", only_reads=only_reads)
-    assert bool(behind_a_lock(state, Query(id=id, state="RUNNING", sql=sql))) == waits
+    assert may_wait_for_lock(state, Query(id=id, state="RUNNING", sql=sql)) == waits
 
 
 def test_locks_in_zookeeper_that_were_not_read_are_not_none() -> None:
     state = changed(HEALTHY, S4, settings={cluster.LOCKS_ON: "true", cluster.TXN_MANAGER: "x.DummyTxnManager"})
     (result,) = (r for r in run_checks(COMPONENT.checks, state, component="hive") if r.code == "HIVE_LOCKS")
-    assert "those in ZooKeeper are not read" in result.summary
+    assert "ZooKeeper locks not read" in result.summary
 
 
 def test_a_truncate_starts_a_job_only_for_single_columns() -> None:
@@ -356,12 +340,11 @@ def test_a_statement_that_was_closed_at_work_is_listed_as_ended() -> None:
     assert ["cut" in ids for ids in listed] == [False, True]
 
 
-@pytest.mark.parametrize(("query", "is_named"), [("at work", False), ("unseen", True)])
-def test_the_lock_of_a_statement_at_work_is_not_offered_for_unlock(query: str, is_named: bool) -> None:
+@pytest.mark.parametrize(("query", "causes"), [("running", []), ("unseen", ["hive.locks.old_in_zookeeper"])])
+def test_unlock_is_not_suggested_for_a_lock_that_may_be_in_use(query: str, causes: list[str]) -> None:
     state = locked_in_zookeeper(30, query=query, only_reads=True)
-    state = changed(state, S4, queries=(Query(id="at work", state="RUNNING"),))
-    (result,) = (r for r in run_checks(COMPONENT.checks, state, component="hive") if r.code == "HIVE_LOCKS")
-    assert ("SHOW LOCKS a.t EXTENDED" in result.summary, "UNLOCK" in result.summary) == (is_named, False)
+    state = changed(state, S4, queries=(Query(id="running", state="RUNNING"),))
+    assert list(result(state, "HIVE_LOCKS").causes) == causes
 
 
 @pytest.mark.parametrize(

@@ -7,11 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.model import Severity
+from bdops.components.hive.checks.acid import diagnose_missed_timeout
 from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.state import Compaction, HiveState, Lock, Transaction, Transactions
-from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY
+from tests.support.hive.states import HEALTHY, result
 
 HIVE_4 = {cluster.CLEANER: "true", cluster.INITIATOR: "true"}
 
@@ -35,23 +34,19 @@ def test_a_lock_goes_by_the_heartbeat_of_its_transaction(minutes: int | None, ti
     assert [one.object for one in found.objects] == tables
 
 
-def test_one_without_locks_may_be_of_replication() -> None:
-    found = result(replace(silent_for(120, {}), locks=()), "HIVE_OPEN_TXN_AGE")
-    assert found.severity is Severity.OK
-    assert "no heartbeat for 2 h. Leave it if replication" in found.summary
-
-
 @pytest.mark.parametrize(
-    ("conf", "said"),
+    ("conf", "setting"),
     [
-        (HIVE_4 | {cluster.HOUSEKEEPING: "false"}, f"`{cluster.HOUSEKEEPING}` is off"),
-        ({cluster.INITIATOR: "false"}, f"`{cluster.INITIATOR}` is off"),
-        (HIVE_4 | {cluster.HOUSEKEEPING: "true"}, "should have ended it"),
-        ({}, "should have ended it"),
+        (HIVE_4 | {cluster.HOUSEKEEPING: "false"}, cluster.HOUSEKEEPING),
+        ({cluster.INITIATOR: "false"}, cluster.INITIATOR),
+        (HIVE_4 | {cluster.HOUSEKEEPING: "true"}, None),
+        ({}, None),
     ],
 )
-def test_a_setting_is_blamed_only_where_all_have_told_it(conf: dict[str, str], said: str) -> None:
-    assert said in waits.why_not_ended(silent_for(20, conf))
+def test_a_setting_is_blamed_only_if_all_metastores_report_it_off(conf: dict[str, str], setting: str | None) -> None:
+    advice = diagnose_missed_timeout(silent_for(20, conf))
+    assert advice.id == ("hive.txn.housekeeping_off" if setting else "hive.txn.timeout_missed")
+    assert advice.values.get("setting") == setting
 
 
 def compacting(state: HiveState, transaction: int | None, minutes: int = 60) -> HiveState:
@@ -61,18 +56,18 @@ def compacting(state: HiveState, transaction: int | None, minutes: int = 60) -> 
 
 
 @pytest.mark.parametrize(
-    ("state", "said"),
+    ("state", "cause"),
     [
-        (compacting(silent_for(20, {}), 7), "its transaction 7 has had no heartbeat for 20 m"),
+        (compacting(silent_for(20, {}), 7), "hive.compaction.worker_no_heartbeat"),
         (compacting(silent_for(2, {}), 7), None),
-        (compacting(silent_for(2, {}), 8), "its transaction 8 is no longer open"),
+        (compacting(silent_for(2, {}), 8), "hive.compaction.worker_transaction_ended"),
         pytest.param(compacting(silent_for(2, {}), 10, minutes=1), None, id="begun between two readings"),
         pytest.param(compacting(silent_for(20, {}), None), None, id="Hive 3"),
     ],
 )
-def test_a_worker_on_an_unknown_host_is_judged_by_its_transaction(state: HiveState, said: str | None) -> None:
-    (one,) = state.compactions or ()
-    assert waits.lost_worker(state, one) == said
+def test_a_worker_on_an_unknown_host_is_judged_by_its_transaction(state: HiveState, cause: str | None) -> None:
+    (compaction,) = state.compactions or ()
+    assert getattr(waits.lost_worker(state, compaction), "id", None) == cause
 
 
 def test_a_transaction_beyond_the_oldest_is_not_called_ended() -> None:

@@ -11,7 +11,7 @@ from bdops.components.hive.collect import parse
 from bdops.components.hive.operations.kill import after_kill, kill_targets
 from bdops.components.hive.state import HiveState
 from bdops.errors import StateUnknown
-from tests.unit.components.hive.test_hive import HEALTHY
+from tests.support.hive.states import HEALTHY
 
 OPERATION = "9fc325f9-0000-4000-8000-000000000001"
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.checks.metastores import _who_takes_threads
+from bdops.components.hive.checks.load import _diagnose_metastore_threads
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import losses, maintenance
@@ -22,7 +22,7 @@ from bdops.jobs.losses import judge_plan, measure_plan, unrequested
 from bdops.transport.ssh.pool import SshPool
 from tests.support.answers import deployment_of
 from tests.support.canaries import ODD_NAME
-from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, M2, S3, S4, changed
+from tests.support.hive.states import GONE, HEALTHY, M1, M2, S3, S4, changed
 
 SHARED = changed(HEALTHY, S3, names=("node1:10000",))
 DONE = Compaction(table="shop.orders", state="succeeded")
@@ -169,5 +169,5 @@ def test_a_compaction_lists_the_deltas_of_aborted_writes(
 
 def test_the_hint_about_a_client_quotes_the_port() -> None:
     metastore = replace(server(HEALTHY, M1), names=(f"node1:{ODD_NAME}",))
-    hint = _who_takes_threads(metastore, Process(name=M1, connections=10, clients={"10.0.0.1": 10}))
-    assert shlex.split(hint.split("`")[1]) == ["ss", "-tnp", "dport", "=", f":{ODD_NAME}"]
+    hint = _diagnose_metastore_threads(metastore, Process(name=M1, connections=10, clients={"10.0.0.1": 10}))
+    assert shlex.split(hint.render().command_line) == ["ss", "-tnp", "dport", "=", f":{ODD_NAME}"]

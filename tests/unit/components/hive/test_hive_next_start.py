@@ -17,7 +17,7 @@ from bdops.components.hive.snapshots.metastore_process import site_xml
 from bdops.components.hive.state import Discovery, SiteFile
 from bdops.components.hive.state_database import DatabaseState
 from bdops.core.gate import evaluate
-from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, M2, S3, S4, changed, found
+from tests.support.hive.states import GONE, HEALTHY, M1, M2, S3, S4, changed, found
 
 FILE = SiteFile(name=M2, path="/etc/hive/conf/hive-site.xml")
 WRONG = 'FATAL:  password authentication failed for user "hive"'

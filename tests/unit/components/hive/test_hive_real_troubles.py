@@ -10,10 +10,9 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
-from bdops.collect.state_file import load_state
 from bdops.components.hive.advisor.timeline import slow_steps
-from bdops.components.hive.checks.acid import what_holds_the_cleaner
 from bdops.components.hive.checks.causation import CAUSATION
+from bdops.components.hive.checks.compactions import diagnose_cleaner
 from bdops.components.hive.component import COMPONENT
 from bdops.components.hive.facts import cluster, stages, waits
 from bdops.components.hive.gates.restart import gate_facts
@@ -30,28 +29,46 @@ from bdops.components.hive.state import (
 from bdops.components.hive.views import lists
 from bdops.core.gate import Permission, evaluate
 from bdops.diagnosis.causes import CauseGraph, find_problems
-from tests.field.test_reports_hive_doris import result
-from tests.support.cli import bdops
-from tests.unit.components.hive.test_hive import DATA, HANGS, HEALTHY, M1, M2, NOW, S4, changed, failing, measured
-
-
-def saved(name: str) -> HiveState:
-    state: HiveState = load_state(DATA / f"{name}.json", {"hive": HiveState})
-    return state
+from tests.support.hive.states import (
+    HANGS,
+    HEALTHY,
+    M1,
+    M2,
+    NOW,
+    S4,
+    advice_ids,
+    changed,
+    failing,
+    measured,
+    result,
+    saved,
+)
 
 
 @pytest.mark.parametrize(
-    ("name", "said"),
+    ("name", "code", "cause"),
     [
-        ("slow-database", "<- WARNING prod/hive HIVE_METASTORE_SLOW"),
-        ("very-slow-database", "their database may only be slow"),
-        ("cleaner-is-off", "<- WARNING prod/hive HIVE_COMPACTOR"),
-        ("failures-no-longer-listed", "It lists only its last 25 statements"),
+        ("slow-database", "HIVE_SERVER_DOWN", "hive.server.waits_for_metastore"),
+        ("very-slow-database", "HIVE_METASTORE_DOWN", "hive.metastore.all_hang"),
+        ("cleaner-is-off", "HIVE_CLEANING_AGE", "hive.cleaner.off"),
+        ("failures-no-longer-listed", "HIVE_QUERIES_FAILING", "hive.failures.beyond_history"),
     ],
 )
-def test_why_leads_to_the_cause(name: str, said: str, tmp_path) -> None:
-    done = bdops("why", "--state", str(DATA / f"{name}.json"), home=tmp_path)
-    assert said in " ".join(done.stdout.split()), done.stdout + done.stderr
+def test_a_real_fault_is_diagnosed(name: str, code: str, cause: str) -> None:
+    assert cause in result(saved(name), code).causes
+
+
+@pytest.mark.parametrize(
+    ("name", "symptom", "cause"),
+    [
+        ("slow-database", "HIVE_SERVER_DOWN", "HIVE_METASTORE_SLOW"),
+        ("cleaner-is-off", "HIVE_CLEANING_AGE", "HIVE_COMPACTOR"),
+    ],
+)
+def test_why_links_a_real_symptom_to_its_cause(name: str, symptom: str, cause: str) -> None:
+    graph = CauseGraph(find_problems(run_checks(COMPONENT.checks, saved(name), component="hive")), CAUSATION)
+    explained = graph.explain(problem for problem in graph.problems if problem.code == symptom)
+    assert cause in {because.code for problem in explained for because in problem.because}
 
 
 def test_a_server_that_only_waits_for_a_slow_metastore_is_not_taken_for_down() -> None:
@@ -62,7 +79,8 @@ def test_a_server_that_only_waits_for_a_slow_metastore_is_not_taken_for_down() -
 def test_a_drop_waits_for_its_table_and_not_for_the_database() -> None:
     state = saved("drop-waits-for-a-reader")
     (drop,) = (q for s in state.servers or () for q in s.queries or () if q.sql.startswith("drop"))
-    assert "a lock on ck.l, behind lock 83" in (waits.behind_a_lock(state, drop) or "")
+    assert (lock := waits.asked_lock(state, drop))
+    assert (lock.table, lock.blocked_by) == ("ck.l", 83)
 
 
 def aged(state: HiveState, by_s: float) -> HiveState:
@@ -92,14 +110,14 @@ def test_a_wait_in_zookeeper_is_told_before_it_is_an_alarm(stage: Any, is_told: 
     query = Query(id="q", state="RUNNING", stage=stage, sql="SELECT * FROM db.sales", elapsed_s=20)
     state = replace(changed(HEALTHY, S4, queries=(query,)), zookeeper_locks=(lock,))
     found = result(state, "HIVE_LOCKS")
-    assert (found.severity, "seems to keep 1 statement waiting" in found.summary) == (Severity.OK, is_told)
+    assert (found.severity, "hive.locks.old_in_zookeeper" in found.causes) == (Severity.OK, is_told)
     assert (lists.queries(state).tables[0].rows[0]["stage"] == waits.MAYBE_FOR_A_LOCK) is is_told
 
 
 def test_a_statement_at_work_is_not_taken_for_the_waiter_of_its_user() -> None:
     state = replace(HEALTHY, locks=(Lock(id=2, table="db.sales", waits=True, user="etl"),))
     query = Query(id="q", state="RUNNING", stage="executing", user="etl", sql="SELECT * FROM db.sales")
-    assert waits.behind_a_lock(state, query) is None
+    assert not waits.may_wait_for_lock(state, query)
 
 
 def test_statements_behind_a_lock_are_not_sent_to_yarn_or_to_more_threads() -> None:
@@ -108,35 +126,19 @@ def test_statements_behind_a_lock_are_not_sent_to_yarn_or_to_more_threads() -> N
     )
     locks = tuple(Lock(id=n, table="db.t", waits=True, query=one.id) for n, one in enumerate(queries))
     state = replace(changed(measured(waiting_for_a_thread=1), S4, queries=queries), locks=locks)
-    summary = result(state, "HIVE_QUERY_AGE").summary
-    assert ("yarn" in summary, "thread" in summary) == (False, False), summary
-
-
-def test_a_retry_that_is_queued_does_not_hide_why_the_compaction_failed() -> None:
-    one = Compaction(table="a.t", state="initiated", queued_at=NOW, failures=1, error="Permission denied")
-    summary = result(replace(HEALTHY, compactions=(one,)), "HIVE_COMPACTION_FAILED").summary
-    assert "a.t is tried again after 1 failed compaction: Permission denied" in summary
-
-
-def test_sluggish_metastores_share_one_remark() -> None:
-    summary = result(changed(HEALTHY, M1, M2, canary_ms=700), "HIVE_METASTORE_SLOW").summary
-    assert (summary.count("takes 700 ms"), summary.count("jstat")) == (2, 1)
-
-
-def test_the_alarm_of_a_long_statement_keeps_the_advice_on_the_pool() -> None:
-    state = aged(saved("small-pool-of-tez"), 7 * 3600)
-    assert "pool of Tez sessions has 1" in (result(state, "HIVE_QUERY_AGE").hint or "")
+    causes = result(state, "HIVE_QUERY_AGE").causes
+    assert not {"hive.query.many_slow", "hive.query.waits_for_thread"} & {*causes}
 
 
 @pytest.mark.parametrize(
-    ("cleaned_after", "said"), [(845, "the cleaner waits for it"), (844, "none holds"), (None, "if it began while")]
+    ("cleaned_after", "cause"), [(845, "older_transaction"), (844, "no_older_transaction"), (None, "maybe_transaction")]
 )
-def test_a_transaction_that_began_during_a_compaction_holds_the_cleaner(cleaned_after: int | None, said: str) -> None:
+def test_a_transaction_that_began_during_a_compaction_blocks_the_cleaner(cleaned_after: int | None, cause: str) -> None:
     began = NOW - timedelta(days=2)
     later = Transaction(id=844, started_at=began + timedelta(seconds=4))
     state = replace(HEALTHY, transactions=Transactions(newest_id=900, open=1, oldest=(later,)))
-    one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=began, cleaned_after=cleaned_after)
-    assert said in (what_holds_the_cleaner(state, one) or "")
+    compaction = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=began, cleaned_after=cleaned_after)
+    assert advice_ids(diagnose_cleaner(state, compaction))[0] == f"hive.cleaner.{cause}"
 
 
 @pytest.mark.parametrize(
@@ -152,6 +154,19 @@ def test_a_heap_is_judged_by_its_last_full_collection(fields: dict[str, object],
     assert result(measured(**fields), "HIVE_HEAP").severity is severity
 
 
+def test_a_web_port_timeout_right_after_a_full_collection_is_a_warning() -> None:
+    state = measured(since_full_s=0.5)
+    assert result(state, "HIVE_HEAP").severity is Severity.OK
+    assert result(changed(state, S4, web_timed_out=True), "HIVE_HEAP").severity is Severity.WARNING
+
+
+@pytest.mark.parametrize(("open_files", "severity"), [(6000, Severity.OK), (9000, Severity.WARNING)])
+def test_many_open_files_for_few_connections_suggest_a_leak(open_files: int, severity: Severity) -> None:
+    files = result(measured(open_files=open_files, max_open_files=10_000, connections=2), "HIVE_OPEN_FILES")
+    assert files.severity is severity
+    assert ("hive.open_files.leak" in files.causes) == (severity is Severity.OK)
+
+
 def last_server(state: HiveState) -> Server:
     return (state.servers or ())[-1]
 
@@ -159,8 +174,8 @@ def last_server(state: HiveState) -> Server:
 def test_a_cleaner_that_goes_by_write_ids_blames_no_other_transaction() -> None:
     state = changed(HEALTHY, M1, M2, settings={cluster.BY_WRITE_IDS: "true"})
     one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=NOW, cleaned_after=10**6)
-    assert "Transaction 26" in (what_holds_the_cleaner(HEALTHY, one) or "")
-    assert "Transaction 26" not in (what_holds_the_cleaner(state, one) or "")
+    assert advice_ids(diagnose_cleaner(HEALTHY, one))[0] == "hive.cleaner.older_transaction"
+    assert advice_ids(diagnose_cleaner(state, one)) == ["hive.cleaner.table_not_locked"]
 
 
 @pytest.mark.parametrize(
@@ -193,7 +208,7 @@ def test_a_shared_lock_keeps_only_writers_of_its_table_waiting(sql: str, in_line
 
 def test_one_slow_metastore_beside_a_fast_one_does_not_excuse_a_silent_server() -> None:
     state = changed(changed(HEALTHY, M1, canary_ms=1100), S4, **HANGS)
-    assert "slow metastore" not in result(state, "HIVE_SERVER_DOWN").summary
+    assert result(state, "HIVE_SERVER_DOWN").cause == "hive.server.hangs"
 
 
 @pytest.mark.parametrize(("conf", "is_jammed"), [({}, False), ({cluster.COMPILES_IN_PARALLEL: "false"}, True)])
@@ -211,4 +226,4 @@ def test_a_young_statement_without_a_stage_may_be_the_one_that_waits_for_a_threa
 
 def test_the_summary_of_an_old_release_counts_seconds() -> None:
     lines = ["VERTICES TOTAL_TASKS FAILED_ATTEMPTS KILLED_TASKS DURATION_SECONDS", "Reducer 2 9 0 0 7200.50 10 1 5 5"]
-    assert [told.means for told, _, _ in slow_steps(lines)] == ["Reducer 2 took longest: 2 h"]
+    assert [rule.meaning for rule, _, _ in slow_steps(lines)] == ["Reducer 2 took longest: 2 h"]

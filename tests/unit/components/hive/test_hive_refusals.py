@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
 from bdops.components.hive.advisor import reading, refusals, script, sql, writing
-from bdops.components.hive.checks.verdicts import hint_for
+from bdops.components.hive.checks.verdicts import diagnose_error
+from tests.support.hive.states import DATA
 from tests.unit.components.hive.test_hive_lineage import explained
 
-CASES = yaml.safe_load(Path(__file__).with_name("refusals.yaml").read_text(encoding="utf-8"))
+CASES = yaml.safe_load((DATA / "refusals.yaml").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["says"] or "not told")
 def test_the_statement_tells_the_cause(case: dict[str, Any]) -> None:
     said = refusals.next_step(case["error"], sql.Statement(name="q", text=case["sql"], database="d"))
-    assert case["says"] in (said or "") if case["says"] else (said or "")[:40] == (hint_for(case["error"]) or "")[:40]
+    assert (
+        case["says"] in (said or "")
+        if case["says"]
+        else (said or "")[:40] == str(diagnose_error(case["error"]) or "")[:40]
+    )
     assert "hive advise" not in str(said)
 
 

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded, printed
 
-FILE = Path(__file__).with_name("warehouse-sql-4.0.1.json.gz")
+FILE = recorded.FILE.with_name("warehouse-sql-4.0.1.json.gz")
 DAY = "ds = '2026-01-10'"
 FULL = "FULL JOIN tiny {0} ON a.id = {0}.id AND a.code = {0}.code"
 CASES = {

@@ -10,7 +10,7 @@ from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import Discovery, HiveState, Server
 from bdops.core.gate import evaluate
-from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M2, S3, S4, changed
+from tests.support.hive.states import HANGS, HEALTHY, M2, S3, S4, changed
 
 
 def verdict(state: HiveState, name: str, *accepted: str) -> str:

@@ -12,8 +12,7 @@ from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import restart
 from bdops.components.hive.state import Compaction
-from tests.field.test_reports_hive_doris import result
-from tests.unit.components.hive.test_hive import HEALTHY, M1, NOW, S3, S4, changed
+from tests.support.hive.states import HEALTHY, M1, NOW, S3, S4, changed, result
 
 
 @pytest.mark.parametrize(
