@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.lab import warehouse
-from bdops.components.hive.tables import fix
+from bdops.components.hive.tables.fix import analyze, planned
 from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -133,12 +133,12 @@ def test_the_count_stays_right_beside_partitions_of_text(optional_bdops: Bdops, 
         parts=parts,
         statements=texts,
     )
-    planned = fix.planned(hive, [unseen], 1).targets
+    planned = planned(hive, [unseen], 1).targets
     assert [one.args["statement"] for one in planned] == [texts[0], texts[2]]
     step: Any = replace(planned[0], args={**planned[0].args, "partition": "p=2", "statement": texts[1]})
     said: list[str] = []
     context: Any = SimpleNamespace(say=said.append)
-    fix.analyze(hive, step, context)
+    analyze(hive, step, context)
     assert "not analyzed" in said[0]
 
 

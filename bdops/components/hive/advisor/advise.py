@@ -1,10 +1,10 @@
-"""The advice on one statement, from its text to its findings and their proofs."""
+"""Analyzes one statement: its findings on speed, their proofs, and notes on its result."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from bdops.components.hive.advisor import (
     conversions,
@@ -31,7 +31,10 @@ from bdops.components.hive.advisor.prove import NotRun, Proof, Prover
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note, suggestions
 from bdops.components.hive.tables.problems import Problem, copy_notes, is_outgrown
+
+MAY_BE_WRONG, MAY_BE_MISSING = "its rows may be wrong:", "rows may be missing:"
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,21 +44,21 @@ class Tip:
 
     @property
     def stands(self) -> bool:
-        """False where a run has spoken against it."""
+        """False if a test run has refuted the finding."""
         return self.proof is None or self.proof.verdict not in ("no gain", "results differ")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Advice:
-    """`tips` have the most work saved first. `partitions`, `files` and `size_bytes` are what the query reads.
+    """The analysis of one statement.
 
-    `all_partitions` are those that its tables have.
-    `scanned_bytes`, by table, heeds a LIMIT and counts each scan. It is complete if `is_sized`.
-    `inlined` is that of its queries. `stops_at`: the rows of a LIMIT that ends its scans early, or 0.
-    `notes` warn of wrong rows, and say what was not examined. `not_proved`: why a proof that was asked for is missing.
-    `is_doubted`: some notes say that its rows may be wrong.
-    `has_other_rows`: a run has shown that a setting changes them.
-    `is_refused`: Hive will not take its INSERT or CREATE.
+    `tips` are sorted by the work that they save. `partitions`, `files` and `size_bytes` are what the query reads, and
+    `all_partitions` is what its tables have. `scanned_bytes` is per table, respects a LIMIT and counts every scan; it
+    is complete if `is_sized`. `stops_at` is the row count of a LIMIT that ends the scans early, or 0.
+
+    `notes` warn of wrong results and say what was not examined. `not_proved` is why a requested proof is missing.
+    `is_doubted` means that a note says the result may be wrong, `has_other_rows` that a test run showed a setting to
+    change it, and `is_refused` that Hive will reject the INSERT or CREATE.
     """
 
     statement: Statement
@@ -78,99 +81,134 @@ class Advice:
 def advice(
     hive: Hive, statement: Statement, *, prove_within_bytes: int | None = None, repeats: bool = False
 ) -> Advice | None:
-    """None for a statement that reads no table and gets no note. With `prove_within_bytes`, each run may read so much.
+    """Analyze a statement. Return None if it reads no table and gets no note.
 
-    With `repeats` too, the smaller side of each join is searched for keys that repeat.
-    Raises UsageError and StatementFailed for a statement that bdops or Hive cannot read, and Unreachable.
+    With `prove_within_bytes`, test runs may read that much each. With `repeats` too, the smaller side of each join is
+    searched for duplicate keys. Raises UsageError and StatementFailed for an invalid statement, and Unreachable.
     """
     queries = () if unplanned.VIEW.match(statement.text) else reading.queries_of(statement)
-    if not (each := [examine.explained(hive, query) for query in queries]):
+    if not (contexts := [examine.explained(hive, query) for query in queries]):
         note = unplanned.without_a_plan(statement.text)
         return Advice(statement=statement, notes=(note,)) if note else None
-    tried = [_tried(hive, seen, prove_within_bytes) for seen in each]
-    shared = multi_insert.together(hive, each)
-    tips = sorted(dict.fromkeys((*(tip for one in tried for tip in one.tips), *map(Tip, shared.problems))), key=_rank)
-    # The INSERTs of one statement read their FROM once.
-    scanned = (*(table for seen in each for table in seen.scanned), *shared.wider)
-    read = {(table.full_name, part.name): part for table in scanned for part in table.parts}
-    measured, skew_found = prove_within_bytes is not None, any(tip.problem.rule == "SKEWED_KEY" for tip in tips)
-    losses = (f"its rows may be wrong: {loss}" for loss in shared.losses)
-    notes = [*losses, *shared.notes, *(note for one in tried for note in one.notes)]
-    on_rows = [_on_rows(hive, seen, prove_within_bytes) for seen in each]
-    has_way_round = any(one.was_tried for one in on_rows)
-    is_doubted = bool(shared.losses) or any(one.is_doubted for one in on_rows)
-    for seen, run, rows in zip(each, tried, on_rows, strict=True):
-        notes += (*seen.query.stands_for, *facts.of_tables(seen), *rows.notes, *facts.of_plan(seen))
-        is_counted = measured and not run.not_proved and keys.are_all_counted(seen)
-        notes += _unexamined(seen, measured=measured, knows_keys=skew_found or is_counted)
-    advised = (*notes, *(tip.problem.remedy for tip in tips))
-    notes += (note for seen in each for note in optimizer.cautions(seen, advised))
-    if any("UNION ALL" in said for said in advised):
-        notes += (note for seen in each for note in writing.subfolders(seen))
-    notes += list(copy_notes([tip.problem for tip in tips if tip.stands], notes))
-    if measured and not (has_way_round or any(tip.proof for tip in tips) or any(one.not_proved for one in tried)):
-        notes.append("bdops has no rewrite of its own to prove")
+    speeds = [_check_speed(hive, seen, prove_within_bytes) for seen in contexts]
+    shared = multi_insert.together(hive, contexts)
+    checked = [_check_result(hive, seen, prove_within_bytes) for seen in contexts]
+    analysis = _summarize(_measure_input(statement, contexts, shared), shared, speeds, checked)
+    is_proving = prove_within_bytes is not None
+    notes = [*(f"{MAY_BE_WRONG} {loss}" for loss in shared.losses), *shared.notes]
+    notes += (note for speed in speeds for note in speed.notes)
+    for seen, speed, result in zip(contexts, speeds, checked, strict=True):
+        notes += (*seen.query.stands_for, *facts.of_tables(seen), *result.notes, *facts.of_plan(seen))
+        notes += _unexamined(seen, analysis.tips, speed, is_proving=is_proving)
+    notes += _risks_of_advice(contexts, analysis.tips, notes)
+    notes += _closing_notes(contexts, analysis, checked, is_proving=is_proving)
     if repeats and prove_within_bytes is not None:
-        notes[:0] = (note for seen in each for note in prove.repeated_keys(hive, seen, prove_within_bytes))
-    if not any(tip.stands for tip in tips):
-        calls = [call for seen in each for call in conversions.calls(seen) if not call.compares]
-        if calls and not measured and not is_doubted:
-            notes.append(f"are values NULL or empty? --prove tries `{calls[0]}` on the first texts")
-        notes += _below_thresholds([table for seen in each for table in seen.scanned])
+        notes[:0] = (note for seen in contexts for note in prove.repeated_keys(hive, seen, prove_within_bytes))
+    return replace(analysis, notes=tuple(dict.fromkeys(notes)))
+
+
+def _measure_input(statement: Statement, contexts: Sequence[Explained], shared: multi_insert.Together) -> Advice:
+    # The INSERTs of one statement read their FROM once.
+    scanned = (*(table for seen in contexts for table in seen.scanned), *shared.wider)
+    parts = {(table.full_name, part.name): part for table in scanned for part in table.parts}.values()
     return Advice(
         statement=statement,
-        tips=tuple(tips),
-        partitions=sum(bool(part.name) for part in read.values()),
-        all_partitions=sum({t.full_name: len(t.partitions) for t in scanned}.values()),
-        files=sum(part.known_files for part in read.values()),
-        size_bytes=sum(part.known_bytes for part in read.values()),
-        scanned_bytes=volume.scanned_bytes(each) | Counter({t.full_name: t.size_bytes for t in shared.wider}),
-        is_sized=shared.is_known and all(map(volume.is_sized, each)),
-        stops_at=max((seen.plan.limit for seen in each if seen.plan.stops_early), default=0),
-        inlined=frozenset(text for seen in each for text in seen.query.inlined),
-        notes=tuple(dict.fromkeys(notes)),
-        is_doubted=is_doubted,
-        is_refused=any(any(writing.refusals(seen)) for seen in each),
-        has_other_rows=any(one.is_shown for one in on_rows),
-        not_proved=next((one.not_proved for one in tried if one.not_proved), None),
+        partitions=sum(bool(part.name) for part in parts),
+        all_partitions=sum({table.full_name: len(table.partitions) for table in scanned}.values()),
+        files=sum(part.known_files for part in parts),
+        size_bytes=sum(part.known_bytes for part in parts),
+        scanned_bytes=volume.scanned_bytes(contexts) | Counter({t.full_name: t.size_bytes for t in shared.wider}),
+        is_sized=shared.is_known and all(map(volume.is_sized, contexts)),
+        stops_at=max((seen.plan.limit for seen in contexts if seen.plan.stops_early), default=0),
+        inlined=frozenset(text for seen in contexts for text in seen.query.inlined),
+        is_refused=any(any(writing.refusals(seen)) for seen in contexts),
     )
 
 
-def _tried(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> Advice:
-    """The tips of one SELECT, and the notes of its runs."""
-    guesses = list(lookups.unused_indexes(seen))
-    found: list[Flaw] = [*examine.findings(hive, seen), *guesses]
-    proofs: dict[int, Proof] = {}
-    counted: list[Problem | str] = []
-    not_proved = None
-    if prove_within_bytes is not None and prove.needs_a_run(seen, found):
-        try:
-            prover = Prover(hive, seen, prove_within_bytes)
-            try:
-                for n, finding in enumerate(found):
-                    if finding.has_new_form:
-                        proofs[n] = prover.proof(finding)
-            except NotRun as e:  # the counts of keys do not need the query to run
-                not_proved = e.message
-            counted += prover.findings()
-        except (NotRun, StatementFailed) as e:
-            not_proved = e.message
-    proved = {n for n, proof in proofs.items() if proof.verdict == "proved"}
-    tips = [Tip(one.problem, proofs.get(n)) for n, one in enumerate(found) if n in proved or one not in guesses]
-    tips += [Tip(one) for one in counted if isinstance(one, Problem)]
-    notes = tuple(one for one in counted if isinstance(one, str))
-    if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in seen.tables.values()):
-        notes += ("Hive told no counters. Hive 2 needs `hive.async.log.enabled=false` on HiveServer2 for that",)
-    return Advice(statement=seen.query.statement, tips=tuple(tips), notes=notes, not_proved=not_proved)
+def _summarize(
+    analysis: Advice, shared: multi_insert.Together, speeds: Sequence[_Speed], checked: Sequence[_Result]
+) -> Advice:
+    tips = dict.fromkeys((*(tip for speed in speeds for tip in speed.tips), *map(Tip, shared.problems)))
+    return replace(
+        analysis,
+        tips=tuple(sorted(tips, key=lambda tip: (not tip.stands, -tip.problem.cost_bytes))),
+        is_doubted=bool(shared.losses) or any(result.is_doubted for result in checked),
+        has_other_rows=any(result.is_shown for result in checked),
+        not_proved=next((speed.not_proved for speed in speeds if speed.not_proved), None),
+    )
 
 
-def _rank(tip: Tip) -> tuple[bool, int]:
-    return not tip.stands, -tip.problem.cost_bytes
+def _risks_of_advice(contexts: Sequence[Explained], tips: Sequence[Tip], notes: Sequence[str]) -> list[str]:
+    """Warn of what can go wrong if the user adds the clauses, or writes the copies, that bdops has suggested."""
+    suggested = suggestions(notes).union(*(tip.problem.suggests for tip in tips))
+    risks = [note for seen in contexts for note in optimizer.cautions(seen, suggested)]
+    if "UNION ALL" in suggested:
+        risks += (note for seen in contexts for note in writing.subfolders(seen))
+    return [*risks, *copy_notes([tip.problem for tip in tips if tip.stands], notes)]
+
+
+def _closing_notes(
+    contexts: Sequence[Explained], analysis: Advice, checked: Sequence[_Result], *, is_proving: bool
+) -> Iterator[str]:
+    was_tested = any(result.was_tried for result in checked) or any(tip.proof for tip in analysis.tips)
+    if is_proving and not was_tested and not analysis.not_proved:
+        yield Note("nothing_to_prove")
+    if any(tip.stands for tip in analysis.tips):
+        return
+    calls = [call for seen in contexts for call in conversions.calls(seen) if not call.compares]
+    if calls and not is_proving and not analysis.is_doubted:
+        yield Note("conversion_needs_prove", call=calls[0])
+    yield from _below_thresholds([table for seen in contexts for table in seen.scanned])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Rows:
-    """The notes on the rows of one SELECT. `was_tried`: a proof has taken up the SET of one."""
+class _Speed:
+    """The findings on the speed of one SELECT, and the notes from its test runs."""
+
+    tips: tuple[Tip, ...]
+    notes: tuple[str, ...]
+    not_proved: str | None
+
+
+def _check_speed(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Speed:
+    guesses = list(lookups.unused_indexes(seen))
+    flaws = [*examine.findings(hive, seen), *guesses]
+    proofs, counted, not_proved = {}, [], None
+    if prove_within_bytes is not None and prove.needs_a_run(seen, flaws):
+        proofs, counted, not_proved = _run_proofs(hive, seen, flaws, prove_within_bytes)
+    proved = {n for n, proof in proofs.items() if proof.verdict == "proved"}
+    tips = [Tip(flaw.problem, proofs.get(n)) for n, flaw in enumerate(flaws) if n in proved or flaw not in guesses]
+    tips += [Tip(item) for item in counted if isinstance(item, Problem)]
+    notes = [item for item in counted if isinstance(item, str)]
+    if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in seen.tables.values()):
+        notes.append(Note("no_counters"))
+    return _Speed(tips=tuple(tips), notes=tuple(notes), not_proved=not_proved)
+
+
+def _run_proofs(
+    hive: Hive, seen: Explained, flaws: Sequence[Flaw], most_bytes: int
+) -> tuple[dict[int, Proof], list[Problem | str], str | None]:
+    """Return the proofs by the index of their flaw, the findings and notes from counts, and why a run was refused."""
+    proofs: dict[int, Proof] = {}
+    counted: list[Problem | str] = []
+    not_proved = None
+    try:
+        prover = Prover(hive, seen, most_bytes)
+        try:
+            for n, flaw in enumerate(flaws):
+                if flaw.has_new_form:
+                    proofs[n] = prover.proof(flaw)
+        except NotRun as e:  # Counting keys does not need the query itself to run.
+            not_proved = e.message
+        counted += prover.findings()
+    except (NotRun, StatementFailed) as e:
+        not_proved = e.message
+    return proofs, counted, not_proved
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Result:
+    """The notes on the result of one SELECT. `was_tried` means that a test run tried the SET of a hazard."""
 
     notes: tuple[str, ...]
     is_doubted: bool
@@ -178,7 +216,7 @@ class _Rows:
     is_shown: bool
 
 
-def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Rows:
+def _check_result(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Result:
     query, tables = seen.query, seen.tables
     wrong = list(results.notes(seen))
     missing: list[Hazard | str] = [*pitfalls.dropped_nulls(query, tables), *hazards.lost_nulls(seen)]
@@ -187,18 +225,18 @@ def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Ro
     if prove_within_bytes is not None:
         trials = conversions.trials(hive, seen, prove_within_bytes)
         wrong += trials.unread
-        switches = dict.fromkeys(one.switch for one in (*wrong, *missing) if isinstance(one, Hazard))
+        switches = dict.fromkeys(note.switch for note in (*wrong, *missing) if isinstance(note, Hazard))
         outcomes = {switch: way_round.outcome(hive, seen, switch, prove_within_bytes) for switch in switches}
 
-    def told(note: Hazard | str) -> str:
-        return f"{note}. {outcomes[note.switch].said}" if outcomes and isinstance(note, Hazard) else str(note)
+    def with_outcome(note: Hazard | str) -> str:
+        return f"{note} {outcomes[note.switch].said}" if outcomes and isinstance(note, Hazard) else str(note)
 
     notes = (
         *writing.refusals(seen),
-        *(f"its rows may be wrong: {told(note)}" for note in wrong),
+        *(f"{MAY_BE_WRONG} {with_outcome(note)}" for note in wrong),
         *trials.remarks,
         *writing.split_rows(query, seen.scanned, seen.target),
-        *(f"are rows missing? {told(note)}" for note in missing),
+        *(f"{MAY_BE_MISSING} {with_outcome(note)}" for note in missing),
         *pitfalls.doubled_by_merge(query, tables),
         *writing.kept_by_overwrite(seen),
         *pitfalls.binary_shapes(query),
@@ -209,15 +247,18 @@ def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Ro
         *writing.union_subfolders(seen),
     )
     is_shown = any(outcome.is_shown for outcome in outcomes.values())
-    return _Rows(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
+    return _Result(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
 
 
-def _unexamined(seen: Explained, *, measured: bool, knows_keys: bool) -> Iterator[str]:
-    """Say which rules could not be evaluated, because they count rows."""
-    if measured and not knows_keys:
+def _unexamined(seen: Explained, tips: Sequence[Tip], speed: _Speed, *, is_proving: bool) -> Iterator[str]:
+    """Name the rules that could not be evaluated, because they count rows."""
+    if not is_proving:
+        if not seen.query.unsure and prove.needs_a_run(seen, ()):
+            yield Note("skew_needs_prove")
+        return
+    is_counted = not speed.not_proved and keys.are_all_counted(seen)
+    if not is_counted and not any(tip.problem.rule == "SKEWED_KEY" for tip in tips):
         yield from keys.uncounted(seen)
-    if not measured and not seen.query.unsure and prove.needs_a_run(seen, ()):
-        yield "whether the order of the files or a frequent key slows it shows only with --prove"
 
 
 def _below_thresholds(scanned: Sequence[Table]) -> Iterator[str]:
@@ -227,4 +268,4 @@ def _below_thresholds(scanned: Sequence[Table]) -> Iterator[str]:
     is_counted = not any(part.unreadable or table.uncounted(part) or is_outgrown(table, part) for table, part in parts)
     if parts and is_read_whole and is_counted and not any(rules.is_large(table) or table.doubted for table in scanned):
         where = "here" if all(part.accurate for _, part in parts) else "by their last count"
-        yield f"its tables are small {where}, and most rules begin at {rules.MANY_ROWS:,} rows: ask on the real data"
+        yield Note("tables_too_small", where=where, rows=rules.MANY_ROWS)

@@ -1,4 +1,4 @@
-"""What `hive advise` is asked. It needs none of the libraries of the extra."""
+"""The input of `hive advise`. This module imports none of the optional Hive libraries."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True)
 class Script:
-    """Statements as text. `file` is the name of the one that had them; None: they were typed."""
+    """SQL text. `file` is the name of its file, or None if it was given on the command line."""
 
     text: str
     file: str | None = None
@@ -16,9 +16,10 @@ class Script:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """`script` None: the queries that run. `older` is what they are held against.
+    """The options of one `hive advise` run.
 
-    `prove_within_bytes`: the most that one run may read; None: nothing is run. `deadline_s` is for one statement.
+    `script` is None to analyze the running queries. `older` is the version to compare with. `prove_within_bytes` limits
+    what one test run may read; if it is None, no query runs. `deadline_s` applies to each statement.
     """
 
     script: Script | None

@@ -1,15 +1,14 @@
-"""The advice on all that was asked for: a text, a file, or the queries that run."""
+"""Analyzes all requested statements: those of a text, a file, or the running queries."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.checks.engine import with_step
 from bdops.components.hive.advisor import growth, reading, refusals, volume
 from bdops.components.hive.advisor.advise import Advice, advice
 from bdops.components.hive.advisor.asked import Asked, Script
-from bdops.components.hive.advisor.examine import explained, opened
+from bdops.components.hive.advisor.examine import Hive, NeedsScriptTable, SubstituteFailed, explained, opened
 from bdops.components.hive.advisor.prove import refuse_local_mode
 from bdops.components.hive.advisor.running import plain, running_statements, slow_compiles, with_guess
 from bdops.components.hive.advisor.script import statements
@@ -17,16 +16,18 @@ from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.advisor.versions import Change, changes
 from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
+from bdops.components.hive.tables.note import Note
 from bdops.core.model import Deployment
 from bdops.core.units import format_list
-from bdops.errors import UsageError
+from bdops.errors import BdopsError, UsageError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Advised:
-    """`old` is of `Asked.older`. `failed` says why a statement or a server could not be looked at, by its name.
+    """The analyses of a script, and in `old` those of its older version.
 
-    `unmeasured` names the statements that `pairs` and the totals do not cover.
+    `failed` maps each statement or server that could not be analyzed to the reason. `unmeasured` names the statements
+    that `pairs` and the totals do not cover.
     """
 
     advices: Sequence[Advice]
@@ -38,69 +39,116 @@ class Advised:
 
 
 def advised(deployment: Deployment, asked: Asked, doing: Callable[[str], None], *, timeout_s: float) -> Advised:
-    """Raises UsageError for a typed text without a SELECT, and the error of a typed statement that is the only one.
+    """Analyze the request.
 
-    Raises NotRun where a proof could end HiveServer2.
+    Raises UsageError for command-line SQL without a SELECT, the error of its only statement if that fails, and NotRun
+    if a proof could crash HiveServer2.
     """
     database = asked.database.lower()
-
-    def of(script: Script) -> list[Statement]:
-        return statements(script.text, database=database, name=script.file or "query", variables=asked.variables)
-
-    given, failed = (of(asked.script), {}) if asked.script else running_statements(deployment, database, timeout_s)
-    older = of(asked.older) if asked.older else None
-    differing = [] if older is None else [*growth.only_in(given, older), *growth.only_in(older, given)]
-    typed = asked.script is not None and asked.script.file is None
+    if asked.script:
+        given, failed = _parse(asked.script, asked), {}
+    else:
+        given, failed = running_statements(deployment, database, timeout_s)
+    older = _parse(asked.older, asked) if asked.older else None
     slow = slow_compiles(deployment)
     with opened(deployment, timeout_s=timeout_s, deadline_s=asked.deadline_s) as hive:
         if asked.prove_within_bytes is not None and not deployment.settings.prove_in_local_mode:
             refuse_local_mode(hive)
+        batch = _Batch(hive, asked, given, older, slow, failed, doing)
+        new = batch.analyze_all(given, asked.prove_within_bytes)
+        old = None if older is None else batch.analyze_all(older, None, "old ")
+        changed = batch.prove_changes(old, new)
+    if batch.is_inline and not new and not failed:
+        hint = "Give a statement that reads a table, without EXPLAIN. To diagnose an error, use `bdops hive log FILE`."
+        raise UsageError("the SQL contains no SELECT", hint=hint)
+    new = list(with_withheld(new))
+    if old is None or older is None:
+        return Advised(advices=new, old=None, failed=failed)
+    old, new = growth.counted_once(old), growth.counted_once(new)
+    pairs = growth.pairs(old, new) if old and not failed else []
+    unmeasured = growth.unmeasured(older, given, new)
+    return Advised(advices=new, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
 
-        def one(statement: Statement, most_bytes: int | None, label: str = "") -> Advice | None:
-            doing(f"looking at {label}{statement.name}")
+
+def _parse(script: Script, asked: Asked) -> list[Statement]:
+    name = script.file or "query"
+    return statements(script.text, database=asked.database.lower(), name=name, variables=asked.variables)
+
+
+@dataclass(frozen=True, slots=True)
+class _Batch:
+    """Analyzes statements in one session, and adds those that fail to `failed`."""
+
+    hive: Hive
+    asked: Asked
+    given: Sequence[Statement]
+    older: Sequence[Statement] | None
+    slow_to_compile: Mapping[str, str]
+    failed: dict[str, str]
+    show_progress: Callable[[str], None]
+
+    @property
+    def is_inline(self) -> bool:
+        return self.asked.script is not None and self.asked.script.file is None
+
+    def analyze_all(self, batch: Sequence[Statement], most_bytes: int | None, label: str = "") -> list[Advice]:
+        analyses = []
+        for statement in batch:
+            self.show_progress(f"analyzing {label}{statement.name}")
             try:
-                if why := slow.get(plain(statement.text)):
-                    raise UsageError(f"bdops does not ask Hive for its plan: {why}", where=statement.name)
-                found = advice(hive, statement, prove_within_bytes=most_bytes, repeats=True)
-                if found and growth.is_view(statement) and statement in differing:
-                    # The queries of both versions get the view that the server has.
-                    each = [explained(hive, query) for query in reading.queries_of(statement)]
-                    return replace(found, scanned_bytes=volume.scanned_bytes(each))
-                return with_guess(found) if found and not asked.script else found
+                if analysis := self._analyze(statement, most_bytes):
+                    analyses.append(analysis)
             except (UsageError, StatementFailed, CallFailed) as e:
-                step = None if isinstance(e, UsageError) else refusals.next_step(e.message, statement)
-                if not asked.script and "Table not found" in e.message:
-                    step = f"Hive does not tell a query's database. If it is not {database}, give --database"
-                if typed and len(given) == 1 and not label:
+                step = self._next_step(e, statement)
+                if self.is_inline and len(self.given) == 1 and not label:
                     e.hint = e.hint or step
                     raise
-                failed[label + statement.name] = with_step(e.message, step.replace("\n", " ")) if step else e.message
-                return None
+                reason = f"{e.message.rstrip('.')}. {' '.join(step.splitlines())}" if step else e.message
+                self.failed[label + statement.name] = reason
+        return analyses
 
-        advices = [found for statement in given if (found := one(statement, asked.prove_within_bytes))]
-        old = None if older is None else [found for statement in older if (found := one(statement, None, "old "))]
-        changed = []
-        # A statement that failed is missing from its list, and the others would get the wrong partners.
-        if old and not failed and asked.prove_within_bytes is not None:
-            doing("running the old and the new statements")
-            before, after = ([each.statement for each in some] for some in (old, advices))
-            changed = list(changes(hive, before, after, asked.prove_within_bytes))
-    if typed and not advices and not failed:
-        hint = "give a statement that reads a table, without EXPLAIN. For the error of any other: `bdops hive log FILE`"
-        raise UsageError("there is no SELECT in it", hint=hint)
-    advices = list(with_withheld(advices))
-    if old is not None:
-        old, advices = growth.counted_once(old), growth.counted_once(advices)
-    pairs = growth.pairs(old, advices) if old and not failed else []
-    unmeasured = [] if older is None else growth.unmeasured(older, given, advices)
-    return Advised(advices=advices, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
+    def prove_changes(self, old: Sequence[Advice] | None, new: Sequence[Advice]) -> list[Change]:
+        # A failed statement is missing from its list, so the others would be paired wrongly.
+        if not old or self.failed or self.asked.prove_within_bytes is None:
+            return []
+        self.show_progress("running the old and the new statements")
+        before, after = ([analysis.statement for analysis in version] for version in (old, new))
+        return list(changes(self.hive, before, after, self.asked.prove_within_bytes))
+
+    def _analyze(self, statement: Statement, most_bytes: int | None) -> Advice | None:
+        if reason := self.slow_to_compile.get(plain(statement.text)):
+            raise UsageError(f"bdops does not request its plan: {reason}", where=statement.name)
+        analysis = advice(self.hive, statement, prove_within_bytes=most_bytes, repeats=True)
+        if analysis and growth.is_view(statement) and self._differs(statement):
+            # Hive explains the queries of both versions with the view that it has now.
+            contexts = [explained(self.hive, query) for query in reading.queries_of(statement)]
+            return replace(analysis, scanned_bytes=volume.scanned_bytes(contexts))
+        return with_guess(analysis) if analysis and not self.asked.script else analysis
+
+    def _differs(self, statement: Statement) -> bool:
+        if self.older is None:
+            return False
+        return statement in (*growth.only_in(self.given, self.older), *growth.only_in(self.older, self.given))
+
+    def _next_step(self, error: BdopsError, statement: Statement) -> str | None:
+        is_table_missing = "Table not found" in error.message
+        if is_table_missing and not self.asked.script:
+            database = self.asked.database.lower()
+            return f"Hive does not report a query's database. If it is not {database}, give --database"
+        if isinstance(error, UsageError):
+            return None
+        if is_table_missing and isinstance(error, NeedsScriptTable):
+            return "Create that table first, then run the command again"
+        if isinstance(error, SubstituteFailed):
+            return refusals.general_advice(error.message)
+        return refusals.next_step(error.message, statement)
 
 
 def with_withheld(advices: Sequence[Advice]) -> Iterator[Advice]:
-    """Each setting that Hive does not get is named once, at the first statement that has it. Pure."""
+    """Add a note for each setting that was withheld from Hive, at the first statement that it affects."""
     told: set[str] = set()
     for result in advices:
         new = sorted(result.statement.withheld - told)
         told.update(new)
-        note = f"Hive did not get the script's SET of {format_list(new, len(new))}, so the real run may differ"
+        note = Note("settings_withheld", settings=format_list(new, len(new)))
         yield replace(result, notes=(*result.notes, note)) if new else result

@@ -1,7 +1,7 @@
-"""Queries that grow so much in Hive's compiler that even their EXPLAIN can jam or end a HiveServer2. Pure.
+"""Detects queries that expand so much in Hive's compiler that even EXPLAIN can block or crash HiveServer2.
 
-Hive writes out each use of a WITH or a view, and of a column that a subquery computes. Nested, that multiplies
-(HIVE-28264). SQL that sqlglot cannot parse is not seen here.
+Hive inlines every use of a CTE, a view or a computed subquery column, and nesting multiplies them (HIVE-28264). SQL
+that sqlglot cannot parse is not detected.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from bdops.components.hive.advisor.sql import Query, tree_of
 
 MOST_TERMS, MOST_SCANS = 20_000, 500
 """Hive 3.1.3 compiles 16,000 terms in 4 s. Hive 4.0.1 takes 4 s for 128 scans, and 16 s for 256."""
-_STEPS = "Cut it into steps with temporary tables, STORED AS ORC"
+_STEPS = "Split it into steps with temporary tables, STORED AS ORC."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Size:
-    """A query when all is written out. `terms`: by each column that it gives, how many columns of tables stand in it.
+    """The size of a fully inlined query.
 
-    `tested`: the terms that one of its conditions gains so, at the most.
+    `terms` counts the table columns inside each output column. `tested` is the most terms that any one condition gains.
     """
 
     scans: int = 1
@@ -36,12 +36,12 @@ _Named = Callable[[exp.Table], _Size]
 
 
 def why_not_sent(query: Query, view_text: Callable[[str], str]) -> str | None:
-    """What is too large once it is written out, and what to do. `view_text` is as that of `examine.Hive`."""
+    """Return why the inlined query is too large to send to Hive, and what to do. None if it is safe."""
     known: dict[str, _Size] = {}
 
     def named(database: str, table: exp.Table) -> _Size:
         if (name := f"{table.db or database}.{table.name}") not in known:
-            known[name] = _Size()  # Views that another program made may name each other.
+            known[name] = _Size()  # Views created by other programs may refer to each other.
             if tree := tree_of(view_text(name)):
                 known[name] = _size(tree, {}, partial(named, table.db or database))
         return known[name]
@@ -49,12 +49,13 @@ def why_not_sent(query: Query, view_text: Callable[[str], str]) -> str | None:
     size = _size(query.tree, {}, partial(named, query.statement.database))
     if (most := max((size.tested, *size.terms.values()))) >= MOST_TERMS:
         return (
-            f"its subqueries or views repeat their columns, so that Hive writes out {most:,} terms for one expression. "
-            f"That can fill HiveServer2's heap, above all before Hive 4.0.1 (HIVE-28264). {_STEPS}"
+            f"its subqueries or views repeat their columns, so Hive expands one expression to {most:,} terms. "
+            f"That can fill HiveServer2's heap, especially before Hive 4.0.1 (HIVE-28264). {_STEPS}"
         )
     if size.scans >= MOST_SCANS:
-        counted = f"it has {size.scans:,} scans, with each use of a WITH or a view"
-        return f"{counted}. That would hold the compiler for long. {_STEPS}"
+        return (
+            f"it has {size.scans:,} scans, counting each use of a CTE or view, and would block the compiler. {_STEPS}"
+        )
     return None
 
 
@@ -66,7 +67,7 @@ def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
         terms = Counter({**size.terms, **{new: size.terms[old] for new, old in renamed}})
         withs[one.alias] = _Size(scans=size.scans, terms=terms, tested=size.tested)
     if isinstance(node, exp.Subquery):
-        # Joins in brackets hang on their first table.
+        # sqlglot attaches parenthesized joins to their first table.
         joins = () if isinstance(node.this, exp.Select) else node.this.args.get("joins") or ()
         return _together([_size(one.this, withs, named) for one in (node, *joins)])
     if isinstance(node, exp.SetOperation):
@@ -79,7 +80,7 @@ def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
 
 
 def _sides(union: exp.Expr) -> Iterator[exp.Expr]:
-    """Without recursion: a union may have hundreds."""
+    """Yield the branches of a union without recursion, because it may have hundreds."""
     while isinstance(union, exp.SetOperation):
         yield union.right
         union = union.left
@@ -94,7 +95,7 @@ def _together(sizes: list[_Size]) -> _Size:
 
 
 def _own(node: exp.Expr) -> Iterator[exp.Expr]:
-    """Its parts, down to its subqueries and not into them."""
+    """Yield the node's descendants without entering its subqueries."""
     return node.walk(prune=lambda one: isinstance(one, exp.Query))
 
 
@@ -115,7 +116,7 @@ def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) ->
     for one in select.selects:
         if one.is_star:
             terms |= _together([size for _, size in below]).terms
-        elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(one)):  # These are steps apart.
+        elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(one)):  # Hive does not inline these.
             terms[one.alias_or_name] = sum(terms_in(one))
     gained = (sum(n - 1 for n in terms_in(condition)) for condition in conditions)
     return _Size(scans=inner.scans, terms=terms, tested=max((inner.tested, *gained)))

@@ -1,4 +1,4 @@
-"""Runs two queries on the same part of the data, where that part can tell whether they give the same rows."""
+"""Runs two queries on the same subset of the data, if that subset can show whether their results are equal."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from bdops.components.hive.tables.facts import Table
 
 
 def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Proof:
-    """Two queries on the same part of the data. Raises NotRun and StatementFailed."""
-    # Beside the other one's partitions, a join would not seem to multiply its rows.
+    """Run both queries on the same subset. Raises NotRun and StatementFailed."""
+    # Check first: with the other query's partitions added, a join would not appear to multiply its rows.
     prove.refuse_unbounded(old)
     prove.refuse_unbounded(new)
     tables = tables_of_both(old, new)
@@ -25,25 +25,28 @@ def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Pro
     after = Prover(hive, replace(new, tables=tables), most_bytes, like=before)
     if before.cut and old.tables.keys() != new.tables.keys():
         raise NotRun(
-            f"the two read different tables, and only a part of {min(before.cut)} fits into --read-at-most and "
-            f"{MOST_PARTITIONS} partitions. Hold both to fewer partitions by a WHERE"
+            f"the two queries read different tables, and only part of {min(before.cut)} fits into "
+            f"--read-at-most and {MOST_PARTITIONS} partitions. Restrict both to fewer partitions with a WHERE"
         )
     for name, table in before.cut.items():
         kept, then, now = ({part.name for part in one.parts} for one in (table, old.tables[name], new.tables[name]))
         if any(some and not some & kept for some in (then, now, then - now, now - then)):
             raise NotRun(
-                f"the two read different partitions of {name}, and those that fit into --read-at-most and "
-                f"{MOST_PARTITIONS} partitions would not show it. Hold both to fewer partitions by a WHERE"
+                f"the two queries read different partitions of {name}, and those that fit into --read-at-most "
+                f"and {MOST_PARTITIONS} partitions would not show the difference. Restrict both to fewer "
+                "partitions with a WHERE"
             )
         if _fixes_a_key(tables[name], table) and any((*hazards.of_query(old), *hazards.of_query(new))):
             raise NotRun(
-                f"in the part of {name} that fits into --read-at-most and {MOST_PARTITIONS} partitions, a key has only "
-                "one value. With totals or an anti join, Hive can then get both wrong. Compare them on a small copy"
+                f"in the part of {name} that fits into --read-at-most and {MOST_PARTITIONS} partitions, a key "
+                "has only one value. With totals or an anti join, Hive can then get both results wrong. "
+                "Compare them on a small copy"
             )
         if total := next(chain(lone_totals(old, new, table), lone_totals(new, old, table)), None):
             raise NotRun(
-                f"only one of the two asks for {total}, and that has another value in the part of {name} that fits "
-                f"into --read-at-most and {MOST_PARTITIONS} partitions. Compare them on a small copy"
+                f"only one of the two queries computes {total}, which has a different value in the part of "
+                f"{name} that fits into --read-at-most and {MOST_PARTITIONS} partitions. Compare them on a "
+                "small copy"
             )
     proof = before.proof_of(before.answer(old.query, {}), after.answer(new.query, {}))
     if proof.equal is False and (why := prove.by_chance(old)):
@@ -52,7 +55,7 @@ def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Pro
 
 
 def tables_of_both(old: Explained, new: Explained) -> dict[str, Table]:
-    """With the partitions that either reads. The newest come last."""
+    """Return the tables with the partitions that either query reads, newest last."""
     tables = {**old.tables, **new.tables}
     for name in old.tables.keys() & new.tables.keys():
         parts = {part.name: part for seen in (old, new) for part in seen.tables[name].parts}
@@ -68,9 +71,9 @@ def _fixes_a_key(whole: Table, cut: Table) -> bool:
 
 
 def lone_totals(seen: Explained, other: Explained, table: Table) -> Iterator[str]:
-    """The totals of a table that a subquery compares rows with, and for which `other` may have a constant.
+    """Yield the aggregates of a table that a subquery filters by, and that `other` may have replaced by a constant.
 
-    The newest partitions have the largest value of the first key.
+    The maximum of the first partition key is exempt, because the subset contains the newest partitions.
     """
 
     def key(total: exp.Expr) -> tuple[type, frozenset[str]]:

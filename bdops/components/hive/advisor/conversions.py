@@ -1,6 +1,6 @@
-"""Functions that read a text, and give NULL without an error if they cannot. `--prove` tries them on real values.
+"""Finds functions that silently return NULL for strings they cannot parse. `--prove` tries them on real values.
 
-So too max and min, which put the text '9' after '10'.
+It also tries max and min, which sort the string '9' after '10'.
 """
 
 from __future__ import annotations
@@ -23,20 +23,21 @@ from bdops.components.hive.advisor.prove import NotRun, Prover
 from bdops.components.hive.advisor.sql import Origin, Query
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables import statements
+from bdops.components.hive.tables.note import Note
 from bdops.core.units import plural
 
 ROWS, MOST_CALLS, SHOWN_CHARACTERS = 100, 6, 40
-_OF_DAY = "It needs yyyy-MM-dd: convert the text by from_unixtime(unix_timestamp(text, 'its format'))"
-_OF_TIME = "Give it the format of these texts. Without one it needs yyyy-MM-dd HH:mm:ss"
-_OF_ORDER = "If you want numbers compared, cast the column inside of it"
+_OF_DAY = "It needs yyyy-MM-dd. Convert the string with from_unixtime(unix_timestamp(text, 'its format'))."
+_OF_TIME = "Pass the format of these strings. The default is yyyy-MM-dd HH:mm:ss."
+_OF_ORDER = "To compare numbers, cast the column inside the call."
 _REMEDIES = {
     **dict.fromkeys(("max", "min"), _OF_ORDER),
     **dict.fromkeys(("to_date", "year", "month", "day", "quarter", "weekofyear", "last_day", "date_format"), _OF_DAY),
     **dict.fromkeys(("date_add", "date_sub", "datediff", "add_months"), _OF_DAY),
     **dict.fromkeys(("unix_timestamp", "to_unix_timestamp"), _OF_TIME),
-    "cast": "A number must have no quotes, units or commas, and must fit its type. A date must be as 2026-01-31",
-    "get_json_object": "The text must be valid JSON, and the path must have its keys with the same capitals",
-    "regexp_extract": "Try the pattern on one value. Each backslash needs a second one",
+    "cast": "A number must have no quotes, units or commas, and must fit its type. A date must look like 2026-01-31.",
+    "get_json_object": "The string must be valid JSON, and the keys in the path are case-sensitive.",
+    "regexp_extract": "Test the pattern on one value. Each backslash must be doubled.",
 }
 _BEFORE = re.compile(rf"(?<![\w.`])({'|'.join(_REMEDIES)})\s*\(\s*\Z", re.IGNORECASE)
 _AFTER = re.compile(rf"(?:\s*,\s*(?!`)(?:{sql.QUOTED}|-?\d+))*\s*\)|\s+as\s+\w+(?:\([\d, ]+\))?\s*\)", re.IGNORECASE)
@@ -44,12 +45,12 @@ _EXPECT_NULL = (exp.Coalesce, exp.Case, exp.If, exp.Count)
 _CHOOSE = (exp.Where, exp.Having, exp.Join, exp.Case, exp.If)
 _HAS_A_VALUE = re.compile(r"(?:TRIM\()?[\w.`]+\)? <> ''|NOT [\w.`]+ IS NULL")
 _OF_PARTS = ("get_json_object", "regexp_extract")
-"""They look for a part that many values may lack."""
+"""These functions extract a part that many values may legitimately lack."""
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """A function of Hive around one text column of a table. `rest` has its constants and its closing bracket."""
+    """A Hive function applied to one string column. `rest` is its constant arguments and closing parenthesis."""
 
     name: str
     column: str
@@ -61,11 +62,11 @@ class Call:
 
     @property
     def compares(self) -> bool:
-        return _REMEDIES[self.name] == _OF_ORDER
+        return self.name in ("max", "min")
 
     @property
     def trial(self) -> str:
-        """Of the table's own column. A function for days is tried as to_date: its constant may be at fault."""
+        """The call on the table's own column. Date functions are tried as to_date, in case their constant is wrong."""
         column = statements.quoted(self.origin.column)
         if self.compares:
             return f"cast({column} AS double)"
@@ -74,37 +75,48 @@ class Call:
 
 @dataclass(frozen=True, slots=True)
 class Trials:
-    """`unread` has the calls that failed on rows that the query uses. `remarks` has what is less sure."""
+    """`unread` has notes on calls that failed on rows that the query uses. `remarks` has less certain ones."""
 
     unread: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
 
 
 def calls(seen: Explained) -> list[Call]:
-    """The first few. Not those that are meant to fail at times, nor those behind a view, which may hide rows."""
+    """Return the first few calls, except those that are expected to fail and those behind a view that may hide rows."""
     query, found = seen.query, dict[tuple[str, str], Call]()
-    in_views = {one.name for tree in lineage.trees(query, seen.tables)[1:] for one in tree.find_all(exp.Table)}
-    tests = (one for one in query.tree.find_all(exp.RegexpLike, exp.Like, exp.Length) if one.find_ancestor(*_CHOOSE))
-    looked_at = {column.name for test in tests for column in test.find_all(exp.Column)}
-    looked_at |= {column.name for one in query.tree.find_all(exp.Is) for column in _in_functions(one)}
-    expected = {column.name for one in query.tree.find_all(*_EXPECT_NULL) for column in one.find_all(exp.Column)}
+    in_views = {table.name for tree in lineage.trees(query, seen.tables)[1:] for table in tree.find_all(exp.Table)}
+    validated = _validated_columns(query)
     for _, select in lineage.selects(query, seen.tables):
         for column in find_all_in_scope(select.tree, exp.Column):
             if not ((origin := select.origin(column)) and origin.is_text and origin.table.has_files):
                 continue
-            if origin.table.name in in_views or {column.name, origin.column} & looked_at:
+            if origin.table.name in in_views or {column.name, origin.column} & validated:
                 continue
-            named = column.find_ancestor(exp.Alias)
-            is_passed_on = named and named.alias in expected and select.tree is not query.tree
-            if (around := _around(query, column)) and not is_passed_on and not column.find_ancestor(*_EXPECT_NULL):
+            if (around := _around(query, column)) and not _expects_null(query, select.tree, column):
                 call = Call(around[0], column.name, around[1], origin)
                 if not (call.compares and origin.is_key):
                     found.setdefault((origin.table.full_name, call.trial), call)
     return sorted(found.values(), key=lambda call: call.compares)[:MOST_CALLS]
 
 
+def _validated_columns(query: Query) -> set[str]:
+    """Return the columns whose format the query tests itself."""
+    tests = (test for test in query.tree.find_all(exp.RegexpLike, exp.Like, exp.Length) if test.find_ancestor(*_CHOOSE))
+    matched = {column.name for test in tests for column in test.find_all(exp.Column)}
+    return matched | {column.name for test in query.tree.find_all(exp.Is) for column in _in_functions(test)}
+
+
+def _expects_null(query: Query, select: exp.Expr, column: exp.Column) -> bool:
+    """Return whether the query handles a NULL result, directly or through the alias of a subquery."""
+    if column.find_ancestor(*_EXPECT_NULL):
+        return True
+    if select is query.tree or not (alias := column.find_ancestor(exp.Alias)):
+        return False
+    return any(c.name == alias.alias for node in query.tree.find_all(*_EXPECT_NULL) for c in node.find_all(exp.Column))
+
+
 def _around(query: Query, column: exp.Column) -> tuple[str, str] | None:
-    """The `name` and `rest` of a call on this column. They come from the text: sqlglot renames functions."""
+    """Return the `name` and `rest` of a call on this column, from the text, because sqlglot renames functions."""
     first, last = column.parts[0].meta, column.parts[-1].meta
     if "start" not in first or "end" not in last:
         return None
@@ -118,7 +130,7 @@ def _in_functions(node: exp.Expr) -> Iterator[exp.Column]:
 
 
 def trials(hive: Hive, seen: Explained, most_bytes: int) -> Trials:
-    """One run for each call, without the query's conditions. Each reads at most so much. Raises Unreachable."""
+    """Run each call once, without the query's conditions and within `most_bytes`. Raises Unreachable."""
 
     @cache
     def prover(table: str) -> Prover:
@@ -130,24 +142,24 @@ def trials(hive: Hive, seen: Explained, most_bytes: int) -> Trials:
         try:
             said = note(call, prover(call.origin.table.full_name).first_rows(call.origin, values, ROWS))
         except NotRun as e:
-            remarks.append(f"bdops did not try `{call}`: {e.message}")
+            remarks.append(Note("conversion_not_tried", call=call, reason=e.message))
             continue
         except StatementFailed:
-            remarks.append(f"bdops tried `{call}`, and Hive failed. Its error can quote a row: see HiveServer2's log")
+            remarks.append(Note("conversion_trial_failed", call=call))
             continue
-        if said and call.compares:  # Many take max only to pick one value of a group.
+        if said and call.compares:  # max is often used only to pick any value of a group.
             remarks.append(said)
         elif said and may_leave_out(seen.query, call):
-            remarks.append(f"{said}. That does no harm if the query's conditions leave those rows out")
+            remarks.append(said.followed_by("That does no harm if the query's conditions exclude those rows."))
         elif said:
             unread.append(said)
     return Trials(tuple(unread), tuple(remarks))
 
 
 def may_leave_out(query: Query, call: Call) -> bool:
-    """Whether it picks rows by more than the partition, the call itself, or that the column has a value."""
+    """Return whether the query filters by anything other than the partition, the call, or a non-empty column."""
     table = call.origin.table
-    # The trial reads the partitions of all its readings.
+    # The trial reads the partitions of all scans of the table.
     keys = table.keys if sum(one.name == table.name for one in query.tree.find_all(exp.Table)) == 1 else ()
 
     def picks(condition: exp.Expr) -> bool:
@@ -165,24 +177,28 @@ def may_leave_out(query: Query, call: Call) -> bool:
     )
 
 
-def note(call: Call, rows: Sequence[Sequence[Any]]) -> str | None:
-    """`rows` have a text and what the call gives for it. Only the form of a text is told: it may be personal."""
+def note(call: Call, rows: Sequence[Sequence[Any]]) -> Note | None:
+    """Evaluate pairs of a string and the call's result. Only a string's shape is shown, as it may be personal data."""
     if call.compares:
         numbers = [number for _, number in sorted(rows, key=lambda row: row[0])]
         if None in numbers or numbers == sorted(numbers):
             return None
-        return (
-            f"`{call}` compares texts, so '9' comes after '10'. The first {plural(len(rows), 'value')} in "
-            f"{call.origin.table.full_name} are numbers, and have another order as texts. {_OF_ORDER}"
+        return Note(
+            "max_compares_strings", call=call, values=plural(len(rows), "value"), table=call.origin.table.full_name
         )
     failed = [text for text, result in rows if result in (None, "")]
     if not failed or len(failed) < (len(rows) if call.name in _OF_PARTS else len(rows) / 2):
         return None
     ((form, _),) = Counter(map(_form, failed)).most_common(1)
     such = "" if call.name in _OF_PARTS else f", such as {form!r} (9 is a digit, a is a letter)"
-    return (
-        f"`{call}` gives nothing for {len(failed)} of the first {plural(len(rows), 'value')} in "
-        f"{call.origin.table.full_name}{such}. {_REMEDIES[call.name]}"
+    return Note(
+        "conversion_returns_null",
+        call=call,
+        failed=len(failed),
+        values=plural(len(rows), "value"),
+        table=call.origin.table.full_name,
+        example=such,
+        remedy=_REMEDIES[call.name],
     )
 
 

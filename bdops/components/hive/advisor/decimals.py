@@ -1,4 +1,4 @@
-"""Notes on decimals that lose digits without an error. Pure."""
+"""Finds decimal arithmetic that silently loses digits."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from sqlglot.optimizer.scope import Scope, find_all_in_scope
 
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.lineage import Select
+from bdops.components.hive.tables.note import Note
 
 _MOST_DIGITS, _LEAST_PLACES = 38, 6
 _DIGITS = {"tinyint": 3, "smallint": 5, "int": 10, "bigint": 19}
@@ -18,14 +19,14 @@ _BARE_DIGITS = _ADDED_BY_SUM = 10
 _MOST_NOTES = 3
 _HUNDREDS = re.compile(r"-?10*(?:\.0*)?")
 _DEEPEST = 20
-"""Generated SQL adds hundreds of terms, and each is one level."""
+"""Limits recursion: generated SQL can add hundreds of terms, and each is one level."""
 
 Size = tuple[int, int]
-"""Precision and scale."""
+"""A decimal's precision and scale."""
 
 
 def notes(scope: Scope, select: Select) -> Iterator[str]:
-    """Of the casts, products and quotients of one SELECT."""
+    """Check the casts, products and quotients of one SELECT."""
     yield from _bare(scope, select)
     yield from islice(_narrowed(scope, select), 1)
     yield from islice(_products(scope, select), _MOST_NOTES)
@@ -41,14 +42,11 @@ def _bare(scope: Scope, select: Select) -> Iterator[str]:
             continue
         digits, places = size(select, one.this) or (_MOST_DIGITS, 0)
         if digits > _BARE_DIGITS or places:
-            yield (
-                "a bare DECIMAL rounds fractions away, and gives NULL beyond 10 digits. Give it a size: DECIMAL(18,4) "
-                "has 14 digits before the point, and a BIGINT can need 19"
-            )
+            yield (Note("decimal_without_size"))
 
 
 def _narrowed(scope: Scope, select: Select) -> Iterator[str]:
-    """Only of columns, and to few digits: computed types are far wider than their values, and so are many columns."""
+    """Check only casts of columns to few digits. Computed types, and many columns, are far wider than their values."""
     for one in scope.find_all(exp.Cast):
         own = select.origin(one.this) if one.to.expressions else None
         has, room = _declared(own.type) if own else None, size(select, one)
@@ -59,14 +57,11 @@ def _narrowed(scope: Scope, select: Select) -> Iterator[str]:
             and room
             and room[0] - room[1] < min(has[0] - has[1], _BARE_DIGITS)
         ):
-            yield (
-                f"`{one.sql('hive')}` gives NULL for a value of {10 ** (room[0] - room[1]):,} or more, which the "
-                f"{own.type} can hold. Widen it, unless all values fit"
-            )
+            yield (Note("decimal_cast_overflow", cast=one.sql("hive"), limit=10 ** (room[0] - room[1]), type=own.type))
 
 
 def _is_a_count(node: exp.Expr) -> bool:
-    """Of rows or of days."""
+    """Return whether the node counts rows or days."""
     if isinstance(node := node.unnest(), exp.Sum):
         return all(choice.sql() in ("0", "1", "NULL") for choice in sql.choices(node.this))
     return isinstance(node, exp.Null | exp.Count | exp.DateDiff)
@@ -85,14 +80,20 @@ def _products(scope: Scope, select: Select) -> Iterator[str]:
             # Each multiplication adds a digit.
             room = _MOST_DIGITS - (len(digits) - 1)
             yield (
-                f"`{one.sql('hive')}` keeps {kept} of {had} decimal places, as a product has {_MOST_DIGITS} digits at "
-                f"most. Do you need all? The factors{of} have {' + '.join(digits)} digits. Cast them to smaller "
-                f"DECIMALs, whose digits add up to {room} at most. A value that does not fit becomes NULL"
+                Note(
+                    "decimal_product_loses_scale",
+                    product=one.sql("hive"),
+                    kept=kept,
+                    had=had,
+                    of=of,
+                    digits=" + ".join(digits),
+                    room=room,
+                )
             )
 
 
 def _whole_product(select: Select, node: exp.Expr) -> exp.Expr:
-    """The product that this one is a factor of, as far as its size is known."""
+    """Return the outermost product of known size that has this node as a factor."""
     while isinstance(around := node.parent, exp.Mul | exp.Paren) and size(select, around):
         node = around
     return node.unnest()
@@ -104,7 +105,7 @@ def _factors(node: exp.Expr) -> list[exp.Expr]:
 
 
 def _divided_first(scope: Scope, select: Select) -> Iterator[str]:
-    """Not of a percentage, nor where the result is rounded. Nor of two integers: their product could overflow."""
+    """Skip percentages, rounded results, and quotients of two integers, whose product could overflow."""
     for one in scope.find_all(exp.Mul):
         quotient, factor = one.left.unnest(), one.right.unnest()
         if not isinstance(quotient, exp.Div) or _divides_evenly(quotient.right) or _HUNDREDS.fullmatch(factor.sql()):
@@ -113,16 +114,13 @@ def _divided_first(scope: Scope, select: Select) -> Iterator[str]:
         rounds = isinstance(one.find_ancestor(exp.Round, exp.Floor, exp.Ceil), exp.Round)
         is_rounded = any(places < _LEAST_PLACES and (places or rounds) for places in islice(_wanted_places(one), 1))
         if dividend and divisor and by and dividend[1] and not is_rounded:
-            yield (
-                f"`{one.sql('hive')}` rounds the quotient, and multiplies that error: 100.00 / 12 * 6 gives 49.999998. "
-                "Multiply first, and divide last"
-            )
+            yield (Note("division_before_multiplication", product=one.sql("hive")))
 
 
 def _multiplied_texts(select: Select) -> Iterator[str]:
-    """Only among the selected values. A whole number as the factor mostly changes a unit, and does no harm.
+    """Check only selected values. An integer factor usually just converts a unit, which is harmless.
 
-    Cents are the exception: a cast to an integer cuts 1998.99... to 1998.
+    Cents are the exception: a cast to an integer truncates 1998.99... to 1998.
     """
     for one in (one for value in select.tree.expressions for one in find_all_in_scope(value, exp.Mul)):
         factors = _factors(one)
@@ -131,25 +129,19 @@ def _multiplied_texts(select: Select) -> Iterator[str]:
         is_cut = isinstance(one.parent, exp.Cast) and one.parent.to.is_type(*exp.DataType.INTEGER_TYPES)
         makes_cents = is_cut and any(factor.sql() == "100" for factor in factors)
         if text and (others[1:] or makes_cents) and not one.find_ancestor(exp.Predicate):
-            yield (
-                f"{text.column} is a text, so Hive works out `{one.sql('hive')}` in doubles. For example, "
-                "'19.99' * 100 is just below 1999. Must it be exact? Cast each factor to a DECIMAL with enough places"
-            )
+            yield (Note("string_arithmetic", column=text.column, product=one.sql("hive")))
 
 
 def _widened_floats(select: Select) -> Iterator[str]:
-    """Only where the result is selected as it is. Hive divides, sums and averages in doubles."""
+    """Check only results that are selected unchanged. Hive divides, sums and averages in doubles."""
     for value in (expression.unalias().unnest() for expression in select.tree.expressions):
         parts = value.iter_expressions() if isinstance(value, exp.Div | exp.Sum | exp.Avg) else ()
         for own in (own for own in map(select.origin, parts) if own and own.type == "float"):
-            yield (
-                f"{own.column} is a FLOAT, which has about 7 digits, and `{value.sql('hive')}` shows more: 128.2 / 10 "
-                "gives 12.8199997. Must it be exact? Then cast the column to a DECIMAL with its places"
-            )
+            yield (Note("float_widened", column=own.column, value=value.sql("hive")))
 
 
 def _rounded_first(select: Select) -> Iterator[str]:
-    """A percentage that is selected as it is, or as a text."""
+    """Check percentages that are selected unchanged or as a string."""
     for one in (one for value in select.tree.expressions for one in find_all_in_scope(value, exp.Mul)):
         around = one.find_ancestor(exp.Round, exp.Floor, exp.Ceil, exp.Cast, exp.NumberToStr, exp.Predicate, exp.Select)
         if around is not select.tree and not (isinstance(around, exp.Cast) and around.is_type("text", "varchar")):
@@ -157,14 +149,11 @@ def _rounded_first(select: Select) -> Iterator[str]:
         for rounded, factor in permutations((one.left.unnest(), one.right.unnest())):
             places = rounded.args.get("decimals") if isinstance(rounded, exp.Round) else None
             if places and places.name != "0" and factor.name in ("100", "1000") and _is_double(select, rounded.this):
-                yield (
-                    f"`{one.sql('hive')}` multiplies a double that is already rounded: round(4 / 3, 4) * 100 gives "
-                    "133.32999999999998. Multiply first, and round last"
-                )
+                yield (Note("round_before_multiplication", product=one.sql("hive")))
 
 
 def _is_double(select: Select, node: exp.Expr) -> bool:
-    """Whether it is surely a quotient of integers or doubles."""
+    """Return whether the node is certainly a quotient of integers or doubles."""
 
     def is_binary(value: exp.Expr) -> bool:
         value = value.unnest()
@@ -177,7 +166,7 @@ def _is_double(select: Select, node: exp.Expr) -> bool:
 
 
 def _divides_evenly(divisor: exp.Expr) -> bool:
-    """Whether it is a number such as 4, 0.5 or 100, by which each quotient ends."""
+    """Return whether every quotient by this constant is a finite decimal, as for 4, 0.5 or 100."""
     divisor = divisor.unnest()
     divisor = divisor.this if isinstance(divisor, exp.Cast) else divisor
     digits = divisor.name.replace(".", "") if isinstance(divisor, exp.Literal) else ""
@@ -185,7 +174,7 @@ def _divides_evenly(divisor: exp.Expr) -> bool:
 
 
 def _wanted_places(node: exp.Expr) -> Iterator[int]:
-    """A cast or a round of the result brings no place back, but may show that few are needed."""
+    """Yield the scale of each enclosing cast or round. They restore no digits, but show how many are needed."""
     while around := node.find_ancestor(exp.Round, exp.Floor, exp.Ceil, exp.Cast):
         node = around
         if not isinstance(around, exp.Cast):
@@ -196,7 +185,7 @@ def _wanted_places(node: exp.Expr) -> Iterator[int]:
 
 
 def _fitted(before: int, places: int) -> Size:
-    """Beyond 38 digits, Hive gives up places for the digits before the point (HIVE-15331)."""
+    """Beyond 38 digits, Hive sacrifices decimal places to keep the integer digits (HIVE-15331)."""
     return min(before + places, _MOST_DIGITS), min(places, max(_MOST_DIGITS - before, _LEAST_PLACES))
 
 
@@ -211,7 +200,7 @@ def _declared(kind: str) -> Size | None:
 
 
 def size(select: Select, node: exp.Expr, depth: int = 0) -> Size | None:
-    """Of an expression as a decimal; None where that is not known."""
+    """Return the precision and scale of an expression, or None if unknown."""
     node = node.unnest()
     if node.is_number and (number := re.fullmatch(r"-?0*(\d*)\.?(\d*?)0*", node.sql())):
         return len(number[1] + number[2]) or 1, len(number[2])
@@ -224,7 +213,7 @@ def size(select: Select, node: exp.Expr, depth: int = 0) -> Size | None:
 
 def _computed(select: Select, node: exp.Expr, depth: int) -> Size | None:
     is_choice = isinstance(node, exp.Coalesce)
-    # Hive 4.0.1 takes the 0 of coalesce(x, 0) for a whole INT only where that is a factor.
+    # Hive 4.0.1 treats the 0 in coalesce(x, 0) as a full INT only when the coalesce is a factor.
     as_int = is_choice and isinstance(node.parent, exp.Mul)
     each = [
         _declared("int") if as_int and expression.is_int else size(select, expression, depth)

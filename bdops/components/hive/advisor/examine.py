@@ -1,4 +1,4 @@
-"""Asks Hive about a query without running it."""
+"""Queries Hive about a statement without running it."""
 
 from __future__ import annotations
 
@@ -40,37 +40,44 @@ from bdops.core.model import Deployment
 from bdops.errors import Unreachable, UsageError
 
 EMPTY_PARTITIONS = 3
-"""So many of the newest partitions may be empty before bdops gives up."""
+"""bdops gives up looking for the newest non-empty partition after this many."""
 _NO_COLUMN = "[Error 10004]"
 MOST_FORMS = 40
 CACHE = "hive.query.results.cache.enabled"
 ENGINE = "hive.execution.engine"
 HIGHER_LIMIT = 4
 MAY_BE_THE_CAUSE = (
-    "Hive was compiling this statement, which may have filled its heap or jammed it. Run `bdops why` before you try "
-    "it again"
+    "Hive was compiling this statement, which may have filled its heap or blocked it. Run `bdops why` before you retry"
 )
 FEWER_SENT = 3
-"""By Hive's guess. Where that was 2, on two sides of one size, the counters said 1.8."""
+"""A broadcast must shuffle this many times fewer bytes by Hive's estimate, which is somewhat optimistic."""
+
+
+class NeedsScriptTable(StatementFailed):
+    """The statement reads a table that an earlier statement of the script creates."""
+
+
+class SubstituteFailed(StatementFailed):
+    """Hive also rejected the substitute for a missing table or function, so the error's position does not apply."""
 
 
 class Hive(Protocol):
-    """What the advice asks of Hive. All raise BdopsError."""
+    """The part of Hive that the advisor uses. All methods raise BdopsError."""
 
     def run(self, sql: str, conf: Mapping[str, str], *, log: bool = False, most_rows: int | None = None) -> Answer: ...
 
     def table(self, name: str, partitions: tuple[str, ...]) -> Table:
-        """`database.table` with the numbers of these partitions. It may leave the session in that database."""
+        """Return `database.table` with the statistics of these partitions. This may change the current database."""
         ...
 
     def view_text(self, name: str) -> str:
-        """The SELECT of the view `database.name`; "" for a table, and where the metastore does not tell."""
+        """Return the SELECT of the view `database.name`, or "" for a table and for an unknown name."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class Servers:
-    """The real Hive. A statement is cancelled after `deadline_s`."""
+    """The `Hive` protocol on real servers. A statement is cancelled after `deadline_s`."""
 
     server: Server
     metastore: Metastore
@@ -80,7 +87,7 @@ class Servers:
         try:
             return self.server.execute(sql, conf=conf, log=log, most_rows=most_rows, deadline_s=self.deadline_s)
         except StatementFailed as e:
-            # Hive 3's authorization forbids this setting. A plan can do without it, and a proof cannot.
+            # Hive 3's authorization forbids this setting. A plan does not need it, but a measurement does.
             if not (CACHE in conf and sql.startswith("EXPLAIN ") and "statement specific settings" in e.message):
                 raise
         return self.run(sql, {key: value for key, value in conf.items() if key != CACHE})
@@ -99,13 +106,13 @@ class Servers:
         try:
             told = self.metastore.tables(database, [short])
         except CallFailed:
-            return ""  # Hive itself says what is wrong with the name.
+            return ""  # Hive reports the problem when it compiles the query.
         return next((one.viewExpandedText or "" for one in told if one.tableType == "VIRTUAL_VIEW"), "")
 
 
 @contextmanager
 def opened(deployment: Deployment, *, timeout_s: float, deadline_s: float) -> Iterator[Hive]:
-    """A session and a metastore. Raises Unreachable, NotAuthorised and ConfigError."""
+    """Open a session and a metastore connection. Raises Unreachable, NotAuthorised and ConfigError."""
     timeout_s = max(timeout_s, collect.ANSWER_S)
     with (
         free_server(with_role(deployment, SERVER), timeout_s=timeout_s) as server,
@@ -115,7 +122,7 @@ def opened(deployment: Deployment, *, timeout_s: float, deadline_s: float) -> It
 
 
 def settings_of(query: Query) -> dict[str, str]:
-    # An answer from the cache has no plan and no counters.
+    # A cached result has no plan and no counters.
     scanning = {switches.BY_STATISTICS: "false"} if query.must_scan else {}
     return {**query.statement.settings, CACHE: "false", **scanning}
 
@@ -133,14 +140,14 @@ def _said(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]
 
 
 def _formatted(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> str | None:
-    """The answer to EXPLAIN FORMATTED; None where only the plain EXPLAIN has the plan that runs (see `text_plan`)."""
+    """Run EXPLAIN FORMATTED. Return None if only the plain EXPLAIN shows the real plan (see `text_plan`)."""
     try:
         said = "".join(_said(hive, f"FORMATTED {how}", text, conf))
     except StatementFailed as e:
         if e.code == "HIVE_STATEMENT_LATE":
             raise
-        return None  # Some forms need the optimizer. If the query is at fault, the plain EXPLAIN says that.
-    if '"cboInfo":"Plan not optimized by CBO."' in said:  # So too where it has found that no row is left.
+        return None  # Some queries need the optimizer. If the query is invalid, the plain EXPLAIN reports that.
+    if '"cboInfo":"Plan not optimized by CBO."' in said:  # Hive also reports this if it has proved the result empty.
         with suppress(StatementFailed):
             if "Plan optimized by CBO." in _said(hive, "", text, {**conf, "hive.explain.user": "true"}):
                 return None
@@ -148,11 +155,11 @@ def _formatted(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> str 
 
 
 def _odd(error: Exception) -> StatementFailed:
-    return StatementFailed(f"bdops does not understand this answer to EXPLAIN: {error!r}", code="HIVE_PLAN_UNKNOWN")
+    return StatementFailed(f"bdops cannot parse the output of EXPLAIN: {error!r}", code="HIVE_PLAN_UNKNOWN")
 
 
 def inputs(hive: Hive, text: str, conf: Mapping[str, str]) -> dict[str, tuple[str, ...]]:
-    """The tables and partitions that a SELECT would read. Raises StatementFailed."""
+    """Return the tables and partitions that a SELECT would read. Raises StatementFailed."""
     try:
         return inputs_in("".join(_said(hive, "DEPENDENCY", text, conf)))
     except (ValueError, KeyError) as e:
@@ -160,7 +167,7 @@ def inputs(hive: Hive, text: str, conf: Mapping[str, str]) -> dict[str, tuple[st
 
 
 def plan(hive: Hive, text: str, conf: Mapping[str, str], of: tuple[Query, Mapping[str, Table]] | None = None) -> Plan:
-    """The plan of a SELECT. Its scans may name tables only with `of`. Raises StatementFailed."""
+    """Return the plan of a SELECT. On Hive 2, scans get table names only if `of` is given. Raises StatementFailed."""
     try:
         said = json.loads(_formatted(hive, "", text, conf) or "{}")
         stages = said["STAGE PLANS"] if said else text_plan.stages(_said(hive, "", text, {**conf, **AS_TEXT}))
@@ -171,7 +178,7 @@ def plan(hive: Hive, text: str, conf: Mapping[str, str], of: tuple[Query, Mappin
 
 
 def explained(hive: Hive, query: Query) -> Explained:
-    """Raises StatementFailed where Hive does not take the query."""
+    """Collect the plan and tables of a query. Raises StatementFailed if Hive rejects it."""
     hive.run(statements.use(query.statement.database), {})
     conf = settings_of(query)
     query, read = taken(hive, query, conf)
@@ -186,7 +193,7 @@ def explained(hive: Hive, query: Query) -> Explained:
     told = _sorted_apart(query, plan(hive, query.text, conf, (query, tables)))
     if query.fills_a_table and not query.must_scan and Explained(query=query, plan=told, tables=tables).from_statistics:
         return explained(hive, replace(query, must_scan=True))
-    if query.written and told.without_tasks:  # An INSERT has tasks, also where its SELECT alone has none.
+    if query.written and told.without_tasks:  # An INSERT has tasks even if its SELECT alone has none.
         told = replace(told, map_reduce=setting(hive, conf, ENGINE).lower() == "mr")
     if told.stops_early and only_limits(query.tree) and _is_within(told.limit, tables):
         told = replace(told, stops_early=False)
@@ -199,7 +206,7 @@ def explained(hive: Hive, query: Query) -> Explained:
 
 
 def _is_within(limit: int, tables: Mapping[str, Table]) -> bool:
-    """Whether a large LIMIT is never reached, as one that a program adds for safety."""
+    """Return whether a large LIMIT, such as one that a client adds as a safeguard, is never reached."""
     parts = ((table, part) for table in tables.values() for part in table.parts)
     is_counted = not any(table.uncounted(part) or is_outgrown(table, part) for table, part in parts)
     is_counted = is_counted and not any(table.doubted or table.format == "view" for table in tables.values())
@@ -209,7 +216,7 @@ def _is_within(limit: int, tables: Mapping[str, Table]) -> bool:
 def _wrong_decimals(hive: Hive, seen: Explained, text: str, conf: Mapping[str, str]) -> bool | None:
     if not plan_hazards.uses_decimals(seen) or any(table.before_3 for table in seen.tables.values()):
         return False  # Hive 2 has no short decimals.
-    if seen.query.written:  # An INSERT has tasks, also where its SELECT alone has none.
+    if seen.query.written:  # An INSERT has tasks even if its SELECT alone has none.
         conf = {**conf, "hive.fetch.task.conversion": "none"}
     try:
         asked = ("VECTORIZATION EXPRESSION", reading.with_values(seen.query, text))
@@ -220,19 +227,19 @@ def _wrong_decimals(hive: Hive, seen: Explained, text: str, conf: Mapping[str, s
 
 
 def _other_plan(hive: Hive, seen: Explained, text: str, settings: Mapping[str, str]) -> Plan:
-    """Of another form of the query."""
+    """Return the plan of a rewritten form of the query."""
     conf = {**settings_of(seen.query), **settings}
     told = _sorted_apart(seen.query, plan(hive, text, conf, (seen.query, seen.tables)))
     return replace(told, wrong_decimals=_wrong_decimals(hive, seen, text, conf))
 
 
 def setting(hive: Hive, conf: Mapping[str, str], key: str) -> str:
-    """The script's value, else the server's."""
+    """Return the script's value of a setting, or else the server's."""
     return conf.get(key) or "".join(row[0] for row in hive.run(f"SET {key}", {}).rows).partition("=")[2]
 
 
 def _sorted_apart(query: Query, told: Plan) -> Plan:
-    """EXPLAIN shows a lone SORT BY as it shows an ORDER BY, though Hive spreads its rows over the reducers."""
+    """Correct the plan of a lone SORT BY. EXPLAIN shows it like an ORDER BY, but Hive uses several reducers."""
     clauses = query.tree.find_all(exp.Order, exp.Limit, exp.Distribute, exp.Cluster)
     if {type(clause) for clause in clauses if not isinstance(clause.parent, exp.Window)} != {exp.Sort}:
         return told
@@ -244,20 +251,20 @@ def _target(hive: Hive, query: Query) -> Table | None:
     try:
         return hive.table(name, ()) if (name := reading.target_of(query)) else None
     except CallFailed:
-        return None  # The script may make its database first.
+        return None  # The script may create the database first.
 
 
 def taken(hive: Hive, query: Query, conf: Mapping[str, str]) -> tuple[Query, dict[str, tuple[str, ...]]]:
-    """The query in a form that Hive takes, with its inputs.
+    """Return the query in a form that Hive accepts, with its inputs.
 
-    Raises Hive's error for the query itself, and UsageError for one that could end the server.
+    Raises Hive's error for the original query, and UsageError for a query that could crash the server.
     """
     forms = [query]
     errors: list[StatementFailed] = []
     while forms and len(errors) < MOST_FORMS:
         form = forms.pop(0)
         if why := bloat.why_not_sent(form, hive.view_text):
-            raise UsageError(f"bdops does not ask Hive for its plan: {why}", where=query.statement.name)
+            raise UsageError(f"bdops does not request its plan: {why}", where=query.statement.name)
         try:
             return form, inputs(hive, form.text, conf)
         except StatementFailed as e:
@@ -266,18 +273,18 @@ def taken(hive: Hive, query: Query, conf: Mapping[str, str]) -> tuple[Query, dic
             errors.append(e)
             forms[:0] = reading.stand_ins(form, e.message)
             if _NO_COLUMN in e.message:
-                break  # No other stand-in mends that, and each failed EXPLAIN is an aborted transaction.
+                break  # No other substitute fixes this, and each failed EXPLAIN is an aborted transaction.
     last = unplaced(errors[-1].message) if errors[1:] else errors[0].message
     if name := reading.made_by_script(query, errors[0].message):
-        raise StatementFailed(f"it reads {name}, which the script makes, and bdops makes nothing: {last}")
+        raise NeedsScriptTable(f"it reads {name}, which the script creates, and bdops creates nothing: {last}")
     if errors[1:] and _NO_COLUMN in errors[-1].message:
-        raise StatementFailed(f"{errors[0].message}. With a stand-in for that: {last}", where=errors[0].where)
+        raise SubstituteFailed(f"{errors[0].message}. With a substitute for that: {last}", where=errors[0].where)
     raise errors[0]
 
 
 def findings(hive: Hive, seen: Explained) -> list[Flaw]:
-    """All that can be found without running the query."""
-    changed = seen.query.statement.changed  # What is newest in these is not known yet.
+    """Return all findings that do not need the query to run."""
+    changed = seen.query.statement.changed  # The newest partition of these tables is not known yet.
     newest = (
         rules.newest_finding(
             subquery,
@@ -296,7 +303,7 @@ def findings(hive: Hive, seen: Explained) -> list[Flaw]:
 
 
 def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
-    """ALL_PARTITIONS becomes OR_OVER_JOIN where Hive itself says that the new form reads half of them, or fewer."""
+    """Turn ALL_PARTITIONS into OR_OVER_JOIN if Hive confirms that the rewrite reads at most half of them."""
     if found.problem.rule != "ALL_PARTITIONS" or seen.query.stands_for:
         return found
     name = found.problem.table
@@ -304,25 +311,30 @@ def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
         with suppress(StatementFailed):
             left = inputs(hive, edited(seen.query.text, (one.edit,)), settings_of(seen.query)).get(name, ())
             if 2 * len(left) <= len(one.origin.table.parts):
-                remedy = f"Each side of the OR names partitions. Repeat that alone, and Hive reads {len(left)}."
+                remedy = (
+                    "Each side of the OR names partitions. Repeat those conditions separately, and Hive reads "
+                    f"{len(left)}."
+                )
                 return Flaw(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (one.edit,))
     return found
 
 
 def _checked(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
-    """The finding without its new form, if the plan of that can give wrong rows."""
+    """Drop the finding's rewrite if the plan of that rewrite can return wrong rows."""
     if not found.has_new_form or not plan_hazards.are_possible(seen):
         return found
     try:
         other = _other_plan(hive, seen, edited(seen.query.text, found.edits), found.settings)
     except StatementFailed as e:
-        return hazards.held(found, f"Hive gave no plan of the new form: {e.message}. Compare the rows of both")
-    why = ". ".join(f"In the new form, {one}" for one in plan_hazards.of_other(seen, other))
+        return hazards.held(
+            found, f"Hive returned no plan for the rewrite: {e.message}. Compare the rows of both forms."
+        )
+    why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.of_other(seen, other))
     return hazards.held(found, why) if why else found
 
 
 def _switched_off(hive: Hive, seen: Explained) -> Iterator[Flaw]:
-    """Hive itself is asked whether its plan is better with the switch on."""
+    """Report a disabled optimization only if Hive's own plan is better with it enabled."""
     for key in switches.switched_off(seen) if any(map(rules.is_large, seen.scanned)) else ():
         other = _other_plan(hive, seen, seen.query.text, {key: "true"})
         is_better = any(then * 2 <= now > 0 for now, then in zip(_costs(seen.plan), _costs(other), strict=True))
@@ -342,7 +354,7 @@ def _costs(one: Plan) -> tuple[int, ...]:
 
 
 def _largest(hive: Hive, key: Origin) -> str | None:
-    """What `max(key)` is now. A partition may be empty whatever its statistics say, so one row of it is read."""
+    """Return the current `max(key)`. Reads one row, because statistics do not prove that a partition has rows."""
     for value in rewrites.values_downwards(key)[:EMPTY_PARTITIONS] if key.table.has_files else ():
         where = f"{statements.quoted(key.column)} = {value}"
         if hive.run(f"SELECT 1 FROM {statements.name_of(key.table)} WHERE {where} LIMIT 1", {}).rows:
@@ -351,8 +363,8 @@ def _largest(hive: Hive, key: Origin) -> str | None:
 
 
 def _broadcast(hive: Hive, seen: Explained) -> Iterator[Flaw]:
-    """Hive itself is asked whether a higher limit changes the plan. The usual ceiling is a third of a container."""
-    is_product = seen.plan.cross_rows >= rules.CROSS_ROWS  # A broadcast saves none of its pairs.
+    """Check whether a higher broadcast limit changes Hive's plan. The usual ceiling is a third of a container."""
+    is_product = seen.plan.cross_rows >= rules.CROSS_ROWS  # A broadcast does not reduce a cross product.
     is_large = any(map(rules.is_large, seen.scanned))
     if is_product or not seen.plan.shuffle_joins or not is_large or has_guessed_sizes(seen):
         return

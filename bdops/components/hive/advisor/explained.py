@@ -1,4 +1,4 @@
-"""What the rules of `hive advise` look at, and what they find. Pure."""
+"""The input and output types of the `hive advise` rules."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ INDEX_FILTER = "hive.optimize.index.filter"
 
 @dataclass(frozen=True, slots=True)
 class Hazard:
-    """A fault of Hive that can change the rows. `switch` is a setting that avoids it when it is turned off."""
+    """A Hive bug that can change a query's result. Turning the setting `switch` off avoids it."""
 
     what: str
     switch: str
 
     def __str__(self) -> str:
-        return f"{self.what}. Run it after `SET {self.switch}=false`"
+        return f"{self.what} To avoid this, first run `SET {self.switch}=false`."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Explained:
-    """A query with its plan and the tables that it reads. Their `parts` are those that are read.
+    """A query with its plan and the tables that it reads. Each table's `parts` are the partitions that are read.
 
-    `target` is the table that an INSERT fills. `uses_indexes`: INDEX_FILTER is on, as by default only since Hive 4.
-    `uses_cbo`: the optimizer plans it. The server is asked that only where the rows can depend on it.
+    `target` is the table that an INSERT fills. `uses_indexes` means that INDEX_FILTER is on, the default since Hive 4.
+    `uses_cbo` means that the cost-based optimizer plans the query; it is queried only if the result can depend on it.
     """
 
     query: Query
@@ -47,12 +47,12 @@ class Explained:
 
     @property
     def _conditions(self) -> tuple[str, ...]:
-        # The plan sees through views and aliases, but lacks the other INSERTs of its statement.
+        # The plan resolves views and aliases, but omits the statement's other INSERTs.
         return (*self.plan.conditions, self.query.statement.text if self.query.stands_for else "")
 
     @property
     def unsafe_for_indexes(self) -> list[str]:
-        """The columns for which INDEX_FILTER must stay off; none where it is on."""
+        """The columns that require INDEX_FILTER to stay off. Empty if it is already on."""
         if self.uses_indexes:
             return []
         mistyped = () if self.uses_cbo else indexes.mistyped(self.query, self.tables)
@@ -62,30 +62,30 @@ class Explained:
 
     @property
     def for_indexes(self) -> dict[str, str]:
-        """The settings without which no index of a file skips a row."""
+        """The settings that Hive needs in order to skip rows by file indexes."""
         return {} if self.uses_indexes else {INDEX_FILTER: "true"}
 
     @property
     def scanned(self) -> list[Table]:
-        """The tables whose files are read to the end. Not so after a LIMIT, or where statistics give the answer."""
+        """The tables that are read completely, unlike after a LIMIT or when statistics answer the query."""
         names = set() if self.plan.stops_early else {scan.table for scan in self.plan.scans}
         return [table for name, table in self.tables.items() if name in names and table.is_countable]
 
     @property
     def from_statistics(self) -> bool:
-        """Whether Hive has the answer without reading the files that the query asks for."""
+        """Whether Hive answers the query from statistics, without reading files."""
         return self.plan.without_tasks and not self.plan.scans and any(table.parts for table in self.tables.values())
 
     @property
     def most_rows(self) -> int:
-        """Of the largest table that it reads; Hive's guess where they were not counted."""
+        """The row count of the largest table that is read, or Hive's estimate if it was not counted."""
         return max((*(table.rows for table in self.scanned), *(scan.rows for scan in self.plan.scans)), default=0)
 
     @property
     def multiplied_rows(self) -> int:
-        """The rows that Hive expects of a join with a key, if they are surely many times those it reads; else 0.
+        """Hive's row estimate for a keyed join if that certainly far exceeds the input, otherwise 0.
 
-        Hive may take the number of values in one partition for that of all, and so expect too many.
+        Hive may apply one partition's distinct count to all partitions, and so overestimate.
         """
         rows, parts = self.plan.joined_rows, max((len(table.parts) for table in self.scanned), default=1)
         return rows if rows >= 10 * max(parts * self.most_rows, self.plan.cross_rows) else 0
@@ -97,7 +97,7 @@ class Explained:
 
 @dataclass(frozen=True, slots=True)
 class Flaw:
-    """A problem of a query. With `edits` or `settings` it has another form that gives the same rows."""
+    """A problem with a query. `edits` and `settings` describe a rewrite that returns the same rows."""
 
     problem: Problem
     edits: tuple[Edit, ...] = ()

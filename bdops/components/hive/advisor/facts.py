@@ -1,4 +1,4 @@
-"""Notes from the plan and the metastore: what bdops could not examine, and risks to the result. Pure."""
+"""Notes derived from the plan and the metastore: what bdops could not examine, and risks to the result."""
 
 from __future__ import annotations
 
@@ -7,47 +7,49 @@ from collections.abc import Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor import partitions, rules
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.notes import notes as notes_on
 from bdops.components.hive.tables.notes import of_foreign
 from bdops.core.units import format_list
 
 
 def of_tables(seen: Explained) -> Iterator[str]:
-    # Hive 4 names no partitions for a total that it takes from their statistics.
-    is_answered = seen.plan.without_tasks and not seen.plan.scans and seen.query.tree.find(exp.AggFunc)
-    for name, table in seen.tables.items():
-        if table.format == "other" and not table.is_countable:
-            yield from of_foreign(table)
-            why = "reads only Iceberg's totals" if table.iceberg else "does not know its format or storage handler"
-            yield f"the files of {name} were not looked at: bdops {why}"
-        elif table.keys and table.has_files and not table.parts and not is_answered:
-            yield partitions.why_none(table, seen.plan.scans)
-        elif table.spark_format:
-            yield f"Spark made {name}, so its statistics and the order of its rows were not checked"
+    for table in seen.tables.values():
+        yield from _unexamined_table(seen, table)
     for table in (table for table in seen.scanned if table.parts):
         if any((part.size_bytes, part.on_disk) == (None, None) for part in table.parts):
-            yield f"the size of {table.full_name} is not known in full: it lacks statistics"
+            yield Note("size_unknown", table=table.full_name)
         yield from notes_on(table)
     if any(scan.pruned_late for scan in seen.plan.scans):
-        yield "Hive skips more partitions while it runs, so it may read less"
+        yield Note("dynamic_pruning")
     if seen.from_statistics and seen.query.tree.find(exp.AggFunc):
-        yield (
-            "Hive answers from its statistics, and reads no file. The answer is wrong if another program has changed "
-            "the files since. `SET hive.compute.query.using.stats=false` counts the rows, and ANALYZE mends it"
-        )
+        yield Note("answered_from_statistics")
+
+
+def _unexamined_table(seen: Explained, table: Table) -> Iterator[str]:
+    # Hive 4 lists no partitions for an aggregate that it answers from their statistics.
+    is_answered = seen.plan.without_tasks and not seen.plan.scans and seen.query.tree.find(exp.AggFunc)
+    if table.format == "other" and not table.is_countable:
+        yield from of_foreign(table)
+        if table.iceberg:
+            yield Note("iceberg_files_not_checked", table=table.full_name)
+        else:
+            yield Note("unknown_format_not_checked", table=table.full_name)
+    elif table.keys and table.has_files and not table.parts and not is_answered:
+        yield partitions.why_none(table, seen.plan.scans)
+    elif table.spark_format:
+        yield Note("spark_table_not_checked", table=table.full_name)
 
 
 def of_plan(seen: Explained) -> Iterator[str]:
     plan = seen.plan
     if plan.wrong_decimals is None:
-        yield "bdops got no EXPLAIN VECTORIZATION, so it did not look for decimals that Hive gets wrong"
+        yield Note("decimals_not_checked")
     large = {table.full_name for table in seen.scanned if rules.is_large(table) and table.format in rules.INDEXED}
     if large and plan.conditions and seen.unsafe_for_indexes:
         names = format_list(seen.unsafe_for_indexes, 3)
-        yield f"the files' indexes are off. Leave them so: on this Hive they can lose rows for a condition on {names}"
+        yield Note("keep_indexes_off", columns=names)
     if plan.conditions and seen.uses_indexes and seen.badly_indexed:
-        yield (
-            f"are rows missing? Before Hive 4, the files' indexes can lose some for a condition on "
-            f"{format_list(seen.badly_indexed, 3)}. Compare with a run after `SET {INDEX_FILTER}=false`"
-        )
+        yield (Note("indexes_lose_rows", columns=format_list(seen.badly_indexed, 3)))

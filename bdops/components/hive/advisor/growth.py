@@ -1,4 +1,4 @@
-"""How much more a script reads than its older version: `--against`. Pure."""
+"""Computes how much more a script reads than its older version, for `--against`."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from bdops.components.hive.advisor.script import INCLUDE
 from bdops.components.hive.advisor.sql import Statement
 
 MORE = 2
-"""So many times the bytes of the old queries count as a finding."""
+"""Reading this many times more bytes than the old version is a finding."""
 _ALIKE = 0.4
-"""Two statements with less likeness are no versions of each other."""
+"""Two statements that are less similar than this are not versions of each other."""
 _MATTERS = 0.05
 _NAME = r" (?:if not exists )?(?:\S+ \. )?`?(\w+)"
 _TARGET = re.compile(rf"(?:\binto(?: table)?|\btable|(?<!lateral) view|^update|^delete from){_NAME}")
@@ -31,7 +31,7 @@ class Growth:
 
     @property
     def times(self) -> float | None:
-        """None where nothing was read before."""
+        """The ratio of new to old bytes, or None if the old version read nothing."""
         return round(self.new_bytes / self.old_bytes, 2) if self.old_bytes else None
 
     @property
@@ -51,13 +51,13 @@ class Pair:
         return Growth(self.old.scanned_bytes.total(), self.new.scanned_bytes.total())
 
     def has_grown(self, whole: Growth) -> bool:
-        """Anything is many times more than nothing, so that must also matter for the `whole` script."""
+        """Growth from zero bytes counts only if it is significant for the `whole` script."""
         own = self.growth
         return own.is_much and (own.old_bytes > 0 or own.new_bytes >= _MATTERS * whole.old_bytes)
 
 
 def counted_once(advices: Iterable[Advice]) -> list[Advice]:
-    """Without the bytes of stand-ins for the script's tables: these are read where the table is made."""
+    """Subtract the bytes of substitutes for the script's own tables, which count where the table is created."""
     paid: dict[str, Counter[str]] = {}
     found = []
     for advice in advices:
@@ -69,12 +69,12 @@ def counted_once(advices: Iterable[Advice]) -> list[Advice]:
 
 
 def total(old: Sequence[Advice], new: Sequence[Advice]) -> Growth:
-    """Without the definitions of views, which read nothing themselves."""
+    """Return the total growth, excluding view definitions, which read nothing."""
     return Growth(*(sum(a.scanned_bytes.total() for a in some if not is_view(a.statement)) for some in (old, new)))
 
 
 def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
-    """How many findings the old version of a statement had too, or that of a statement that it has inlined."""
+    """Count the findings that the old version of the statement, or of one that it inlines, also had."""
     had = {pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.tips} for pair in paired}
     return sum(
         any((tip.problem.rule, tip.problem.table) in had.get(text, ()) for text in (one.statement.text, *one.inlined))
@@ -85,7 +85,7 @@ def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
 
 
 def pairs(old: Sequence[Advice], new: Sequence[Advice]) -> list[Pair]:
-    """Each new statement with the old one that is most like it. One that is like none was added."""
+    """Pair each new statement with the most similar old one. A statement without a partner was added."""
     before, after = ([_Marks.of(one) for one in some] for some in (old, new))
     ranked = sorted(
         (-likeness, old[o].scanned_bytes != new[n].scanned_bytes, n, o)
@@ -104,7 +104,7 @@ def pairs(old: Sequence[Advice], new: Sequence[Advice]) -> list[Pair]:
 
 @dataclass(frozen=True, slots=True)
 class _Marks:
-    """What a statement is recognised by."""
+    """The features by which versions of a statement are matched."""
 
     words: set[str]
     reads: set[str]
@@ -117,7 +117,7 @@ class _Marks:
         return cls(set(_wording(one).split()), set(advice.scanned_bytes), _targets(one), is_view(one))
 
     def likeness(self, other: _Marks) -> float:
-        """The share of common words, and more for a common source. A common target outweighs both."""
+        """Return the share of common words, with a bonus for a common source and a larger one for a common target."""
         if self.is_view != other.is_view:
             return 0
         common = len(self.words & other.words) / len(self.words | other.words)
@@ -125,19 +125,28 @@ class _Marks:
 
 
 def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]) -> list[str]:
-    """The names of new statements that may read more than is counted. An included file can change under one name."""
+    """Name the new statements that may read more than is counted. An included file can change under the same name."""
     changed = only_in(new, old)
-    inlined = {text for advice in advices for text in advice.inlined}
-    views = [one for one in changed if is_view(one) and one.text not in inlined]
-    names, known = ({name for one in some for name in _targets(one)} for some in (views, old))
-    found = [
-        *(advice.statement for advice in advices if not advice.is_sized),
-        *(one for one in new if INCLUDE.match(one.text)),
-        *(one for one in changed if _UNMEASURED.match(_wording(one))),
-        *(view for view in views if _REPLACES_VIEW.match(_wording(view)) and not _targets(view) & known),
-        *(one for one in new if names.intersection(_READS.findall(_wording(one)))),
+    uncounted = [
+        *(analysis.statement for analysis in advices if not analysis.is_sized),
+        *(statement for statement in new if INCLUDE.match(statement.text)),
+        *(statement for statement in changed if _UNMEASURED.match(_wording(statement))),
+        *_affected_by_views(old, new, advices),
     ]
-    return list(dict.fromkeys(one.name for one in found))
+    return list(dict.fromkeys(statement.name for statement in uncounted))
+
+
+def _affected_by_views(
+    old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]
+) -> list[Statement]:
+    """Return the changed views that were not inlined, and their readers. Hive explains those with its current view."""
+    inlined = {text for analysis in advices for text in analysis.inlined}
+    views = [statement for statement in only_in(new, old) if is_view(statement) and statement.text not in inlined]
+    names, known = ({name for statement in group for name in _targets(statement)} for group in (views, old))
+    return [
+        *(view for view in views if _REPLACES_VIEW.match(_wording(view)) and not _targets(view) & known),
+        *(statement for statement in new if names.intersection(_READS.findall(_wording(statement)))),
+    ]
 
 
 def _targets(statement: Statement) -> set[str]:
@@ -145,7 +154,7 @@ def _targets(statement: Statement) -> set[str]:
 
 
 def only_in(some: Sequence[Statement], others: Sequence[Statement]) -> list[Statement]:
-    """Those that differ from all the others. A comment counts, as it may be a hint."""
+    """Return the statements that differ from all `others`. Comments count, because they may be query hints."""
     known = [(other.text, other.database, other.settings) for other in others]
     return [one for one in some if (one.text, one.database, one.settings) not in known]
 

@@ -1,6 +1,6 @@
-"""NULLs that Hive's optimizer overlooks. Seen on Hive 4.0.1. Pure.
+"""Finds NULLs that Hive's optimizer overlooks, as seen on Hive 4.0.1.
 
-It turns `a / b IS NULL` into `a IS NULL OR b IS NULL`, also inside a COALESCE. But a division by 0 is NULL too.
+It rewrites `a / b IS NULL` to `a IS NULL OR b IS NULL`, also inside a COALESCE. But division by 0 is NULL too.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from sqlglot import exp
 from bdops.components.hive.advisor import lineage, sql
 from bdops.components.hive.advisor.explained import Explained
 from bdops.components.hive.advisor.lineage import Selects
+from bdops.components.hive.tables.note import Note
 
 _ARITHMETIC = (exp.Add, exp.Sub, exp.Mul, exp.Div, exp.Neg, exp.Floor, exp.Ceil)
 _COMPARISONS = (exp.EQ, exp.NEQ, exp.GT, exp.GTE, exp.LT, exp.LTE, exp.Not)
@@ -20,7 +21,7 @@ _MAY_BE_0 = (exp.Sub, exp.Sum, exp.Avg, exp.Min, exp.Max, exp.Count, exp.DateDif
 
 
 def notes(seen: Explained) -> Iterator[str]:
-    """They hold only while the optimizer is on."""
+    """Yield notes that apply only while the optimizer is on."""
     tested = [value for tree in lineage.trees(seen.query, seen.tables) for value in _tested(tree)]
     if not tested or any(table.before_4 for table in seen.tables.values()):
         return
@@ -29,19 +30,13 @@ def notes(seen: Explained) -> Iterator[str]:
         if isinstance(step, exp.Div) and _may_be_0(step.right, selects, seen.query.tree):
             divisor = shorten(step.right.unnest().sql("hive"), 60)
             where = "" if step.root() is seen.query.tree.root() else " in the view"
-            yield (
-                "Hive 4.0 overlooks that a division by 0 is NULL: IS NULL is false for it, and coalesce leaves it "
-                f"NULL. Can {divisor} be 0? Then divide by nullif({divisor}, 0){where}"
-            )
+            yield (Note("division_by_zero_not_null", divisor=divisor, where=where))
         elif isinstance(step, exp.Neg | exp.Floor | exp.Ceil) and _is_text(step.this, selects):
-            yield (
-                "floor, ceil or a minus before a text that is no number gives NULL. IS NULL and coalesce of "
-                "Hive 4.0 overlook that. Cast the text to a number first"
-            )
+            yield (Note("non_numeric_string_not_null"))
 
 
 def _tested(tree: exp.Expr) -> Iterator[exp.Expr]:
-    """The values that are asked whether they are NULL. The optimizer does not look into nvl."""
+    """Yield the values that are tested for NULL. The optimizer does not look inside nvl."""
     for one in tree.find_all(exp.Is, exp.Coalesce):
         if isinstance(one, exp.Is):
             yield from (one.this,) if isinstance(one.expression, exp.Null) else ()
@@ -51,7 +46,7 @@ def _tested(tree: exp.Expr) -> Iterator[exp.Expr]:
 
 
 def _passed_on(value: exp.Expr, selects: Selects) -> Iterable[exp.Expr]:
-    """The parts of a value that the optimizer asks instead of it. It drops a cast of a double to DOUBLE."""
+    """Return the operands that the optimizer tests instead of the value. It drops a cast of a double to DOUBLE."""
     if isinstance(value, exp.Case):
         return filter(None, (*value.args["ifs"], value.args.get("default")))
     if isinstance(value, exp.If):
@@ -73,7 +68,7 @@ def _may_be_0(divisor: exp.Expr, selects: Selects, query: exp.Expr) -> bool:
             return not value.name.strip("0.")
         if isinstance(value, exp.Count) and _counts_each_row(value, selects):
             return not (value.parent_select or value).args.get("group")
-        if isinstance(value, exp.Add):  # Who adds a constant has thought of 0.
+        if isinstance(value, exp.Add):  # Adding a constant shows that the author has thought of 0.
             return all(one.find(exp.Column, exp.Star) for one in value.flatten())
         return isinstance(value, _MAY_BE_0) or bool(_type(value, selects) and not lineage.selected(value, selects))
 
@@ -85,7 +80,7 @@ def _may_be_0(divisor: exp.Expr, selects: Selects, query: exp.Expr) -> bool:
 
 
 def _counts_each_row(count: exp.Count, selects: Selects) -> bool:
-    """Whether it is at least 1 for a group."""
+    """Return whether the count is at least 1 for every group."""
     select = selects.get(id(count.parent_select))
 
     def has_value(one: exp.Expr) -> bool:
@@ -96,7 +91,7 @@ def _counts_each_row(count: exp.Count, selects: Selects) -> bool:
 
 
 def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
-    """The columns of each condition that a row passes first. Who asks there about a divisor alone has thought of 0."""
+    """Return the columns of each condition that a row passes first. A test of the divisor alone is a guard."""
     trees = (query, divisor.root())
     clauses = [one.this for tree in trees for one in tree.find_all(exp.Where, exp.Having)]
     tests = [condition for clause in clauses for condition in sql.conditions(clause)]
@@ -115,7 +110,7 @@ def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
 
 
 def _is_on_kept_side(condition: exp.Expr, join: exp.Join) -> bool:
-    """Such a condition drops no row of its own table."""
+    """Return whether the condition is on the preserved side of an outer join, where it drops no rows."""
     sides = {one.table == join.alias_or_name for one in condition.find_all(exp.Column) if one.table}
     return sql.kept_side(join) == "FULL" or (sql.kept_side(join), sides) in (("LEFT", {False}), ("RIGHT", {True}))
 
@@ -125,7 +120,7 @@ def _names(value: exp.Expr) -> set[str]:
 
 
 def _type(value: exp.Expr, selects: Selects) -> str:
-    """Of a column that comes unchanged from a table or a view; else ""."""
+    """Return the type of a column that comes unchanged from a table or view, otherwise ""."""
     select = selects.get(id(value.parent_select))
     origin = select.origin(value) if select else None
     return origin.type if origin else ""

@@ -1,6 +1,6 @@
-"""Where the files' indexes lose rows. Seen on 2.3.10 or 3.1.3, and those that say so on 4.0.1. Pure.
+"""Finds conditions for which ORC and Parquet indexes lose rows, as seen on Hive 2.3.10, 3.1.3 or, if noted, 4.0.1.
 
-The setting that turns them on holds for each condition of a query, and not only for the one that bdops has in mind.
+The setting that enables the indexes affects every condition of a query, not only the one that bdops wants to speed up.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.serde_options import BY_POSITION
 
 ONLY_HERE = (
-    "Before Hive 4, turn the setting off again after it: some conditions lose rows with it. Leave it off for Parquet "
-    "whose columns were retyped, and where columns are read by position."
+    "Before Hive 4, turn the setting off again afterwards, because some conditions lose rows with it. Leave "
+    "it off for Parquet whose column types were changed, and where columns are read by position."
 )
 _ROUGH = ("timestamp", "float", "double", "char")
-"""An index has only milliseconds, a NaN spoils it, a double may have been a float, and a CHAR is padded."""
+"""An index stores only milliseconds, a NaN corrupts it, a double may have been a float, and a CHAR is padded."""
 _COMPARISONS = (exp.EQ, exp.NullSafeEQ, exp.NEQ, exp.GT, exp.GTE, exp.LT, exp.LTE, exp.In, exp.Between)
 _FRACTION = re.compile(r"\.\d*[1-9]")
 _JULIAN_DAY = re.compile(r"""\b(?:0\d|1[0-5])\d\d-\d|['"]\d{1,3}-\d\d?-\d\d?\b""")
@@ -30,7 +30,7 @@ _NOT_THE_SAME = re.compile(r"\(not \(([^\s()]+) is not distinct from ([^\s()]+)\
 
 
 def unsafe_columns(texts: Iterable[str], tables: Iterable[Table]) -> Iterator[str]:
-    """Those for which the indexes could lose rows. `texts` hold the conditions of a statement."""
+    """Yield the columns whose indexes could lose rows before Hive 4. `texts` contain the statement's conditions."""
     conditions = _without_not_null(texts)
     rough = (*_ROUGH, "date") if _JULIAN_DAY.search(conditions) else _ROUGH
     for table in (table for table in tables if table.before_4):
@@ -38,18 +38,19 @@ def unsafe_columns(texts: Iterable[str], tables: Iterable[Table]) -> Iterator[st
         names = [name for name, kind in columns.items() if kind.startswith(rough)]
         if "parquet" in table.formats:
             yield from (name for name, kind in columns.items() if kind.startswith("char"))
-            names += table.keys if table.before_3 else ()  # Hive 2 looks for them in the files, as in an OR.
+            names += table.keys if table.before_3 else ()  # Hive 2 looks for these in the files, for example in an OR.
             strings = (name for name, kind in columns.items() if kind.startswith(("string", "varchar")))
-            # A range misses letters that are not ASCII.
+            # A range misses non-ASCII characters.
             names += (name for name in strings if table.before_3 and _has_range(name, conditions))
         yield from (name for name in names if _names(conditions, name))
 
 
 def may_miss(table: Table, column: str, condition: str) -> bool:
-    """Whether a condition can lose rows once it reaches the index, in Hive 4.0.1 too.
+    """Return whether a condition can lose rows once it reaches the index, even in Hive 4.0.1.
 
-    A NaN spoils the index. A bloom filter has old dates by another calendar. The index has a text as it was written,
-    before a VARCHAR cuts it or a CHAR drops its blanks. Parquet's goes by a column's name, even if values go by place.
+    A NaN corrupts the index. A bloom filter stores old dates in another calendar. The index has a string as it was
+    written, before VARCHAR truncates it or CHAR trims it. Parquet's index uses column names even if values are read by
+    position.
     """
     kind = table.columns.get(column, "")
     if _is_by_position(table) or (kind.startswith("char") and "parquet" in table.formats):
@@ -60,14 +61,14 @@ def may_miss(table: Table, column: str, condition: str) -> bool:
 
 
 def missing_columns(texts: Iterable[str], tables: Iterable[Table]) -> Iterator[str]:
-    """Those in these conditions that `may_miss`."""
+    """Yield the columns in these conditions for which `may_miss` is true."""
     conditions = _without_not_null(texts)
     for table in (table for table in tables if table.formats & {"orc", "parquet"}):
         yield from (name for name, values in _uses(conditions, table) if may_miss(table, name, values))
 
 
 def misplaced_columns(texts: Iterable[str], tables: Iterable[Table]) -> Iterator[str]:
-    """Those in these conditions whose index may be that of another column."""
+    """Yield the columns in these conditions whose index may belong to another column."""
     conditions = _without_not_null(texts)
     yield from (name for table in tables if _is_by_position(table) for name, _ in _uses(conditions, table))
 
@@ -77,7 +78,7 @@ def _is_by_position(table: Table) -> bool:
 
 
 def _uses(conditions: str, table: Table) -> Iterator[tuple[str, str]]:
-    """Each of its columns in them, with the texts that stand in the same part between AND and OR."""
+    """Yield each of the table's columns in the conditions, with the string literals of the same AND or OR operand."""
     texts = iter(sql.STRING.findall(conditions))
     bare = re.sub(r"(between\b[^()]*?)\band\b", r"\1", sql.STRING.sub("'", conditions))
     for part in re.split(r"\b(?:and|or)\b", bare):
@@ -94,9 +95,9 @@ def _names(conditions: str, column: str) -> bool:
 
 
 def skipped_nulls(conditions: Iterable[str], tables: Iterable[Table]) -> Iterator[str]:
-    """The columns of ORC in a plan's `NOT (column <=> value)`. 4.0.1 then skips a row group that has only NULLs.
+    """Yield the ORC columns in a plan's `NOT (column <=> value)`. Hive 4.0.1 then skips all-NULL row groups.
 
-    Only a plan without tasks has that form. A second condition on the column may drop or keep its NULLs anyway.
+    Only a plan without tasks has that form. A second condition on the column may decide about its NULLs anyway.
     """
     own = [table for table in tables if "orc" in table.formats]
     for condition in conditions:
@@ -110,10 +111,10 @@ def skipped_nulls(conditions: Iterable[str], tables: Iterable[Table]) -> Iterato
 
 
 def mistyped(query: Query, tables: Mapping[str, Table]) -> Iterator[Origin]:
-    """The texts that a condition compares with a number, and the integers that it compares with a fraction.
+    """Yield the strings that a condition compares with a number, and the integers compared with a fraction.
 
-    In 4.0.1 too, only the optimizer casts the column. Without it, the index gets the constant in the column's type:
-    `code > 2` then skips '10', and `id < 2.5` skips 2.
+    Even in Hive 4.0.1, only the optimizer casts the column. Without it, the index gets the constant in the column's
+    type, so `code > 2` skips '10' and `id < 2.5` skips 2.
     """
     for _, select in lineage.selects(query, tables, in_views=True):
         for test in find_all_in_scope(select.tree, *_COMPARISONS):
@@ -128,7 +129,7 @@ def mistyped(query: Query, tables: Mapping[str, Table]) -> Iterator[Origin]:
 
 
 def _is_a_number(node: exp.Expr) -> bool:
-    """Whether it is a constant that Hive works out as one."""
+    """Return whether the node is a constant expression that evaluates to a number."""
     if isinstance(node := node.unnest(), exp.Cast):
         return node.to.is_type(*exp.DataType.NUMERIC_TYPES) and not node.find(exp.Column)
     is_computed = isinstance(node, exp.Add | exp.Sub | exp.Mul | exp.Div | exp.Neg)
@@ -136,7 +137,7 @@ def _is_a_number(node: exp.Expr) -> bool:
 
 
 def _skips(test: exp.Expr, origin: Origin, numbers: Sequence[exp.Expr]) -> bool:
-    """Whether the index can skip a row that fits. It drops a fraction, and `id > 1.5` then only lets more through."""
+    """Return whether the index can skip a matching row. It truncates fractions, which is harmless for `id > 1.5`."""
     is_negated = bool(test.args.get("negate")) or isinstance(test.find_ancestor(exp.Not, exp.Select), exp.Not)
     if not origin.is_integer:
         return origin.is_text and (is_negated or not isinstance(test, exp.NEQ))
@@ -148,6 +149,6 @@ def _skips(test: exp.Expr, origin: Origin, numbers: Sequence[exp.Expr]) -> bool:
 
 
 def _has_range(column: str, conditions: str) -> bool:
-    """Also on a `substr` of it, which a rewrite takes off."""
+    """Return whether a range condition applies to the column or to a `substr` of it, which a rewrite removes."""
     name = rf"(?<!\w){re.escape(column)}(?!\w)"
     return bool(re.search(rf"{name}[\d\s,)`]*(?:[<>]|(?:not\s+)?between)|[<>]=?\s*[\w.`(]*{name}", conditions))

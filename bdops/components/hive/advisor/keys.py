@@ -1,6 +1,6 @@
-"""The keys whose values are worth a count: of joins, windows, groups and DISTRIBUTE BY. Pure.
+"""Finds the keys whose values are worth counting: those of joins, windows, groups and DISTRIBUTE BY.
 
-Only where a count on one table sees the same rows as the query: through plain subqueries and plain conditions.
+A key qualifies only if a count on one table sees the same rows as the query, through simple subqueries and conditions.
 """
 
 from __future__ import annotations
@@ -17,37 +17,38 @@ from bdops.components.hive.advisor import rules, sql
 from bdops.components.hive.advisor.explained import Explained
 from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.problems import Problem
 from bdops.core.units import format_list, plural
 
 SKEWED_SHARE, FEWEST_VALUES = 0.3, 10
 FREQUENT_ROWS = 1000
-"""From so many rows of one value on, the other side of a join is counted with it."""
+"""When one value has this many rows, the other side of the join is counted too."""
 MOST_COUNTS = 8
-"""Of each kind for one query: each count is a run."""
+"""The limit for each kind of key in one query. Each count is a separate run."""
 _PLAIN = (
     *(exp.Column, exp.Identifier, exp.Literal, exp.Null, exp.Boolean, exp.Neg, exp.Paren, exp.Not, exp.And, exp.Or),
     *(exp.EQ, exp.NEQ, exp.LT, exp.LTE, exp.GT, exp.GTE, exp.In, exp.Between, exp.Is, exp.Like),
 )
 _REMEDIES = {
-    "joins": "Is that value NULL, or a stand-in that the other side does not have? Keep these rows out of the join, "
-    "and add them by UNION ALL if the result needs them. Is it a real one? "
-    "Join its rows in a query of their own, which Hive can broadcast. Take the rest by `NOT (key <=> value)`: "
-    "`<>` loses NULLs.",
-    "sorts": "Is that value NULL, or a stand-in for it? Keep these rows out of the window, if they need none. For "
-    "the first rows of each value, rank within the value and a hash of the id first, and rank those again. "
-    "For a total without an ORDER BY, GROUP BY the value, and join that back by `<=>`.",
-    "groups": "Is that value NULL, or a stand-in for it? Leave it out, if nobody needs its group. Else group in two "
-    "steps: first by the key and the column of the DISTINCT, or without one a hash of the id; then by the key. "
-    "With DISTINCTs of several columns, keep each DISTINCT in the second step.",
+    "joins": "If that value is NULL or a placeholder that the other side lacks, keep these rows out of the join, and "
+    "add them with UNION ALL if the result needs them. If it is a real value, join its rows in a separate query, which "
+    "Hive can broadcast. Select the rest with `NOT (key <=> value)`, because `<>` loses NULLs.",
+    "sorts": "If that value is NULL or a placeholder, keep these rows out of the window where possible. For the first "
+    "rows of each value, first rank by the value and a hash of the ID, then rank those again. "
+    "For a total without an ORDER BY, GROUP BY the value, and join that back with `<=>`.",
+    "groups": "If that value is NULL or a placeholder and nobody needs its group, filter it out. Otherwise group in "
+    "two steps: first by the key and the DISTINCT column, or a hash of the ID, then by the key. "
+    "With DISTINCT on several columns, keep each DISTINCT in the second step.",
     "gets": "Add `pmod(hash(id), 10)` of a column with many values to the DISTRIBUTE BY. Each value then gets up "
-    "to 10 tasks, and as many files. Do not if a script or a reader needs its rows together.",
+    "to 10 tasks and files. Do not do this if a script or a reader needs its rows together.",
 }
+_SUGGESTS = {"joins": ("UNION ALL",), "gets": ("DISTRIBUTE BY",)}
 
 
 @dataclass(frozen=True, slots=True)
 class Key:
-    """Columns of one table, in the rows that `conditions` keep. `work` is what a task does with the rows of a value."""
+    """Columns of one table, in the rows that pass `conditions`. `work` is what a task does with one value's rows."""
 
     columns: tuple[Origin, ...]
     conditions: tuple[str, ...] = ()
@@ -55,7 +56,7 @@ class Key:
     with_nulls: bool = True
     as_double: bool = False
     meets: Key | None = field(default=None, compare=False)
-    """The other side of its join, where that can be counted too."""
+    """The other side of the join, if that can be counted too."""
 
     @property
     def table(self) -> Table:
@@ -67,7 +68,7 @@ class Key:
 
 
 def shuffled(seen: Explained) -> list[Key]:
-    """Those by which the rows of a large table go to their tasks."""
+    """Return the keys by which rows of a large table are shuffled."""
     found: list[Key] = []
     for scope in sql.scopes(seen.query):
         for key in (*_of_joins(seen, scope), *_of_one_source(seen, scope), *_of_groups(seen, scope)):
@@ -79,27 +80,23 @@ def shuffled(seen: Explained) -> list[Key]:
 
 
 def uncounted(seen: Explained) -> Iterator[str]:
-    """A note on the shuffled joins of large tables of which `shuffled` has no side."""
+    """Yield a note if a shuffle join of large tables has no side that `shuffled` can count."""
     counted = {key.table.full_name for key in shuffled(seen) if key.work == "joins"}
     flows = [flow for flow in seen.plan.flows if flow.kind == "shuffle" and flow.work == "join"]
     covered = {flow.target for flow in flows if counted.intersection(flow.tables)}
     sent = {name for flow in flows if flow.target not in covered for name in flow.tables}
     if names := sorted({table.full_name for table in seen.scanned if rules.is_large(table)} & sent):
-        yield (
-            f"bdops could not count the key of a join of {format_list(names, 3)}, so a frequent value is "
-            f"not ruled out. "
-            "Count the rows of each value by hand"
-        )
+        yield (Note("join_key_not_counted", tables=format_list(names, 3)))
 
 
 def are_all_counted(seen: Explained) -> bool:
-    """Whether `shuffled` has both sides of its only join, in tables that a count reads whole."""
+    """Return whether `shuffled` covers both sides of the only join, in tables that a count reads completely."""
     counted = [key for key in shuffled(seen) if key.work == "joins" and len(key.table.parts) == 1]
     return seen.plan.joins == 1 and len({key.table.full_name for key in counted}) == 2
 
 
 def looked_up(seen: Explained) -> list[Key]:
-    """Those of a smaller table that a join looks rows up in. People take them for unique."""
+    """Return the join keys of smaller lookup tables, which authors usually assume to be unique."""
     found: list[Key] = []
     for scope in sql.scopes(seen.query):
         for join, pairs, rest in _joins(seen, scope):
@@ -112,7 +109,7 @@ def looked_up(seen: Explained) -> list[Key]:
 
 
 def _alias(seen: Explained, scope: Scope, node: exp.Expr) -> str:
-    """Of the source that a plain column is of; "" where that is not sure."""
+    """Return the alias of the source of a plain column, or "" if that is uncertain."""
     if not isinstance(node, exp.Column):
         return ""
     if origin := sql.origin(seen.query, scope, node, seen.tables):
@@ -122,7 +119,7 @@ def _alias(seen: Explained, scope: Scope, node: exp.Expr) -> str:
 
 
 def _joins(seen: Explained, scope: Scope) -> Iterator[tuple[exp.Join, list[tuple[exp.Expr, exp.Expr]], list[exp.Expr]]]:
-    """Each with its equations, the joined side last; and with the other conditions of its ON and of the WHERE."""
+    """Yield each join with its equalities (joined side last) and the other conditions of its ON and the WHERE."""
     select = scope.expression
     for join in select.args.get("joins") or ():
         pairs, rest = [], list(sql.conditions(select.args.get("where")))
@@ -147,27 +144,34 @@ def _of_joins(seen: Explained, scope: Scope) -> Iterator[Key]:
     for join, pairs, rest in _joins(seen, scope) if seen.plan.shuffle_joins else ():
         first, joined = select.args["from_"].alias_or_name, join.alias_or_name
         aliases = {"LEFT": (first,), "RIGHT": (joined,)}.get(join.side, (first, joined))
-        keeps_first = all(one.side == "LEFT" for one in select.args["joins"])
-        # The ON of an outer join drops no row of the side that it keeps.
-        conditions = [one for one in rest if not (join.side and one.find_ancestor(exp.Join) is join)]
+        keeps_first = all(other.side == "LEFT" for other in select.args["joins"])
+        # The ON of an outer join drops no row of the preserved side.
+        conditions = [test for test in rest if not (join.side and test.find_ancestor(exp.Join) is join)]
         ours, theirs = zip(*pairs, strict=True)
         for side, other in ((ours, theirs), (theirs, ours)):
             alias = _alias(seen, scope, side[0])
             before = [condition for condition in conditions if not _comes_later(seen, scope, alias, condition, other)]
             key = _key(seen, scope, side, before) if alias in aliases else None
             if key and (seen.plan.shuffle_joins == seen.plan.joins or (keeps_first and _is_shuffled(seen, key))):
-                met = _key(seen, scope, other, ()) if len(pairs) == 1 else None
-                as_double = bool(met and met.columns[0].is_integer and key.columns[0].is_text)
-                meets = None if as_double else _key(seen, scope, other, rest)
-                meets = replace(meets, with_nulls=False) if meets else None
-                meets = None if meets and _is_narrowed(seen, meets) else meets
-                yield replace(key, with_nulls=bool(join.side), as_double=as_double, meets=meets)
+                yield _with_other_side(seen, scope, replace(key, with_nulls=bool(join.side)), other, rest)
+
+
+def _with_other_side(
+    seen: Explained, scope: Scope, key: Key, columns: Sequence[exp.Expr], conditions: Sequence[exp.Expr]
+) -> Key:
+    unfiltered = _key(seen, scope, columns, ()) if len(columns) == 1 else None
+    if unfiltered and unfiltered.columns[0].is_integer and key.columns[0].is_text:
+        return replace(key, as_double=True)
+    other = _key(seen, scope, columns, conditions)
+    other = other and replace(other, with_nulls=False)
+    return replace(key, meets=other) if other and not _is_narrowed(seen, other) else key
 
 
 def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr, met: Sequence[exp.Expr]) -> bool:
-    """Whether a condition needs the other table of the only join, and so keeps no row of this one from the shuffle.
+    """Return whether a condition needs the other table of the only join, and so applies only after the shuffle.
 
-    An equation of both is one more key. Hive copies a condition on the other's key, `met`, to this table.
+    An equality between both tables is another key. Hive copies a condition on the other table's key, `met`, to this
+    table.
     """
     columns = list(condition.find_all(exp.Column))
     aliases = {_alias(seen, scope, column) for column in columns}
@@ -207,7 +211,7 @@ def _of_one_source(seen: Explained, scope: Scope) -> Iterator[Key]:
 
 
 def _of_groups(seen: Explained, scope: Scope) -> Iterator[Key]:
-    """Only where all values go to the reducer. Mappers add up a sum or a count, and a frequent key costs nothing."""
+    """Yield group keys only if all values reach the reducer. Mappers pre-aggregate sums and counts."""
     select = scope.expression
     group = select.args.get("group")
     if not group or not group.expressions or select.args.get("joins") or select.args.get("laterals"):
@@ -221,10 +225,10 @@ def _of_groups(seen: Explained, scope: Scope) -> Iterator[Key]:
 
 
 def _is_narrowed(seen: Explained, key: Key) -> bool:
-    """Whether Hive filters the table by a column that the count does not, as for a condition of an outer SELECT."""
+    """Return whether Hive filters the table by a column that the count does not, as for an outer SELECT's condition."""
     others = key.table.columns.keys() - set(re.findall(r"\w+", " ".join(key.conditions).lower()))
     filters = [scan.filter for scan in seen.plan.scans if scan.table == key.table.full_name]
-    # Hive adds that for the keys of a join. Of a table that is read twice, the scans are not told apart.
+    # Hive adds IS NOT NULL for join keys. The scans of a table that is read twice cannot be distinguished.
     filters = filters if key.with_nulls else [re.sub(r"\b\w+\)? is not null", "", one) for one in filters]
     return all(others.intersection(re.findall(r"\w+", one)) for one in filters)
 
@@ -235,7 +239,7 @@ def _keeps_rows(select: exp.Expr) -> bool:
 
 
 def _selected(select: exp.Expr, column: exp.Expr) -> exp.Expr | None:
-    """What a SELECT gives under the name of this column."""
+    """Return the expression that a SELECT outputs under this column's name."""
     if not isinstance(column, exp.Column):
         return None
     named = next(
@@ -262,7 +266,7 @@ def _key(seen: Explained, scope: Scope, nodes: Sequence[exp.Expr], conditions: S
 
 
 def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> bool:
-    """Whether the partitions in Hive's plan are those that it keeps. Not so where a table is used twice."""
+    """Return whether the plan's partitions already reflect the condition. That fails if a table is used twice."""
     origins = [sql.origin(seen.query, scope, one, seen.tables) for one in condition.find_all(exp.Column)]
     names = [one.name for one in seen.query.tree.find_all(exp.Table)]
     alone = all(
@@ -275,7 +279,7 @@ def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> boo
 
 
 def _plain(seen: Explained, scope: Scope, alias: str, condition: exp.Expr) -> str | None:
-    """Its text, if it only compares columns of this table and values. It will run, so it may call nothing."""
+    """Return the condition's text if it only compares this table's columns and literals. It will be executed."""
     origins = (sql.origin(seen.query, scope, one, seen.tables) for one in condition.find_all(exp.Column))
     if not all(isinstance(one, _PLAIN) for one in condition.walk()) or not all(o and o.alias == alias for o in origins):
         return None
@@ -284,57 +288,73 @@ def _plain(seen: Explained, scope: Scope, alias: str, condition: exp.Expr) -> st
 
 
 def skewed(key: Key, most: int, rows: int, values: int) -> Problem | None:
-    """`most` of the `rows` have one of the `values`."""
+    """Evaluate the counts of a key: `most` of the `rows` have one of the `values`."""
     if rows < rules.MANY_ROWS or most < rows * SKEWED_SHARE or values < FEWEST_VALUES:
         return None
     names, remedy = key.names, _REMEDIES[key.work]
     if key.as_double:
         names += " as a double"
         remedy = (
-            "Texts that are no numbers all become NULL. Are there such? Cast the number to a text; "
-            f"'07' then no longer meets 7. {remedy}"
+            "Non-numeric strings all become NULL. If there are any, cast the number to a string instead; '07' "
+            f"then no longer matches 7. {remedy}"
         )
     return Problem(
         rule="SKEWED_KEY" if key.work == "joins" else "SKEWED_SHUFFLE",
         table=key.table.full_name,
         what=f"{most / rows:.0%} of the rows have the same {names}, and one task {key.work} them all",
         remedy=remedy,
+        suggests=_SUGGESTS.get(key.work, ()),
         cost_bytes=key.table.size_bytes * most // rows,
     )
 
 
 def spread(key: Key, most: int, rows: int, values: int) -> str:
-    """A note with the counts of a key that is no finding. Among 1,000 tasks, 5 % on one of them is still slow."""
+    """Report the counts of a key that is not skewed. Among 1,000 tasks, 5 % on one task is still slow."""
     if not rows:
-        return f"Hive gave no rows of {key.table.full_name} to count, so a frequent {key.names} is not ruled out"
-    return (
-        f"counted in {key.table.full_name}: {key.names}{' as a double' * key.as_double} has {plural(values, 'value')}, "
-        f"and the most frequent has {most:,} of {rows:,} rows. One task {key.work} all rows of a value"
+        return Note("key_has_no_rows", table=key.table.full_name, key=key.names)
+    return Note(
+        "key_distribution",
+        table=key.table.full_name,
+        key=key.names + " as a double" * key.as_double,
+        values=plural(values, "value"),
+        most=most,
+        rows=rows,
     )
 
 
 def multiplied(key: Key, most: int, pairs: int) -> Problem | None:
-    """The join makes `pairs` rows, `most` of them of one value. Hive's statistics know only the mean."""
+    """Evaluate a join that produces `pairs` rows, `most` of them for one value.
+
+    Hive's statistics have only the mean.
+    """
     if not key.meets or most < max(rules.MULTIPLIED_ROWS, pairs * SKEWED_SHARE):
         return None
     return Problem(
         rule="JOIN_MULTIPLIES",
         table=rules.names_of([key.table, key.meets.table]),
         what=f"one value of a join's key is frequent on both sides: one task makes {most:,} of the {pairs:,} pairs",
-        remedy="Is it a stand-in, such as '' or 0? Keep it out of the join. Else make one side unique first (GROUP BY, "
-        "or LEFT SEMI JOIN), or add a column to the key. That can change the result.",
+        remedy=(
+            "If the value is a placeholder such as '' or 0, keep it out of the join. Otherwise make one side "
+            "unique first (GROUP BY or LEFT SEMI JOIN), or add a column to the key. That can change the result."
+        ),
         cost_bytes=most * rules.ROW_BYTES,
     )
 
 
 def repeated(key: Key, most: int, rows: int, values: int) -> Iterator[str]:
-    """A note and no finding: a join may be meant to find several rows."""
+    """Yield a note rather than a finding, because a join may be meant to match several rows."""
     if most > 1:
         parts = len(key.table.parts)
         copies = parts > 1 and not any(column.is_key for column in key.columns)
         remedy = f"pick one of the {parts:,} partitions that it reads, or keep" if copies else "keep"
         yield (
-            f"{key.table.full_name} is not unique by {key.names}: {rows - values:,} of {rows:,} rows counted "
-            f"repeat a value. The join gives a row up to {most:,} times, and counts and sums grow. If that is "
-            f"not meant, {remedy} one row of each value first. To only filter, write LEFT SEMI JOIN"
+            Note(
+                "join_key_not_unique",
+                table=key.table.full_name,
+                key=key.names,
+                repeats=rows - values,
+                rows=rows,
+                most=most,
+                remedy=remedy,
+            )
         )

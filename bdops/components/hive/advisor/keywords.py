@@ -1,4 +1,4 @@
-"""The words that Hive takes as a name only in backticks, and the functions that only other databases have."""
+"""Hive's reserved words, and functions that only other databases have."""
 
 _RESERVED = """
     all alter and any application array as authorization between bigint binary boolean both by case cast char column
@@ -12,7 +12,7 @@ _RESERVED = """
     true truncate unbounded union unique uniquejoin update user using values varchar when where window with
 """
 RESERVED = frozenset(_RESERVED.split())
-"""The keywords that Hive 4.0.1 refuses as an alias. Each word of its lexer was tried."""
+"""The keywords that Hive 4.0.1 rejects as an alias."""
 
 FOREIGN_FUNCTIONS = {
     "ifnull": "nvl(a, b)",
@@ -39,4 +39,4 @@ FOREIGN_FUNCTIONS = {
     "cardinality": "size(list)",
     "random": "rand()",
 }
-"""Each with an example of the nearest that Hive has."""
+"""Maps each function to an example of Hive's closest equivalent."""

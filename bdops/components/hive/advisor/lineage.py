@@ -1,7 +1,7 @@
-"""Where a column comes from, through subqueries, WITH and views. Pure.
+"""Traces columns through subqueries, CTEs and views.
 
-It tells a column's type, not its rows: an outer join or a LIMIT may lie between a column and its table.
-A rewrite that depends on the rows needs `sql.origin`.
+Lineage gives a column's type, not its rows: an outer join or a LIMIT may lie between a column and its table. A rewrite
+that depends on the rows must use `sql.origin`.
 """
 
 from __future__ import annotations
@@ -22,11 +22,12 @@ _NUMBERING = (exp.Count, exp.RowNumber, exp.Rank, exp.DenseRank)
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """`origin`: the table's column that it passes on unchanged.
+    """What is known about an output column. `origin` is the table column that it passes on unchanged.
 
-    `sides` has a number for each LATERAL VIEW that it is computed from, and one for what such a view follows. It is
-    empty where Hive cannot take a condition on it down to a LATERAL VIEW. `is_fixed`: a WHERE holds it to one value.
-    `not_null`: it is surely never NULL. `values`: what its subquery or view selects for it, one for each branch.
+    `sides` has an ID for each LATERAL VIEW that it is computed from, and one for the source of such a view. It is empty
+    if Hive cannot push a condition on the column down to a LATERAL VIEW. `is_fixed` means that a WHERE fixes it to one
+    value. `not_null` means that it is never NULL. `values` are the expressions that its subquery or view selects for
+    it, one per branch.
     """
 
     origin: Origin | None = None
@@ -38,13 +39,13 @@ class Column:
 
 @dataclass(frozen=True)
 class Select:
-    """One SELECT with the columns of its `sources`, by alias and name. A source that is not known has none."""
+    """One SELECT with the columns of its `sources`, by alias and name. An unknown source has no columns."""
 
     tree: exp.Expr
     sources: Mapping[str, Mapping[str, Column]]
 
     def alias_of(self, node: exp.Expr) -> str:
-        """Of the source that has this plain column; "" where that is not sure."""
+        """Return the alias of the source that has this plain column, or "" if that is uncertain."""
         if not isinstance(node, exp.Column) or node.db or sql.is_of_both_sides(self.tree, node):
             return ""
         if node.table:
@@ -53,16 +54,16 @@ class Select:
         return found[0] if len(found) == 1 else ""
 
     def origin(self, node: exp.Expr) -> Origin | None:
-        """Of a plain column that comes unchanged from a table; else None."""
+        """Return the origin of a plain column that comes unchanged from a table."""
         return self._column(node).origin
 
     def values(self, node: exp.Expr) -> tuple[exp.Expr, ...]:
-        """As of a Column. None where an outer join can put NULL in their place."""
+        """Return the column's `values`, or none if an outer join can replace them with NULL."""
         return () if self.alias_of(node) in self.optional else self._column(node).values
 
     @cached_property
     def optional(self) -> dict[str, str]:
-        """The sources that an outer join can leave NULL, each with the side of that join."""
+        """The sources that an outer join can make NULL, each with the side of that join."""
         found: dict[str, str] = {}
         before = [
             expression.alias_or_name for expression in self.tree.iter_expressions() if isinstance(expression, exp.From)
@@ -75,12 +76,12 @@ class Select:
         return found
 
     def is_fixed(self, node: exp.Expr) -> bool:
-        """As of a Column, by its own WHERE too."""
+        """Return whether this WHERE, or one in a subquery, fixes the column to one value."""
         own = (column for column in sql.fixed_columns(self.tree.args.get("where")) if column.name == node.name)
         return self._column(node).is_fixed or any(self.alias_of(one) == self.alias_of(node) != "" for one in own)
 
     def not_null(self, node: exp.Expr) -> bool:
-        """As of a Column, for any expression."""
+        """Return whether the expression is certainly never NULL."""
         node, args = node.unnest(), self.tree.args
         if isinstance(node.this if isinstance(node, exp.Window) else node, _NUMBERING):
             return True
@@ -104,12 +105,12 @@ class Select:
 
     @cached_property
     def _has_totals(self) -> bool:
-        """`GROUP BY ()` is a total too."""
+        """Whether some rows are totals. `GROUP BY ()` is a total too."""
         group = self.tree.args.get("group")
         return bool(group and group.find(*sql.TOTALS, exp.Tuple))
 
     def sides(self, node: exp.Expr) -> frozenset[int]:
-        """As of a Column, for any expression."""
+        """Return the `Column.sides` of any expression."""
         if node.find(exp.AggFunc, exp.Window, exp.Select):
             return frozenset()
         columns = [self._whole(one) for one in node.find_all(exp.Column)]
@@ -118,7 +119,7 @@ class Select:
         return frozenset().union(*each) if all(each) and len(joined) <= 1 else frozenset()
 
     def result(self) -> list[tuple[str, Column]]:
-        """Its columns with each `*` written out; none if one cannot be."""
+        """Return the output columns with each `*` expanded, or none if one cannot be expanded."""
         found: list[tuple[str, Column]] = []
         merges = any(join.args.get("using") for join in self.tree.args.get("joins") or ())
         for expression in self.tree.expressions:
@@ -142,28 +143,28 @@ class Select:
         return self.sources.get(self.alias_of(node), {}).get(node.name, Column())
 
     def _whole(self, column: exp.Column) -> exp.Column:
-        """The struct of which it is a field, as `t.a` of `t.a.b`; else the column itself."""
+        """Return the struct that contains a field (`t.a` for `t.a.b`), or else the column itself."""
         first, *rest = (part.name for part in column.parts)
         return exp.column(rest[0], first) if rest and first in self.sources else exp.column(first)
 
 
 Selects = Mapping[int, Select]
-"""By the id of their tree."""
+"""Maps the `id()` of each SELECT's tree to its lineage."""
 
 
 def name_of(column: exp.Expr) -> str:
-    """Of a column of a SELECT; "" where Hive makes one up."""
+    """Return the name of a selected column, or "" if Hive generates one."""
     return column.alias_or_name if isinstance(column, exp.Alias | exp.Column) else ""
 
 
 @lru_cache(maxsize=64)
 def _view_tree(name: str, text: str) -> exp.Expr | None:
-    """Many rules ask for it. Nodes are told apart by their identity, so each name has a tree of its own."""
+    """Parse a view once. Nodes are compared by identity, so each view name needs its own tree."""
     return sql.tree_of(text)
 
 
 def views(query: Query, tables: Mapping[str, Table]) -> dict[str, Query]:
-    """By its full name, the SELECT of each view that the query reads."""
+    """Return the SELECT of each view that the query reads, by the view's full name."""
     found = {}
     for name, table in tables.items():
         if table.format == "view" and isinstance(tree := _view_tree(name, table.view_text), exp.Query):
@@ -173,53 +174,63 @@ def views(query: Query, tables: Mapping[str, Table]) -> dict[str, Query]:
 
 
 def trees(query: Query, tables: Mapping[str, Table]) -> list[exp.Query]:
-    """Of the query and of its views."""
+    """Return the trees of the query and its views."""
     return [one.tree for one in (query, *views(query, tables).values())]
 
 
 def selects(query: Query, tables: Mapping[str, Table], *, in_views: bool = False) -> Iterator[tuple[Scope, Select]]:
-    """Each SELECT of the query; with `in_views`, of its views too. Each subquery and view is worked out once."""
-    viewed = views(query, tables)
-    own_scopes, view_scopes = sql.scopes(query), [scope for view in viewed.values() for scope in sql.scopes(view)]
-    scopes = {id(scope.expression): scope for scope in (*own_scopes, *view_scopes)}
-    results: dict[int, dict[str, Column]] = {}
+    """Yield each SELECT of the query, and with `in_views` each SELECT of its views."""
+    resolver = _Resolver(query, tables)
+    return (
+        (scope, resolver.select(scope)) for scope in (resolver.scopes.values() if in_views else resolver.own_scopes)
+    )
 
-    def columns(source: object, alias: str) -> dict[str, Column]:
-        if table := sql.table_named(query, source, tables):
-            own = {name: Column(Origin(table, alias, name)) for name in (*table.columns, *table.keys)}
-            below = result(viewed[table.full_name].tree) if table.full_name in viewed else {}
-            # A view tells the types of its computed columns too.
-            return own | {k: replace(v, origin=v.origin or own[k].origin) for k, v in below.items() if k in own}
-        return result(source.expression) if isinstance(source, Scope) and not source.outer_columns else {}
 
-    def result(tree: exp.Expr) -> dict[str, Column]:
-        if id(tree) not in results:
-            each = [select(scopes[id(branch)]).result() if id(branch) in scopes else [] for branch in _branches(tree)]
-            results[id(tree)] = {name or f"_c{n}": one for n, (name, one) in enumerate(_united(each))}
-        return results[id(tree)]
+class _Resolver:
+    """Resolves the columns of each subquery and view of a query once."""
 
-    def select(scope: Scope) -> Select:
+    def __init__(self, query: Query, tables: Mapping[str, Table]) -> None:
+        self._query, self._tables, self._views = query, tables, views(query, tables)
+        self._results: dict[int, dict[str, Column]] = {}
+        self.own_scopes = sql.scopes(query)
+        view_scopes = (scope for view in self._views.values() for scope in sql.scopes(view))
+        self.scopes = {id(scope.expression): scope for scope in (*self.own_scopes, *view_scopes)}
+
+    def select(self, scope: Scope) -> Select:
         args, sources = scope.expression.args, dict[str, dict[str, Column]]()
         for node in filter(None, (args.get("from_"), *(args.get("laterals") or ()), *(args.get("joins") or ()))):
             alias, side = node.alias_or_name, frozenset({id(node)})
             if isinstance(node, exp.Lateral):
                 sources[alias] = sources.get(alias, {}) | dict.fromkeys(node.alias_column_names, Column(sides=side))
             elif alias not in scope.semi_or_anti_join_tables:
-                sources[alias] = columns(scope.sources.get(alias), alias)
+                sources[alias] = self._columns(scope.sources.get(alias), alias)
             if isinstance(node, exp.From) and args.get("laterals"):
-                sources[alias] = {name: replace(one, sides=one.sides or side) for name, one in sources[alias].items()}
+                sources[alias] = {name: replace(c, sides=c.sides or side) for name, c in sources[alias].items()}
         return Select(scope.expression, sources)
 
-    return ((scope, select(scope)) for scope in (scopes.values() if in_views else own_scopes))
+    def _columns(self, source: object, alias: str) -> dict[str, Column]:
+        if table := sql.table_named(self._query, source, self._tables):
+            own = {name: Column(Origin(table, alias, name)) for name in (*table.columns, *table.keys)}
+            below = self._result(self._views[table.full_name].tree) if table.full_name in self._views else {}
+            # The metastore also has the types of a view's computed columns.
+            return own | {k: replace(v, origin=v.origin or own[k].origin) for k, v in below.items() if k in own}
+        return self._result(source.expression) if isinstance(source, Scope) and not source.outer_columns else {}
+
+    def _result(self, tree: exp.Expr) -> dict[str, Column]:
+        if id(tree) not in self._results:
+            scopes = (self.scopes.get(id(branch)) for branch in _branches(tree))
+            columns = _united([self.select(scope).result() if scope else [] for scope in scopes])
+            self._results[id(tree)] = {name or f"_c{n}": column for n, (name, column) in enumerate(columns)}
+        return self._results[id(tree)]
 
 
 def by_tree(query: Query, tables: Mapping[str, Table]) -> Selects:
-    """Of the query and of its views."""
+    """Return the lineage of each SELECT in the query and its views."""
     return {id(select.tree): select for _, select in selects(query, tables, in_views=True)}
 
 
 def selected(value: exp.Expr, known: Selects) -> tuple[exp.Expr, ...]:
-    """The `values` of a column in any SELECT; none for another expression."""
+    """Return the `values` of a column in any SELECT, or none for other expressions."""
     select = known.get(id(value.parent_select)) if isinstance(value, exp.Column) else None
     return select.values(value) if select else ()
 
@@ -227,7 +238,7 @@ def selected(value: exp.Expr, known: Selects) -> tuple[exp.Expr, ...]:
 def followed(
     values: Iterable[exp.Expr], known: Selects, parts: Callable[[exp.Expr], Iterable[exp.Expr]] = lambda _: ()
 ) -> Iterator[exp.Expr]:
-    """Each once: the values, what their subqueries and views select for them, and the `parts` of all these."""
+    """Yield the values, what their subqueries and views select for them, and the `parts` of all these, once each."""
     left, done = list(values)[::-1], set()
     while left:
         if id(step := left.pop().unnest()) not in done:
@@ -237,13 +248,13 @@ def followed(
 
 
 def nullable(query: Query, tables: Mapping[str, Table], nodes: Sequence[exp.Expr]) -> list[exp.Expr]:
-    """Those of these expressions of the query that may be NULL."""
+    """Return those of the query's expressions that may be NULL."""
     found = {id(select.tree): select for _, select in selects(query, tables)} if nodes else {}
     return [node for node in nodes if not ((select := found.get(id(node.parent_select))) and select.not_null(node))]
 
 
 def _branches(tree: exp.Expr) -> Iterator[exp.Expr]:
-    """Of a UNION, in their order; else the tree itself. No recursion: generated SQL has hundreds."""
+    """Yield the branches of a UNION in order, or else the tree itself. Generated SQL has too many for recursion."""
     left = [tree]
     while left:
         if isinstance(one := left.pop().unnest(), exp.SetOperation):
@@ -253,7 +264,7 @@ def _branches(tree: exp.Expr) -> Iterator[exp.Expr]:
 
 
 def _united(branches: list[list[tuple[str, Column]]]) -> list[tuple[str, Column]]:
-    """A UNION has the names of its first branch, and may widen types. A condition on it goes to each branch."""
+    """Merge UNION branches. A UNION takes its names from the first, may widen types, and pushes conditions to all."""
     first, *others = branches
     if not others:
         return first

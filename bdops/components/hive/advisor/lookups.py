@@ -1,4 +1,4 @@
-"""Conditions that find few rows, and whether the indexes of the files skip the others. Pure."""
+"""Finds highly selective conditions, and checks whether file indexes skip the other rows."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ from bdops.components.hive.advisor import rules, sql
 from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
 from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables import statements
+from bdops.components.hive.tables.note import MANUAL_COPY
 from bdops.components.hive.tables.problems import Problem, with_reason
 
 NARROW_RANGE = 0.01
-"""Sorted, its rows lie together. So it may keep more of them than a bloom filter could make use of."""
+"""Sorting keeps matching rows together, so it helps a wider range than a bloom filter does."""
 FEW_MATCHES = 0.001
 
 
@@ -24,7 +25,7 @@ def _of_large_table(seen: Explained, scope: Scope, node: exp.Expr) -> Origin | N
 
 
 def conditions(seen: Explained) -> Iterator[tuple[Origin, str, bool]]:
-    """The conditions `column = value` (True), IN (True) and BETWEEN (False) on files with indexes, with their text."""
+    """Yield the `=`, IN and BETWEEN conditions on indexed files, with their text and whether they test equality."""
     for scope in () if seen.unsafe_for_indexes else sql.scopes(seen.query):
         for condition in sql.conditions(scope.expression.args.get("where")):
             if not isinstance(condition, exp.EQ | exp.In | exp.Between):
@@ -33,14 +34,14 @@ def conditions(seen: Explained) -> Iterator[tuple[Origin, str, bool]]:
             plain = all(
                 isinstance(value, exp.Literal) for value in condition.iter_expressions() if value is not condition.this
             )
-            if not origin or not origin.column.isidentifier():  # Hive 4.0.1 uses no index of `my col`.
+            if not origin or not origin.column.isidentifier():  # Hive 4.0.1 uses no index for a name such as `my col`.
                 continue
             if plain and origin.table.format == "orc" and (place := sql.span(seen.query, condition)):
                 yield origin, seen.query.text[slice(*place)], not isinstance(condition, exp.Between)
 
 
 def unused_indexes(seen: Explained) -> Iterator[Flaw]:
-    """One guess, where a lookup might skip rows and Hive does not let it. Only a proof makes it a finding."""
+    """Guess that enabling indexes would speed up a lookup. The guess becomes a finding only if a test run proves it."""
     for origin, _, _ in () if seen.uses_indexes else list(conditions(seen))[:1]:
         problem = Problem(
             rule="SWITCHED_OFF",
@@ -54,18 +55,20 @@ def unused_indexes(seen: Explained) -> Iterator[Flaw]:
 
 
 def scattered(origin: Origin, equality: bool, matches: int, rows_read: int) -> Problem | None:
-    """Where a condition keeps few rows, and the files' indexes still skip little."""
+    """Report a condition that matches few rows although the file indexes skip little."""
     if rows_read < rules.MANY_ROWS or matches > rows_read * (FEW_MATCHES if equality else NARROW_RANGE):
         return None
     table, column = origin.table, origin.column
     by_bloom = equality and origin.type not in ("date", "timestamp")
     remedy = (
-        f"If this is a usual condition, write a copy with a bloom filter on {column}."
+        f"If this condition is common, write a copy with a bloom filter on {column}."
         if by_bloom
-        else f"If this is the usual condition, write a copy that is sorted by {column}. The present order is lost."
+        else (
+            f"If this is the most common condition, write a copy that is sorted by {column}. The current order is lost."
+        )
     )
     if equality and not by_bloom:
-        remedy += " With a bloom filter in place of that, lookups miss dates before 1583, such as 0001-01-01."
+        remedy += " With a bloom filter instead, lookups miss dates before 1583, such as 0001-01-01."
     bloom = {"orc.bloom.filter.columns": column, "orc.bloom.filter.fpp": "0.01"}
     return Problem(
         rule="NO_BLOOM_FILTER" if by_bloom else "NOT_SORTED",
@@ -73,5 +76,6 @@ def scattered(origin: Origin, equality: bool, matches: int, rows_read: int) -> P
         what=f"the condition on {column} reads {rows_read:,} rows to find {matches:,}",
         remedy=with_reason(remedy, table),
         cost_bytes=table.size_bytes * 9 // 10,
+        suggests=(MANUAL_COPY,),
         statements=statements.copy(table, properties=bloom) if by_bloom else statements.copy(table, sort_by=column),
     )

@@ -1,11 +1,11 @@
-"""What a statement of several INSERTs reads. That can be far more than each of them would alone.
+"""Finds what a multi-table INSERT reads, which can be far more than its INSERTs would read separately.
 
-Hive plans their FROM once. Conditions of the INSERTs skip partitions only if that is a plain table: they get through
-no join, subquery, view or LATERAL VIEW (HIVE-3104). So Hive is asked about that FROM alone: an
-EXPLAIN of the statement itself would leave traces.
+Hive plans the shared FROM once. The INSERTs' conditions prune partitions only if that is a plain table: they are not
+pushed through a join, subquery, view or LATERAL VIEW (HIVE-3104). bdops explains the FROM alone, because an EXPLAIN of
+the whole statement would leave traces.
 
-On a plain table, Hive picks the partitions by those INSERTs that have a WHERE. One without then loses rows.
-The plans of 2.3, 3.1 and 4.0 show both.
+On a plain table, Hive selects partitions by the INSERTs that have a WHERE, so an INSERT without one loses rows. Hive
+2.3, 3.1 and 4.0 show both behaviors.
 """
 
 from __future__ import annotations
@@ -23,24 +23,22 @@ from bdops.components.hive.advisor.sql import Query
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.problems import Problem
 from bdops.core.units import format_list, format_size
 from bdops.errors import UsageError
 
 PUSHDOWN, SHARED_GROUPS = "hive.optimize.ppd", "hive.multigroupby.singlereducer"
-WHY = "a condition in an INSERT gets through no join, subquery, view or LATERAL VIEW of the FROM that they share"
+WHY = "a condition in an INSERT is not pushed through a join, subquery, view or LATERAL VIEW in the shared FROM"
 REMEDY = (
-    "Make the whole FROM a subquery, and give that the WHEREs of all INSERTs, joined by OR: "
-    "`FROM (SELECT ... FROM ... WHERE (first) OR (second)) name`. Keep them in the INSERTs too."
+    "Make the whole FROM a subquery that has the conditions of all INSERTs, joined by OR: `FROM (SELECT ... "
+    "FROM ... WHERE (first) OR (second)) name`. Keep them in the INSERTs too."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Together:
-    """`wider` are the tables of which more is read than the INSERTs need, with all the parts that are read.
-
-    `losses` say which rows an INSERT will lack.
-    """
+    """`wider` has the tables that are read beyond what the INSERTs need. `losses` has notes on lost rows."""
 
     wider: tuple[Table, ...] = ()
     problems: tuple[Problem, ...] = ()
@@ -50,14 +48,14 @@ class Together:
 
 
 def together(hive: Hive, each: Sequence[Explained]) -> Together:
-    """Hive is asked only where the INSERTs alone would skip partitions. Raises Unreachable."""
+    """Analyze the shared FROM. Hive is queried only if separate INSERTs would skip partitions. Raises Unreachable."""
+    if not each[1:]:
+        return Together()
     needed: dict[str, set[str]] = defaultdict(set)
     tables = {name: table for seen in each for name, table in seen.tables.items()}
     for name, table in (pair for seen in each for pair in seen.tables.items()):
         needed[name].update(part.name for part in table.parts)
     pruned = [name for name, table in tables.items() if len(needed[name]) < len(table.partitions)]
-    if not each[1:]:
-        return Together()
     try:
         source = reading.shared_source(each[0].query.statement)
         if plain := _plain_table(source, tables):
@@ -69,13 +67,20 @@ def together(hive: Hive, each: Sequence[Explained]) -> Together:
     except (StatementFailed, UsageError) as e:
         if not pruned:
             return Together()
-        note = f"it may read all partitions of {pruned[0]}: {WHY}. Hive has no plan of that FROM: {e.message}"
+        note = Note("shared_from_unknown", table=pruned[0], error=e.message)
         return Together(notes=(note,), is_known=False)
-    wider = tuple(hive.table(name, read[name]) for name in pruned if set(read.get(name, ())) - needed[name])
-    found = [(table, _problem(table, needed[table.full_name])) for table in wider]
-    grave = [one for table, one in found if rules.has_much(table) and 2 * one.cost_bytes >= table.size_bytes]
-    notes = (f"{one.table}: {one.what}. {one.remedy[:-1]}" for _, one in found if one not in grave)
-    return Together(wider=wider, problems=tuple(grave), notes=tuple(notes))
+    return _excess([hive.table(name, read[name]) for name in pruned if set(read.get(name, ())) - needed[name]], needed)
+
+
+def _excess(wider: Sequence[Table], needed: Mapping[str, set[str]]) -> Together:
+    problems, notes = [], []
+    for table in wider:
+        problem = _problem(table, needed[table.full_name])
+        if rules.has_much(table) and 2 * problem.cost_bytes >= table.size_bytes:
+            problems.append(problem)
+        else:
+            notes.append(Note("shared_from_reads_more", table=problem.table, what=problem.what, remedy=problem.remedy))
+    return Together(wider=tuple(wider), problems=tuple(problems), notes=tuple(notes))
 
 
 def _plain_table(source: Query, tables: Mapping[str, Table]) -> Table | None:
@@ -94,7 +99,7 @@ def _has_a_filter(seen: Explained) -> bool:
 
 
 def _grouping(seen: Explained) -> frozenset[str] | None:
-    """INSERTs with the same one share a step, and Hive tests their conditions after that. None: it has no groups."""
+    """Return the INSERT's group keys, if any. INSERTs with equal keys share a step that precedes their conditions."""
     tree = seen.query.tree
     if group := tree.args.get("group"):
         return frozenset(
@@ -125,9 +130,13 @@ def _losses(hive: Hive, each: Sequence[Explained], table: Table) -> Iterator[str
     picked = {name for seen in picking for name in parts(seen)}
     if whole and picking and len(picked) < len(table.partitions):
         yield (
-            f"INSERT {format_list(map(str, whole))} has no WHERE, and may get the rows of only {len(picked):,} of the "
-            f"{len(table.partitions):,} partitions of {table.full_name}: Hive picks them by the other INSERTs. "
-            f"Run it as a statement of its own, or all after `SET {PUSHDOWN}=false`"
+            Note(
+                "insert_without_where_loses_rows",
+                inserts=format_list(map(str, whole)),
+                picked=len(picked),
+                total=len(table.partitions),
+                table=table.full_name,
+            )
         )
 
 

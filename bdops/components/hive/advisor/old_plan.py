@@ -1,4 +1,4 @@
-"""Fills into a plan of Hive 2, or one that was read from text, what the JSON of later versions tells. Pure."""
+"""Adds the fields that newer JSON plans have to a Hive 2 plan, or to a plan that was parsed from text."""
 
 from __future__ import annotations
 
@@ -24,20 +24,23 @@ _USES = (
 
 
 def is_old(stages: Mapping[str, Any]) -> bool:
-    """Whether its scans have only an alias."""
+    """Return whether the plan's scans have only an alias, without a table name."""
     scans = list(operators(stages, "TableScan"))
     return bool(scans) and not any("table:" in scan for scan in scans)
 
 
 def completed(stages: Mapping[str, Any], query: Query, tables: Mapping[str, Table]) -> Plan:
-    """Changes `stages`. Of tables that share an alias, the plan then tells only that they are read."""
+    """Complete `stages` in place and return the plan.
+
+    For tables that share an alias, it shows only that they are read.
+    """
     stored = {name for name, table in tables.items() if table.format != "view"}
     meant = defaultdict(set)
     for alias, name in _aliases(query, tables):
         if name in stored:
             meant[alias].add(name)
     for scan in list(operators(stages, "TableScan")):
-        if scan.get("alias:") == "_dummy_table":  # Of a SELECT without FROM.
+        if scan.get("alias:") == "_dummy_table":  # A SELECT without FROM.
             scan["database:"], scan["table:"] = "_dummy_database", "_dummy_table"
         elif len(names := meant[scan.get("alias:", "").lower()] or stored) == 1:
             scan["database:"], _, scan["table:"] = min(names).partition(".")
@@ -49,8 +52,11 @@ def completed(stages: Mapping[str, Any], query: Query, tables: Mapping[str, Tabl
             values = re.split(f"{TYPE.pattern}(?:, )?", operator.get(field, ""))[:-1]
             operator["columnExprMap:"] = dict(zip(operator.get("outputColumnNames:", ()), values, strict=False))
     for join in list(operators(stages, "Map Join Operator")):
-        join["columnExprMap:"] = {}  # It numbers its columns anew.
-    plan = plan_of(stages)
+        join["columnExprMap:"] = {}  # A map join renumbers its columns.
+    return _with_unnamed_scans(plan_of(stages), stored)
+
+
+def _with_unnamed_scans(plan: Plan, stored: set[str]) -> Plan:
     named = [scan for scan in plan.scans if scan.table]
     if unnamed := [scan for scan in plan.scans if not scan.table]:
         late, left = any(scan.pruned_late for scan in unnamed), stored - {scan.table for scan in named}
@@ -59,7 +65,7 @@ def completed(stages: Mapping[str, Any], query: Query, tables: Mapping[str, Tabl
 
 
 def _columns(scan: Mapping[str, Any], table: Table | None) -> Collection[str]:
-    """Those that it reads. After the first SELECT they have inner names, so all operators can be asked."""
+    """Return the columns that a scan reads. Later operators use internal names, so searching all of them is safe."""
     if not table:
         return list(next(operators(scan, "Select Operator"), {}).get("outputColumnNames:", ()))
     values = (
@@ -69,6 +75,6 @@ def _columns(scan: Mapping[str, Any], table: Table | None) -> Collection[str]:
 
 
 def _aliases(query: Query, tables: Mapping[str, Table]) -> Iterator[tuple[str, str]]:
-    """Of the query and of its views, each with the table's full name."""
+    """Yield each alias in the query and its views, with the table's full name."""
     for one in (one for tree in lineage.trees(query, tables) for one in tree.find_all(exp.Table)):
         yield one.alias_or_name.lower(), f"{one.db or query.statement.database}.{one.name}".lower()

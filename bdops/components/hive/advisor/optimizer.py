@@ -1,16 +1,17 @@
-"""Wrong rows of a query that Hive plans without its cost-based optimizer. Seen on Hive 3.1.3 and 4.0.1. Pure.
+"""Finds wrong results of queries that Hive plans without its cost-based optimizer, as seen on 3.1.3 and 4.0.1.
 
-A setting turns it off. So does a DISTRIBUTE BY, a CLUSTER BY, a LATERAL VIEW OUTER or a script, for its statement.
+A setting disables the optimizer. So does DISTRIBUTE BY, CLUSTER BY, LATERAL VIEW OUTER or a script, for that statement.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 
 from sqlglot import exp
 
 from bdops.components.hive.advisor import indexes, lineage
 from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Hazard
+from bdops.components.hive.tables.note import Note
 
 CBO = "hive.cbo.enable"
 _CLAUSES = {
@@ -19,11 +20,11 @@ _CLAUSES = {
     exp.Sort: "SORT BY",
     exp.Lateral: "LATERAL VIEW",
 }
-"""Each turns it off in Hive 3."""
+"""Each of these clauses disables the optimizer in Hive 3."""
 
 
 def passed_over(seen: Explained) -> str:
-    """Why the optimizer is on, and does not plan it; else "". Before Hive 4, EXPLAIN FORMATTED does not tell that."""
+    """Return why the enabled optimizer skips this query, or "". Before Hive 4, EXPLAIN FORMATTED does not report it."""
     if not any(table.before_4 for table in seen.tables.values()):
         return seen.plan.without_cbo
     for tree in lineage.trees(seen.query, seen.tables):
@@ -34,13 +35,13 @@ def passed_over(seen: Explained) -> str:
 
 
 def risk(seen: Explained) -> str | None:
-    """What can go wrong with this query while the optimizer is off."""
+    """Describe what can go wrong with this query while the optimizer is off."""
     by_indexes = (lost := _of_indexes(seen)) and f"{lost}, unless you also `SET {INDEX_FILTER}=false`"
     return ", and ".join(filter(None, (risk_of_subqueries(seen), by_indexes))) or None
 
 
 def risk_of_subqueries(seen: Explained) -> str | None:
-    """The part of `risk` that needs no look at the types of columns."""
+    """Return the part of `risk` that does not depend on column types."""
     trees = lineage.trees(seen.query, seen.tables)
     if any(one.find(exp.Select) for tree in trees for one in tree.find_all(exp.All, exp.Any)):
         return "its ALL or ANY can give wrong rows"
@@ -58,36 +59,37 @@ def _of_indexes(seen: Explained) -> str | None:
     return f"the files' indexes can lose rows where the {origin.type} {origin.column} is compared with {value}"
 
 
-def avoided(seen: Explained, what: str) -> Hazard | str:
-    """For a fault of the optimizer. A plain note where its SET has a risk for this query, so that no proof tries it."""
-    return f"{what}. Run it after {turned_off(seen)}" if risk(seen) else Hazard(what, CBO)
+def avoided(seen: Explained, note: Note) -> Hazard | str:
+    """Add the workaround to a note on an optimizer bug. A risky workaround is no Hazard, so `--prove` skips it."""
+    return note.followed_by(f"To avoid this, first run {turned_off(seen)}.") if risk(seen) else Hazard(note, CBO)
 
 
 def turned_off(seen: Explained) -> str:
-    """The SET that turns the optimizer off, and its risk for this query."""
+    """Return the SET that disables the optimizer, with its risk for this query."""
     return f"`SET {CBO}=false`" + (f". But with the optimizer off, {lost}" if (lost := risk(seen)) else "")
 
 
 def wrong_rows(seen: Explained) -> Iterator[str]:
-    """A note for a query that is planned without the optimizer."""
+    """Check the subqueries of a query that is planned without the optimizer."""
     if not seen.uses_cbo and (lost := risk_of_subqueries(seen)):
-        other = "of a form that the optimizer plans" if passed_over(seen) else f"after `SET {CBO}=true`"
-        yield f"{_why_off(seen)}, and then {lost}. Compare the rows with those {other}"
+        other = "with a form that the optimizer plans" if passed_over(seen) else f"with a run after `SET {CBO}=true`"
+        yield Note("subquery_without_optimizer", reason=_why_off(seen), risk=lost, other=other)
 
 
 def missing_rows(seen: Explained) -> Iterator[Hazard]:
-    """As `wrong_rows`. It is less sure: with `code = 1`, all depends on whether a text is '01'."""
+    """Like `wrong_rows`, but less certain: `code = 1` loses rows only if some string is, for example, '01'."""
     if not seen.uses_cbo and (lost := _of_indexes(seen)):
-        yield Hazard(f"{_why_off(seen)}, and then {lost}", INDEX_FILTER)
+        yield Hazard(Note("index_without_optimizer", reason=_why_off(seen), risk=lost), INDEX_FILTER)
 
 
 def _why_off(seen: Explained) -> str:
-    return f"Hive plans it without its optimizer ({passed_over(seen) or f'{CBO} is false'})"
+    return passed_over(seen) or f"{CBO} is false"
 
 
-def cautions(seen: Explained, advice: Iterable[str]) -> Iterator[str]:
-    """A note for a query that is advised a clause which turns the optimizer off."""
-    is_old, said = any(table.before_4 for table in seen.tables.values()), " ".join(advice)
-    clauses = [one for one in (_CLAUSES.values() if is_old else ("DISTRIBUTE BY", "LATERAL VIEW OUTER")) if one in said]
+def cautions(seen: Explained, suggested: Collection[str]) -> Iterator[str]:
+    """Warn if bdops has suggested a clause that would disable the optimizer, and that is risky for this query."""
+    is_old = any(table.before_4 for table in seen.tables.values())
+    disabling = _CLAUSES.values() if is_old else ("DISTRIBUTE BY", "LATERAL VIEW OUTER")
+    clauses = [clause for clause in disabling if clause in suggested]
     if clauses and seen.uses_cbo and (lost := risk(seen)):
-        yield f"before you add a {' or '.join(clauses)}: that turns Hive's optimizer off, and then {lost}"
+        yield Note("clause_disables_optimizer", clauses=" or ".join(clauses), risk=lost)

@@ -1,4 +1,4 @@
-"""Why a query reads all partitions of a table, or none. The plan says that it does, and the text says why. Pure."""
+"""Explains why a query reads all partitions of a table, or none. The plan shows that it does; the text shows why."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from bdops.components.hive.advisor.plan import Scan
 from bdops.components.hive.advisor.sql import Query
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.tables.note import Note
 
 _TIME_WORDS = ("time", "date", "_at", "_ts")
 
@@ -26,7 +27,7 @@ class Cause:
 
 @dataclass(frozen=True, slots=True)
 class _Use:
-    """A table in one SELECT, with the conditions of that which name a partition key of it, and those which do not."""
+    """One use of a table in a SELECT, with that SELECT's conditions on its partition keys and on its other columns."""
 
     scope: Scope
     alias: str
@@ -52,7 +53,7 @@ def _uses(query: Query, tables: Mapping[str, Table], table: Table) -> Iterator[_
 
 
 def uses_of_all(query: Query, tables: Mapping[str, Table], table: Table) -> list[str]:
-    """The aliases under which a query wants rows of a table, with no condition on a key."""
+    """Return the aliases under which the query reads rows of the table without a condition on a partition key."""
 
     def wants_values(select: exp.Expr) -> bool:
         columns = {column.name for column in select.find_all(exp.Column)}
@@ -64,7 +65,7 @@ def uses_of_all(query: Query, tables: Mapping[str, Table], table: Table) -> list
 
 
 def _named_keys(query: Query, tables: Mapping[str, Table], table: Table) -> Iterator[tuple[exp.Column, Table]]:
-    """The columns of a WHERE that are named like its keys, each with its table; this one where that is unsure."""
+    """Yield the WHERE columns named like the table's partition keys, each with its table (this one if uncertain)."""
     selects = lineage.by_tree(query, tables)
     for where in query.tree.find_all(exp.Where):
         for column in (one for one in where.find_all(exp.Column) if one.name in table.keys):
@@ -73,67 +74,87 @@ def _named_keys(query: Query, tables: Mapping[str, Table], table: Table) -> Iter
 
 
 def why_all(query: Query, tables: Mapping[str, Table], table: Table) -> Cause | None:
-    """None where the query just asks for all."""
+    """Return why the query reads all partitions, or None if it simply asks for all."""
     uses = list(_uses(query, tables, table))
-    keys = " or ".join(table.keys)
+    unfiltered = [use for use in uses if not use.on_keys]
+    return (
+        _only_key_values(query, table)
+        or _unfiltered_use(query, tables, table, uses)
+        or _ineffective_condition(query, tables, table, uses)
+        or (_condition_elsewhere(query, tables, table, uses) if unfiltered or not uses else None)
+        or _by_time(unfiltered, table)
+        or next(filter(None, (_first_by_key(use, table) for use in unfiltered)), None)
+    )
+
+
+def _only_key_values(query: Query, table: Table) -> Cause | None:
     named = {column.name for column in query.tree.find_all(exp.Column)}
-    if named and named <= set(table.keys) and _asks_for_values(query.tree):
-        return Cause(
-            "it asks only for the values of partition keys, and opens the files for that",
-            f"SHOW PARTITIONS {statements.name_of(table)} asks the metastore alone. This query reads no file after "
-            "`SET hive.optimize.metadataonly=true`. Both count empty partitions too.",
-        )
-    bare = [use for use in uses if not use.on_keys]
+    if not (named and named <= set(table.keys) and _asks_for_values(query.tree)):
+        return None
+    return Cause(
+        "it asks only for the values of partition keys, and opens the files for that",
+        f"SHOW PARTITIONS {statements.name_of(table)} queries only the metastore. This query reads no file after "
+        "`SET hive.optimize.metadataonly=true`. Both count empty partitions too.",
+    )
+
+
+def _unfiltered_use(query: Query, tables: Mapping[str, Table], table: Table, uses: list[_Use]) -> Cause | None:
+    keys, unfiltered = " or ".join(table.keys), sum(not use.on_keys for use in uses)
     for_rows = uses_of_all(query, tables, table)
-    if len(for_rows) < len(bare) and not (for_rows and len(bare) < len(uses)):
+    if for_rows and unfiltered < len(uses):
+        return Cause(
+            f"it names the table {len(uses)} times, and {for_rows[0]} has no condition on {keys}",
+            "Each use of a table needs its own condition. If this one needs only some partitions, add one, in the "
+            "ON if an outer join adds its rows. That can change the result.",
+        )
+    if len(for_rows) < unfiltered:
         return Cause(
             f"a subquery opens each to find values of {keys}",
             f"Take them from SHOW PARTITIONS {statements.name_of(table)}, and write them into the query. "
             "It lists empty ones too, sorts them as text, and shows `:` as %3A.",
         )
-    if for_rows and len(bare) < len(uses):
-        return Cause(
-            f"it names the table {len(uses)} times, and {for_rows[0]} has no condition on {keys}",
-            "Each use of a table needs its own. Does it need only some? Then give it one: in the ON where an "
-            "outer join adds its rows. That can change the result.",
-        )
-    for use in uses:
-        if cause := next(filter(None, (_in_vain(use, one, table) for one in use.on_keys)), None):
-            return cause
-    if cause := _behind_chance(query, tables, table, uses):
+    return None
+
+
+def _ineffective_condition(query: Query, tables: Mapping[str, Table], table: Table, uses: list[_Use]) -> Cause | None:
+    conditions = [(use, condition) for use in uses for condition in use.on_keys]
+    misplaced = next(filter(None, (_in_vain(use, condition, table) for use, condition in conditions)), None)
+    if cause := misplaced or _behind_chance(query, tables, table, uses):
         return cause
-    plain = (one for use in uses for one in use.on_keys if not _is_foreign(use, one))
-    if len(uses) == 1 and (condition := next(plain, None)):
-        return _keeps_all(condition, table)
-    named_keys = list(_named_keys(query, tables, table)) if bare or not uses else []
-    asked = [column for column, its in named_keys if its.full_name == table.full_name]
-    if any(isinstance(one.parent, exp.Predicate) and one.parent.find(exp.Select) for one in asked):
+    plain = next((condition for use, condition in conditions if not _is_foreign(use, condition)), None)
+    return _keeps_all(plain, table) if plain and len(uses) == 1 else None
+
+
+def _condition_elsewhere(query: Query, tables: Mapping[str, Table], table: Table, uses: list[_Use]) -> Cause | None:
+    keys, named_keys = " or ".join(table.keys), list(_named_keys(query, tables, table))
+    own = [column for column, owner in named_keys if owner.full_name == table.full_name]
+    if any(isinstance(column.parent, exp.Predicate) and column.parent.find(exp.Select) for column in own):
         return Cause(
             f"a subquery gives the value of {keys}, and Hive picks the partitions before it runs that",
             "Run the subquery first, and put its result into the query as a constant.",
         )
-    if asked:
-        views = [name for name, one in tables.items() if one.format == "view"]
+    if own:
+        views = [name for name, other in tables.items() if other.format == "view"]
         inside = f"the view {views[0]}" if views and not uses else "its subquery or join"
         return Cause(
             f"the condition on {keys} does not get through {inside} to the table",
-            "Hive takes none past a LIMIT, a window that is not partitioned by that key, or a computed column. "
-            "Put it next to the table; that can change the result.",
+            "Hive does not push a condition past a LIMIT, a window that is not partitioned by that key, or a "
+            "computed column. Put it next to the table. That can change the result.",
         )
-    if named_keys:
-        column, other = named_keys[0]
-        return Cause(
-            f"the condition on {column.name} is on {other.full_name}, and this table has none",
-            "Is that meant? If it needs only some partitions, give it its own. That can change the result.",
-        )
-    return _by_time(bare, table) or next(filter(None, (_first_by_key(use, table) for use in bare)), None)
+    if not named_keys:
+        return None
+    column, other = named_keys[0]
+    return Cause(
+        f"the condition on {column.name} is on {other.full_name}, and this table has none",
+        "If this table needs only some partitions, give it its own condition. That can change the result.",
+    )
 
 
 def _behind_chance(query: Query, tables: Mapping[str, Table], table: Table, uses: list[_Use]) -> Cause | None:
-    """A WHERE with rand() is not split: it stays above a join, a LATERAL VIEW or a subquery (HIVE-1986)."""
+    """Hive does not split a WHERE with rand(): it stays above a join, LATERAL VIEW or subquery (HIVE-1986)."""
     selects = list(query.tree.find_all(exp.Select))
-    if any(select.find(exp.Window) or (select.args.get("limit") and select.parent_select) for select in selects):
-        return None  # These hold a condition back by themselves.
+    if any(map(_blocks_pushdown, selects)):
+        return None
     drawn = {one.alias for select in selects for one in select.selects if one.alias and one.find(exp.Rand)}
     for column, its in _named_keys(query, tables, table):
         select, where = column.parent_select, column.find_ancestor(exp.Where)
@@ -145,9 +166,13 @@ def _behind_chance(query: Query, tables: Mapping[str, Table], table: Table, uses
             return Cause(
                 f"its WHERE depends on rand(), which can keep the condition on {column.name} from the table",
                 f"Put that condition next to the table, without rand(): `(SELECT * FROM {table.name} WHERE ...)`. "
-                "With an outer join that can change the result. Does it still read all? Then it rules out none.",
+                "With an outer join that can change the result. If it still reads all, the condition excludes none.",
             )
     return None
+
+
+def _blocks_pushdown(select: exp.Select) -> bool:
+    return bool(select.find(exp.Window) or (select.args.get("limit") and select.parent_select))
 
 
 def _first_by_key(use: _Use, table: Table) -> Cause | None:
@@ -167,7 +192,7 @@ def _first_by_key(use: _Use, table: Table) -> Cause | None:
 
 
 def _asks_for_values(tree: exp.Query) -> bool:
-    """Whether it is all the same how many rows have a value."""
+    """Return whether the result is independent of how many rows have each value."""
     aggregates = list(tree.find_all(exp.AggFunc))
     plain = all(isinstance(aggregate, exp.Max | exp.Min) or aggregate.find(exp.Distinct) for aggregate in aggregates)
     return plain and not tree.find(exp.Star) and bool(aggregates or tree.args.get("distinct") or tree.args.get("group"))
@@ -188,7 +213,7 @@ def _by_time(bare: list[_Use], table: Table) -> Cause | None:
 
 
 def _is_foreign(use: _Use, condition: exp.Expr) -> bool:
-    """Whether it has a subquery, or a column of another table."""
+    """Return whether the condition has a subquery, or a column of another table."""
     others = (column.table not in ("", use.alias) for column in condition.find_all(exp.Column))
     return condition.find(exp.Select) is not None or any(others)
 
@@ -198,61 +223,66 @@ def _key_in(condition: exp.Expr, table: Table) -> str:
 
 
 def _in_vain(use: _Use, condition: exp.Expr, table: Table) -> Cause | None:
-    """Why this condition on a key cannot skip anything, if its place or its form is the reason."""
-    columns = list(condition.find_all(exp.Column))
-    key, foreign = _key_in(condition, table), _is_foreign(use, condition)
-    join = condition.find_ancestor(exp.Join, exp.Select)
-    own_side = "RIGHT" if join and use.alias == join.alias_or_name else "LEFT"
-    if isinstance(join, exp.Join) and sql.kept_side(join) in ("FULL", own_side):
-        # A WHERE would also drop the rows that another outer join has filled with NULLs for it.
-        others = (one for one in use.scope.expression.args["joins"] if one is not join and one.side)
-        is_optional = any(other.side != "LEFT" or other.alias_or_name == use.alias for other in others)
-        where = "a subquery" if join.side == "FULL" or is_optional else "WHERE"
-        stands = f"the condition on {use.alias}.{key} stands in ON, where it skips no partition"
-        kept = Cause(
-            f"{stands}: a {join.side} JOIN keeps all rows of {use.alias}",
-            f"If the other rows are not wanted, put it in {where}.",
-        )
-        return None if foreign else kept
-    if condition.find(exp.Or) and any(column.name not in table.keys for column in columns):
+    """Return why this condition on a partition key cannot prune, if its position or form is the reason."""
+    key, is_foreign = _key_in(condition, table), _is_foreign(use, condition)
+    has_other_column = any(column.name not in table.keys for column in condition.find_all(exp.Column))
+    clause = condition.find_ancestor(exp.Join, exp.Select)
+    own_side = "RIGHT" if clause and use.alias == clause.alias_or_name else "LEFT"
+    if isinstance(clause, exp.Join) and sql.kept_side(clause) in ("FULL", own_side):
+        return None if is_foreign else _in_outer_join(use, clause, key)
+    if condition.find(exp.Or) and has_other_column:
         return Cause(
             f"an OR joins {key} with another column",
             f"Give each side of the OR a condition on {key}, or add one with AND. That can change the result.",
         )
-    outer = (
-        one
-        for one in use.scope.expression.args.get("joins") or ()
-        if one.alias_or_name == use.alias and sql.kept_side(one)
-    )
-    is_not_null = isinstance(condition, exp.Not) and isinstance(condition.this.unnest(), exp.Is)
-    keeps_nulls = condition.find(exp.Is, exp.Coalesce) and not is_not_null
-    if isinstance(join, exp.Select) and keeps_nulls and next(outer, None):
-        if isinstance(condition, exp.Is):
-            return Cause(
-                f"it looks for rows without a match in any partition of {use.alias}",
-                f"If only some count, add a condition on {key} to the ON. That can change the result.",
-            )
-        return Cause(
-            f"the condition on {use.alias}.{key} stands in WHERE and keeps NULLs, so it is applied after the join",
-            "Put it into the ON, or into a subquery. That can change the result.",
-        )
-    if (
-        foreign
-        and isinstance(condition, exp.EQ)
-        and all(isinstance(x, exp.Column) for x in condition.iter_expressions())
-    ):
-        return None  # A join by the key, by which Hive skips what it can while it runs.
-    if foreign:
-        return Cause(
-            f"the values for {key} come from another table, and Hive does not know them when it plans",
-            "Ask for them first, and write them into the query as values.",
-        )
-    if condition.find(exp.Rand) or any(column.name not in table.keys for column in columns):
+    if isinstance(clause, exp.Select) and (cause := _after_outer_join(use, condition, key)):
+        return cause
+    if is_foreign:
+        return _from_other_table(condition, key)
+    if condition.find(exp.Rand) or has_other_column:
         return Cause(
             f"the condition on {key} has a part that differs from row to row",
             f"Add one with AND that has only {key} and values.",
         )
     return None
+
+
+def _in_outer_join(use: _Use, join: exp.Join, key: str) -> Cause:
+    # A WHERE would also drop the rows in which another outer join has made this table NULL.
+    others = (other for other in use.scope.expression.args["joins"] if other is not join and other.side)
+    is_optional = any(other.side != "LEFT" or other.alias_or_name == use.alias for other in others)
+    where = "a subquery" if join.side == "FULL" or is_optional else "WHERE"
+    return Cause(
+        f"the condition on {use.alias}.{key} is in the ON, where it skips no partition: "
+        f"a {join.side} JOIN keeps all rows of {use.alias}",
+        f"If the other rows are not wanted, put it in {where}.",
+    )
+
+
+def _after_outer_join(use: _Use, condition: exp.Expr, key: str) -> Cause | None:
+    joins = use.scope.expression.args.get("joins") or ()
+    is_not_null = isinstance(condition, exp.Not) and isinstance(condition.this.unnest(), exp.Is)
+    keeps_nulls = condition.find(exp.Is, exp.Coalesce) and not is_not_null
+    if not keeps_nulls or not any(join.alias_or_name == use.alias and sql.kept_side(join) for join in joins):
+        return None
+    if isinstance(condition, exp.Is):
+        return Cause(
+            f"it looks for rows without a match in any partition of {use.alias}",
+            f"If only some count, add a condition on {key} to the ON. That can change the result.",
+        )
+    return Cause(
+        f"the condition on {use.alias}.{key} is in the WHERE and keeps NULLs, so it is applied after the join",
+        "Put it into the ON, or into a subquery. That can change the result.",
+    )
+
+
+def _from_other_table(condition: exp.Expr, key: str) -> Cause | None:
+    if isinstance(condition, exp.EQ) and all(isinstance(side, exp.Column) for side in condition.iter_expressions()):
+        return None  # For a join on the partition key, Hive prunes at run time.
+    return Cause(
+        f"the values for {key} come from another table, and Hive does not know them when it plans",
+        "Query them first, and write them into the query as constants.",
+    )
 
 
 def _keeps_all(condition: exp.Expr, table: Table) -> Cause:
@@ -264,7 +294,7 @@ def _keeps_all(condition: exp.Expr, table: Table) -> Cause:
     ]
     if numbers and isinstance(condition.this, exp.Column) and table.keys[key].startswith(("string", "varchar")):
         return Cause(f"the text {key} is compared with the number {numbers[0].name}", f"{_as_written(table)}.")
-    # Hive has no to_char, so one that it takes is somebody's own.
+    # Hive has no to_char, so one that it accepts is user-defined.
     own = list(condition.find_all(exp.Anonymous, exp.ToChar))
     if any(one.find(exp.Column) for one in own):
         return Cause(
@@ -273,7 +303,9 @@ def _keeps_all(condition: exp.Expr, table: Table) -> Cause:
         )
     computed = bool(own or condition.find(exp.Rand) or "UNIX_TIMESTAMP()" in condition.sql("hive"))
     why = " Hive skips none by a function that is not deterministic: SELECT its value first, and write that." * computed
-    return Cause(f"the condition on {key} rules out none of them", f"Was that meant?{why} {_as_written(table)}.")
+    return Cause(
+        f"the condition on {key} rules out none of them", f"Check whether that is intended.{why} {_as_written(table)}."
+    )
 
 
 def _as_written(table: Table) -> str:
@@ -286,11 +318,11 @@ def _as_written(table: Table) -> str:
 
 
 def why_none(table: Table, scans: Iterable[Scan]) -> str:
-    """For a table with keys, of which a query reads no partition. Hive keeps its scan if only no partition fits."""
-    if not any(scan.table in (table.full_name, "") for scan in scans):
-        return f"Hive needs no row of {table.full_name}, as with LIMIT 0 or a condition that is never true"
-    found = f"no partition of {table.full_name} fits. {_as_written(table)}" if table.partitions else None
-    return (
-        f"{found or f'{table.full_name} has no partitions'}. Folders that another program wrote are not read until "
-        f"they are added: {statements.add_folders(table)}. One without `KEY=` needs ADD PARTITION with its LOCATION"
-    )
+    """Explain why a query reads no partition. Hive keeps the scan if the only reason is that none matches."""
+    name, repair = table.full_name, statements.add_folders(table)
+    if not any(scan.table in (name, "") for scan in scans):
+        return Note("no_rows_needed", table=name)
+    unregistered = Note("directories_not_added", repair=repair)
+    if table.partitions:
+        return Note("no_partition_matches", table=name, examples=_as_written(table)).followed_by(unregistered)
+    return Note("no_partitions", table=name).followed_by(unregistered)

@@ -1,11 +1,11 @@
-"""Reads what Hive says of a query: what it would read, its plan, and the counters in its log. Pure."""
+"""Parses Hive's description of a query: its inputs, its plan, and the counters in its log."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 _STATISTICS = re.compile(r"Num rows: (\d+) Data size: (\d+) Basic stats: \w+ Column stats: (\w+)")
@@ -14,16 +14,17 @@ SCALE = re.compile(r"decimal\(\d+,(\d+)\)")
 _INNER_NAME = re.compile(r"(?:\w+[.:])?(?:_col|reducesinkkey)\d+")
 _CONSTANT = re.compile(r"|\d+L?|'[^']*'|null|true")
 _GUESSED = re.compile(r"\b(?!in_bloom_filter|DynamicValue)\w+\(| (?:r?like|regexp) ")
-"""In a condition: no statistics tell how many rows a function or a pattern keeps."""
+"""Matches a function or pattern in a condition. Statistics cannot predict how many rows those keep."""
 _COUNTER = re.compile(r"\s(\w+): (\d+)\s*$")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scan:
-    """One reading of a table. `pruned_late`: its partitions are chosen while the query runs, by another table.
+    """One scan of a table.
 
-    `broadcast`: its rows are sent to each task of a join. `row_by_row`: its tasks are not vectorized. `rows` are those
-    that Hive expects, and `columns` is the number that is read. `filter`: the conditions that Hive takes to it.
+    `pruned_late` means that another table selects its partitions at run time, `broadcast` that its rows go to every
+    task of a join, and `row_by_row` that its tasks are not vectorized. `rows` is Hive's estimate, `columns` the number
+    of columns read, and `filter` the conditions that Hive pushes down to it.
     """
 
     table: str
@@ -41,11 +42,11 @@ Kind = Literal["shuffle", "broadcast", "one task", "cross"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Flow:
-    """The rows that one vertex sends to another, as Hive expects them. `tables` are those that the source reads.
+    """The rows that one vertex sends to another, as Hive estimates them. `tables` are those that the source reads.
 
-    `keys` is empty where the plan has only inner names for them. `counted`: the rows are not a mere guess.
-    `work`: what the target does with them: `join`, `window`, `group` or `sort`. `limit`: each task sends only so many.
-    `first_rows`: each task drops all but its first rows before it sends them, which the numbers do not show.
+    `keys` is empty if the plan has only internal names for them. `counted` means that `rows` is based on statistics.
+    `work` is what the target does: `join`, `window`, `group` or `sort`. Each task sends at most `limit` rows.
+    `first_rows` means that each task keeps only its top rows, which the estimates do not show.
     """
 
     source: str
@@ -63,48 +64,48 @@ class Flow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """`stops_early`: it ends after the first rows. `shuffle_joins` and `joins` count joins. `cross_rows` are the rows
-    that Hive expects of the largest join without a key, `result_rows` those of the result, `sent_bytes` what
-    goes from one task to another.
-    `does_more`: it has a stage that is neither Tez nor the fetching of rows. `joined_rows` are those of the largest
-    join with a key, where Hive knows the keys' statistics. `whole_distincts`: a reducer gets all values of a group,
-    as for a DISTINCT aggregate. `whole_groups`: it gets all rows of a group. `guessed`: it filters or groups by
-    something computed, so far fewer rows may be left than Hive expects. `first_rows`: tasks drop all but the
-    first rows of a key before they send them. `anti_joins`: a join keeps only the rows without a match.
-    `bucket_joins`: each table that is joined bucket by bucket, with its keys in the join's order.
-    `wrong_decimals`: as by `plan_hazards`; None where Hive did not tell. `key_scale`: the most decimal places in a key
-    of a vectorized broadcast join. `conditions` are those of its filters. `limit`: the rows of its largest LIMIT.
-    `without_cbo`: why the cost-based optimizer is on, and has not planned it.
-    """
+    """What the rules need from a query plan. Row counts and sizes are Hive's estimates."""
 
     scans: tuple[Scan, ...] = ()
     stops_early: bool = False
+    """The query ends after its first rows."""
     joins: int = 0
     shuffle_joins: int = 0
     cross_rows: int = 0
+    """The rows of the largest join without a key."""
     result_rows: int = 0
     sent_bytes: int = 0
     does_more: bool = False
+    """Some stage is neither Tez nor a fetch."""
     flows: tuple[Flow, ...] = ()
     joined_rows: int = 0
+    """The rows of the largest join whose keys have statistics."""
     whole_distincts: bool = False
+    """A reducer gets all values of a group, as for a DISTINCT aggregate."""
     whole_groups: bool = False
+    """A reducer gets all rows of a group."""
     guessed: bool = False
+    """The query filters or groups by a computed value, so far fewer rows may remain than estimated."""
     first_rows: bool = False
+    """Tasks keep only the top rows of each key before they send them."""
     map_reduce: bool = False
     without_tasks: bool = False
     anti_joins: bool = False
     bucket_joins: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    """Each table that is joined bucket by bucket, with its keys in the join's order."""
     wrong_decimals: bool | None = False
+    """The result of `plan_hazards.wrong_decimals`, or None if Hive did not report the vectorization."""
     key_scale: int = 0
+    """The largest decimal scale of a key of a vectorized broadcast join."""
     conditions: tuple[str, ...] = ()
     limit: int = 0
     without_cbo: str = ""
+    """Why the enabled cost-based optimizer did not plan the query."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Counters:
-    """The work of one run. `bytes` is the size of the files that were opened. None: the log does not tell."""
+    """The work of one run. `bytes` is the size of the opened files. None means that the log does not report it."""
 
     rows: int | None = None
     bytes: int | None = None
@@ -115,7 +116,7 @@ class Counters:
 
 
 def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
-    """Of EXPLAIN DEPENDENCY: each table as `database.table`, with the partitions that are read. Raises ValueError."""
+    """Parse EXPLAIN DEPENDENCY into each `database.table` and the partitions read from it. Raises ValueError."""
     said = json.loads(dependency)
     found: dict[str, list[str]] = {one["tablename"].replace("@", "."): [] for one in said["input_tables"]}
     for one in said["input_partitions"]:
@@ -125,69 +126,87 @@ def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
 
 
 def without_cbo(info: str) -> str:
-    """As of a Plan, from the `cboInfo` of EXPLAIN FORMATTED."""
+    """Return `Plan.without_cbo` from the `cboInfo` of EXPLAIN FORMATTED."""
     if not info.startswith("Plan not optimized by CBO"):
         return ""
     return info.partition(" because ")[2].rstrip(".") or "HiveServer2's log says why"
 
 
 def plan_of(stages: Mapping[str, Any]) -> Plan:
-    """Of the STAGE PLANS of EXPLAIN FORMATTED."""
+    """Parse the STAGE PLANS of EXPLAIN FORMATTED."""
     kinds = {kind for stage in stages.values() for kind in stage}
-    vertices = {name: one for tez in operators(stages, "Tez") for name, one in tez.get("Vertices:", {}).items()}
-    late = {event.get("Target Vertex:") for event in operators(stages, "Dynamic Partitioning Event Operator")}
-    shuffled = [
-        *operators(stages, "Merge Join Operator"),
-        *operators(stages, "Join Operator"),
-    ]  # Tez's, and MapReduce's
-    broadcast = list(operators(stages, "Map Join Operator"))
-    keyless = [join for join in (*shuffled, *broadcast) if not any(join.get("keys:", {}).values())]
-    edges = [one for tez in operators(stages, "Tez") for one in tez.get("Edges:", {}).values()]
-    edges = [edge for one in edges for edge in (one if isinstance(one, list) else [one])]
-    to_all = {edge.get("parent") for edge in edges if edge.get("type") == "BROADCAST_EDGE"}
-    keyed = [join for join in (*shuffled, *broadcast) if join not in keyless]
-    groups = list(operators(stages, "Group By Operator"))
-    flows = tuple(flow for tez in operators(stages, "Tez") for flow in _flows(tez))
-    conditions = tuple(
-        TYPE.sub("", operator.get("predicate:", "")) for operator in operators(stages, "Filter Operator")
-    )
-    return Plan(
-        scans=tuple(
-            Scan(
-                table=_table(scan),
-                column_statistics=said[3] != "NONE" if (said := _statistics(scan)) else None,
-                pruned_late=name in late,
-                broadcast=name in to_all,
-                row_by_row=bool(name) and "vectorized" not in vertex.get("Execution mode:", ""),
-                rows=_rows(scan),
-                columns=len(scan.get("columns:", ())),
-                filter=TYPE.sub("", scan.get("filterExpr:", "")),
-            )
-            for name, vertex in (vertices or {"": stages}).items()
-            for scan in operators(vertex, "TableScan")
-        ),
+    tez_stages = list(operators(stages, "Tez"))
+    vertices = {name: vertex for tez in tez_stages for name, vertex in tez.get("Vertices:", {}).items()}
+    edges = [edge for tez in tez_stages for _, edge in _edges(tez)]
+    flows = tuple(flow for tez in tez_stages for flow in _flows(tez))
+    conditions = tuple(TYPE.sub("", node.get("predicate:", "")) for node in operators(stages, "Filter Operator"))
+    plan = Plan(
+        scans=tuple(_scans(stages, vertices, edges)),
         stops_early=_stops_early(vertices or stages),
-        joins=len(shuffled) + len(broadcast),
-        shuffle_joins=len(shuffled),
-        cross_rows=max(map(_rows, keyless), default=0),
         result_rows=max(map(_rows, operators(stages, "File Output Operator")), default=0),
-        sent_bytes=sum(int(said[2]) for said in map(_statistics, operators(stages, "Reduce Output Operator")) if said),
         does_more=not kinds <= {"Tez", "Fetch Operator"},
         flows=flows,
-        joined_rows=max((_rows(join) for join in keyed if _counted(join)), default=0),
-        whole_distincts=any("(DISTINCT " in one for group in groups for one in group.get("aggregations:", ()))
-        or any(map(_by_a_part, operators(stages, "Reduce Output Operator"))),
-        whole_groups={group.get("mode:") for group in groups} == {"complete"},
         guessed=any(map(_GUESSED.search, conditions)) or any(f.work == "group" and "(" in f.keys for f in flows),
-        first_rows=any(operators(stages, "Top N Key Operator"))
-        or any("TopN Hash Memory Usage:" in operator for operator in operators(stages, "Reduce Output Operator")),
         map_reduce="Map Reduce" in kinds,
-        anti_joins=any("Anti Join" in str(one.get("condition map:")) for one in (*shuffled, *broadcast)),
         without_tasks=kinds == {"Fetch Operator"},
         bucket_joins=tuple(_bucket_joins(vertices, edges)),
         key_scale=max(map(_key_scale, vertices.values()), default=0),
         conditions=conditions,
         limit=max(map(_limit, operators(stages, "Limit")), default=0),
+    )
+    return _with_shuffles(_with_joins(plan, stages), stages)
+
+
+def _edges(tez: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield each edge with the name of its target vertex."""
+    for target, edges in tez.get("Edges:", {}).items():
+        yield from ((target, edge) for edge in (edges if isinstance(edges, list) else [edges]))
+
+
+def _scans(
+    stages: Mapping[str, Any], vertices: Mapping[str, Any], edges: Iterable[Mapping[str, Any]]
+) -> Iterator[Scan]:
+    pruned_late = {event.get("Target Vertex:") for event in operators(stages, "Dynamic Partitioning Event Operator")}
+    broadcast = {edge.get("parent") for edge in edges if edge.get("type") == "BROADCAST_EDGE"}
+    for name, vertex in (vertices or {"": stages}).items():
+        for scan in operators(vertex, "TableScan"):
+            yield Scan(
+                table=_table(scan),
+                column_statistics=statistics[3] != "NONE" if (statistics := _statistics(scan)) else None,
+                pruned_late=name in pruned_late,
+                broadcast=name in broadcast,
+                row_by_row=bool(name) and "vectorized" not in vertex.get("Execution mode:", ""),
+                rows=_rows(scan),
+                columns=len(scan.get("columns:", ())),
+                filter=TYPE.sub("", scan.get("filterExpr:", "")),
+            )
+
+
+def _with_joins(plan: Plan, stages: Mapping[str, Any]) -> Plan:
+    # Tez calls a shuffle join "Merge Join Operator", and MapReduce "Join Operator".
+    shuffled = [*operators(stages, "Merge Join Operator"), *operators(stages, "Join Operator")]
+    joins = [*shuffled, *operators(stages, "Map Join Operator")]
+    keyless = [join for join in joins if not any(join.get("keys:", {}).values())]
+    return replace(
+        plan,
+        joins=len(joins),
+        shuffle_joins=len(shuffled),
+        cross_rows=max(map(_rows, keyless), default=0),
+        joined_rows=max((_rows(join) for join in joins if join not in keyless and _counted(join)), default=0),
+        anti_joins=any("Anti Join" in str(join.get("condition map:")) for join in joins),
+    )
+
+
+def _with_shuffles(plan: Plan, stages: Mapping[str, Any]) -> Plan:
+    sinks, groups = list(operators(stages, "Reduce Output Operator")), list(operators(stages, "Group By Operator"))
+    has_distinct = any("(DISTINCT " in call for group in groups for call in group.get("aggregations:", ()))
+    has_top_n = any("TopN Hash Memory Usage:" in sink for sink in sinks)
+    return replace(
+        plan,
+        sent_bytes=sum(int(statistics[2]) for statistics in map(_statistics, sinks) if statistics),
+        whole_distincts=has_distinct or any(map(_by_a_part, sinks)),
+        whole_groups={group.get("mode:") for group in groups} == {"complete"},
+        first_rows=has_top_n or any(operators(stages, "Top N Key Operator")),
     )
 
 
@@ -209,12 +228,12 @@ def _bucket_joins(
             sent = join.get("input vertices:", {})
             for side, keys in join.get("keys:", {}).items():
                 if side not in sent and by_bucket.intersection(sent.values()):
-                    # Each earlier join puts the number of a side before a name.
+                    # Each earlier join prefixes a name with the number of its side.
                     yield _table(scan), tuple(one.rpartition(":")[2] for one in _named(keys, names).split(", "))
 
 
 def _by_a_part(sink: Mapping[str, Any]) -> bool:
-    """Whether rows go to their reducer by only some of the keys that they are sorted by."""
+    """Return whether rows are partitioned by only some of their sort keys."""
     return sink.get("Map-reduce partition columns:") not in (None, sink.get("key expressions:"))
 
 
@@ -224,27 +243,21 @@ def _table(scan: Mapping[str, Any]) -> str:
 
 def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
     vertices = tez.get("Vertices:", {})
-    edges = {
-        (edge.get("parent"), target): edge.get("type")
-        for target, some in tez.get("Edges:", {}).items()
-        for edge in (some if isinstance(some, list) else [some])
-    }
+    edges = {(edge.get("parent"), target): edge.get("type") for target, edge in _edges(tez)}
     for name, vertex in vertices.items():
-        # The rows of a side of a UNION leave by the edge of the union.
+        # The rows of a UNION branch leave through the union's edge.
         parents = [name, *(union for (union, side), kind in edges.items() if side == name and kind == "CONTAINS")]
         targets = {target for (parent, target), kind in edges.items() if parent in parents and kind != "CONTAINS"}
         topped = list(operators(list(operators(vertex, "Top N Key Operator")), "Reduce Output Operator"))
         for sink, names in _with_names(vertex, "Reduce Output Operator", {}):
-            target = sink.get("outputname:", min(targets) if len(targets) == 1 else "")  # Hive 2 names none.
+            # Hive 2 does not name the target.
+            target = sink.get("outputname:", min(targets) if len(targets) == 1 else "")
             edge = next((edges[parent, target] for parent in parents if (parent, target) in edges), None)
             if not edge or not (said := _statistics(sink)):
                 continue
             keys = _named(sink.get("Map-reduce partition columns:", ""), names)
             reducer = vertices.get(target, {})
-            limits = (
-                int(operator["Number of rows:"]) + int(operator.get("Offset of rows:", 0))
-                for operator in operators(reducer, "Limit")
-            )
+            limits = map(_limit, operators(reducer, "Limit"))
             grouped = any(operators(vertex, "Group By Operator")) or not any(operators(vertex, "TableScan"))
             yield Flow(
                 source=name,
@@ -262,7 +275,7 @@ def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
 
 
 def _work(reducer: Mapping[str, Any]) -> str:
-    """What comes after a LIMIT gets only the rows that this keeps."""
+    """Return the reducer's main work. Operators after a LIMIT do not count, because they get few rows."""
     limits = list(operators(reducer, "Limit"))[:1]
     for kind, work in {"Merge Join Operator": "join", "PTF Operator": "window", "Group By Operator": "group"}.items():
         if len(list(operators(reducer, kind))) > len(list(operators(limits, kind))):
@@ -281,7 +294,7 @@ def _kind(edge: str, keys: str) -> Kind:
 def _with_names(
     tree: Any, kind: str, names: Mapping[str, str]
 ) -> Iterator[tuple[Mapping[str, Any], Mapping[str, str]]]:
-    """Each operator of a kind, with what the inner names such as `_col0` stand for there."""
+    """Yield each operator of a kind, with the meaning that internal names such as `_col0` have there."""
     if isinstance(tree, list):
         for item in tree:
             yield from _with_names(item, kind, names)
@@ -303,7 +316,7 @@ def _counted(operator: Mapping[str, Any]) -> bool:
 
 
 def _stops_early(plan: Mapping[str, Any]) -> bool:
-    """Whether each scan leads straight to a LIMIT, with no filter, grouping or join on the way."""
+    """Return whether every scan leads directly to a LIMIT, with no filter, grouping or join in between."""
     scans = list(operators(plan, "TableScan"))
     busy = ("Filter Operator", "Group By Operator", "Top N Key Operator", "Map Join Operator")
     return bool(scans) and all(
@@ -312,7 +325,7 @@ def _stops_early(plan: Mapping[str, Any]) -> bool:
 
 
 def operators(tree: Any, kind: str) -> Iterator[dict[str, Any]]:
-    """Each operator of a kind, however deep."""
+    """Yield each operator of a kind, at any depth."""
     if isinstance(tree, list):
         for item in tree:
             yield from operators(item, kind)
@@ -332,10 +345,10 @@ def _rows(operator: Mapping[str, Any]) -> int:
 
 
 def counters_in(log: Iterable[str], seconds: float) -> Counters:
-    """Of the log of a statement that ran with `hive.tez.exec.print.summary`."""
+    """Parse the log of a statement that ran with `hive.tez.exec.print.summary`."""
     said: dict[str, int] = {}
     for line in log:
-        # The sums come first; those of each vertex have the same names.
+        # The totals come first. The per-vertex counters have the same names.
         if counter := _COUNTER.search(line):
             said.setdefault(counter[1], int(counter[2]))
 

@@ -1,6 +1,6 @@
-"""Runs a query in its old and its new form, on a part of the data that is known to be small.
+"""Runs a query in its old and new form on a subset of the data that is known to be small.
 
-Nothing runs before Hive's own plan shows that it writes nothing and reads only files whose size was just counted.
+Nothing runs until Hive's own plan shows that it writes nothing and reads only files whose size was just measured.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ GAIN = 2
 MEASURING = {
     "hive.tez.exec.print.summary": "true",
     "hive.server2.logging.operation.level": "PERFORMANCE",
-    # HiveServer2 counts nothing when it reads the files itself.
+    # HiveServer2 reports no counters when it reads the files itself.
     "hive.fetch.task.conversion": "none",
     # It would write a temporary table.
     "hive.optimize.cte.materialize.threshold": "-1",
@@ -44,7 +44,7 @@ _CHANCE = re.compile(r"\b(?:current_timestamp\b|unix_timestamp \( \)|(?:rand|uui
 
 Verdict = Literal["proved", "no gain", "results differ", "not compared"]
 Partitions = Mapping[str, Collection[str]]
-"""Their names, by table."""
+"""Partition names by table."""
 
 
 class NotRun(Refused):
@@ -55,10 +55,10 @@ class NotRun(Refused):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proof:
-    """`equal`: None where a result has too many rows to compare. `on` says which data were read.
+    """The comparison of two runs. `equal` is None if the results are too long to compare. `on` describes the data.
 
-    `partitions`: how many the old and the new form read on all the data. Set where the part that ran hides a gain.
-    `is_blank`: the old result has no value but NULL and 0, as that of a total over no rows.
+    `partitions` is how many the old and new form read on all the data; it is set if the subset hides a gain. `is_blank`
+    means that the old result has only NULL and 0, like a total over no rows.
     """
 
     old: Counters
@@ -71,12 +71,12 @@ class Proof:
 
     @property
     def is_telling(self) -> bool:
-        """False where the rows that would differ may all lie in the partitions that were left out."""
+        """False if all rows that would differ may lie in the partitions that were left out."""
         return self.on == ALL_DATA or bool(self.result_rows and not self.is_blank)
 
     @property
     def gain(self) -> float | None:
-        """How many times fewer rows, bytes or tasks, whichever is most; None where the log told none."""
+        """The largest reduction in rows, bytes or tasks, as a factor. None if the log has no counters."""
         pairs = ((getattr(self.old, n), getattr(self.new, n)) for n in ("rows", "bytes", "shuffled_bytes", "tasks"))
         return max((old / max(new, 1) for old, new in pairs if old is not None and new is not None), default=None)
 
@@ -90,12 +90,12 @@ class Proof:
 
 
 def same_rows(old: Sequence[tuple[Any, ...]], new: Sequence[tuple[Any, ...]]) -> bool | None:
-    """In any order: ties may come either way. Floats to 12 digits: their sum depends on the order of the rows."""
+    """Compare rows in any order, and floats to 12 digits, because their sum depends on the order of the rows."""
     if max(len(old), len(new)) > MOST_ROWS:
         return None if min(len(old), len(new)) > MOST_ROWS else False
 
     def key(value: Any) -> Any:
-        # For Python, True is 1.
+        # In Python, True equals 1.
         return (f"{value:.12g}",) if isinstance(value, float) else (str(value),) if isinstance(value, bool) else value
 
     def counted(rows: Iterable[tuple[Any, ...]]) -> Counter[tuple[Any, ...]]:
@@ -105,7 +105,7 @@ def same_rows(old: Sequence[tuple[Any, ...]], new: Sequence[tuple[Any, ...]]) ->
 
 
 def hidden_gain(old: Partitions, new: Partitions, run: Partitions) -> tuple[int, int] | None:
-    """How many partitions of a table each form reads, where the new one skips most, and too few of those were `run`."""
+    """Return the old and new partition counts of a table that the rewrite prunes more than the subset shows."""
     for name, part in run.items():
         before, after = ({*form.get(name, ())} for form in (old, new))
         if len(before) >= GAIN * len(after) and len(before.intersection(part)) < GAIN * len(after.intersection(part)):
@@ -118,18 +118,17 @@ def _names(table: Table) -> set[str]:
 
 
 def by_table(tables: Mapping[str, Table]) -> Partitions:
-    """The names of their `parts`."""
     return {name: _names(table) for name, table in tables.items()}
 
 
 def only_these(table: Table) -> str:
-    """A condition that is true in the `parts` of a table alone."""
+    """Return a condition that selects exactly the table's `parts`."""
     each = (statements.condition(table, part) for part in table.parts)
     return " OR ".join(f"({one})" for one in each) if table.keys else "true"
 
 
 def narrowing(query: Query, tables: Mapping[str, Table]) -> list[Edit]:
-    """Edits that put a subquery of its `parts` in the place of each of these tables."""
+    """Return edits that replace each of these tables with a subquery over its `parts`."""
     edits = {}
     for source in (source for scope in sql.scopes(query) for source in scope.sources.values()):
         if isinstance(source, exp.Table) and (table := sql.table_named(query, source, tables)):
@@ -148,22 +147,22 @@ def needs_a_run(seen: Explained, findings: Iterable[Flaw]) -> bool:
 
 
 def refuse_local_mode(hive: Hive) -> None:
-    """Raises NotRun where tasks may run inside HiveServer2: a bound on what they read is none on its heap."""
-    hint = "Leave out --prove. If nobody depends on this Hive, set `prove_in_local_mode: true` for it in the inventory"
+    """Raise NotRun if tasks may run inside HiveServer2, because limiting their input does not limit its heap."""
+    hint = "Omit --prove. If nobody depends on this Hive, set `prove_in_local_mode: true` in the inventory."
     try:
         rows = hive.run("SET -v", {}).rows
     except StatementFailed as e:
         raise NotRun(
-            f"HiveServer2 does not tell whether it runs queries in its own heap: {e.message}", hint=hint
+            f"HiveServer2 does not report whether it runs queries in its own heap: {e.message}", hint=hint
         ) from e
     if runs_tez_itself(rows):
         raise NotRun(
-            "Tez runs inside HiveServer2 (`tez.local.mode`), so a proof could fill its heap and end it", hint=hint
+            "Tez runs inside HiveServer2 (`tez.local.mode`), so a proof could fill its heap and crash it", hint=hint
         )
 
 
 def refuse_unbounded(seen: Explained) -> None:
-    """Raises NotRun for a query whose work is not bounded by what it reads."""
+    """Raise NotRun for a query whose work is not bounded by its input."""
     if seen.query.unsure:
         raise NotRun(seen.query.unsure)
     if seen.plan.cross_rows >= rules.CROSS_ROWS:
@@ -171,13 +170,13 @@ def refuse_unbounded(seen: Explained) -> None:
     if seen.multiplied_rows >= rules.CROSS_ROWS:
         raise NotRun("a join that multiplies its rows has no bound on its work")
     if any(makes_rows_unbounded(tree, seen.most_rows) for tree in lineage.trees(seen.query, seen.tables)):
-        raise NotRun("it makes rows with `space` or `repeat`, and they may be too many")
+        raise NotRun("it generates rows with `space` or `repeat`, and they may be too many")
 
 
 def makes_rows_unbounded(tree: exp.Expr, rows: int) -> bool:
-    """Whether `explode(split(space(n), ''))` may make too many rows out of `rows`, as when `n` is in the data.
+    """Return whether `explode(split(space(n), ''))` may generate too many rows, as when `n` comes from the data.
 
-    One range that ends on 9999-12-31 has three million days.
+    A single date range that ends on 9999-12-31 has three million days.
     """
     for split in tree.find_all(exp.RegexpSplit) if tree.find(exp.Explode) else ():
         for text in split.this.find_all(exp.Space, exp.Repeat):
@@ -189,9 +188,9 @@ def makes_rows_unbounded(tree: exp.Expr, rows: int) -> bool:
 
 
 class Prover:
-    """Measures one query. Making one, and its methods, raise NotRun and StatementFailed.
+    """Measures one query. The constructor and all methods raise NotRun and StatementFailed.
 
-    `like` is a prover of the same tables, whose part of the data it takes.
+    `like` is a prover for the same tables, whose subset of the data this one reuses.
     """
 
     def __init__(self, hive: Hive, seen: Explained, most_bytes: int, like: Prover | None = None) -> None:
@@ -204,18 +203,18 @@ class Prover:
 
     @cached_property
     def _own_code(self) -> str | None:
-        """A script or somebody's own function can do anything, also in a view."""
+        """The name of a script or user-defined function in the query or its views. Such code can do anything."""
         own = {row[0].rpartition(".")[2].lower() for row in self._hive.run("SHOW FUNCTIONS", {}).rows if "." in row[0]}
         text = " ".join((self._seen.query.text, *(table.view_text for table in self._seen.tables.values())))
         return min(sql.calls(text) & {*RUNS_CODE, *own}, default=None)
 
     def _bounded(self, most_bytes: int) -> dict[str, Table]:
-        """The tables with their newest parts that fit. The small tables come first, and leave what they do not need."""
+        """Select the newest partitions that fit. Small tables go first, and leave their unused share to the others."""
         stored = sorted((t for t in self._seen.tables.values() if t.format != "view"), key=lambda t: t.size_bytes)
         bounded, left = {}, most_bytes
         for n, table in enumerate(stored):
             if not table.has_files:
-                raise NotRun(f"bdops cannot tell how large {table.full_name} is")
+                raise NotRun(f"the size of {table.full_name} is unknown")
             parts = tuple(self._fitting(table, left // (len(stored) - n)))
             if table.parts and not parts:
                 what = f"the newest partition of {table.full_name}" if table.keys else table.full_name
@@ -226,16 +225,16 @@ class Prover:
 
     def _fitting(self, table: Table, left: int) -> Iterator[Part]:
         for part in [part for part in reversed(table.parts) if NULL_PARTITION not in part.values][:MOST_PARTITIONS]:
-            # Statistics may be old: only the file system knows.
+            # Statistics may be stale, so ask the file system.
             if not (counted := part.on_disk or self._files_of(table, part)):
-                raise NotRun(f"HiveServer2 does not tell the size of the files of {table.full_name}")
+                raise NotRun(f"HiveServer2 does not report the size of the files of {table.full_name}")
             left -= max(counted[1], part.size_bytes or 0)
             if left < 0:
                 return
             yield replace(part, on_disk=counted)
 
     def _files_of(self, table: Table, part: Part) -> tuple[int, int] | None:
-        if table.before_3:  # It takes more than one statement there.
+        if table.before_3:  # Hive 2 needs more than one statement for this.
             counted = self._hive.table(table.full_name, (part.name,)).parts[-1].on_disk
         else:
             self._hive.run(statements.use(table.database), {})
@@ -244,13 +243,13 @@ class Prover:
         return counted
 
     def _run(self, text: str, settings: Mapping[str, str]) -> Answer:
-        """The only place where a query runs."""
+        """Run a query after verifying its inputs and plan. No other code runs queries."""
         conf = {**self._conf, **settings}
         for name, partitions in examine.inputs(self._hive, text, conf).items():
             if name in self._seen.tables and self._seen.tables[name].format == "view":
                 continue
             if name not in self._tables or not set(partitions) <= _names(self._tables[name]):
-                raise NotRun(f"bdops cannot hold it to a part of {name}; is that read through a view?")
+                raise NotRun(f"bdops cannot restrict it to part of {name}, which it may read through a view")
         if (plan := examine.plan(self._hive, text, conf)).map_reduce:
             raise NotRun("it runs on MapReduce, and bdops measures only Tez")
         if plan.does_more:
@@ -258,7 +257,7 @@ class Prover:
         return self._hive.run(text, conf, log=True, most_rows=MOST_ROWS + 1)
 
     def proof(self, finding: Flaw) -> Proof:
-        """Old against new, of a finding that has a new form."""
+        """Run the query with and without the finding's rewrite, and compare."""
         query = self._seen.query
         if finding.problem.rule == "NEWEST_BY_SUBQUERY" and any(len(t.parts) <= GAIN for t in self.cut.values()):
             raise NotRun("too few partitions fit into --read-at-most to show what skipping them saves")
@@ -270,7 +269,7 @@ class Prover:
         return replace(proof, partitions=hidden_gain(by_table(self._seen.tables), read, by_table(self.cut)))
 
     def answer(self, query: Query, settings: Mapping[str, str]) -> Answer:
-        """Runs its query, or a form that bdops has made of that, on the part of the data."""
+        """Run the query, or a rewrite of it, on the subset of the data."""
         if self._own_code:
             raise NotRun(f"it runs code of its own ({self._own_code}), which could write")
         self._hive.run(statements.use(query.statement.database), {})
@@ -289,9 +288,9 @@ class Prover:
         )
 
     def findings(self) -> Iterator[Problem | str]:
-        """What only the data tell: how the files are ordered, and how often a key comes. A text is a note.
+        """Yield findings and notes on file order and key frequency, which only the data shows.
 
-        These only count plain columns of tables, and call no function of the query.
+        These runs count plain table columns and call no function of the query.
         """
         for origin, condition, equality in lookups.conditions(self._seen):
             table = self._tables[origin.table.full_name]
@@ -306,7 +305,7 @@ class Prover:
         yield from filter(None, self._of_keys())
 
     def first_rows(self, origin: Origin, values: str, count: int) -> Sequence[tuple[Any, ...]]:
-        """These values, of rows in which a text column is not empty."""
+        """Select these values from the first rows in which a string column is not empty."""
         source = _source(self._tables[origin.table.full_name], origin)
         return self._run(
             f"SELECT {values} {source} AND {statements.quoted(origin.column)} <> '' LIMIT {count}", {}
@@ -326,13 +325,13 @@ class Prover:
                 yield keys.multiplied(key, *self._pairs(key, key.meets))
 
     def counted(self, key: keys.Key) -> tuple[int, int, int]:
-        """The rows of the most frequent value, all rows, and the number of values."""
+        """Return the rows of the most frequent value, the total rows, and the number of values."""
         counts = self._counts(key, with_values=False)
         ((most, rows, values),) = self._run(f"SELECT max(n), sum(n), count(*) FROM ({counts}) counts", {}).rows
         return most or 0, rows or 0, values
 
     def _pairs(self, key: keys.Key, other: keys.Key) -> tuple[int, int]:
-        """The rows that their join makes of its worst value, and of all. Only the counts are joined."""
+        """Return the rows that the join produces for its worst value and in total. Only the counts are joined."""
         a, b = (self._counts(one, with_values=True) for one in (key, other))
         on = " AND ".join(f"a.k{n} = b.k{n}" for n in range(len(key.columns)))
         ((most, pairs),) = self._run(
@@ -351,7 +350,7 @@ class Prover:
 
 
 def by_chance(seen: Explained) -> str | None:
-    """What in a query or its views can give other rows at each run."""
+    """Name the part of a query or its views that can give a different result on each run."""
     texts = (seen.query.text, *(table.view_text for table in seen.tables.values()))
     words = (word.strip("`") for text in texts for word in sql.words_of(text) if word[0] not in "'\"")
     if found := _CHANCE.search(" ".join(words)):
@@ -366,7 +365,7 @@ def _source(table: Table, origin: Origin) -> str:
 
 
 def repeated_keys(hive: Hive, seen: Explained, most_bytes: int) -> Iterator[str]:
-    """Notes. Only the table that is counted has to fit; one that does not is passed over."""
+    """Yield notes on duplicate lookup keys. A table that exceeds `most_bytes` is skipped."""
     for key in keys.looked_up(seen):
         with suppress(NotRun, StatementFailed):
             prover = Prover(hive, replace(seen, tables={key.table.full_name: key.table}), most_bytes)

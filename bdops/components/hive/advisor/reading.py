@@ -1,7 +1,7 @@
-"""What a statement reads, as SELECTs. Pure.
+"""Extracts what a statement reads, as SELECTs.
 
-Even EXPLAIN of a statement that writes leaves traces, such as a write id. So Hive gets only these. They are cut out by
-the statement's words, not by its tree: sqlglot does not parse all of HiveQL.
+Even EXPLAIN of a writing statement leaves traces, such as a write ID, so Hive gets only these SELECTs. They are cut out
+by tokens rather than from a syntax tree, because sqlglot does not parse all of HiveQL.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ from sqlglot.tokens import TokenType
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS
 from bdops.components.hive.advisor.sql import Query, Statement
+from bdops.components.hive.tables.note import Note
 from bdops.errors import UsageError
 
 _BEGINS = ("select", "with", "from", "(")
 _AFTER_COLUMNS = ("where", "group", "having", "window", "qualify", "order", "cluster", "distribute", "sort", "limit")
 _WRITES = {"insert", "update", "delete", "into", ";"}
-_NOT_PARSED = "bdops cannot parse this SQL, so it has looked only at the plan and the tables"
 _MATCHED = re.compile(r"(?:not\s+)?matched\b", re.IGNORECASE)
 _NO_TABLE = re.compile(r"Table not found '(?:\w+\.)?(\w+)'")
 _MADE = re.compile(
@@ -36,18 +36,18 @@ _LATERAL = re.compile(
     re.IGNORECASE | re.DOTALL,
 )
 _STAND_INS = ("hex(hash({}))", "max(hex(hash({})))")
-"""For a function of a row, and of a group. Each takes any arguments, and gives a text."""
+"""Substitutes for a scalar and an aggregate function. Each accepts any arguments and returns a string."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Words:
-    """A text with its words outside of brackets, by where they start. A bracket around a SELECT is the word `(`."""
+    """A text with its top-level words, by offset. A parenthesized SELECT appears as the word `(`."""
 
     text: str
     words: dict[int, str]
 
     def at(self, *wanted: str, after: int = -1) -> int:
-        """Where the first of these stands; the end of the text if none does."""
+        """Return the offset of the first of these words, or the end of the text if there is none."""
         return next((n for n, word in self.words.items() if n > after and word in wanted), len(self.text))
 
     def past(self, start: int) -> int:
@@ -58,7 +58,7 @@ def _words(text: str) -> _Words:
     words, depth = {}, 0
     tokens = sql.tokens_of(text)
     for token, then in zip(tokens, [*tokens[1:], *tokens[-1:]], strict=True):
-        # As it is written: a string or a quoted name is no keyword.
+        # Use the original spelling, so that a string or a quoted name is not taken for a keyword.
         word, following = text[token.start : token.end + 1].lower().strip(), text[then.start : then.end + 1].lower()
         word = word.split()[0] if word else word  # GROUP BY is one token.
         odd = following in ("serdeproperties", ".") or text.endswith(".", 0, token.start)
@@ -69,9 +69,9 @@ def _words(text: str) -> _Words:
 
 
 def queries_of(statement: Statement) -> list[Query]:
-    """One for each INSERT of a statement that has several; none for a statement that reads no table.
+    """Return one query per INSERT, or none if the statement reads no table.
 
-    Raises UsageError for a variable without a value, and where the part that reads cannot be told for sure.
+    Raises UsageError for a variable without a value, and if the reading part cannot be identified with certainty.
     """
     text = statement.text
     changes = re.match(r"(update|delete|merge)\s+(?!jar|file|archive)", text, re.IGNORECASE)
@@ -86,7 +86,9 @@ def queries_of(statement: Statement) -> list[Query]:
         options = " ".join(f"--hivevar {name}=VALUE" for name in names)
         raise UsageError(f"a variable has no value: give {options}", where=statement.name)
     if re.search(r"[\ud800-\udfff]", statement.database + text):
-        raise UsageError("it is not UTF-8", where=statement.name, hint="convert it, as by iconv")
+        raise UsageError(
+            "it is not UTF-8", where=statement.name, hint="Convert the file to UTF-8, for example with iconv."
+        )
     said = _words(text)
     if changes:
         return [_changed(statement, said)]
@@ -102,15 +104,15 @@ def queries_of(statement: Statement) -> list[Query]:
 
 
 def _changed(statement: Statement, said: _Words) -> Query:
-    """Of UPDATE, DELETE and MERGE."""
+    """Return a SELECT of the rows that an UPDATE, DELETE or MERGE reads."""
     text, verb = said.text, said.words[0]
     if verb == "merge":
         using, matched = said.at("using"), said.at("matched")
-        # The last WHEN before the first MATCHED: the condition may have a CASE.
+        # Take the last WHEN before the first MATCHED, because the condition may contain a CASE.
         when = max((n for n, word in said.words.items() if word == "when" and n < matched), default=matched)
         join = "RIGHT JOIN" if re.search(r"when\s+not\s+matched", text, re.IGNORECASE) else "JOIN"
         select = f"SELECT * FROM{text[said.past(said.at('into')) : using]}{join}{text[said.past(using) : when]}"
-        # With this clause alone, Hive makes a plain INSERT of it, whose condition skips partitions.
+        # With only this clause, Hive runs a plain INSERT, whose condition prunes partitions.
         clause = [n for n in said.words if n >= when]
         words = [said.words[n] for n in clause]
         if words[:4] == ["when", "not", "matched", "and"] and words.count("matched") == 1 and "insert" in words:
@@ -119,12 +121,12 @@ def _changed(statement: Statement, said: _Words) -> Query:
         select = f"SELECT * FROM{text[said.past(0) : said.at('set')]}{text[said.at('where') :]}"
     else:
         select = f"SELECT 1 {text[said.at('from') :]}"
-    how = f"bdops has looked at the rows that this {verb.upper()} reads, as a SELECT, and not at how they are written"
+    how = Note("analyzed_as_select", verb=verb.upper())
     return _query(statement, select.strip(), head=verb, stands_for=(how,))
 
 
 def with_values(query: Query, text: str) -> str:
-    """`text`, a form of the query, selecting the values that an UPDATE or a MERGE writes. Raises UsageError."""
+    """Change `text`, a form of the query, to select the values that an UPDATE or MERGE writes. Raises UsageError."""
     if query.head not in ("update", "merge"):
         return text
     said, values = _words(query.statement.text), []
@@ -142,10 +144,10 @@ def with_values(query: Query, text: str) -> str:
 
 
 def _from_first(statement: Statement, said: _Words) -> Iterator[Query]:
-    """Of `FROM source [INSERT ...] SELECT ... [INSERT ... SELECT ...]`."""
+    """Split `FROM source [INSERT ...] SELECT ... [INSERT ... SELECT ...]` into plain SELECTs."""
     text, source = said.text, said.at("from")
     starts = [n for n, word in said.words.items() if word == "insert"] or [said.at("select")]
-    how = (f"bdops has looked at each of the {len(starts)} INSERTs as a SELECT. Hive reads their FROM once for all",)
+    how = (Note("inserts_analyzed_separately", count=len(starts)),)
     for start, end in pairwise([*starts, len(text)]):
         select = min(said.at("select", "map", "reduce", after=start - 1), end)
         rest = min(said.at(*_AFTER_COLUMNS, "lateral", after=select), end)
@@ -154,25 +156,25 @@ def _from_first(statement: Statement, said: _Words) -> Iterator[Query]:
         else:
             pieces = (text[: starts[0]], text[select:end], "", "")
         turned = "\n".join(piece.strip() for piece in pieces if piece.strip())
-        stands_for = how if len(starts) > 1 else ("bdops has looked at what it reads, as one plain SELECT",)
+        stands_for = how if len(starts) > 1 else (Note("from_first_analyzed_as_select"),)
         yield _query(statement, turned, head=text[start:select], stands_for=stands_for)
 
 
 def shared_source(statement: Statement) -> Query:
-    """The FROM of a statement with several INSERTs, without their conditions. Raises UsageError."""
+    """Return the FROM of a multi-table INSERT, without the INSERTs' conditions. Raises UsageError."""
     text, said = statement.text, _words(statement.text)
     source = said.at("from")
     return _query(statement, f"{text[:source]}\nSELECT 1 {text[source : said.at('insert')]}".strip())
 
 
 def _query(statement: Statement, text: str, *, head: str = "", stands_for: tuple[str, ...] = ()) -> Query:
-    """The only place where a Query is made of a text."""
+    """Create a Query after verifying that its text only reads. No other code creates one from user input."""
     words, head = sql.words_of(text, statement.name), sql.without_comments(head)
     if not words or words[0] not in _BEGINS or _WRITES & set(words) or sql.VARIABLE.search(text):
         raise UsageError(
-            "bdops cannot tell which part of it only reads",
+            "bdops cannot identify the part of the statement that only reads",
             where=statement.name,
-            hint="see whether Hive takes it, and give its SELECT alone",
+            hint="Check that Hive accepts the statement, and pass its SELECT alone.",
         )
     tree = sql.tree_of(text)
     if isinstance(tree, exp.Query) and not tree.find(exp.DML, exp.DDL, exp.Into, exp.Command, exp.Lock):
@@ -182,53 +184,49 @@ def _query(statement: Statement, text: str, *, head: str = "", stands_for: tuple
         text=text,
         tree=exp.Select(),
         head=head,
-        stands_for=(*stands_for, _NOT_PARSED),
+        stands_for=(*stands_for, Note("not_parsed")),
         unsure="bdops cannot parse it, and so cannot be sure that it only reads",
     )
 
 
 def made_by_script(query: Query, error: str) -> str | None:
-    """The table that Hive misses, if an earlier statement makes it."""
+    """Return the table that Hive cannot find, if an earlier statement of the script creates it."""
     name = table[1].lower() if (table := _NO_TABLE.search(error)) else None
     return name if name in query.statement.made else None
 
 
 def with_tables_made_anew(query: Query, tables: Iterable[str]) -> Query:
-    """Marked where the script makes one of these anew, or hides it by a temporary one: its columns may then differ."""
+    """Mark the query if the script recreates or shadows one of these tables, whose columns may then differ."""
     for name in tables:
         database, _, short = name.partition(".")
         made = _MADE.match(query.statement.made.get(short, "").lower().replace("`", ""))
         if made and (made["database"] or query.statement.database) == database and (made["hides"] or not made["kept"]):
-            how = f"the script makes {name} anew, and bdops has looked at the one that is there now"
-            query = replace(query, stands_for=(*query.stands_for, how), unsure=f"the script makes {name} anew")
+            how = Note("table_recreated_by_script", name=name)
+            query = replace(query, stands_for=(*query.stands_for, how), unsure=f"the script recreates {name}")
     return query
 
 
 def foreign_function(statement: Statement, error: str) -> str | None:
-    """The function that Hive misses, if it is of another database and the script does not make it."""
+    """Return the function that Hive misses, if it belongs to another database and the script does not create it."""
     name = found[1].lower() if (found := _NO_FUNCTION.search(error)) else ""
     is_missing = statement.functions is not None and name not in statement.functions
     return name if name in FOREIGN_FUNCTIONS and is_missing else None
 
 
 def stand_ins(query: Query, error: str) -> Iterator[Query]:
-    """Forms to try of a query that Hive has refused for a table or a function that bdops's session does not have."""
+    """Yield substitutes for a query that Hive rejected because bdops' session lacks a table or function."""
     inlined = query.inlined
     if name := made_by_script(query, error):
         inlined += (query.statement.made[name],)
-        how = f"{name} is not there yet, so the SELECT that makes it stands in its place, and gets its advice here too"
+        how = Note("table_substituted", name=name)
         texts = _with_table(query, name)
     elif function := _LATERAL.search(query.text) if _NO_ROWS_FUNCTION in error else _NO_FUNCTION.search(error):
         name = function[1].lower()
         in_select = re.search(rf"(?is)\bselect\s+{re.escape(name)}\s*\(.*?\)\s*as\s*\(([\w\s,`]+)\)", query.text)
         aliases = in_select.groups() if in_select else function.groups()[1:]
-        # json_tuple makes as many columns as it gets names.
+        # json_tuple produces as many columns as it gets names.
         of_rows = ["json_tuple(hex(hash({}))" + ", 'a'" * len(alias.split(",")) + ")" for alias in aliases]
-        how = (
-            f"Hive does not know {name}(), so the statement fails unless its session makes that. bdops loads no jar "
-            f"and makes no function, so a hash stands in the place of {name}(). What that function costs is not known "
-            "(`jstack` of a slow task shows it), and a condition with it may keep other partitions"
-        )
+        how = Note("function_substituted", name=name)
         texts = (_with_function(query.text, name, form) for form in of_rows or _STAND_INS)
     else:
         return
@@ -239,7 +237,7 @@ def stand_ins(query: Query, error: str) -> Iterator[Query]:
 
 def _with_table(query: Query, name: str) -> Iterator[str]:
     for maker in queries_of(replace(query.statement, text=query.statement.made[name])):
-        # Hive takes no WITH inside of a WITH.
+        # Hive does not accept a WITH inside a WITH.
         (inner_withs, inner), (withs, rest) = _withs_apart(maker.text), _withs_apart(query.text)
         joined = "\n, ".join(filter(None, (inner_withs, f"`{name}` AS ({inner}\n)", withs)))
         yield re.sub(rf"(?i)(\bfrom|\bjoin)\s+[\w`]+\.(?=`?{name}\b)", r"\1 ", f"WITH {joined}\n{rest}")
@@ -269,21 +267,22 @@ def _with_function(text: str, name: str, form: str) -> str:
 
 
 def partition_clause(query: Query) -> dict[str, bool]:
-    """Each key in the PARTITION clause of an INSERT, and whether it has a value there."""
+    """Map each key in an INSERT's PARTITION clause to whether it has a value there."""
     head = sql.STRING.sub(" ", query.head).lower().replace("`", "")
-    head = re.sub(r"=\s*\w*\((?:[^()]|\([^()]*\))*\)", "=", head)  # A call has commas of its own.
+    # Drop function calls, which have commas of their own.
+    head = re.sub(r"=\s*\w*\((?:[^()]|\([^()]*\))*\)", "=", head)
     clause = re.search(r"\bpartition\s*\(([^)]*)", head)
     keys = (one.partition("=") for one in clause[1].split(",")) if clause else ()
     return {key.strip(): bool(equals) for key, equals, _ in keys}
 
 
 def static_keys(query: Query) -> set[str]:
-    """The partition keys to which an INSERT gives a value in its PARTITION clause."""
+    """Return the partition keys that have a value in an INSERT's PARTITION clause."""
     return {key for key, has_value in partition_clause(query).items() if has_value}
 
 
 def target_of(query: Query) -> str | None:
-    """The table that an INSERT fills, as `database.table`."""
+    """Return the table that an INSERT fills, as `database.table`."""
     head = re.match(r"insert\s+(?:overwrite\s+table|into(?:\s+table)?)\s+([\w.]+)", query.head.lower().replace("`", ""))
     if not head:
         return None

@@ -1,7 +1,7 @@
-"""Why Hive does not compile a statement. Pure.
+"""Explains why Hive does not compile a statement.
 
-One error of Hive has many causes, and `families.yaml` can only list them. With the statement at hand, the words at the
-error's place tell which it is. Where they do not, the answer is None.
+One Hive error can have many causes, and a log rule can only list them. The words at the error's position in the
+statement show which one applies.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _NO_NAMES = {
     *("null", "true", "false", "current_date", "current_timestamp", "select", "distinct", "and", "or", "not"),
     *("array", "from", "all", "none", "current", "preceding", "following"),
 }
-"""Reserved words that stand where a name would, and are seldom meant as one."""
+"""Reserved words that can appear in place of a name, but are rarely meant as one."""
 _BEFORE_A_NAME = {"select", "distinct", ",", "(", "where", "and", "or", "by", "on", "when", "from", "join", "as", "="}
 _CLAUSES = ("select", "from", "where", "group", "having", "order", "limit")
 _AFTER_A_NAME = {"", ",", ")", "=", "<", ">", "!", ".", "as", "is", "in", "like", "between", "desc", *_CLAUSES[1:]}
@@ -41,14 +41,13 @@ _FOREIGN = {
     r"^(?:select|distinct) top ": "Hive has no TOP. Write LIMIT at the end",
     r"\bfetch (?:first|next)\b": "Hive has no FETCH. Write LIMIT",
     r"\bilike\b": "Hive has no ILIKE. Write `lower(value) LIKE` with a pattern in lower case",
-    r"\bcollate\b": "Hive has no COLLATE. To ignore case, take lower() of both sides",
+    r"\bcollate\b": "Hive has no COLLATE. To ignore case, apply lower() to both sides",
     r"^as (?:var)?char \)": "CHAR and VARCHAR need a length in Hive. STRING has none",
     r"\b(?:group|order) by all\b": "Hive has no BY ALL. Name the columns",
-    r"= none\b": "NONE is a reserved word. Is it Python's None? Then write IS NULL",
+    r"= none\b": "NONE is a reserved word. If this is Python's None, write IS NULL",
 }
-"""Forms of other databases, by a pattern for the five words around the error."""
+"""Syntax of other databases, by a pattern for the five words around the error."""
 _TODAY = ("sysdate", "curdate", "today", "utc_date", "now")
-_TO_ADVISE = ". `bdops hive advise` on the statement often tells which cause it is"
 _PLACE = re.compile(r"\b[Ll]ine (\d+):(\d+)")
 _SHOWN = re.compile(r" \[at: (.*)]\Z")
 _NO_COLUMN = re.compile(r"\[Error 1000[24]\].*? reference '([^']+)'(?:: \(possible column names are: ([^)]*))?")
@@ -57,18 +56,18 @@ _CHARACTER = re.compile(r"character '(.)' not supported here")
 
 @dataclass(frozen=True, slots=True)
 class _Words:
-    """The words of a statement in lower case. The parser has stopped at number `at`, which may be past the last."""
+    """The words of a statement in lower case. The parser stopped at index `at`, which may be past the end."""
 
     each: tuple[str, ...]
     at: int
 
     def __getitem__(self, shift: int) -> str:
-        """The word so far from there; "" outside the statement."""
+        """Return the word at this distance from the error, or "" outside the statement."""
         return self.each[self.at + shift] if 0 <= self.at + shift < len(self.each) else ""
 
     @property
     def before(self) -> list[str]:
-        """Those before it inside the same brackets, and outside any others."""
+        """The preceding words at the same level of parentheses."""
         levels: list[list[str]] = [[]]
         for word in self.each[: self.at]:
             if word == "(":
@@ -89,19 +88,22 @@ class _Words:
 
 
 def next_step(error: str, statement: sql.Statement) -> str | None:
-    """What this statement tells of the error; else the advice that `hive log` has for it."""
+    """Diagnose the error from the statement if possible, and otherwise from the log rules."""
     if name := reading.foreign_function(statement, error):
         return (
-            f"Hive has no {name}(). The nearest is {FOREIGN_FUNCTIONS[name]}. Is it a function of your own? Then put "
+            f"Hive has no {name}(). The closest is {FOREIGN_FUNCTIONS[name]}. If it is your own function, put "
             "its CREATE TEMPORARY FUNCTION before the query"
         )
-    if "which the script makes" in error and "Table not found" in error:
-        return "Make that table first, and ask again"
-    return cause(error, statement.text) or str(diagnose_error(error) or "").replace(_TO_ADVISE, "") or None
+    return cause(error, statement.text) or general_advice(error)
+
+
+def general_advice(error: str) -> str | None:
+    hint = diagnose_error(error)
+    return str(hint) if hint else None
 
 
 def cause(error: str, text: str) -> str | None:
-    """What to change in the statement `text`. `error` is Hive's, after `sql.placed`."""
+    """Return what to change in the statement. `error` is Hive's message after `sql.placed`."""
     start = _start(error, text)
     if start is None:
         return None
@@ -120,9 +122,9 @@ def cause(error: str, text: str) -> str | None:
 
 
 def _start(error: str, text: str) -> int | None:
-    """The error's place in the text. None where it is of another text, as that of a view or of a stand-in."""
+    """Return the error's offset in the text, or None if it refers to another text, such as a view's."""
     place, lines = _PLACE.search(error), text.split("\n")
-    if not place or not 0 < int(place[1]) <= len(lines) or "definition of VIEW" in error or "stand-in" in error:
+    if not place or not 0 < int(place[1]) <= len(lines) or "definition of VIEW" in error:
         return None
     start = sum(len(line) + 1 for line in lines[: int(place[1]) - 1]) + int(place[2])
     shown, rest = _SHOWN.search(error), text[start:].strip()
@@ -130,44 +132,49 @@ def _start(error: str, text: str) -> int | None:
 
 
 def _of_signs(error: str, words: _Words) -> Iterator[str]:
-    # Hive may skip such a character, and then stop at the next word.
-    near = (one for n in (-2, -1, 0) if words[n][:1] not in "'\"`" for one in words[n] if not one.isascii())
-    odd = found[1] if (found := _CHARACTER.search(error)) else next(near, "")
-    odd = next((one for word in words.each for one in word if one.upper() == odd), odd)  # Hive tells it in capitals.
+    odd = _unsupported_character(error, words)
     if odd == "#":
         yield "A comment begins with `--` in Hive, not with `#`"
     if not odd.isascii():
         name = f"U+{ord(odd):04X} ({unicodedata.name(odd, 'no name').lower()})"
-        how = "A name with it needs backticks" if odd.isalpha() else "Type it anew, as a plain sign or blank"
-        yield f"Hive takes {name} only in quotes or backticks. {how}"
+        how = "A name with it needs backticks" if odd.isalpha() else "Retype it as a plain ASCII character or space"
+        yield f"Hive accepts {name} only in quotes or backticks. {how}"
     opened, closed = words.each.count("("), words.each.count(")")
     if opened != closed:
         yield f"The statement has {opened} `(` and {closed} `)`"
     for n in (-1, 0):
         if words[n] in (",", "and", "or", ".") and _ends_a_list(words, n + 1):
-            yield f"Nothing follows the `{words[n].upper()}`. Take it out, or add what is missing"
+            yield f"Nothing follows the `{words[n].upper()}`. Remove it, or add what is missing"
     if words[0] == "," and words.clause in ("where", "having") and not {"case", "by"} & {*words.since_clause}:
         yield "Conditions are joined by AND or OR, and a number has no comma in it"
     if "KW_END" in error and words.each.count("case") > words.each.count("end"):
         yield "A CASE lacks its END"
 
 
+def _unsupported_character(error: str, words: _Words) -> str:
+    # Hive may skip such a character and stop at the next word.
+    near = (char for n in (-2, -1, 0) if words[n][:1] not in "'\"`" for char in words[n] if not char.isascii())
+    reported = match[1] if (match := _CHARACTER.search(error)) else next(near, "")
+    # Hive reports the character in upper case.
+    return next((char for word in words.each for char in word if char.upper() == reported), reported)
+
+
 def _ends_a_list(words: _Words, n: int) -> bool:
-    """False for a keyword that stands where a name would: `id, order FROM`."""
+    """Return False for a keyword that is used as a name, as in `id, order FROM`."""
     return words[n] in ("", ")", ",") or (words[n] in _CLAUSES and words[n + 1] not in _AFTER_A_NAME)
 
 
 def _of_names(words: _Words) -> Iterator[str]:
     for n in (0, -1, 1):
         word, last, then = words[n], words[n - 1], words[n + 1]
-        if word.startswith("_") and not then.startswith("'"):  # _utf8'a' is a text.
+        if word.startswith("_") and not then.startswith("'"):  # _utf8'a' is a string literal.
             yield f"A name that begins with `_` needs backticks: `{word}`"
         is_type = (last, then, words.clause) == ("as", ")", "")
         is_name = (last in _BEFORE_A_NAME and then in _AFTER_A_NAME) or "." in (last, then)
         if word in RESERVED - _NO_NAMES and is_name and not is_type:
             yield f"{word.upper()} is a reserved word. As a name it needs backticks: `{word}`"
         if last == "as" and word[:1] in ("'", '"'):
-            yield f"Hive takes {word} for a text. Put a name into backticks"
+            yield f"Hive reads {word} as a string. Put a name into backticks"
 
 
 def _of_dialects(words: _Words) -> Iterator[str]:
@@ -175,7 +182,7 @@ def _of_dialects(words: _Words) -> Iterator[str]:
     yield from (said for pattern, said in _FOREIGN.items() if re.search(pattern, near))
     for n in (0, -1):
         if words[n - 1] == "as" and words[n + 1] in ("(", ")") and words[n] in _OTHER_TYPES and not words.clause:
-            yield f"Hive has no type {words[n].upper()}. Take {_OTHER_TYPES[words[n]]}"
+            yield f"Hive has no type {words[n].upper()}. Use {_OTHER_TYPES[words[n]]}"
 
 
 def _of_clauses(error: str, words: _Words) -> Iterator[str]:
@@ -189,8 +196,8 @@ def _of_clauses(error: str, words: _Words) -> Iterator[str]:
     is_after_alias = _is_plain(words[-1]) and (_is_plain(words[-2]) or words[-2] in ("as", ")"))
     if last == "select" and is_after_alias and _is_plain(now):
         yield (
-            f"Hive took `{words[-1]}` for an alias, and `{now}` cannot follow that. Is a comma or a FROM missing, or "
-            "misspelled? An alias with a blank needs backticks"
+            f"Hive took `{words[-1]}` for an alias, and `{now}` cannot follow that. A comma or FROM may be "
+            "missing or misspelled. An alias with a space needs backticks"
         )
 
 
@@ -215,39 +222,48 @@ def _of_groups(column: exp.Column, select: exp.Select) -> str | None:
 
 
 def _of_column(column: exp.Column, select: exp.Select, name: str, possible: str) -> Iterator[str]:
-    """`name` is the part of the column that Hive does not know. `possible` has those that it would."""
+    """`name` is the part of the column that Hive does not know. `possible` lists the names that it does know."""
     if "." in name == column.name and name.rpartition(".")[2] in possible.split(", "):
         yield (
-            f"Hive takes `{name}` for one name: quote each part by itself. Has a tool taken it from a result? Then "
+            f"Hive takes `{name}` for one name, so quote each part separately. If a tool took it from a result, "
             "set `hive.resultset.use.unique.column.names=false` for that tool"
         )
     clause = next(key for key, value in select.args.items() if _holds(value, column))
     window = column.find_ancestor(exp.Window, exp.Select)
     if isinstance(window, exp.Window) and clause in ("where", "group", "having", "joins"):
-        yield "A window function is worked out after that clause. Select it in a subquery, and use its alias outside"
-    sources = [one for one in find_all_in_scope(select, exp.Table, exp.Subquery, exp.Lateral) if one.alias_or_name]
+        yield "A window function is evaluated after that clause. Select it in a subquery, and use its alias outside"
     if name != column.name:
-        yield from _of_qualifier(name, sources, clause)
-        return
-    others = [
-        expression
-        for expression in select.expressions
-        if isinstance(expression, exp.Alias) and not _holds(expression, column)
-    ]
-    if not column.table and clause not in ("order", "having") and name in {other.alias for other in others}:
+        sources = find_all_in_scope(select, exp.Table, exp.Subquery, exp.Lateral)
+        yield from _of_qualifier(name, [source for source in sources if source.alias_or_name], clause)
+    else:
+        yield from _similar_names(column, select, clause, possible)
+        yield from _out_of_scope(column, select, clause)
+
+
+def _similar_names(column: exp.Column, select: exp.Select, clause: str, possible: str) -> Iterator[str]:
+    name = column.name
+    aliases = {
+        value.alias for value in select.expressions if isinstance(value, exp.Alias) and not _holds(value, column)
+    }
+    if not column.table and clause not in ("order", "having") and name in aliases:
         yield f"{name} is an alias of this SELECT, and not known there yet. Repeat its expression, or use a subquery"
     if name in _TODAY:
-        yield f"Hive has no {name}. Take current_date or current_timestamp"
-    known = [one for one in re.findall(r"(\w+)(?:, |\Z)", possible) if one != name and abs(len(one) - len(name)) < 2]
-    if like := get_close_matches(name, known, 1, 0.7):
-        yield f"There is no column {name}. The most similar name is `{like[0]}`"
+        yield f"Hive has no {name}. Use current_date or current_timestamp"
+    known = [
+        word for word in re.findall(r"(\w+)(?:, |\Z)", possible) if word != name and abs(len(word) - len(name)) < 2
+    ]
+    if similar := get_close_matches(name, known, 1, 0.7):
+        yield f"There is no column {name}. The most similar name is `{similar[0]}`"
+
+
+def _out_of_scope(column: exp.Column, select: exp.Select, clause: str) -> Iterator[str]:
     if clause == "order" and (select.args.get("distinct") or select.args.get("group")):
         yield "After DISTINCT or GROUP BY, ORDER BY sees only what is selected or grouped"
     if column.table and (clause in ("where", "joins") or (clause == "expressions" and not select.args.get("group"))):
-        yield f"{column.table} has no column {name}. Of a table, see DESCRIBE. A subquery has only what it selects"
+        yield f"{column.table} has no column {column.name}. DESCRIBE the table. A subquery has only what it selects"
     test = column.parent
     if not column.table and isinstance(test, exp.EQ | exp.NEQ | exp.Like | exp.In) and test.this is not column:
-        yield "That is no column here. Is it a text? Then put it in quotes. Is it of another table? Then join that"
+        yield "That is not a column here. If it is a string, put it in quotes. If it is in another table, join it"
 
 
 def _holds(part: object, node: exp.Expr) -> bool:

@@ -1,4 +1,4 @@
-"""Advice as rows for programs, and as lines for people. Pure."""
+"""Renders analyses as rows for programs and as lines for people."""
 
 from __future__ import annotations
 
@@ -24,56 +24,71 @@ _MEASURES = (
     ("seconds", "time", "{:.1f}s".format),
 )
 _RESULTS = {True: "equal", False: "NOT equal", None: "too long to compare"}
-NOT_PROVED = "Advice in words is not proved. After a change, compare the rows: --file NEW --against OLD --prove"
+NOT_PROVED = "To compare the rows after a change, use --file NEW --against OLD --prove."
 
 
 def report(found: Advised) -> Report:
-    """A warning for a new finding, other rows, a refusal, or much more to read. Its last table has what `failed`."""
+    """Summarize the analyses. A new finding, changed rows, a rejected statement or much more input is a warning."""
     advices, failed = found.advices, found.failed
     count = sum(tip.stands for advice in advices for tip in advice.tips)
-    on_what = (
-        " on speed"
-        if any(advice.is_doubted or advice.has_other_rows or advice.is_refused for advice in advices)
-        else ""
-    )
-    said = [f"{plural(count, 'finding')}{on_what} in {plural(len(advices), 'query', 'queries')}"]
-    wrong = [advice.statement.name for advice in advices if advice.has_other_rows]
-    doubted = [advice.statement.name for advice in advices if advice.is_doubted and not advice.has_other_rows]
-    facts: dict[str, Any] = {}
-    grown = False
-    if found.old is not None:
-        whole = None if failed else total(found.old, advices)
-        grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
-        if known := old_findings(advices, found.pairs):
-            count -= known
-            said[0] += f" ({known} as before)"
-        said += _compared(found, whole) if whole else ["the two versions were not compared"]
-        facts["_times_as_much"] = whole and whole.times
-        facts["_pairs"] = [_pair(pair) for pair in found.pairs]
-        facts["_unmeasured"] = list(found.unmeasured)
-        facts["_changes"] = [{**asdict(change), "proof": _as_data(change.proof)} for change in found.changes]
-    if differ := [change.new for change in found.changes if change.proof and change.proof.equal is False]:
-        said.append(f"other rows than before come from {format_list(differ)}")
-    if moved := [change.new for change in found.changes if change.writes_otherwise]:
-        said.append(f"the rows of {format_list(moved)} are written to another place, or in another way")
-    if doubted:
-        said.insert(0, f"the rows of {format_list(doubted, 3)} may be wrong: read the notes")
-    if wrong:
-        said.insert(0, f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes")
-    if refused := [advice.statement.name for advice in advices if advice.is_refused]:
-        said.insert(0, f"Hive will refuse {format_list(refused, 3)}")
-    if failed:
-        said.append(f"{len(failed)} could not be looked at")
+    result_warnings = list(_result_warnings(advices))
+    known = old_findings(advices, found.pairs) if found.old is not None else 0
+    topic, unchanged = " on speed" if result_warnings else "", f" ({known} as before)" if known else ""
+    whole = total(found.old, advices) if found.old is not None and not failed else None
+    change_warnings = list(_change_warnings(found.changes))
+    summary = [
+        *result_warnings,
+        f"{plural(count, 'finding')}{topic} in {plural(len(advices), 'query', 'queries')}{unchanged}",
+        *_compared(found, whole),
+        *change_warnings,
+        *([f"{len(failed)} could not be analyzed"] if failed else ()),
+    ]
     rows = [{"query": name, "why": why} for name, why in failed.items()]
-    last = Table(name="failed", columns=(Column("query"), Column("why")), rows=rows)
-    unknown = (
-        failed or any(advice.not_proved for advice in advices) or any(change.not_proved for change in found.changes)
+    return Report(
+        status=_status(found, whole, has_findings=count > known or bool(change_warnings)),
+        summary="; ".join(summary),
+        facts={} if found.old is None else _comparison_facts(found, whole),
+        tables=(*tables(advices), Table(name="failed", columns=(Column("query"), Column("why")), rows=rows)),
     )
-    status: Status = "unknown" if unknown else "warning" if any((count, grown, differ, moved, wrong, refused)) else "ok"
-    return Report(status=status, summary="; ".join(said), facts=facts, tables=(*tables(advices), last))
 
 
-def _compared(found: Advised, whole: Growth) -> Iterator[str]:
+def _status(found: Advised, whole: Growth | None, *, has_findings: bool) -> Status:
+    if found.failed or any(item.not_proved for item in (*found.advices, *found.changes)):
+        return "unknown"
+    has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
+    is_wrong = any(advice.has_other_rows or advice.is_refused for advice in found.advices)
+    return "warning" if has_findings or has_grown or is_wrong else "ok"
+
+
+def _result_warnings(advices: Sequence[Advice]) -> Iterator[str]:
+    if refused := [advice.statement.name for advice in advices if advice.is_refused]:
+        yield f"Hive will refuse {format_list(refused, 3)}"
+    if wrong := [advice.statement.name for advice in advices if advice.has_other_rows]:
+        yield f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes"
+    if doubted := [advice.statement.name for advice in advices if advice.is_doubted and not advice.has_other_rows]:
+        yield f"the rows of {format_list(doubted, 3)} may be wrong: read the notes"
+
+
+def _change_warnings(changes: Sequence[Change]) -> Iterator[str]:
+    if differ := [change.new for change in changes if change.proof and change.proof.equal is False]:
+        yield f"the rows of {format_list(differ)} differ from the old version"
+    if moved := [change.new for change in changes if change.writes_otherwise]:
+        yield f"the rows of {format_list(moved)} are written to another place, or in another way"
+
+
+def _comparison_facts(found: Advised, whole: Growth | None) -> dict[str, Any]:
+    return {
+        "_times_as_much": whole and whole.times,
+        "_pairs": [_pair(pair) for pair in found.pairs],
+        "_unmeasured": list(found.unmeasured),
+        "_changes": [{**asdict(change), "proof": _as_data(change.proof)} for change in found.changes],
+    }
+
+
+def _compared(found: Advised, whole: Growth | None) -> Iterator[str]:
+    if whole is None:
+        yield from () if found.old is None else ("the two versions were not compared",)
+        return
     yield f"this {_reads(whole)}"
     odd = (p for p in found.pairs if p.growth != whole and (p.has_grown(whole) or p.growth.times == 0))
     yield from (f"{pair.new.statement.name} {_reads(pair.growth)}" for pair in odd)
@@ -103,7 +118,7 @@ def _statements(tip: Tip) -> tuple[str, ...]:
 
 
 def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
-    """`findings`, those that a run has spoken against (`withdrawn`), and `queries`."""
+    """Return the tables `findings`, `withdrawn` (findings that a test run refuted) and `queries`."""
 
     def row(one: Advice, tip: Tip) -> dict[str, Any]:
         problem, proof = tip.problem, tip.proof
@@ -142,7 +157,7 @@ def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
 
 
 def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
-    """Each with whether it is SQL, which must not be wrapped. A note that comes again is not written out again."""
+    """Yield each line with whether it is SQL, which must not be wrapped. Repeated notes are abbreviated."""
     first: dict[str, str] = {}
     for advice in advices:
         yield from _findings(advice)
@@ -155,7 +170,7 @@ def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
 
 
 def change_lines(changes: Sequence[Change]) -> Iterator[tuple[str, bool]]:
-    """As `lines`."""
+    """Yield the lines for `--against --prove`, in the same form as `lines`."""
     for change in changes:
         yield f"{change.new} against {change.old or 'the old version'}:", False
         told = [*(_proof(change.proof) if change.proof else ()), *change.notes]
@@ -179,12 +194,12 @@ def _findings(one: Advice) -> Iterator[tuple[str, bool]]:
     for tip in one.tips:
         problem = tip.problem
         yield f"  {problem.rule} {problem.table}: {problem.what}", False
-        yield f"    {problem.remedy if tip.stands else 'Withdrawn: the run speaks against the new form.'}", False
+        yield f"    {problem.remedy if tip.stands else 'Withdrawn: the test run refuted the rewrite.'}", False
         for statement in _statements(tip):
-            # A comment at its end would swallow the semicolon.
+            # A trailing comment would swallow the semicolon.
             yield f"      {statement}" + ("\n      ;" if "--" in statement.rpartition("\n")[2] else ";"), True
         if sum(statement.startswith("SET ") for statement in _statements(tip)) > 1:
-            yield "    Run these in a session of their own: what they SET stays until it ends.", False
+            yield "    Run these in a separate session, because their SETs last until it ends.", False
         yield from ((f"      {command}", True) for command in problem.commands)
         told = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]
         yield from ((f"    {line}", False) for line in told)

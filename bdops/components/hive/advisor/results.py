@@ -1,4 +1,4 @@
-"""Notes on a statement that runs without an error, and may give other rows than were meant. Pure."""
+"""Finds statements that run without an error but may return other rows than intended."""
 
 from __future__ import annotations
 
@@ -28,6 +28,7 @@ from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.tables.facts import NULL_PARTITION, values_of
 from bdops.components.hive.tables.files import NO_HEADER
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.statements import null_keys
 from bdops.core.units import format_list
 
@@ -49,7 +50,7 @@ def notes(seen: Explained) -> Iterator[Hazard | str]:
         yield from frames.notes(select)
         yield from islice(_added_columns(seen, select), 1)
         if select.tree.root() is not seen.query.tree.root():
-            continue  # A view's author may have meant the rest.
+            continue  # A view's author may have intended the patterns below.
         yield from _lost_outer_rows(select)
         yield from islice(_unmatched_as_equal(select), 1)
         yield from _unmatched_in_full_joins(select)
@@ -75,7 +76,7 @@ def notes(seen: Explained) -> Iterator[Hazard | str]:
     if seen.plan.without_tasks and not seen.query.written:
         yield from (note for table in seen.scanned for note in rows_lost_in_blocks(table))
     if seen.target and seen.target.skips_lines and seen.target.format == "text":
-        yield f"{seen.target.full_name} skips header or footer lines. {NO_HEADER}"
+        yield Note("target_skips_lines", table=seen.target.full_name).followed_by(NO_HEADER)
 
 
 def _join_types(select: Select) -> Iterator[str]:
@@ -87,39 +88,32 @@ def _join_types(select: Select) -> Iterator[str]:
         number = next((side for side in sides if side.is_integer or side.type.startswith("decimal")), None)
         if text and number and select.alias_of(equal.this) != select.alias_of(equal.expression):
             way = (
-                "number to a text, after which '007' no longer meets 7"
+                "number to a string, after which '007' no longer matches 7"
                 if number.is_integer
-                else "text to a DECIMAL that has room for all its digits and places"
+                else "string to a DECIMAL that is wide enough for all its digits"
             )
-            yield (
-                f"a join compares the {text.type} {text.alias}.{text.column} with the {number.type} "
-                f"{number.alias}.{number.column}, and Hive makes doubles of both. Texts that are no numbers become "
-                "NULL and may go to one task, and ids of over 15 digits meet the wrong rows. Are there such? "
-                f"Then cast the {way}"
-            )
+            names = [f"{side.type} {side.alias}.{side.column}" for side in (text, number)]
+            yield Note("join_as_doubles", string=names[0], number=names[1], way=way)
 
 
 def _lost_by_indexes(seen: Explained) -> Iterator[Hazard]:
     for name in () if seen.query.written else indexes.skipped_nulls(seen.plan.conditions, seen.tables.values()):
-        what = f"its NOT of `<=>` loses rows where {name} is always NULL in a file of ORC, or in 10,000 rows of one"
+        what = Note("null_safe_negation_loses_rows", name=name)
         yield Hazard(what, INDEX_FILTER)
     for name in indexes.misplaced_columns(seen.plan.conditions, seen.tables.values()):
-        what = f"{name} is read by position, but its index by name. If the files have it elsewhere, rows are lost"
+        what = Note("index_by_name_column_by_position", name=name)
         yield Hazard(what, INDEX_FILTER)
 
 
 def _unmatched_as_equal(select: Select) -> Iterator[str]:
-    """A flag for changed rows. A SELECT that asks for a NULL anywhere has thought of those without a match."""
+    """Check flags for changed rows. A SELECT that tests for NULL anywhere is assumed to handle unmatched rows."""
     optional = {} if select.tree.find(exp.Is) else select.optional
     tests = [one.this.unnest() for value in select.tree.expressions for one in find_all_in_scope(value, exp.If)]
     also_equal = [{test.left, test.right} for test in tests if isinstance(test, exp.EQ)]
     for test in (test for test in tests if isinstance(test, exp.NEQ) and {test.left, test.right} not in also_equal):
         aliases = set(map(select.alias_of, _needed(test)))
         if len(aliases) > 1 and (alias := min(aliases & optional.keys(), default=None)):
-            yield (
-                f"`{test.sql('hive')}` is not true for a row that has no match in {alias}, so that row counts as "
-                "equal. `NOT (a <=> b)` is true for it"
-            )
+            yield (Note("unmatched_counts_as_equal", test=test.sql("hive"), alias=alias))
 
 
 def _lost_outer_rows(select: Select) -> Iterator[str]:
@@ -133,26 +127,22 @@ def _lost_outer_rows(select: Select) -> Iterator[str]:
     if lost := next((one for one in needed if one[0] in optional), None):
         alias, name = lost
         side = optional[alias]
-        drops = f"the WHERE on {alias}.{name} drops the rows that the {side} JOIN does not match"
         if side == "FULL":
-            yield f"{drops} in {alias}. To keep them, filter {alias} in a subquery"
+            yield Note("where_drops_full_join_rows", alias=alias, name=name)
         else:
-            yield f"{drops}, so it is an inner join. To keep them, put that condition into the ON"
+            yield Note("where_makes_inner_join", alias=alias, name=name, side=side)
 
 
 def _unmatched_in_full_joins(select: Select) -> Iterator[str]:
-    """After a FULL JOIN each of its keys is NULL in some rows, so the next FULL JOIN needs them all.
+    """After a FULL JOIN, each of its keys is NULL in some rows, so the next FULL JOIN must use them all.
 
-    A WHERE or another kind of join may drop those rows: then nothing is said.
+    The check is skipped if a WHERE or another kind of join may drop those rows.
     """
     groups: list[list[str]] = []
     joins = () if select.tree.args.get("where") else select.tree.args.get("joins") or ()
     for join in takewhile(lambda one: one.side == "FULL", joins):
         lacking: dict[str, str] = {}
-        for equal in (condition for condition in sql.conditions(join.args.get("on")) if isinstance(condition, exp.EQ)):
-            if not all(isinstance(one, exp.EQ | exp.Coalesce | exp.Column | exp.Identifier) for one in equal.walk()):
-                continue
-            keys = [f"{select.alias_of(one)}.{one.name}" for one in equal.find_all(exp.Column, bfs=False)]
+        for keys in _plain_join_keys(select, join):
             group = next((group for group in groups if set(group) & set(keys)), None)
             if group is None:
                 groups += [keys] if not any(key.startswith(".") for key in keys) else []
@@ -162,13 +152,25 @@ def _unmatched_in_full_joins(select: Select) -> Iterator[str]:
             group += [key for key in keys if key not in group]
         if lacking:
             yield (
-                f"the FULL JOIN of {join.alias_or_name} misses a key that only {' or '.join(lacking)} has, and that "
-                f"key then comes in two rows. Join by {' and '.join(lacking.values())}"
+                Note(
+                    "full_join_misses_key",
+                    alias=join.alias_or_name,
+                    columns=" or ".join(lacking),
+                    keys=" and ".join(lacking.values()),
+                )
             )
 
 
+def _plain_join_keys(select: Select, join: exp.Join) -> Iterator[list[str]]:
+    """Yield the columns of each equality in the ON that consists only of columns and coalesce."""
+    for test in sql.conditions(join.args.get("on")):
+        is_plain = all(isinstance(node, exp.EQ | exp.Coalesce | exp.Column | exp.Identifier) for node in test.walk())
+        if isinstance(test, exp.EQ) and is_plain:
+            yield [f"{select.alias_of(column)}.{column.name}" for column in test.find_all(exp.Column, bfs=False)]
+
+
 def _needed(node: exp.Expr) -> Iterator[exp.Column]:
-    """The columns of which one NULL makes all of it NULL."""
+    """Yield the columns whose NULL makes the whole expression NULL."""
     if isinstance(node, exp.Column):
         yield node
     elif isinstance(node, exp.In | exp.Between):
@@ -178,41 +180,45 @@ def _needed(node: exp.Expr) -> Iterator[exp.Column]:
 
 
 def _dropped_conditions(seen: Explained, selects: Sequence[Select]) -> Iterator[Hazard | str]:
-    """HIVE-29084, seen on 4.0.1. It needs the cost-based optimizer, which gives up at any LATERAL VIEW OUTER."""
+    """Check for HIVE-29084, seen on 4.0.1. It needs the cost-based optimizer, which skips any LATERAL VIEW OUTER."""
     views = [view for select in selects for view in select.tree.args.get("laterals") or ()]
     is_off = not seen.uses_cbo or seen.query.statement.settings.get(optimizer.CBO, "").lower() == "false"
     if not views or is_off or any(v.args.get("outer") for v in views) or any(t.before_4 for t in seen.tables.values()):
         return
     for select in selects:
-        args = select.tree.args
-        ons = (join.args.get("on") for join in args.get("joins") or () if not sql.kept_side(join))
-        clauses = (*(one.this for key in ("where", "having") if (one := args.get(key))), *ons)
-        for condition in (
-            condition for clause in clauses for condition in sql.conditions(clause) if len(select.sides(condition)) > 1
-        ):
-            names = dict.fromkeys(one.name for one in condition.find_all(exp.Column))
-            yield optimizer.avoided(
-                seen,
-                f"the condition on {format_list(names, 3)} uses values from before and after a LATERAL "
-                f"VIEW. Hive 4.0 can "
-                "drop such a condition without an error (HIVE-29084)",
-            )
+        for condition in _filters(select):
+            if len(select.sides(condition)) > 1:
+                names = dict.fromkeys(column.name for column in condition.find_all(exp.Column))
+                yield optimizer.avoided(seen, Note("lateral_view_drops_condition", columns=format_list(names, 3)))
+
+
+def _filters(select: Select) -> Iterator[exp.Expr]:
+    """Yield the conditions of the WHERE, the HAVING and the inner joins."""
+    args = select.tree.args
+    ons = (join.args.get("on") for join in args.get("joins") or () if not sql.kept_side(join))
+    for clause in (*(args[key].this for key in ("where", "having") if args.get(key)), *ons):
+        yield from sql.conditions(clause)
 
 
 def _kept_outer_rows(seen: Explained, scope: Scope) -> Iterator[str]:
-    """With several joins, such a condition often picks the table to look in. Partition keys have their own note."""
+    """Check single joins only: with several, such a condition often selects the table to search."""
     joins = scope.expression.args.get("joins") or []
     if len(joins) != 1 or not (kind := sql.kept_side(joins[0])):
         return
     if seen.plan.anti_joins and any(side is joins[0] for side, _ in hazards.unmatched(scope.expression)):
-        return  # Hive does drop them there, and `lost_unmatched` says so.
+        return  # Hive does drop them in this case, and `lost_unmatched` reports that.
     for condition in sql.conditions(joins[0].args.get("on")):
         by_value = isinstance(condition, exp.EQ) and isinstance(condition.expression, exp.Literal)
         own = sql.origin(seen.query, scope, condition.this, seen.tables) if by_value else None
         if own and not own.is_key and kind in ("FULL", "RIGHT" if own.alias == joins[0].alias_or_name else "LEFT"):
             yield (
-                f"the condition on {own.alias}.{own.column} in the ON drops no row of {own.alias}: a {kind} JOIN keeps "
-                f"them all. To drop them, put it into {'a subquery of that table' if kind == 'FULL' else 'the WHERE'}"
+                Note(
+                    "on_keeps_outer_rows",
+                    alias=own.alias,
+                    column=own.column,
+                    kind=kind,
+                    place="a subquery of that table" if kind == "FULL" else "the WHERE",
+                )
             )
 
 
@@ -225,35 +231,26 @@ def _ranges(select: Select) -> Iterator[str]:
         for bound in (value.name for value in condition.iter_expressions() if value.is_string):
             asked, stored = _DAY.match(bound), _DAY.match(max(values, default=""))
             if asked and stored and asked[1] != stored[1]:
-                yield (
-                    f"{key.column} has values such as {stored.string}, and is compared with '{bound}' as a text. That "
-                    "picks the wrong partitions: write the date as they have it"
-                )
+                yield (Note("partition_date_format", key=key.column, example=stored.string, bound=bound))
             elif odd := _misplaced(values, bound):
-                yield (
-                    f"{key.column} is compared as a text, so '{odd}' falls on the wrong side of '{bound}'. "
-                    "Cast it to a number"
-                )
+                yield (Note("partition_number_as_string", key=key.column, value=odd, bound=bound))
 
 
 def _null_partitions(seen: Explained, scope: Scope) -> Iterator[str]:
-    """Seen on Hive 4.0.1, with a key that is a text."""
+    """Check IS NULL on a string partition key, as seen on Hive 4.0.1."""
     for condition in sql.conditions(scope.expression.args.get("where")):
         asks_for_null = isinstance(condition, exp.Is) and isinstance(condition.expression, exp.Null)
         key = sql.origin(seen.query, scope, condition.this, seen.tables) if asks_for_null else None
         if not key or not key.is_key or not key.is_text:
             continue
         if key.column in null_keys(key.table):
-            yield (
-                f"`{key.column} IS NULL` can miss the rows that were written with a NULL key (HIVE-29637). "
-                f"They have {key.column} = '{NULL_PARTITION}'"
-            )
+            yield (Note("is_null_misses_default_partition", key=key.column))
 
 
 def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[str]:
-    """Seen on Hive 4.0.1. A key that is a text has the name of its folder, which sorts after all digits.
+    """In Hive 4.0.1, a NULL string partition key has its directory's name, which sorts after all digits.
 
-    Of a table that is read twice, it is not known which reading has that partition.
+    A table that is read twice is skipped, because it is unknown which scan has that partition.
     """
     conditions = list(sql.conditions(select.tree.args.get("where")))
     not_in = (condition.this.unnest() for condition in conditions if isinstance(condition, exp.Not))
@@ -273,17 +270,14 @@ def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[s
             continue
         named = (one.name for tree in lineage.trees(seen.query, seen.tables) for one in tree.find_all(exp.Table))
         if list(named).count(key.table.name) == 1:
-            yield (
-                f"it reads the partition of {key.table.full_name} for a NULL {key.column}. Hive takes that for the "
-                f"text '{NULL_PARTITION}', so `<>` keeps it, and it sorts after all dates. To leave it out, add "
-                f"`{key.column} <> '{NULL_PARTITION}'`"
-            )
+            yield (Note("default_partition_as_string", table=key.table.full_name, key=key.column))
 
 
 def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
-    """Hive 2 to 4 read ORC by the table's columns, and Avro has a schema of its own. A renamed column is not lacking.
+    """Check for columns that old partitions lack. Hive reads ORC by the table's columns, and Avro has its own schema.
 
-    Of a table that is read twice, it is not known which reading has the old partition.
+    A renamed column is not missing. A table that is read twice is skipped, because it is unknown which scan has the old
+    partition.
     """
     used = [select.origin(one) for one in find_all_in_scope(select.tree, exp.Column)]
     for own in filter(None, (*used, *(one.origin for _, one in select.result()))):
@@ -294,17 +288,14 @@ def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
         for name in (part.name for part in table.parts if part.name in table.other_columns):
             older = table.other_columns[name]
             if own.column not in older and list(table.columns).index(own.column) >= len(older):
-                yield f"it uses {own.column}, which the partition {name} of {table.full_name} lacks: it can be NULL"
+                yield Note("column_missing_in_partition", column=own.column, name=name, table=table.full_name)
 
 
 def _null_texts(scope: Scope, select: Select) -> Iterator[str]:
     for array in (one for one in scope.find_all(exp.Array) if isinstance(one.parent, exp.ConcatWs)):
         needed = (column for expression in array.expressions for column in _needed(expression))
         if column := next((one for one in needed if not select.not_null(one)), None):
-            yield (
-                f"can {column.name} be NULL? In an array, concat_ws writes that as the text 'null'. Without array() it "
-                "leaves the value out, and its separator too. To keep the place empty, write coalesce(value, '')"
-            )
+            yield (Note("concat_ws_array_null", column=column.name))
 
 
 def _casts(select: Select) -> Iterator[str]:
@@ -315,33 +306,27 @@ def _casts(select: Select) -> Iterator[str]:
         value = condition.args.get("high") or condition.expression
         if isinstance(condition, exp.NEQ):
             if own.is_text and value.is_number:
-                yield (
-                    f"{own.column} is a text, so `{condition.sql()}` also drops non-numeric values. Quote the number, "
-                    "unless it has several spellings, as 7 and 7.0"
-                )
+                yield (Note("string_compared_with_number", column=own.column, condition=condition.sql()))
         elif own.type == "timestamp" and value.is_string and _DAY.fullmatch(value.name):
-            yield f"the range of {own.column} ends at 00:00 on {value.name}. For all of that day, write < the next day"
+            yield Note("range_ends_at_midnight", column=own.column, day=value.name)
 
 
 def _unread_dates(scope: Scope, select: Select) -> Iterator[str]:
-    """sqlglot puts one of these around each text that a function takes as a date."""
+    """sqlglot wraps one of these nodes around each string that a function treats as a date."""
     for one in scope.find_all(exp.TsOrDsToDate, exp.TsOrDsAdd, exp.TimeStrToTime, exp.AddMonths):
         if one.find_ancestor(exp.Coalesce, exp.Case, exp.If, exp.Order, exp.Having):
-            continue  # The other form may be handled, or the name be an alias.
+            continue  # The query may handle the other format, or the name may be an alias.
         key = select.origin(one.this)
         literal = one.this.name if one.this.is_string else ""
         value = max(_values(key), default="") if key and key.is_key and key.is_text else literal
         if (day := _DAY.match(value)) and day[1] != "-":
             text = f"substr(..., 1, {day.end()})" if value[day.end() :] else "..."
-            yield (
-                f"a function for dates gives NULL for '{value}': it needs yyyy-MM-dd. Convert that by "
-                f"from_unixtime(unix_timestamp({text}, 'yyyy{day[1]}MM{day[1]}dd'))"
-            )
+            yield (Note("date_function_format", value=value, text=text, separator=day[1]))
             return
 
 
 def _misplaced(values: set[str], bound: str) -> str | None:
-    """Among values of one length, a shorter bound is meant as their beginning."""
+    """Find a value that string comparison misplaces. If all values have one length, a shorter bound is a prefix."""
     numbers = all(re.fullmatch(r"[0-9]{1,19}", one) for one in (bound, *values))
     if not numbers or len(set(map(len, values))) == 1:
         return None
@@ -354,7 +339,7 @@ def _unions(tree: exp.Query) -> Iterator[str]:
         if moved := [
             (a, b) for a, b in zip(first, then, strict=False) if a and b and a != b and a in then and b in first
         ]:
-            yield f"a UNION goes by position, not by name: it puts {moved[0][1]} below {moved[0][0]}"
+            yield Note("union_by_position", second=moved[0][1], first=moved[0][0])
 
 
 def _values(key: Origin) -> set[str]:
@@ -363,7 +348,7 @@ def _values(key: Origin) -> set[str]:
 
 
 def _columns(seen: Explained, select: Select) -> Iterator[str]:
-    """Of an INSERT."""
+    """Compare the selected columns of an INSERT with those of its target."""
     if not (target := seen.target):
         return
     wanted, order = writing.columns_to_fill(seen.query, target)
@@ -372,19 +357,17 @@ def _columns(seen: Explained, select: Select) -> Iterator[str]:
         return
     pairs, names = list(zip(given, wanted, strict=True)), {name for name, _ in given}
     if moved := [f"{name} into {to}" for (name, _), to in pairs if name != to and name in wanted and to in names]:
-        yield (
-            f"an INSERT goes by position, not by name: it writes {format_list(moved, 3)}. If that is not "
-            f"meant, select in "
-            f"the order of {order}"
-        )
+        yield (Note("insert_by_position", moves=format_list(moved, 3), order=order))
     elif lost := [
         f"{to} is {wanted[to]} and gets {kind} ({how})" for (_, kind), to in pairs if (how := _loss(kind, wanted[to]))
     ]:
-        way = ". End that ALTER with CASCADE, or the partitions that exist keep the old type" if target.keys else ""
-        way = ". Do that in a new table: an ALTER can break one with this SerDe" if target.may_lose_types else way
-        yield (
-            f"in {target.full_name}, {format_list(lost, 3)}. Hive gives no error: widen it, unless all values fit{way}"
+        way = " End that ALTER with CASCADE, or existing partitions keep the old type." if target.keys else ""
+        way = (
+            " Do that in a new table, because an ALTER can break a table with this SerDe."
+            if target.may_lose_types
+            else way
         )
+        yield (Note("insert_narrows_type", table=target.full_name, losses=format_list(lost, 3), caution=way))
 
 
 def _loss(given: str, wanted: str) -> str | None:

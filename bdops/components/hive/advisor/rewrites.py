@@ -1,8 +1,8 @@
-"""Conditions that can be written so that Hive skips data, and that keep the very same rows. Pure.
+"""Rewrites conditions so that Hive can skip data while returning exactly the same rows.
 
-Left out on purpose, because some rows would change: `<` and `>` with arithmetic (integers overflow), all that has
-floats or decimals (rounding), timestamps (time zones), CHAR and VARCHAR (padding, cutting), and casts from strings
-('007' is 7 too).
+Some rewrites are omitted because they would change rows: `<` and `>` with arithmetic (integers overflow), floats and
+decimals (rounding), timestamps (time zones), CHAR and VARCHAR (padding, truncation), and casts from strings ('007' is 7
+too).
 """
 
 from __future__ import annotations
@@ -21,18 +21,18 @@ from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Table, values_of
 
 _SAFE_BELOW = {"tinyint": 2**30, "smallint": 2**30, "int": 2**30, "bigint": 2**62}
-"""The sum of two numbers below this does not overflow in the type that Hive computes it in."""
+"""The sum of two numbers below this limit does not overflow the type in which Hive computes it."""
 _INTEGER = re.compile(r"0|-?[1-9][0-9]{0,17}")
 _DATE = re.compile(r"'\d{4}-\d\d-\d\d'|CAST\('\d{4}-\d\d-\d\d' AS DATE\)")
-"""As sqlglot writes one."""
+"""Matches a date as sqlglot writes it."""
 _AS_STRING = re.compile(r"\bas\s+string\s*\)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """A condition that hides its column from the files' indexes, and the edit that shows it.
+    """A condition that hides its column from the file indexes, and the edit that exposes it.
 
-    `is_above`: a subquery or a view lies between it and the table, so Hive may not take it down to the files.
+    `is_above` means that a subquery or view lies between the condition and the table, so Hive may not push it down.
     """
 
     origin: Origin
@@ -40,7 +40,7 @@ class Hidden:
     is_above: bool
 
     def reaches(self, scans: Iterable[Scan]) -> bool:
-        """Whether Hive applies it where it reads the table."""
+        """Return whether Hive applies the condition in the table scan."""
         column = re.escape(self.origin.column)
         computed = re.compile(rf"(?i)\b{column}(?: AS STRING|\)? [+-] )|(?:substr|substring|UDFToString)\({column}\b")
         own = (scan.filter for scan in scans if scan.table == self.origin.table.full_name)
@@ -49,9 +49,10 @@ class Hidden:
 
 @dataclass(frozen=True, slots=True)
 class Newest:
-    """`key = (SELECT max(key) FROM table)`: the table that is filtered, the key that is asked for, and where.
+    """An occurrence of `key = (SELECT max(key) FROM table)`: the filtered table, the selected key and the position.
 
-    `is_list`: it has IN for `=`. `is_narrowed`: the subquery has a WHERE on keys, so the largest of all may not fit.
+    `is_list` means IN instead of `=`. `is_narrowed` means that the subquery filters by partition keys, so the overall
+    maximum may not match.
     """
 
     filtered: Table
@@ -64,14 +65,14 @@ class Newest:
 
 @dataclass(frozen=True, slots=True)
 class Split:
-    """An OR that keeps Hive from skipping partitions, the edit that ends that, and the column that it is about."""
+    """An OR that prevents partition pruning, with the column concerned and the edit that enables pruning."""
 
     origin: Origin
     edit: Edit
 
 
 def _equations(query: Query) -> Iterator[tuple[Scope, exp.EQ, exp.Expr, exp.Expr]]:
-    """Each `a = b` that a WHERE demands, both ways round."""
+    """Yield each `a = b` that a WHERE requires, in both directions."""
     for scope in sql.scopes(query):
         for condition in sql.conditions(scope.expression.args.get("where")):
             if isinstance(condition, exp.EQ):
@@ -98,14 +99,14 @@ def _plain(column: str, kind: str, computed: exp.Expr, value: exp.Literal, text:
     if isinstance(computed, exp.Substring):
         prefix = value.name
         bounds = (_integer(computed.args.get("start")), _integer(computed.args.get("length")))
-        # Not with an escape in the text: Hive and sqlglot read some of them differently.
+        # Skip literals with escapes, because Hive and sqlglot read some of them differently.
         simple = value.is_string and re.fullmatch(r"[A-Za-z0-9-]+", prefix) and "\\" not in text
         if kind == "string" and simple and bounds == (1, len(prefix)):
             return f"({column} >= '{prefix}' AND {column} < '{prefix[:-1]}{chr(ord(prefix[-1]) + 1)}')"
     elif kind not in _SAFE_BELOW:
         return None
     elif isinstance(computed, exp.Cast):
-        # The text decides: sqlglot makes STRING of VARCHAR(3) too, which cuts.
+        # Check the text: sqlglot also parses VARCHAR(3) as STRING, but that cast truncates.
         plainly = _AS_STRING.search(text) and "--" not in text and "/*" not in text and "\\" not in text
         if plainly and value.is_string and _INTEGER.fullmatch(value.name):
             return f"{column} = {value.name}"
@@ -133,68 +134,74 @@ def newest_by_subquery(query: Query, tables: Mapping[str, Table]) -> Iterator[Ne
         select = subquery.this if isinstance(subquery, exp.Subquery) else None
         if not subquery or not isinstance(select, exp.Select) or id(select) not in inner:
             continue
-        where = select.args.get("where")
-        used = (
-            [sql.origin(query, inner[id(select)], one, tables) for one in where.find_all(exp.Column)] if where else []
-        )
-        if _given(select) - {"where"} != {"expressions", "from_"} or not all(one and one.is_key for one in used):
-            continue
-        largest, source = select.expressions[0].unalias(), select.args["from_"].this
-        if not isinstance(largest, exp.Max) or not _given(source) <= {"this", "db", "alias"}:
-            continue
-        key = sql.origin(query, scope, column, tables)
-        asked = sql.origin(query, inner[id(select)], largest.this, tables)
-        same = key and asked and key.is_key and asked.is_key and key.type == asked.type
-        if key and asked and same and (place := sql.span(query, subquery)):
-            yield Newest(key.table, asked, *place, is_list=isinstance(test, exp.In), is_narrowed=bool(where))
+        key, asked = sql.origin(query, scope, column, tables), _maximized_key(query, inner[id(select)], tables)
+        if key and asked and key.is_key and key.type == asked.type and (place := sql.span(query, subquery)):
+            is_narrowed = bool(select.args.get("where"))
+            yield Newest(key.table, asked, *place, is_list=isinstance(test, exp.In), is_narrowed=is_narrowed)
+
+
+def _maximized_key(query: Query, scope: Scope, tables: Mapping[str, Table]) -> Origin | None:
+    """Return the partition key of `SELECT max(key) FROM table`, if the subquery filters only by partition keys."""
+    select = scope.expression
+    where = select.args.get("where")
+    filtered = [sql.origin(query, scope, column, tables) for column in where.find_all(exp.Column)] if where else []
+    if _given(select) - {"where"} != {"expressions", "from_"} or not all(key and key.is_key for key in filtered):
+        return None
+    largest, source = select.expressions[0].unalias(), select.args["from_"].this
+    if not isinstance(largest, exp.Max) or not _given(source) <= {"this", "db", "alias"}:
+        return None
+    key = sql.origin(query, scope, largest.this, tables)
+    return key if key and key.is_key else None
 
 
 def split_ors(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
-    """`key = a OR column = b`: the edit reads the table twice, once for each side. `origin` is of the column.
+    """Rewrite `key = a OR column = b` to read the table once for each side. The `origin` is that of the column.
 
-    The WHERE stays as it is. Only rows that it would drop are left out, and no side of the OR is true of NULLs.
+    The WHERE stays unchanged. The rewrite omits only rows that it would drop, and neither side is true for NULLs.
     """
     for scope in sql.scopes(query):
         for condition in sql.conditions(scope.expression.args.get("where")):
-            sides = (
-                [side.unnest() for side in (condition.this, condition.expression)]
-                if isinstance(condition, exp.Or)
-                else []
-            )
-            told = [(origin, side) for side in sides if (origin := _looked_up(query, scope, side, tables))]
-            if len(told) != 2:
-                continue
-            (column, by_column), (key, by_key) = sorted(told, key=lambda pair: pair[0].is_key)
-            source, places = scope.sources[key.alias], [sql.span(query, side) for side in (by_key, by_column)]
-            if column.is_key or not key.is_key or column.alias != key.alias or not _is_plain(query, source):
-                continue
-            texts = [query.text[slice(*place)] for place in places if place]
-            if indexes.may_miss(key.table, column.column, by_column.sql("hive")) or _has_capitals(query, key.table):
-                continue
-            if len(texts) == 2 and isinstance(source, exp.Table) and _true_or_false(key, by_key):
-                start, end = source.parts[0].meta["start"], source.this.meta["end"] + 1
-                alias = statements.quoted(key.alias)
-                rows = f"SELECT * FROM {query.text[start:end]} {alias} WHERE"
-                # Not by IS NOT TRUE: with that, Hive 4.0.1 picks the wrong partitions and loses rows.
-                others = f"(NOT ({texts[0]}) OR {statements.quoted(key.column)} IS NULL)"
-                both = f"({rows} {texts[0]} UNION ALL {rows} {texts[1]} AND {others})"
-                yield Split(column, Edit(start, end, both if source.alias else f"{both} {alias}"))
+            if isinstance(condition, exp.Or) and (split := _split_or(query, scope, condition, tables)):
+                yield split
+
+
+def _split_or(query: Query, scope: Scope, condition: exp.Or, tables: Mapping[str, Table]) -> Split | None:
+    sides = (condition.this.unnest(), condition.expression.unnest())
+    lookups = [(origin, side) for side in sides if (origin := _looked_up(query, scope, side, tables))]
+    if len(lookups) != 2:
+        return None
+    (column, by_column), (key, by_key) = sorted(lookups, key=lambda pair: pair[0].is_key)
+    source, places = scope.sources[key.alias], [sql.span(query, side) for side in (by_key, by_column)]
+    if column.is_key or not key.is_key or column.alias != key.alias or not _is_plain(query, source):
+        return None
+    texts = [query.text[slice(*place)] for place in places if place]
+    if indexes.may_miss(key.table, column.column, by_column.sql("hive")) or _has_capitals(query, key.table):
+        return None
+    if len(texts) != 2 or not isinstance(source, exp.Table) or not _true_or_false(key, by_key):
+        return None
+    start, end = source.parts[0].meta["start"], source.this.meta["end"] + 1
+    alias = statements.quoted(key.alias)
+    rows = f"SELECT * FROM {query.text[start:end]} {alias} WHERE"
+    # Avoid IS NOT TRUE: with that, Hive 4.0.1 selects the wrong partitions and loses rows.
+    others = f"(NOT ({texts[0]}) OR {statements.quoted(key.column)} IS NULL)"
+    both = f"({rows} {texts[0]} UNION ALL {rows} {texts[1]} AND {others})"
+    return Split(column, Edit(start, end, both if source.alias else f"{both} {alias}"))
 
 
 def _has_capitals(query: Query, table: Table) -> bool:
-    """Whether it may read a struct with such a field. A UNION ALL gives it small letters, and clients see those."""
+    """Return whether the query may read a struct field with capitals, which a UNION ALL would turn to lower case."""
     names = {one.name.lower() for one in query.tree.find_all(exp.Identifier)}
     has_star = any(not isinstance(one.parent, exp.Count) for one in query.tree.find_all(exp.Star))
     return any(has_star or name in names for name in statements.cased_columns(table))
 
 
 def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
-    """`(a.key = 1 AND a.x < b.x) OR (a.key = 2 AND ...)`: Hive applies it only after the join, to all partitions.
+    """Rewrite `(a.key = 1 AND a.x < b.x) OR (a.key = 2 AND ...)`, which Hive applies only after the join.
 
-    The edit adds `AND (a.key = 1 OR a.key = 2)`, which is true wherever the OR is. `origin` is of the key.
+    The edit adds `AND (a.key = 1 OR a.key = 2)`, which is true whenever the OR is. The `origin` is that of the key.
     """
     if query.tree.find(exp.Lateral):
-        return  # Hive 4.0 may drop the OR there (HIVE-29084), and would keep what is added.
+        return  # Hive 4.0 may drop the OR (HIVE-29084) and keep only the added condition.
     for scope in sql.scopes(query):
         for condition in sql.conditions(scope.expression.args.get("where")):
             if (
@@ -205,7 +212,7 @@ def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
                 continue
             origins = (sql.origin(query, scope, column, tables) for column in condition.find_all(exp.Column))
             if len({origin and origin.alias for origin in origins}) < 2:
-                continue  # Of one table alone, Hive picks the partitions itself.
+                continue  # Hive prunes by itself if the condition uses only one table.
             sides = [list(_pinned_keys(query, scope, side, tables)) for side in _sides(condition)]
             for key in {key.alias: key for key, _ in sides[0]}.values():
                 pins = [" AND ".join(text for its, text in side if its.alias == key.alias) for side in sides]
@@ -215,7 +222,7 @@ def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
 
 
 def _sides(condition: exp.Expr) -> list[exp.Expr]:
-    """What OR joins, through brackets too."""
+    """Return the operands of an OR, looking through parentheses."""
     bare = condition.unnest()
     return [*_sides(bare.left), *_sides(bare.right)] if isinstance(bare, exp.Or) else [bare]
 
@@ -223,7 +230,7 @@ def _sides(condition: exp.Expr) -> list[exp.Expr]:
 def _pinned_keys(
     query: Query, scope: Scope, side: exp.Expr, tables: Mapping[str, Table]
 ) -> Iterator[tuple[Origin, str]]:
-    """The keys that this side of an OR holds to some values, each with the text of that."""
+    """Yield the partition keys that one side of an OR restricts to certain values, with the condition's text."""
     for condition in sql.conditions(side):
         key = (
             sql.origin(query, scope, condition.this, tables)
@@ -239,13 +246,13 @@ def _pinned_keys(
 
 
 def _has_dates(key: Origin, condition: exp.Expr) -> bool:
-    """Whether it compares a key of sound dates with nothing but dates."""
+    """Return whether the condition compares a key that has only valid dates with date literals."""
     values = (value.sql("hive") for value in condition.iter_expressions() if value is not condition.this)
     return key.type == "date" and bool(values_downwards(key)) and all(map(_DATE.fullmatch, values))
 
 
 def _looked_up(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Table]) -> Origin | None:
-    """The column of `column = value`, IN or BETWEEN."""
+    """Return the column of `column = value`, IN or BETWEEN."""
     if not isinstance(node, exp.EQ | exp.In | exp.Between):
         return None
     plain = all(isinstance(value, exp.Literal) for value in node.iter_expressions() if value is not node.this)
@@ -253,13 +260,13 @@ def _looked_up(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, 
 
 
 def _true_or_false(key: Origin, condition: exp.Expr) -> bool:
-    """Whether a condition is NULL in no partition. A cast can make it so, and the partition of NULLs is unsure."""
+    """Return whether the condition is never NULL. A cast can make it NULL, and the default partition is unreliable."""
     values = [value for value in condition.iter_expressions() if value is not condition.this]
     if any(NULL_PARTITION in values_of(name) for name in key.table.partitions):
         return False
     if key.type == "string":
         return all(value.is_string for value in values)
-    # Hive may make NULL of a number that does not fit the type.
+    # Hive may turn a number that does not fit the type into NULL.
     place = list(key.table.keys).index(key.column)
     numbers = [value.name for value in values] + [values_of(name)[place] for name in key.table.partitions]
     fit = (re.fullmatch(r"-?[0-9]+", number) and abs(int(number)) < 2 ** BITS.get(key.type, 0) for number in numbers)
@@ -267,7 +274,7 @@ def _true_or_false(key: Origin, condition: exp.Expr) -> bool:
 
 
 def _is_plain(query: Query, source: object) -> bool:
-    """Whether a subquery can stand for this table: that has no sample, no database and no INPUT__FILE__NAME."""
+    """Return whether a subquery can replace this table: no sample, database qualifier or INPUT__FILE__NAME is used."""
     own = any(one.args.get("db") or "__" in one.name for one in query.tree.find_all(exp.Column))
     return isinstance(source, exp.Table) and _given(source) <= {"this", "db", "alias"} and not own
 
@@ -277,9 +284,10 @@ def _given(node: exp.Expr) -> set[str]:
 
 
 def values_downwards(key: Origin) -> list[str]:
-    """The values of a partition key as literals, the largest first as Hive orders them; none where that is unsure.
+    """Return a partition key's values as literals, largest first in Hive's order, or none if the order is uncertain.
 
-    Unsure is the partition of NULLs: for a string, Hive reads it as NULL in some plans and as its name in others.
+    The default partition makes it uncertain: for a string key, Hive reads it as NULL in some plans and as its name in
+    others.
     """
     place = list(key.table.keys).index(key.column)
     values = {values_of(name)[place] for name in key.table.partitions}

@@ -1,4 +1,4 @@
-"""What makes a query slow, by its plan and by the tables that it reads. Pure."""
+"""Rules that find what makes a query slow, from its plan and its tables."""
 
 from __future__ import annotations
 
@@ -19,22 +19,38 @@ from bdops.components.hive.tables.problems import MIB, Problem, is_outgrown
 from bdops.core.units import format_size
 
 BUCKETS_MAY_DIFFER = (
-    "Skipping buckets misses rows if their number or the column's type was altered, or another program wrote the files"
+    "Bucket pruning misses rows if the bucket count or column type was altered, or another program wrote the files"
 )
 MANY_ROWS, MANY_BYTES = 100_000, 64 * MIB
-"""Below both, a query takes no longer than its start."""
+"""Below both limits, a query's startup takes longer than its work."""
 UNCOUNTED_BYTES = 4 * MIB
-"""So many bytes usually hold MANY_ROWS."""
+"""This many bytes usually hold MANY_ROWS."""
 SEVERAL_PARTITIONS, SLOW_TO_PLAN = 10, 1000
 CROSS_ROWS, MULTIPLIED_ROWS = 100_000_000, 10_000_000
 SEVERAL_DISTINCTS = 3
 ROW_BYTES = 8
-"""The least that a row costs which is made or sorted."""
+"""The minimum cost of generating or sorting a row."""
 INDEXED = ("orc", "parquet")
 BROADCAST_LIMIT = "hive.auto.convert.join.noconditionaltask.size"
 _NO_UNION = (
-    " That takes a UNION ALL, which changes how the rows are written, and Hive refuses it in some INSERTs. So bdops "
-    "does not write it here. Ask about the SELECT alone, and write from a temporary table of its rows, STORED AS ORC."
+    " That needs a UNION ALL, which changes how rows are written and which Hive rejects in some INSERTs. So "
+    "bdops does not write it here. Analyze the SELECT alone, and write from a temporary table of its rows, "
+    "STORED AS ORC."
+)
+_JOIN_BY_OR = (
+    "Hive cannot join by an OR. Join once for each side of it, and combine the results with UNION ALL. "
+    "Keep the pairs of the first side out of the second with `NOT coalesce(first, false)`. "
+    "For an outer join, add the rows that match neither."
+)
+_JOIN_BY_SEARCH = (
+    "Hive cannot join by a search in a string or an array. Split that into words, items or prefixes "
+    "(LATERAL VIEW explode), and join these by `=`. That finds only whole ones, and can return a row "
+    "several times, so keep each pair once. For an outer join, add the rows without a match afterwards."
+)
+_SPATIAL_JOIN = (
+    "Hive has no spatial index. Give each point its cell of a grid, repeat each shape for the cells that "
+    "it touches, and join by the cell AND the condition. If neither side is a point, a pair can meet in "
+    "several cells, so keep each pair of ids once, before any count or sum."
 )
 
 
@@ -43,11 +59,11 @@ def is_large(table: Table) -> bool:
 
 
 def is_export(seen: Explained) -> bool:
-    """Whether HiveServer2 itself hands a large table to the client, with all its rows and columns."""
+    """Return whether HiveServer2 itself streams all rows and columns of a large table to the client."""
     tree = seen.query.tree
     if not seen.plan.without_tasks or seen.query.written or not isinstance(tree, exp.Select) or not tree.is_star:
         return False
-    # A view or a subquery may pick rows and columns.
+    # A view or subquery may select only some rows and columns.
     if tree.find(exp.Where, exp.Limit, exp.TableSample, exp.Subquery, exp.With):
         return False
     named = {table.name.lower() for table in tree.find_all(exp.Table)}
@@ -55,7 +71,7 @@ def is_export(seen: Explained) -> bool:
 
 
 def findings(seen: Explained) -> Iterator[Flaw]:
-    """Of the rules that need no further question to Hive."""
+    """Apply the rules that need no further request to Hive."""
     yield from _hidden_filters(seen)
     yield from _all_partitions(seen)
     for rule in (_storage, _statistics, _count_by_scan, _cross_product, _multiplied, _distincts, _map_reduce):
@@ -66,20 +82,20 @@ def _storage(seen: Explained) -> Iterator[Problem]:
     for table in seen.scanned:
         yield from problems.small_files(table)
         yield from problems.not_compacted(table)
-        if not is_export(seen):  # In any format it reads all columns, and sends all rows.
+        if not is_export(seen):  # An export reads all columns and sends all rows in any format.
             yield from problems.text_format(table, is_json=_parses_json(seen, table))
         if len(table.parts) >= SLOW_TO_PLAN:
             yield from problems.many_partitions(table)
 
 
 def _parses_json(seen: Explained, table: Table) -> bool:
-    """Whether the query takes fields out of documents that are all the table has."""
+    """Return whether the query extracts fields from JSON documents that are the table's only column."""
     parsed = sql.calls(seen.query.statement.text) & {"get_json_object", "json_tuple"}
     return bool(parsed) and len(table.columns) == 1 == len(seen.scanned) and not seen.query.written
 
 
 def reads_all(seen: Explained, table: Table) -> bool:
-    """The plan decides, not the text: Hive skips partitions through almost any function of their key."""
+    """Decide by the plan, not the text: Hive prunes partitions through almost any function of their key."""
     pruned = all(scan.pruned_late for scan in seen.plan.scans if scan.table == table.full_name)
     listed_only = seen.query.statement.settings.get("hive.optimize.metadataonly", "").lower() == "true" and not any(
         scan.columns for scan in seen.plan.scans
@@ -88,15 +104,15 @@ def reads_all(seen: Explained, table: Table) -> bool:
 
 
 def has_much(table: Table) -> bool:
-    """Whether reading all of its partitions is worth a finding."""
+    """Return whether reading all partitions of the table is worth a finding."""
     return len(table.parts) >= SEVERAL_PARTITIONS and is_large(table)
 
 
 def _all_partitions(seen: Explained) -> Iterator[Flaw]:
     if seen.query.statement.settings.get("hive.optimize.ppd") == "false" and seen.query.tree.find(exp.Where):
-        return  # No condition skips any then, and SWITCHED_OFF says so.
+        return  # No condition prunes in this case, and SWITCHED_OFF reports that.
     told = {newest.filtered.full_name for newest in newest_subqueries(seen)}
-    # No subquery can stand for the table of an UPDATE, nor for a FROM that other INSERTs read too.
+    # A subquery cannot replace the table of an UPDATE, or a FROM that other INSERTs share.
     ors = () if seen.query.stands_for else rewrites.split_ors(seen.query, seen.tables)
     splits = {one.origin.table.full_name: one for one in ors if not one.origin.is_bucket}
     for table in seen.scanned:
@@ -116,27 +132,27 @@ def _all_partitions(seen: Explained) -> Iterator[Flaw]:
             cost_bytes=table.size_bytes // 2,
         )
         if table.format in INDEXED and not seen.unsafe_for_indexes and (split := splits.get(table.full_name)):
-            remedy = f"Read each side of the OR by itself: the files' indexes then see {split.origin.column}."
-            remedy += _NO_UNION if seen.query.writes_ungathered else ""
-            edits = () if seen.query.writes_ungathered else (split.edit,)
-            yield Flaw(
-                replace(problem, rule="OR_OVER_PARTITIONS", remedy=remedy), edits, seen.for_indexes if edits else {}
-            )
+            remedy = f"Read each side of the OR separately, so that the file indexes see {split.origin.column}."
+            problem = replace(problem, rule="OR_OVER_PARTITIONS", remedy=remedy)
+            if seen.query.writes_ungathered:
+                yield Flaw(replace(problem, remedy=remedy + _NO_UNION, suggests=("UNION ALL",)))
+            else:
+                yield Flaw(problem, (split.edit,), seen.for_indexes)
         else:
             yield Flaw(problem)
 
 
 def newest_subqueries(seen: Explained) -> list[Newest]:
     if re.search(r"(?i)\b(?:materialized\s+view|scheduled\s+query)\b", seen.query.head):
-        return []  # Hive keeps their text and runs it again, so a value in it would grow old.
+        return []  # Hive stores and reruns their text, so a constant would become stale.
     found = rewrites.newest_by_subquery(seen.query, seen.tables)
     large = (one for one in found if len(one.filtered.parts) > 1 and is_large(one.filtered))
     return [one for one in large if not partitions.uses_of_all(seen.query, seen.tables, one.filtered)]
 
 
 def newest_finding(newest: Newest, value: str | None) -> Flaw:
-    """`value`: the largest key that has rows, as a literal; None where that is not known."""
-    table, which = newest.filtered, "bdops could not tell which that is."
+    """`value` is the largest key that has rows, as a literal, or None if unknown."""
+    table, which = newest.filtered, "bdops could not determine which that is."
     if newest.is_narrowed:
         which = "It must fit the subquery's WHERE. SHOW PARTITIONS lists the values, also those without rows."
     elif value:
@@ -145,7 +161,7 @@ def newest_finding(newest: Newest, value: str | None) -> Flaw:
         rule="NEWEST_BY_SUBQUERY",
         table=table.full_name,
         what=f"it reads {len(table.parts):,} partitions, {format_size(table.size_bytes)}, to use the newest",
-        remedy=f"Let whoever starts the query put in the newest {newest.asked.column} that has rows. {which}",
+        remedy=f"Have the caller insert the newest {newest.asked.column} that has rows. {which}",
         cost_bytes=table.size_bytes - table.size_bytes // len(table.parts),
     )
     if newest.is_narrowed or not value:
@@ -177,27 +193,27 @@ def _hidden_filters(seen: Explained) -> Iterator[Flaw]:
 
 
 def _statistics(seen: Explained) -> Iterator[Problem]:
-    """Only a join has a choice that statistics could change. A table that stays where it is has the best already."""
+    """Statistics matter only for joins, and not for the side of a broadcast join that stays in place."""
     if seen.from_statistics:
-        yield from (statistic for table in seen.tables.values() for statistic in problems.stale_statistics(table))
+        yield from (problem for table in seen.tables.values() for problem in problems.stale_statistics(table))
     broadcast = {scan.table for scan in seen.plan.scans if scan.broadcast and seen.plan.joins}
     for table in (table for table in seen.scanned if seen.plan.shuffle_joins or table.full_name in broadcast):
-        told = [*problems.stale_statistics(table), *problems.no_statistics(table)]
-        if told and table.size_bytes >= MIB:
-            yield told[0]
-        elif (
-            is_large(table)
-            and not table.before_4  # Its plans show none by default (`hive.stats.fetch.column.stats`).
-            and (parts := list(problems.analyzable(table)))
-            # It may read only columns that our ANALYZE has left out.
-            and not (statements.unshared_columns(table) and all(part.columns_counted for part in parts))
-            and any(s.column_statistics is False for s in seen.plan.scans if s.table == table.full_name)
-        ):
-            yield problems.to_analyze(table, parts, "NO_STATISTICS", "its columns have no statistics")
+        basic = [*problems.stale_statistics(table), *problems.no_statistics(table)]
+        yield from basic[:1] if basic and table.size_bytes >= MIB else _column_statistics(seen, table)
+
+
+def _column_statistics(seen: Explained, table: Table) -> Iterator[Problem]:
+    # Before Hive 4, plans show no column statistics by default (`hive.stats.fetch.column.stats`).
+    if not is_large(table) or table.before_4 or not (parts := list(problems.analyzable(table))):
+        return
+    if statements.unshared_columns(table) and all(part.columns_counted for part in parts):
+        return  # The query may read only columns that bdops' ANALYZE has to omit.
+    if any(scan.column_statistics is False for scan in seen.plan.scans if scan.table == table.full_name):
+        yield problems.to_analyze(table, parts, "NO_STATISTICS", "its columns have no statistics")
 
 
 def counted_whole(seen: Explained) -> Table | None:
-    """The table of a plain `SELECT count(*) FROM table`, if its files are read for that."""
+    """Return the table of a plain `SELECT count(*) FROM table`, if Hive reads its files for that."""
     tree = seen.query.tree
     if not isinstance(tree, exp.Select) or any(
         tree.args.get(clause) for clause in ("where", "group", "joins", "laterals")
@@ -222,7 +238,7 @@ def _count_by_scan(seen: Explained) -> Iterator[Problem]:
             rule="COUNT_BY_SCAN",
             table=table.full_name,
             what="it goes through all rows to count them: Hive does not trust the statistics of an external table",
-            remedy="Another program seems to write its files, so it must stay external. Let that one keep the count."
+            remedy="Another program seems to write its files, so it must stay external. Keep the count in that program."
             if shared
             else problems.with_reason(managed, table),
             cost_bytes=table.size_bytes // 10,
@@ -231,7 +247,7 @@ def _count_by_scan(seen: Explained) -> Iterator[Problem]:
 
 
 def distincts_of(select: exp.Expr) -> int:
-    """How many different DISTINCT aggregates this very SELECT has."""
+    """Count the different DISTINCT aggregates of this SELECT, excluding its subqueries."""
     found = (one for column in select.expressions for one in column.find_all(exp.Distinct))
     return len({one.sql().lower() for one in found if _is_of_a_group(one) and one.parent_select is select})
 
@@ -241,7 +257,7 @@ def _is_of_a_group(distinct: exp.Distinct) -> bool:
 
 
 def are_few(flows: Sequence[Flow]) -> bool:
-    """Whether statistics tell that none of them has many rows."""
+    """Return whether statistics show that none of the flows has many rows."""
     return bool(flows) and all(flow.counted and flow.rows < MANY_ROWS for flow in flows)
 
 
@@ -254,56 +270,48 @@ def _distincts(seen: Explained) -> Iterator[Problem]:
             rule="MANY_DISTINCTS",
             table=names_of(seen.scanned),
             what=f"it has {kinds} different DISTINCT aggregates: each row may be shuffled once for each of them",
-            remedy="If they are about one column, GROUP BY it in a subquery, with a flag for each condition, and count "
-            "the flags outside.",
+            remedy=(
+                "If they are on one column, GROUP BY it in a subquery, with a flag for each condition, and count "
+                "the flags outside."
+            ),
             cost_bytes=seen.size_bytes // 2,
         )
 
 
 def _cross_product(seen: Explained) -> Iterator[Problem]:
     rows = seen.plan.cross_rows
-    # A join with one row, such as an average, has no key either.
+    # A join with a single row, such as an average, has no key either.
     if rows >= CROSS_ROWS and rows >= 10 * max((table.rows for table in seen.scanned), default=0):
+        remedy, suggests = key_for_join(seen)
         yield Problem(
             rule="CROSS_PRODUCT",
             table=names_of(seen.scanned),
             what=f"a join has no key, so each row meets each other: Hive expects {rows:,} pairs",
-            remedy=key_for_join(seen),
+            remedy=remedy,
+            suggests=suggests,
             cost_bytes=rows * ROW_BYTES,
         )
 
 
-def key_for_join(seen: Explained) -> str:
-    """How a join without a key can get one."""
+def key_for_join(seen: Explained) -> tuple[str, tuple[str, ...]]:
+    """Return how a join without a key can get one, and the clauses that this adds."""
     clauses = (*(join.args.get("on") for join in seen.query.tree.find_all(exp.Join)), seen.query.tree.args.get("where"))
-    every = (condition for clause in clauses for condition in sql.conditions(clause))
-    across = [one for one in every if len({column.table for column in one.find_all(exp.Column)}) > 1]
-    for one in across:
-        if isinstance(one, exp.Or):
-            return (
-                "Hive cannot join by an OR. Join once for each side of it, and take the results together by UNION ALL; "
-                "keep the pairs of the first side out of the second by `NOT coalesce(first, false)`. "
-                "Of an outer join, add the rows that meet neither."
-            )
-        if _finds_in_text(one):
-            return (
-                "Hive cannot join by a search in a text or an array. Cut that into its words, items or prefixes "
-                "(LATERAL VIEW explode), and join these by `=`. That finds only whole ones, and can give a row "
-                "several times: keep each pair once. Of an outer join, add the rows without a match afterwards."
-            )
-        if re.search(r"(?i)\bst_\w+\(", one.sql()):
-            return (
-                "Hive has no spatial index. Give each point its cell of a grid, repeat each shape for the cells that "
-                "it touches, and join by the cell AND the condition. If neither side is a point, a pair can meet in "
-                "several cells: keep each pair of ids once, before any count or sum."
-            )
-    if across and all(isinstance(one, exp.Between | exp.LT | exp.LTE | exp.GT | exp.GTE) for one in across):
-        return "Hive cannot join by `<` or BETWEEN. Add an `=` that holds for all pairs, such as the same day or slot."
-    return "Is a condition missing? Hive can join by `a.x = b.x`, but not by OR, LIKE, `<` or a key with one value."
+    conditions = (condition for clause in clauses for condition in sql.conditions(clause))
+    across = [test for test in conditions if len({column.table for column in test.find_all(exp.Column)}) > 1]
+    for test in across:
+        if isinstance(test, exp.Or):
+            return _JOIN_BY_OR, ("UNION ALL",)
+        if _finds_in_text(test):
+            return _JOIN_BY_SEARCH, ("LATERAL VIEW",)
+        if re.search(r"(?i)\bst_\w+\(", test.sql()):
+            return _SPATIAL_JOIN, ()
+    if across and all(isinstance(test, exp.Between | exp.LT | exp.LTE | exp.GT | exp.GTE) for test in across):
+        return "Hive cannot join by `<` or BETWEEN. Add an `=` that holds for all pairs, such as the same day.", ()
+    return "A condition may be missing. Hive can join by `a.x = b.x`, but not by OR, LIKE, `<` or a constant key.", ()
 
 
 def _finds_in_text(condition: exp.Expr) -> bool:
-    """Not so for NOT LIKE, or `instr(...) = 0`."""
+    """Return whether the condition searches a string or array. NOT LIKE and `instr(...) = 0` do not count."""
     search = condition.find(exp.Like, exp.RegexpLike, exp.StrPosition, exp.ArrayContains)
     is_zero = isinstance(condition, exp.EQ) and any(
         expression.name == "0" for expression in condition.iter_expressions()
@@ -318,10 +326,12 @@ def _multiplied(seen: Explained) -> Iterator[Problem]:
             table=names_of(seen.scanned),
             what=f"the key of a join has the same values many times on both sides: Hive expects {rows:,} pairs of at "
             f"most {seen.most_rows:,} rows",
-            remedy="Is a column of the key missing? Else make one side unique first (GROUP BY, or LEFT SEMI JOIN for "
-            "an inner join). That changes counts and sums, unless that side carries its count along. A "
-            "further condition such as `<` is tried on each pair: a window can often do that without a join. Is the "
-            "key unique after all? Then its statistics are wrong: ANALYZE both tables, since Hive 4 FOR COLUMNS.",
+            remedy=(
+                "A column of the key may be missing. Otherwise make one side unique first (GROUP BY, or LEFT SEMI "
+                "JOIN for an inner join). That changes counts and sums, unless that side carries its count along. "
+                "A further condition such as `<` is tested on each pair; a window can often do that without a "
+                "join. If the key is in fact unique, ANALYZE both tables (FOR COLUMNS since Hive 4)."
+            ),
             cost_bytes=rows * ROW_BYTES,
         )
 
@@ -339,7 +349,7 @@ def _map_reduce(seen: Explained) -> Iterator[Problem]:
 
 
 def broadcast_finding(seen: Explained, limit: int, higher: int) -> Flaw:
-    """For a query whose plan has fewer shuffle joins with the `higher` limit, in bytes."""
+    """Return the finding for a query that has fewer shuffle joins with the `higher` limit, in bytes."""
     problem = Problem(
         rule="NEARLY_BROADCAST",
         table=names_of(seen.scanned),
@@ -352,7 +362,7 @@ def broadcast_finding(seen: Explained, limit: int, higher: int) -> Flaw:
 
 
 def with_text(query: Query, finding: Flaw) -> Flaw:
-    """The finding with the whole statement in its new form as its `statements`; never with one that bdops made up."""
+    """Add the rewritten statement to a finding. A substitute query that bdops generated is never shown."""
     if not finding.has_new_form:
         return finding
     problem, settings = finding.problem, tuple(f"SET {key}={value}" for key, value in finding.settings.items())
@@ -371,5 +381,5 @@ def names_of(tables: Sequence[Table]) -> str:
 
 
 def has_guessed_sizes(seen: Explained) -> bool:
-    """Without a true count of its rows, Hive can take a table for a fortieth of its size. No task's heap holds that."""
+    """Without an accurate row count, Hive can underestimate a table forty times, which no task's heap can hold."""
     return any(table.uncounted(part) or is_outgrown(table, part) for table in seen.scanned for part in table.parts)

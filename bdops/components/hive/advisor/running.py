@@ -1,4 +1,4 @@
-"""The queries that run now, with their whole text. A state has only the start of each, in one line."""
+"""Fetches the full text of running queries. A state has only the start of each."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.sessions import LOOK_S
 from bdops.components.hive.collect.web import PAGES, read_web
 from bdops.components.hive.settings import SERVER, with_role
+from bdops.components.hive.tables.note import Note
 from bdops.core.model import Deployment, Instance
 from bdops.core.units import format_duration
 
@@ -22,7 +23,7 @@ SLOW_COMPILE_S = 10
 def running_statements(
     deployment: Deployment, database: str, timeout_s: float
 ) -> tuple[list[Statement], dict[str, str]]:
-    """Each text once, named by a query's id; and why a server did not tell, by its name."""
+    """Return each distinct statement, named by a query ID, and the error of each server that did not respond."""
     names: dict[str, str] = {}
     unread = {}
     for instance in with_role(deployment, SERVER):
@@ -34,7 +35,7 @@ def running_statements(
 
 
 def slow_compiles(deployment: Deployment) -> dict[str, str]:
-    """The statements that came long ago and are still being compiled, by their `plain` text: why to leave each."""
+    """Map the `plain` text of each statement that has been compiling for long to the reason for skipping it."""
     readers = {one.name: partial(_slow_compiles, one) for one in with_role(deployment, SERVER)}
     told = read_all(readers, timeout_s=3 * LOOK_S)
     return {text: why for each in told.values.values() for text, why in each.items()}
@@ -46,15 +47,17 @@ def _slow_compiles(instance: Instance) -> dict[str, str]:
     if not (slow := {id: took_s for id, took_s in compiling.items() if took_s >= SLOW_COMPILE_S}):
         return {}
     return {
-        plain(text): f"{instance.name} got it {format_duration(slow[id])} ago as {id}, and still compiles it. Its "
-        "EXPLAIN could hold up another server too. `jstack PID` of that one shows what it does"
+        plain(text): (
+            f"{instance.name} received it {format_duration(slow[id])} ago as {id}, and still compiles it. Its "
+            "EXPLAIN could block another server too. Run `jstack PID` on that server to see what it does"
+        )
         for text, id in _texts(instance, LOOK_S).get("queries", {}).items()
         if id in slow
     }
 
 
 def plain(text: str) -> str:
-    """A statement without what its layout adds."""
+    """Normalize a statement's whitespace."""
     return " ".join(text.split()).rstrip("; ")
 
 
@@ -63,15 +66,15 @@ def _texts(instance: Instance, timeout_s: float) -> dict[str, Any]:
 
 
 def with_guess(advice: Advice) -> Advice:
-    """With a note, if a table was looked for in a database that the query does not name. Pure."""
+    """Add a note if bdops had to guess the database of a table."""
     database, text = advice.statement.database, advice.statement.text.lower().replace("`", "")
     if any(name.startswith(f"{database}.") and name not in text for name in advice.scanned_bytes):
-        note = f"Hive does not tell this query's database, so bdops took {database} (--database). Is that right?"
+        note = Note("database_guessed", database=database)
         return replace(advice, notes=(note, *advice.notes))
     return advice
 
 
 def texts_in(page: Sequence[Mapping[str, Any]]) -> dict[str, str]:
-    """The id of each running query of `/api/v1/queries/active`, by its text."""
+    """Map the text of each running query in `/api/v1/queries/active` to its ID."""
     shown = (one.get("queryDisplay") or {} for one in page if one["state"] in ("PENDING", "RUNNING"))
     return {one["queryString"].strip(): one.get("queryId", "a query") for one in shown if one.get("queryString")}

@@ -1,6 +1,6 @@
-"""Splits a script as beeline does, and fills in its variables. Pure.
+"""Splits a script as Beeline does, and substitutes its variables.
 
-Not by sqlglot: a path after ADD JAR or a value after SET is no SQL, and may have a `/*` or a single quote.
+sqlglot cannot do this: a path after ADD JAR or a value after SET is not SQL, and may contain `/*` or a single quote.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from bdops.errors import UsageError
 
 _COMMENT = rf"{COMMENT}|/\*.*?\*/"
 _BETWEEN = re.compile(rf"(?:[\s;]+|{_COMMENT}|!(?!run )[^\n;]*)*", re.DOTALL)
-"""A line that starts with `!` is for beeline or the shell."""
+"""A line that starts with `!` is for Beeline or the shell."""
 _RUN = re.compile(r"!run [^\n;]*")
 _PIECE = re.compile(rf"""(?P<comment>{_COMMENT})|{QUOTED}|\w+|[^;'"`]""", re.DOTALL)
 _NO_SQL = re.compile(r"""(?:set|add|dfs|source)\s(?:(?<=[=\s])(?:'[^'\n]*'|"[^"\n]*")|[^;])*""", re.IGNORECASE)
@@ -36,12 +36,12 @@ _SETTING = re.compile(
     r"|parquet\.column\.index\.access=(?i:true|false)"
     r"|hive\.local\.time\.zone=[\w/+:-]+"
 )
-"""Those that shape a plan or a result. Others name code, folders or servers, or change how Hive answers.
+"""The settings that affect a plan or result. Others name code, directories or servers, or change Hive's output.
 
-For `hive.optimize.cte` even EXPLAIN makes a temporary table.
+`hive.optimize.cte` is excluded because even EXPLAIN then creates a temporary table.
 """
 _OF_A_RUN = re.compile(r"(?:hive\.(?!merge\.|cli\.|query\.name)|tez\.(?!job\.name))[\w.-]+")
-"""Settings that may change how a statement runs, and of which no other note speaks."""
+"""Settings that may change how a statement runs, and that no other note covers."""
 _MAKES = re.compile(
     r"create\s+(?:(?:or|replace|temporary|external|transactional|managed)\s+)*(?:table|view)\s+"
     r"(?:if\s+not\s+exists\s+)?(?:[\w`]+\.)?`?(\w+)",
@@ -55,54 +55,64 @@ _WRITES = re.compile(
 _MOST_NESTED = 40
 """Hive's default for `hive.variable.substitute.depth`."""
 _LONGEST = 1 << 20
-"""A value that names itself twice would grow without end."""
+"""Limits a value that refers to itself twice, which would grow without end."""
 
 
 def statements(script: str, *, database: str, name: str, variables: Mapping[str, str] | None = None) -> list[Statement]:
-    """The statements of a script, named `NAME:LINE`. USE, SET and RESET are not among them: they hold for the rest.
+    """Return the statements of a script, named `NAME:LINE`. USE, SET and RESET become context of later statements.
 
-    A variable without a value stays in its text. Raises UsageError for an open quote, or a SET without its end.
+    A variable without a value stays in the text. Raises UsageError for an unclosed quote or an unterminated SET.
     """
     values = dict(variables or {})
-    so_far = Statement(name="", text="", database=database, functions=frozenset())
-    found: list[Statement] = []
+    context = Statement(name="", text="", database=database, functions=frozenset())
+    parsed: list[Statement] = []
     for line, written in _split(script, name):
-        text = _filled(written, values)
+        text, place = _filled(written, values), f"{name}:{line}"
         if _SWALLOWS.match(without_comments(text)):
-            why = "this SET has no semicolon, so Hive takes the next statement for its value"
-            raise UsageError(why, where=f"{name}:{line}", hint="put a ; after the value")
+            message = "this SET has no semicolon, so Hive takes the next statement for its value"
+            raise UsageError(message, where=place, hint="Put a semicolon after the value.")
         if use := _USE.fullmatch(text):
-            so_far = replace(so_far, database=use[1] if VARIABLE.search(text) else use[1].lower())
+            context = replace(context, database=use[1] if VARIABLE.search(text) else use[1].lower())
         elif setting := _SET.fullmatch(text):
-            key, value = setting[1].removeprefix("hiveconf:"), setting[2].strip()
-            values[key] = value = re.sub(r"\s+--[^'\"\n]*$", "", value)
-            settings = {one: said for one, said in so_far.settings.items() if one != key}
-            passed = {key: value} if _SETTING.fullmatch(f"{key}={value}") else {}
-            withheld = so_far.withheld - {key} | ({key} if _OF_A_RUN.fullmatch(key) and not passed else set())
-            so_far = replace(so_far, settings=settings | passed, withheld=withheld)
+            key = setting[1].removeprefix("hiveconf:")
+            values[key] = re.sub(r"\s+--[^'\"\n]*$", "", setting[2].strip())
+            context = _after_set(context, key, values[key])
         elif reset := _RESET.match(text):
-            keys = reset[1].partition("--")[0].split() or [*so_far.settings, *so_far.withheld]
-            settings = {key: value for key, value in so_far.settings.items() if key not in keys}
-            so_far = replace(so_far, settings=settings, withheld=so_far.withheld.difference(keys))
+            context = _after_reset(context, reset[1].partition("--")[0].split())
         else:
-            place = f"{name}:{line}"
-            # Several statements may stand in one line.
-            taken = sum(one.name.partition("#")[0] == place for one in found)
-            place, used = f"{place}#{taken + 1}" if taken else place, tuple(dict.fromkeys(VARIABLE.findall(written)))
-            found.append(replace(so_far, name=place, text=text, variables=used))
-            code = without_comments(text.lower())
-            so_far = replace(so_far, changed=so_far.changed.union(_WRITES.findall(code)))
-            if made := _MAKES.match(text):
-                so_far = replace(so_far, made={**so_far.made, made[1].lower(): text})
-            elif INCLUDE.match(text):
-                so_far = replace(so_far, functions=None)
-            elif so_far.functions is not None:
-                so_far = replace(so_far, functions=so_far.functions.union(_FUNCTION.findall(code)))
-    return found
+            if on_same_line := sum(statement.name.partition("#")[0] == place for statement in parsed):
+                place += f"#{on_same_line + 1}"
+            used = tuple(dict.fromkeys(VARIABLE.findall(written)))
+            parsed.append(replace(context, name=place, text=text, variables=used))
+            context = _after_statement(context, text)
+    return parsed
+
+
+def _after_set(context: Statement, key: str, value: str) -> Statement:
+    context = _after_reset(context, [key])
+    if _SETTING.fullmatch(f"{key}={value}"):
+        return replace(context, settings={**context.settings, key: value})
+    return replace(context, withheld=context.withheld | {key}) if _OF_A_RUN.fullmatch(key) else context
+
+
+def _after_reset(context: Statement, keys: list[str]) -> Statement:
+    keys = keys or [*context.settings, *context.withheld]
+    settings = {key: value for key, value in context.settings.items() if key not in keys}
+    return replace(context, settings=settings, withheld=context.withheld.difference(keys))
+
+
+def _after_statement(context: Statement, text: str) -> Statement:
+    code = without_comments(text.lower())
+    context = replace(context, changed=context.changed.union(_WRITES.findall(code)))
+    if created := _MAKES.match(text):
+        return replace(context, made={**context.made, created[1].lower(): text})
+    if INCLUDE.match(text) or context.functions is None:
+        return replace(context, functions=None)
+    return replace(context, functions=context.functions.union(_FUNCTION.findall(code)))
 
 
 def _split(script: str, name: str) -> Iterator[tuple[int, str]]:
-    """Each statement with the number of its first line."""
+    """Yield each statement with the number of its first line."""
     end = 0
     while (between := _BETWEEN.match(script, end)) and (start := between.end()) < len(script):
         end, text, line = start, "", script.count("\n", 0, start) + 1
@@ -116,12 +126,12 @@ def _split(script: str, name: str) -> Iterator[tuple[int, str]]:
             # A variable in a comment needs no value.
             end, text = piece.end(), text + (piece[0].replace("${", "{") if piece["comment"] else piece[0])
         if script[end : end + 1] not in ("", ";"):
-            raise UsageError("this SQL cannot be read", where=name, hint="is a quote left open?")
+            raise UsageError("this SQL cannot be read", where=name, hint="Check for an unclosed quote.")
         yield line, text.rstrip()
 
 
 def _filled(text: str, values: Mapping[str, str]) -> str:
-    """A value may have variables itself. One that is given without a prefix serves for each prefix."""
+    """Substitute variables recursively. A value that is given without a prefix applies to every prefix."""
 
     def value(variable: re.Match[str]) -> str:
         names = (f"hivevar:{variable[1]}", variable[1], variable[1].rpartition(":")[2])

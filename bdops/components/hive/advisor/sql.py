@@ -1,7 +1,7 @@
-"""Statements as text and as trees. Pure.
+"""SQL statements as text and as syntax trees.
 
-A statement is changed only by replacing pieces of its text. sqlglot's own way of writing a tree is never used: it
-spells some functions otherwise, and Hive would then compute something else.
+A statement is changed only by replacing pieces of its text. It is never regenerated from the tree, because sqlglot
+spells some functions differently, and Hive would then compute something else.
 """
 
 from __future__ import annotations
@@ -27,23 +27,22 @@ from bdops.errors import UsageError
 logging.getLogger("sqlglot").setLevel(logging.CRITICAL)
 
 VARIABLE = re.compile(r"\$\{([^}$ ]+)}")
-"""What Hive takes for one."""
 _IN_COMMENT = r"(?!/\*|\*/)[\s\S]"
 COMMENT = rf"--[^\r\n]*+|/\*(?!/)(?>{_IN_COMMENT}|/\*(?!/)(?>{_IN_COMMENT})*+\*/(?!\*))*+\*/(?!\*)"
-"""Hive nests them. Not one with `/*/` or `*/*`: Hive and sqlglot may end that in different places."""
+"""Hive nests comments. `/*/` and `*/*` are excluded, because Hive and sqlglot may end those at different places."""
 QUOTED = r"""'(?>\\[\s\S]|[^'\\])*+'|"(?>\\[\s\S]|[^"\\])*+"|`[^`]*+`"""
 _FRACTION = r"(?i:[0-9]+(?:\.[0-9]*(?:e[+-]?[0-9]+)?|e[+-][0-9]+)(?:bd|d|f)?)"
-"""A keyword may follow it without a blank."""
+"""Matches a fraction, which a keyword may follow without a space."""
 STRING = re.compile(r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*["]""")
 WORD = re.compile(rf"{COMMENT}|({QUOTED}|/\*|{_FRACTION}|\w+|\S)")
 _WORDS_AROUND = 6
-"""No piece that is looked for has more words before its first name or value, or after its last."""
+"""No condition that `span` looks for has more words before its first name or value, or after its last."""
 TOTALS = (exp.Rollup, exp.Cube, exp.GroupingSets)
 
 
 @dataclass(frozen=True, slots=True)
 class Edit:
-    """`text` in place of the characters from `start` to before `end`."""
+    """Replaces the characters from `start` up to, but excluding, `end` with `text`."""
 
     start: int
     end: int
@@ -52,13 +51,12 @@ class Edit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Statement:
-    """One statement of a script, with the database and the settings that the script has chosen before it.
+    """One statement of a script, with the context that the earlier statements have set up.
 
-    `made`: the CREATE statement of each table and view that the script makes before it, by its bare name.
-    `changed`: the bare names of the tables that the script may write or alter before it.
-    `variables`: those whose values were put into `text`.
-    `functions`: those that the script makes before it; None where its session may have others.
-    `withheld`: the names of its other settings of Hive and Tez that Hive does not get.
+    `made` maps the name of each table and view created so far to its CREATE statement. `changed` has the names of the
+    tables that may have been written or altered. `variables` are those that were substituted into `text`. `functions`
+    are those created so far, or None if the session may have others. `withheld` names the Hive and Tez settings that
+    bdops does not pass to Hive.
     """
 
     name: str
@@ -79,11 +77,11 @@ _NO_TABLE = r"(?i)insert\s+overwrite\s+(?:local\s+)?directory|(?:create|alter)\s
 class Query:
     """A SELECT that reads what a statement reads.
 
-    Where it is a part of the statement, the rest is blanks in `text`, so an Edit fits both. Else `stands_for` says
-    how it differs. `tree` is empty where sqlglot cannot parse it. `head` is what says where the rows are written,
-    without its comments.
-    `unsure`: why it must not run. `inlined`: the CREATE statements whose SELECT stands in for their table.
-    `must_scan`: statistics would answer it, and not its statement.
+    If the SELECT is part of the statement, the rest is spaces in `text`, so an Edit applies to both. Otherwise
+    `stands_for` has notes on the difference. `tree` is empty if sqlglot cannot parse it. `head` is the clause that says
+    where rows are written, without comments. `unsure` is why the query must not run. `inlined` has the CREATE
+    statements whose SELECT replaces their table. `must_scan` means that statistics would answer the SELECT but not the
+    statement.
     """
 
     statement: Statement
@@ -97,23 +95,23 @@ class Query:
 
     @property
     def fills_a_table(self) -> bool:
-        """Hive answers no such statement from statistics, though it would its SELECT (`StatsOptimizer`)."""
+        """Hive never answers such a statement from statistics, although it would its SELECT (`StatsOptimizer`)."""
         return self.written and not re.match(_NO_TABLE, self.head)
 
     @property
     def written(self) -> bool:
-        """Whether the statement puts the result into a table or a folder."""
+        """Whether the statement writes its result to a table or directory."""
         return bool(self.head)
 
     @property
     def writes_ungathered(self) -> bool:
-        """Whether it writes, and no last step would bring the branches of a UNION ALL together before that."""
+        """Whether the statement writes, with no final step that would merge the branches of a UNION ALL."""
         return self.written and not self.tree.args.get("group")
 
 
 @dataclass(frozen=True, slots=True)
 class Origin:
-    """The table that a column is of, and the name that the table has in the query."""
+    """The table that a column belongs to, and that table's alias in the query."""
 
     table: Table
     alias: str
@@ -144,28 +142,30 @@ def tokens_of(text: str, where: str | None = None) -> list[Token]:
     try:
         return sqlglot.tokenize(text, read="hive")
     except SqlglotError:
-        raise UsageError("this SQL cannot be read", where=where, hint="is a quote or a comment left open?") from None
+        raise UsageError(
+            "this SQL cannot be read", where=where, hint="Check for an unclosed quote or comment."
+        ) from None
 
 
 _tokens_kept = lru_cache(maxsize=1)(tokens_of)
-"""A generated query has hundreds of conditions, and each is looked for in the same text."""
+"""Caches the tokens, because a generated query has hundreds of conditions that are all located in the same text."""
 
 
 def words_of(text: str, where: str | None = None) -> list[str]:
-    """Its words and signs as Hive reads them, in lower case and with their quotes. Raises UsageError.
+    """Return the tokens as Hive reads them, in lower case and with their quotes. Raises UsageError.
 
-    What is safe to send is told by these: sqlglot takes some code for a comment or a string.
+    These tokens decide what is safe to send, because sqlglot takes some code for a comment or a string.
     """
     words = [word.lower() for word in WORD.findall(text) if word]
     if "/*" in words:
-        raise UsageError("bdops cannot tell where a comment ends", where=where, hint="write it with --")
+        raise UsageError("bdops cannot determine where a comment ends", where=where, hint="Write the comment with --.")
     return words
 
 
 def placed(error: str, text: str, shift: int) -> str:
-    """Hive's error with its places counted in `text`, which was sent with `shift` characters before it.
+    """Adjust the positions in Hive's error to `text`, which was sent with `shift` characters before it.
 
-    The words at the first place are added, as `text` may be only the SELECT of a statement.
+    The words at the first position are appended, because `text` may be only the SELECT of a statement.
     """
     lines = text.split("\n")
     starts: list[str] = []
@@ -185,7 +185,7 @@ def placed(error: str, text: str, shift: int) -> str:
 
 
 def unplaced(error: str) -> str:
-    """A `placed` error without its lines and columns, for a text that the user has not written. The words stay."""
+    """Remove the line and column numbers from a `placed` error, for a text that the user did not write."""
     return re.sub(r"\b[Ll]ine \d+:\d+ ?", "", error)
 
 
@@ -210,7 +210,7 @@ def tree_of(text: str) -> exp.Expr | None:
     if len(trees) != 1 or not trees[0]:
         return None
     tree = normalize_identifiers(trees[0], dialect="hive")
-    for node in reversed(list(tree.find_all(exp.Anonymous, exp.Not))):  # The inner ones first.
+    for node in reversed(list(tree.find_all(exp.Anonymous, exp.Not))):  # Replace inner nodes first.
         if (other := _in_one_form(node)) is not node:
             node.replace(other)
             tree = other if node is tree else tree
@@ -218,19 +218,19 @@ def tree_of(text: str) -> exp.Expr | None:
 
 
 def edited(text: str, edits: Iterable[Edit]) -> str:
-    """The text with these edits, of which no two overlap."""
+    """Apply edits that do not overlap."""
     for edit in sorted(edits, key=lambda one: -one.start):
         text = _apart(_apart(text[: edit.start], edit.text), text[edit.end :])
     return text
 
 
 def _apart(before: str, after: str) -> str:
-    """A quote or a bracket needs no blank beside a word. What takes its place may."""
+    """Concatenate, adding a space if an edit has replaced a quote or parenthesis next to a word."""
     return f"{before} {after}" if re.fullmatch(r"\w\w", before[-1:] + after[:1]) else before + after
 
 
 def span(query: Query, node: exp.Expr) -> tuple[int, int] | None:
-    """Where a condition or a subquery stands in the text: the shortest piece that parses to it. None: not found."""
+    """Locate a condition or subquery in the text, as the shortest piece that parses to it."""
     marks = [(one.meta["start"], one.meta["end"]) for one in node.walk() if "start" in one.meta]
     if not marks:
         return None
@@ -241,13 +241,13 @@ def span(query: Query, node: exp.Expr) -> tuple[int, int] | None:
     ends = [token.end + 1 for token in tokens if token.end >= max(marks)[1]]
     pieces = sorted(((start, end) for start in starts for end in ends), key=lambda piece: piece[1] - piece[0])
     signs = {TokenType.L_PAREN: 1, TokenType.R_PAREN: -1}
-    # sqlglot forgives a missing bracket.
+    # sqlglot tolerates a missing parenthesis.
     whole = (p for p in pieces if not sum(signs.get(t.token_type, 0) for t in tokens if p[0] <= t.start < p[1]))
     return next((piece for piece in whole if tree_of(query.text[slice(*piece)]) == node), None)
 
 
 def scopes(query: Query) -> list[Scope]:
-    """Each SELECT of a query with the tables that it names; none where sqlglot cannot tell them."""
+    """Return the scope of each SELECT, or none if sqlglot cannot resolve them."""
     try:
         return [scope for scope in traverse_scope(query.tree) if isinstance(scope.expression, exp.Select)]
     except SqlglotError:
@@ -255,7 +255,7 @@ def scopes(query: Query) -> list[Scope]:
 
 
 def conditions(clause: exp.Expr | None) -> Iterator[exp.Expr]:
-    """What AND joins in a WHERE or an ON: each must be true for a row to stay."""
+    """Yield the operands of the top-level AND in a WHERE or ON."""
     if isinstance(clause, exp.Where | exp.Paren):
         yield from conditions(clause.this)
     elif isinstance(clause, exp.And):
@@ -265,7 +265,7 @@ def conditions(clause: exp.Expr | None) -> Iterator[exp.Expr]:
 
 
 def fixed_columns(clause: exp.Expr | None) -> Iterator[exp.Column]:
-    """Those that a WHERE or an ON holds to one value."""
+    """Yield the columns that a WHERE or ON fixes to one value."""
     for one in (condition for condition in conditions(clause) if isinstance(condition, exp.EQ | exp.In)):
         sides = list(one.iter_expressions())
         for column, value in permutations(sides) if len(sides) == 2 else ():
@@ -274,7 +274,7 @@ def fixed_columns(clause: exp.Expr | None) -> Iterator[exp.Column]:
 
 
 def choices(node: exp.Expr) -> Iterator[exp.Expr]:
-    """The values that a coalesce, an IF or a CASE can give; else the node itself."""
+    """Yield the values that a coalesce, IF or CASE can return, or else the node itself."""
     node = node.unnest()
     if isinstance(node, exp.Coalesce | exp.If | exp.Case):
         values = (
@@ -288,28 +288,28 @@ def choices(node: exp.Expr) -> Iterator[exp.Expr]:
 
 
 def kept_side(join: exp.Join) -> str:
-    """LEFT, RIGHT or FULL where rows without a match stay; else "". A LEFT SEMI JOIN drops them."""
+    """Return LEFT, RIGHT or FULL if the join keeps unmatched rows, otherwise "". A LEFT SEMI JOIN drops them."""
     return "" if join.kind == "SEMI" else join.side
 
 
 def table_named(query: Query, node: object, tables: Mapping[str, Table]) -> Table | None:
-    """The table that a source of a scope is; None for a subquery, and for a table that is not among `tables`."""
+    """Return the table that a scope's source refers to, or None for a subquery or a table not in `tables`."""
     if not isinstance(node, exp.Table):
         return None
     return tables.get(f"{node.db or query.statement.database}.{node.name}")
 
 
 def is_of_both_sides(select: exp.Expr, column: exp.Column) -> bool:
-    """Whether it is the column of a USING."""
+    """Return whether the column is named in a USING clause."""
     joins = select.args.get("joins") or ()
     return not column.table and any(one.name == column.name for join in joins for one in join.args.get("using") or ())
 
 
 def origin(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Table]) -> Origin | None:
-    """Of a plain column of a table of this very SELECT; else None."""
+    """Return the origin of a plain column of a table that this SELECT reads directly."""
     if not isinstance(node, exp.Column) or node.db or is_of_both_sides(scope.expression, node):
         return None
-    # The right side of a semi join is not seen in the WHERE.
+    # The right side of a semi join is not visible in the WHERE.
     found = [
         Origin(table, alias, node.name)
         for alias, source in scope.sources.items()
@@ -321,7 +321,7 @@ def origin(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Tabl
 
 
 def calls(text: str) -> set[str]:
-    """The names that stand before a bracket, in lower case and without a database; `transform` for a script."""
+    """Return the called function names, in lower case and without a database. A script counts as `transform`."""
     pairs = list(pairwise(words_of(text)))
     names = {one.strip('`"').rpartition(".")[2] for one, then in pairs if then == "("}
     script = any(one == "using" and then != "(" for one, then in pairs)
@@ -329,7 +329,7 @@ def calls(text: str) -> set[str]:
 
 
 def is_null_in_totals(group: exp.Expr, key: Hashable, keys_in: Callable[[exp.Expr], Iterable[Hashable]]) -> bool:
-    """Whether ROLLUP, CUBE or GROUPING SETS leave a key out of some rows. `keys_in` gives those below a node."""
+    """Return whether ROLLUP, CUBE or GROUPING SETS omit a key from some rows. `keys_in` lists a node's keys."""
     sets = [expression for sets in group.find_all(exp.GroupingSets) for expression in sets.expressions]
     return (
         bool(group.find(*TOTALS)) and key in keys_in(group) and not (sets and all(key in keys_in(one) for one in sets))
@@ -337,7 +337,7 @@ def is_null_in_totals(group: exp.Expr, key: Hashable, keys_in: Callable[[exp.Exp
 
 
 def only_limits(tree: exp.Expr) -> bool:
-    """Whether it gives the first rows of one source, one for each that it reads, up to its own LIMIT."""
+    """Return whether the query returns one row per input row of a single source, up to its own LIMIT."""
     others = (exp.Subquery, exp.With, exp.Offset, exp.Lateral, exp.Explode, exp.TableSample, exp.Join, exp.Order)
     merging = (exp.Group, exp.Distinct, exp.AggFunc, exp.Anonymous)
     limit = tree.args.get("limit")

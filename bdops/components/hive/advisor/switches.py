@@ -1,4 +1,4 @@
-"""Settings in a script that slow its queries. Pure."""
+"""Finds settings in a script that slow down its queries."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ SWITCHES = {
     "hive.tez.dynamic.partition.pruning": "a join skips no partitions",
     BY_STATISTICS: "rows are read for what statistics would answer",
 }
-"""What each costs when it is false. All are true by default in Hive 4."""
+"""The cost of turning each setting off. All are on by default in Hive 4."""
 
 
 def switched_off(seen: Explained) -> list[str]:
-    # Where other programs may write, that switch keeps a count right.
+    # If other programs may write to a table, this setting keeps its counts correct.
     is_needed = any(table.counts_by_statistics for table in seen.tables.values())
     needed = [BY_STATISTICS] if is_needed or seen.query.fills_a_table else []
     return [
@@ -29,13 +29,15 @@ def switched_off(seen: Explained) -> list[str]:
 
 
 def finding(seen: Explained, key: str) -> Flaw:
-    """For a switch with which the plan is a better one."""
+    """Return the finding for a disabled setting that would give a better plan."""
     problem = Problem(
         rule="SWITCHED_OFF",
         table=names_of(seen.scanned),
         what=f"with {key}=false, {SWITCHES[key]}",
-        remedy="Take that SET out: Hive's plan is better without. Ask first whether it was put in against a failure "
-        "or wrong rows.",
+        remedy=(
+            "Take that SET out, because Hive's plan is better without it. First ask whether it was added to avoid "
+            "a failure or wrong rows."
+        ),
         cost_bytes=seen.size_bytes // 2,
     )
     return Flaw(problem)

@@ -1,8 +1,8 @@
-"""Reads a plain EXPLAIN into the shape of EXPLAIN FORMATTED. Pure.
+"""Parses a plain EXPLAIN into the structure of EXPLAIN FORMATTED.
 
-Hive 4.0 fails to write its optimized plan as JSON if a partitioned table lacks the statistics of a column. It then
-shows a plan without the optimizer, which is not the one that runs. The text has no such fault, but tells no more than
-the JSON of Hive 2: `old_plan` fills in the rest.
+Hive 4.0 fails to write its optimized plan as JSON if a partitioned table lacks statistics for a column. It then shows
+an unoptimized plan, which is not the one that runs. The text form is correct, but has no more detail than the JSON of
+Hive 2, so `old_plan` adds the rest.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class _Line:
 
 
 def stages(lines: Iterable[str]) -> dict[str, Any]:
-    """The STAGE PLANS of an EXPLAIN that ran with AS_TEXT. Raises ValueError where they are not whole."""
+    """Parse the STAGE PLANS of an EXPLAIN that ran with AS_TEXT. Raises ValueError if they are incomplete."""
     path = [top := _Line(0, "")]
     for line in _whole(dropwhile(lambda one: one.strip() != "STAGE PLANS:", lines)):
         if line.strip() and (depth := len(line) - len(line.lstrip())):
@@ -39,7 +39,7 @@ def stages(lines: Iterable[str]) -> dict[str, Any]:
             path[-1].below.append(new := _Line(depth, line.strip()))
             path.append(new)
     found = {stage.text.removeprefix("Stage: "): _named(stage.below) for stage in top.below}
-    # A constant can look like a line of the plan. What follows it would be lost, a join without a key too.
+    # A constant can look like a plan line. Whatever follows it would be lost, including a join without a key.
     is_cut = not all(_END.search(str(scan)) for scan in operators(found, "TableScan"))
     if is_cut or not found or not all(stage.text.startswith("Stage: ") for stage in top.below):
         raise ValueError("its text is cut, perhaps by a line break in a constant")
@@ -47,7 +47,10 @@ def stages(lines: Iterable[str]) -> dict[str, Any]:
 
 
 def _whole(lines: Iterable[str]) -> list[str]:
-    """A constant can have line breaks. Its quotes tell little: Hive escapes none, and ends a line at Ctrl-A."""
+    """Rejoin constants that contain line breaks.
+
+    Quotes are unreliable: Hive escapes none, and ends a line at Ctrl-A.
+    """
     whole: list[str] = []
     for line in lines:
         if whole and "'" in whole[-1] and not _TYPED.search(whole[-1]) and not line.startswith((" " * 8, "  Stage: ")):
@@ -62,13 +65,13 @@ def _named(lines: Iterable[_Line]) -> dict[str, Any]:
 
 
 def _fields(lines: Iterable[_Line]) -> dict[str, Any]:
-    """Of a vertex or an operator. A line that is no `name: value` begins an operator that gets its rows."""
+    """Parse a vertex or operator. A line that is not `name: value` starts a child operator."""
     found: dict[str, Any] = {}
     children = []
     for line in lines:
         if not (said := _FIELD.fullmatch(line.text)):
             children.append(_named([line]))
-        elif said[1].endswith(" Tree:"):  # A merge join has one for each side.
+        elif said[1].endswith(" Tree:"):  # A merge join has one tree for each side.
             found.setdefault(said[1], []).extend(_named([one]) for one in line.below)
         else:
             found[said[1]] = _value(said[1], said[2], line.below)

@@ -1,6 +1,6 @@
-"""Where the time of a statement went, by what Hive printed while it ran. Pure.
+"""Finds where a statement spent its time, from what Hive printed while it ran.
 
-It reads the progress of Tez (as lines, or as a terminal's table), of MapReduce and Spark, and the times of the summary.
+It parses the progress output of Tez (lines or a terminal table), MapReduce and Spark, and the summary's times.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ from bdops.core.units import format_duration, plural
 from bdops.logs.rules import LogRule, Match
 
 LONG_S, LARGE_SHARE = 60, 0.25
-"""A wait is told from so long on, if it is this much of the time that the progress covers."""
+"""A wait is reported if it lasts this long and takes this share of the time that the progress output covers."""
 STILL_S = 300
-"""For what a healthy job also does for a minute or two, such as to stay at one percent."""
+"""The threshold for states that a healthy job also has for a minute or two, such as staying at one percentage."""
 PRINTED_EVERY_S = 3
-"""Tez's progress is printed again after so long without a change (RenderStrategy.PRINT_INTERVAL)."""
+"""Tez repeats its progress line after this long without a change (RenderStrategy.PRINT_INTERVAL)."""
 FEW_TASKS, MANY_TASKS = 4, 5000
 
 _TIME = re.compile(r"(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)")
@@ -38,50 +38,53 @@ _TASKS = re.compile(r"(Stage-\d+): number of mappers: (\d+); number of reducers:
 _VERTEX_TIMES = re.compile(rf"({_NAME}) ([ \d,]++)\.\d\d +(\d[\d,]*) +(\d[\d,]*) +(\d[\d,]*) +(\d[\d,]*)\s*$")
 
 NO_ROOM = (
-    "YARN gives it few or no containers: `bdops yarn apps` and `bdops yarn queues` show the limit and who has the "
-    "room. Idle sessions keep theirs. A container that is larger than any node's free memory waits too"
+    "YARN gives it few or no containers. `bdops yarn apps` and `bdops yarn queues` show the limit and who "
+    "uses the capacity. Idle sessions keep their containers. A container that is larger than any node's free "
+    "memory waits too"
 )
 SPLITS = (
-    "Tez lists the files and reads their footers: `bdops hive tables --problems` shows small files and many "
-    "partitions. For ORC, `SET hive.exec.orc.split.strategy=BI` skips the footers. Else see the NameNode or the object "
-    "store, and the heap of Tez's master"
+    "Tez lists the files and reads their footers. `bdops hive tables --problems` shows small files and many "
+    "partitions. For ORC, `SET hive.exec.orc.split.strategy=BI` skips the footers. Otherwise check the "
+    "NameNode or object store, and the heap of the Tez application master"
 )
 SKEW = (
-    "Most often one key of a join, a GROUP BY, a window or a dynamic partition has most rows, such as NULL or ''. "
-    "Count the rows of each key on both sides, or run `bdops hive advise --prove`. Treat that key apart: more reducers "
-    "do not help. Is it always the same host? Then look at that"
+    "Usually one key of a join, GROUP BY, window or dynamic partition has most rows, such as NULL or ''. "
+    "Count the rows per key on both sides, or run `bdops hive advise --prove`. Handle that key separately, "
+    "because more reducers do not help. If it is always the same host, check that host"
 )
 LAST_MAPPERS = (
-    "Compare their input with the others'. A gzip file cannot be split, and a map join or a LATERAL VIEW can multiply "
-    "the rows of one task. `jstack` of the task shows a slow function or a full heap. Is it always the same host? Then "
-    "look at that. Are some rows costly? Spread them first, by DISTRIBUTE BY an id in a subquery. "
-    "`bdops hive advise` says where that can lose rows"
+    "Compare their input with that of the other tasks. A gzip file cannot be split, and a map join or LATERAL "
+    "VIEW can multiply one task's rows. `jstack` of the task shows a slow function or a full heap. If it is "
+    "always the same host, check that host. If some rows are expensive, first spread them with DISTRIBUTE BY "
+    "an id in a subquery. `bdops hive advise` says where that can lose rows"
 )
 FEW_MAPPERS = (
-    "Hive counts these tasks by the size of the files, not by the work. Lower {setting}. That does not split a gzip "
-    "file, or one stripe of ORC: write those anew as several files. `bdops hive advise` shows a join without a key"
+    "Hive sizes these tasks by file size, not by work. Lower {setting}. That does not split a gzip file or "
+    "a single ORC stripe, so rewrite those as several files. `bdops hive advise` shows a join without a key"
 )
 FEW_REDUCERS = (
-    "ORDER BY, count(DISTINCT), a window over all rows and a join without a key take one reducer, and buckets one "
-    "each: `bdops hive advise` shows these. Else Hive has guessed too few bytes: run ANALYZE, lower "
-    "`hive.exec.reducers.bytes.per.reducer`, and see that `mapreduce.job.reduces` is -1"
+    "ORDER BY, count(DISTINCT), a window over all rows and a join without a key use one reducer, and each "
+    "bucket uses one. `bdops hive advise` shows these. Otherwise Hive has underestimated the size. Run "
+    "ANALYZE, lower `hive.exec.reducers.bytes.per.reducer`, and check that `mapreduce.job.reduces` is -1"
 )
 TOO_MANY = (
-    "Are the files small, or are too many partitions read? `bdops hive advise` tells. For fewer tasks raise "
-    "`tez.grouping.min-size`, or in MapReduce take CombineHiveInputFormat and a larger `mapred.max.split.size`"
+    "`bdops hive advise` shows whether the files are small or too many partitions are read. For fewer tasks "
+    "raise `tez.grouping.min-size`, or in MapReduce use CombineHiveInputFormat and a larger "
+    "`mapred.max.split.size`"
 )
-RETRIES = "Give the output of `yarn logs -applicationId ID` to `bdops hive log`: the first failed attempt has the cause"
+RETRIES = "Pass the output of `yarn logs -applicationId ID` to `bdops hive log`. The first failed attempt has the cause"
 COPYING = (
-    "The reducers do not run, or cannot fetch. See the queue's room (`bdops yarn queues`), then a reducer's log: it "
-    "names the host whose name or shuffle port it does not reach"
+    "The reducers do not run, or cannot fetch. Check the queue's capacity with `bdops yarn queues`, then a "
+    "reducer's log, which names the host or shuffle port that it cannot reach"
 )
 EARLY_REDUCERS = (
-    "If mappers are pending, reducers may hold their room: `SET mapreduce.job.reduce.slowstart.completedmaps=1`"
+    "If mappers are pending, reducers may hold their containers: `SET mapreduce.job.reduce.slowstart.completedmaps=1`"
 )
 OUTSIDE = (
-    "Did it stand after `Loading data`? Then it moved files and read each for statistics: write fewer, or "
-    "`SET hive.stats.autogather=false` and ANALYZE later. On an object store, or from a staging folder on another file "
-    "system, a move is a copy. Before its first job it waits for locks, YARN and the list of its files"
+    "After `Loading data`, Hive moves files and reads each for statistics. Write fewer files, or `SET "
+    "hive.stats.autogather=false` and ANALYZE later. On an object store, or from a staging directory on "
+    "another file system, a move is a copy. Before its first job, a statement waits for locks, YARN and the "
+    "file listing"
 )
 _MAP_SPLIT = "`mapreduce.input.fileinputformat.split.maxsize`"
 _PHASES = (
@@ -89,24 +92,25 @@ _PHASES = (
         r"End of local task; Time Taken: (?P<s>\d+)",
         "loading the small side of a map join took {}",
         (
-            "One process reads and unpacks all of it. Is it large, or in many files? Cut it down or merge it first, "
-            "or `SET hive.auto.convert.join=false` for this statement"
+            "One process reads and unpacks all of it. If it is large or in many files, reduce or merge it "
+            "first, or `SET hive.auto.convert.join=false` for this statement"
         ),
     ),
     (
         r"(?:Completed compiling command.{0,200}Time taken: |Compile Query +)(?P<s>\d+)",
         "compiling took {}",
         (
-            "Most often Hive loads very many partitions or their statistics: `bdops hive advise` counts them. "
-            "Else the statement is huge (long IN lists, nested views), or the metastore is slow: `bdops hive check`"
+            "Usually Hive loads very many partitions or their statistics, which `bdops hive advise` counts. "
+            "Otherwise the statement is huge (long IN lists, nested views), or the metastore is slow: `bdops "
+            "hive check`"
         ),
     ),
     (
         r"(?:Prepare Plan|Get Query Coordinator \(AM\)|Submit Plan|Start DAG) +(?P<s>\d+)",
         "it waited {} between its plan and its first task",
         (
-            "It waited for a lock (`bdops hive check`), for a free session of Tez "
-            "(`hive.server2.tez.sessions.per.default.queue`), or for room in YARN (`bdops yarn apps --waiting`)"
+            "It waited for a lock (`bdops hive check`), a free Tez session "
+            "(`hive.server2.tez.sessions.per.default.queue`), or YARN capacity (`bdops yarn apps --waiting`)"
         ),
     ),
     (
@@ -124,7 +128,7 @@ _PHASES = (
 
 @dataclass(frozen=True, slots=True)
 class Vertex:
-    """The tasks of one step of Tez or Spark. `total` is -1 until they are counted."""
+    """The tasks of one Tez or Spark vertex. `total` is -1 until they are counted."""
 
     name: str
     total: int
@@ -139,7 +143,7 @@ class Vertex:
 
 @dataclass(frozen=True, slots=True)
 class Wait:
-    """What holds a statement up, and what to do. It is told from `least_s` on."""
+    """What delays a statement, and what to do. It is reported once it has lasted `least_s`."""
 
     what: str
     advice: str
@@ -148,7 +152,7 @@ class Wait:
 
 @dataclass(frozen=True, slots=True)
 class Moment:
-    """One report of progress. `at_s` is None where its line has no time. `job` tells apart those that run at once."""
+    """One progress report. `at_s` is None if its line has no time. `job` distinguishes concurrent jobs."""
 
     at_s: float | None
     wait: Wait | None
@@ -158,7 +162,7 @@ class Moment:
 
 
 def slow_steps(lines: Sequence[str]) -> list[Match]:
-    """What took a minute or more: each kind with how often, and with its newest line."""
+    """Return each kind of step that took a minute or more, with its count and newest line."""
     lines = [line for line in lines if not _NO_NUMBER.search(line)]
     found = [*_phases(lines), *_vertices(lines), *(one for run in _runs(lines) for one in _of_run(run))]
     found = found or list(_longest_vertex(lines))
@@ -195,7 +199,7 @@ def _vertices(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
 
 
 def _longest_vertex(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
-    """The summary of a run has no counts of tasks, so it cannot tell too few from one that is late."""
+    """A run's summary has no task counts, so it cannot distinguish too few tasks from one straggler."""
     rows = filter(None, map(_VERTEX_TIMES.search, lines))
     # Before Hive 2.1 the time is in seconds, and follows the counts of tasks and attempts.
     per_s = 1 if any("DURATION_SECONDS" in line for line in lines) else 1000
@@ -203,12 +207,12 @@ def _longest_vertex(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     seconds, row = max(timed, key=lambda pair: pair[0], default=(0, None))
     if row and seconds >= LONG_S:
         few = FEW_MAPPERS.format(setting="`tez.grouping.max-size`") if row[1].startswith("Map") else FEW_REDUCERS
-        advice = f"Were all its tasks slow? {few}.\nWas it only one? The progress of the run shows that"
+        advice = f"If all its tasks were slow: {few}.\nThe progress output shows whether it was only one"
         yield Wait(f"{row[1]} took longest: {format_duration(seconds)}", advice), row.string
 
 
 def _runs(lines: Sequence[str]) -> Iterator[list[str]]:
-    """The lines of each statement. In a server's log those of several are mixed, and differ by their thread."""
+    """Yield the lines of each statement. A server's log interleaves statements, which differ by thread."""
     by_thread: dict[str, list[str]] = defaultdict(list)
     for line in lines:
         thread = found[0] if (found := _THREAD.search(line)) else ""
@@ -230,24 +234,24 @@ def _of_run(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     times = [moment.at_s for moment in moments if moment.at_s is not None]
     is_whole = len(times) == len(moments) > 1 and moments[-1].is_done and _BEGINS.search(run[0])
     if is_whole and (end := _ENDS.search(run[-1])) and not any(_phases(run)):
-        # The table of a terminal counts from 0, and a line by the clock.
+        # A terminal table counts from 0, and a line shows the clock time.
         in_jobs = max(times) - (0 if _ELAPSED.search(moments[0].line) else min(times))
         if (rest := int(end[1]) - in_jobs) >= max(STILL_S, in_jobs):
             yield Wait(f"{format_duration(rest)} went by before its first task or after its last", OUTSIDE), run[-1]
 
 
 def _setbacks(job: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
-    """MapReduce tells of failed tasks only by its percents. One setback is usual on a busy cluster."""
+    """MapReduce shows failed tasks only through falling percentages. One setback is normal on a busy cluster."""
     stages = filter(None, (_STAGE.search(one.line) for one in job))
     back = [b for a, b in pairwise(stages) if 0 < int(b[2]) + int(b[3]) < int(a[2]) + int(a[3]) < 200]
     if len(back) > 1:
-        what = f"the progress of {back[0][1]} fell back {len(back)} times: tasks failed or were killed, and began anew"
+        what = f"the progress of {back[0][1]} fell back {len(back)} times: tasks failed or were killed, and restarted"
         yield Wait(what, RETRIES), back[-1].string
 
 
 def _waits(moments: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
     if len(moments) == 1 and (wait := moments[0].wait) and (elapsed := _ELAPSED.search(moments[0].line)):
-        # A terminal keeps only its last table, which does not tell since when it is so.
+        # A terminal keeps only the last table, which does not show how long this state has lasted.
         if int(elapsed[1]) >= LONG_S:
             yield Wait(f"after {format_duration(int(elapsed[1]))}, {wait.what}", wait.advice), moments[0].line
         return
@@ -301,7 +305,7 @@ def _time_of(line: str) -> float | None:
 
 
 def _all_done(vertices: Sequence[Vertex]) -> bool:
-    """A line shows a vertex without input as `-/-` to the end."""
+    """A progress line shows a vertex without input as `-/-` until the end."""
     counted = [vertex for vertex in vertices if vertex.total >= 0]
     ended = len(counted) == len(vertices) or any(not one.reads for one in counted)
     return ended and all(one.done == one.total for one in counted)
@@ -309,14 +313,10 @@ def _all_done(vertices: Sequence[Vertex]) -> bool:
 
 def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
     left = [] if _all_done(vertices) else [vertex for vertex in vertices if vertex.done != vertex.total]
-    # Reducers start early and wait for their input. Of vertices that work side by side, the busiest counts.
-    at_work = sorted(
-        (one for one in left if one.running), key=lambda v: (not v.reads, not (v.reads or v.done), -v.running)
-    )
+    # Reducers start early and wait for their input. Among concurrent vertices, the busiest counts.
+    at_work = sorted((v for v in left if v.running), key=lambda v: (not v.reads, not (v.reads or v.done), -v.running))
     if at_work:
-        if not any(vertex.done or (vertex.reads and vertex.running) for vertex in vertices) and any(
-            one.reads and one.total > 0 for one in left
-        ):
+        if _are_mappers_starved(vertices, left):
             return Wait("mappers were due, and none ran", NO_ROOM)
         return _of_vertex(at_work[0], sum(one.running for one in left))
     if any(one.failed for one in left):
@@ -325,6 +325,11 @@ def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
     if maps and all(one.total < 0 for one in maps):
         return Wait(f"the input of {maps[0].name} was not yet split into tasks", SPLITS)
     return Wait("tasks were due, and none ran", NO_ROOM) if left else None
+
+
+def _are_mappers_starved(vertices: Sequence[Vertex], unfinished: Sequence[Vertex]) -> bool:
+    has_begun = any(vertex.done or (vertex.reads and vertex.running) for vertex in vertices)
+    return not has_begun and any(vertex.reads and vertex.total > 0 for vertex in unfinished)
 
 
 def _of_vertex(one: Vertex, all_running: int) -> Wait | None:
@@ -346,24 +351,27 @@ def _of_vertex(one: Vertex, all_running: int) -> Wait | None:
 
 
 def _of_mappers(name: str, percent: int, mappers: int, *, ran: bool) -> Wait | None:
-    """0 mappers: not told. One that reads several files may show 0% to its end."""
+    """`mappers` is 0 if unknown. A mapper that reads several files may show 0% until it ends."""
     few = FEW_MAPPERS.format(setting=_MAP_SPLIT)
     if 0 < mappers <= FEW_TASKS:
-        advice = few if ran else f"Does none run? {NO_ROOM}. Does one? {few}"
+        advice = few if ran else f"If none runs: {NO_ROOM}. If one runs: {few}"
         return Wait(f"{name} was at its {plural(mappers, 'mapper')}", advice)
     if percent >= 97:
         return Wait(f"{name} waited for its last mappers", f"{LAST_MAPPERS}. {EARLY_REDUCERS}")
     if not ran:
-        return Wait(f"no mapper of {name} got on", f"Do none run? {NO_ROOM}. Else `jstack` one")
+        return Wait(f"no mapper of {name} made progress", f"If none runs: {NO_ROOM}. Otherwise run `jstack` on one")
     if mappers >= MANY_TASKS:
         return Wait(f"{name} went through {mappers:,} mappers", TOO_MANY)
     if not percent:
         return Wait(f"mappers of {name} ran, and showed no progress", few, STILL_S)
-    return Wait(f"{name} stood at map = {percent}%", f"{EARLY_REDUCERS}. Do some run? {LAST_MAPPERS}", STILL_S)
+    return Wait(f"{name} stood at map = {percent}%", f"{EARLY_REDUCERS}. If some mappers run: {LAST_MAPPERS}", STILL_S)
 
 
 def _of_reducers(name: str, percent: int, reducers: int) -> Wait | None:
-    """A reducer's first third is copying, and the last of hundreds is rounded away. 0 reducers: none, or not told."""
+    """A reducer spends its first third copying, and the last of hundreds is rounded away.
+
+    `reducers` may be unknown (0).
+    """
     if not (percent or reducers):
         return None
     if 0 < reducers <= FEW_TASKS and percent:

@@ -1,4 +1,4 @@
-"""Holds a person's own rewrite against the statement that it replaces: `--against` with `--prove`."""
+"""Compares the user's own rewrite with the statement that it replaces, for `--against` with `--prove`."""
 
 from __future__ import annotations
 
@@ -17,16 +17,17 @@ from bdops.components.hive.advisor.prove import NotRun, Proof
 from bdops.components.hive.advisor.sql import Query, Statement
 from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
+from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list
 from bdops.errors import UsageError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """`new` and `old` are names of statements. `not_proved` says why there is no `proof`.
+    """The comparison of two named statements. `not_proved` is why there is no `proof`, or why it is inconclusive.
 
-    `writes_otherwise`: they differ in where or how the rows are written, which no proof covers.
-    `notes` name what else a proof leaves open. With a `proof`, `not_proved` says why it shows nothing of the rows.
+    `writes_otherwise` means that they differ in where or how rows are written, which no proof covers. `notes` name what
+    else the proof leaves open.
     """
 
     new: str
@@ -38,7 +39,7 @@ class Change:
 
 
 def changes(hive: Hive, old: Sequence[Statement], new: Sequence[Statement], most_bytes: int) -> Iterator[Change]:
-    """Runs the statements that differ, paired in their order. Each run may read `most_bytes`. Raises Unreachable."""
+    """Run the statements that differ, paired in order, each within `most_bytes`. Raises Unreachable."""
     gone, added = ([*filter(_reads, only_in(*both))] for both in ((old, new), (new, old)))
     if gone and len(gone) != len(added):
         why = f"{len(gone)} old and {len(added)} new statements differ, so bdops cannot pair them: give one of each"
@@ -55,7 +56,7 @@ def changes(hive: Hive, old: Sequence[Statement], new: Sequence[Statement], most
 
 
 def change(old: Query, new: Query, proof: Proof) -> Change:
-    """What this proof shows of the two, and what it leaves open. Pure."""
+    """Describe what the proof shows about the two queries, and what it leaves open."""
     why = None
     if proof.equal is None:
         why = f"each gives over {prove.MOST_ROWS:,} rows. Compare count(*) and sum(hash(COLUMN, ...)) of both"
@@ -72,7 +73,7 @@ def change(old: Query, new: Query, proof: Proof) -> Change:
 
 
 def _way_of_writing(query: Query) -> tuple[str | None, str]:
-    """Its target, and its head in one spelling. Texts keep their capitals: they may name a folder."""
+    """Return the target and the normalized head. String literals keep their case, because they may be paths."""
     words = (one if one[0] in "'\"" else one.lower().strip("`") for one in sql.WORD.findall(query.head) if one)
     head = " ".join(words).replace("insert into table ", "insert into ")
     return reading.target_of(query), head.replace(f" {query.statement.database} . ", " ")
@@ -83,16 +84,16 @@ def _name(value: exp.Expr) -> str:
 
 
 def _notes(old: Query, new: Query, proof: Proof) -> Iterator[str]:
-    """Rows are compared by their values alone, and in any order."""
+    """Rows are compared only by their values, and in any order."""
     was, now = (one.tree.args.get("order") for one in (old, new))
     if proof.equal is False and was and old.tree.args.get("limit"):
-        yield "Can rows tie in its ORDER BY? Then the LIMIT may keep other ones: order both by all their columns"
+        yield Note("limit_with_ties")
     if proof.equal and was and was != now:
-        yield "Their ORDER BY differs, and the order of the rows was not compared"
+        yield Note("order_not_compared")
     names = [[*map(_name, query.tree.selects)] for query in (old, new)]
     renamed = [f"{a} is now {b}" for a, b in zip(*names, strict=False) if a and b and a != b]
     if proof.equal and renamed and "*" not in chain(*names) and not old.head.lower().startswith("insert"):
-        yield f"Their columns have other names: {format_list(renamed, 3)}"
+        yield Note("columns_renamed", columns=format_list(renamed, 3))
 
 
 def _reads(statement: Statement) -> bool:

@@ -1,4 +1,4 @@
-"""How many bytes the scans of a statement go through. Pure."""
+"""Estimates how many bytes the scans of a statement read."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from bdops.components.hive.advisor.explained import Explained
 from bdops.components.hive.tables.facts import Table
 
 FEW_ROWS = 1000
-"""A scan that ends after so many rows counts as nothing."""
+"""A scan that stops after this many rows counts as reading nothing."""
 
 
 def scanned_bytes(each: Sequence[Explained]) -> Counter[str]:
-    """By table, for the SELECTs of one statement, which read their FROM once. All columns count."""
+    """Return the bytes per table for the SELECTs of one statement, which share their FROM. All columns count."""
     most: Counter[tuple[str, str | None]] = Counter()
     for seen in each:
         for table in (table for table in seen.tables.values() if table.is_countable):
@@ -26,7 +26,7 @@ def scanned_bytes(each: Sequence[Explained]) -> Counter[str]:
 
 
 def is_sized(seen: Explained) -> bool:
-    """Whether the bytes of all that it scans are known."""
+    """Return whether the size of everything that the query scans is known."""
     names = {scan.table for scan in seen.plan.scans}
     return all(
         table.is_countable
@@ -38,7 +38,7 @@ def is_sized(seen: Explained) -> bool:
 
 
 def _times(seen: Explained, table: Table) -> float:
-    """How often the parts are read. Several scans may each read other partitions, which their rows tell."""
+    """Estimate how often the partitions are read. Row estimates show if several scans read different partitions."""
     plan = seen.plan
     scans = [scan for scan in plan.scans if scan.table == table.full_name]
     rows = table.rows if all(part.rows is not None for part in table.parts) else 0

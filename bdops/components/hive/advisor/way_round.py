@@ -1,4 +1,4 @@
-"""Tests a note on wrong rows: runs the query with and without the SET that the note advises."""
+"""Tests the workaround for a hazard by running the query with and without its SET."""
 
 from __future__ import annotations
 
@@ -17,33 +17,33 @@ from bdops.core.units import plural
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """`is_shown`: the SET has changed the rows, and nothing else can have."""
+    """`is_shown` means that the SET changed the result, and nothing else can have."""
 
     said: str
     is_shown: bool = False
 
 
 def outcome(hive: Hive, seen: Explained, switch: str, most_bytes: int) -> Outcome:
-    """What turning the switch off does to the rows. Each run reads at most so much. Raises Unreachable."""
+    """Test whether turning the setting off changes the result, reading at most `most_bytes` per run."""
     if why := prove.by_chance(seen):
-        return Outcome(f"bdops did not try that, because {why} can change the rows too")
+        return Outcome(f"bdops did not try that, because {why} can change the rows too.")
     statement = seen.query.statement
     query = replace(seen.query, statement=replace(statement, settings={**statement.settings, switch: "false"}))
     try:
-        # The other plan may multiply rows where this one does not, so it is looked at before it runs.
+        # The other plan may multiply rows although this one does not, so it is checked before it runs.
         proof = comparison.compared(hive, seen, examine.explained(hive, query), most_bytes)
         is_steady = proof.equal is False and comparison.compared(hive, seen, seen, most_bytes).equal
     except NotRun as e:
-        return Outcome(f"bdops did not try that: {e.message}")
+        return Outcome(f"bdops did not try that: {e.message}.")
     except StatementFailed as e:
         return Outcome(f"bdops could not test that: {shorten(e.message, 200, placeholder=' ...')}")
     if proof.equal is None:
-        return Outcome("bdops tried that, but the results are too long to compare")
+        return Outcome("bdops tried that, but the results are too long to compare.")
     if proof.equal:
         rows = plural(proof.result_rows, "row")
-        return Outcome(f"On {proof.on}, that SET changed nothing ({rows}). Other data may differ")
+        return Outcome(f"On {proof.on}, that SET changed nothing ({rows}). Other data may differ.")
     if not is_steady:
-        return Outcome("bdops tried that, but the rows differ from run to run anyway")
+        return Outcome("bdops tried that, but the rows differ from run to run anyway.")
     if any(tree.find(exp.Window, exp.Limit) for tree in lineage.trees(seen.query, seen.tables)):
-        return Outcome(f"On {proof.on}, that SET gave other rows. Ties in a window or before a LIMIT can do that too")
-    return Outcome(f"On {proof.on}, that SET gave other rows, while two runs without it agreed", is_shown=True)
+        return Outcome(f"On {proof.on}, that SET gave other rows. Ties in a window or before a LIMIT can do that too.")
+    return Outcome(f"On {proof.on}, that SET gave other rows, while two runs without it agreed.", is_shown=True)

@@ -1,9 +1,9 @@
-"""Statements that write: which of them Hive refuses, and which lose or damage rows. Pure."""
+"""Checks writing statements for errors that Hive will reject, and for lost or damaged rows."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import combinations
 
 from sqlglot import exp
@@ -11,6 +11,7 @@ from sqlglot import exp
 from bdops.components.hive.advisor import reading, sql
 from bdops.components.hive.advisor.explained import Explained
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list, plural
 
 _CREATE = re.compile(r"create (?:(?:or replace|temporary|external|transactional) )*table ")
@@ -22,7 +23,7 @@ _CHANGE = re.compile(r"\s*(?:update|delete\s+from|merge\s+into)\s+(?:(\w+)\.)?(\
 
 
 def _ends_in_union(node: exp.Expr | None) -> bool:
-    """Whether the branches of a UNION ALL write the result themselves, with no step that brings them together."""
+    """Return whether the branches of a UNION ALL write the result directly, with no step that merges them."""
     joining = ("distinct", "group", "joins", "order", "distribute", "cluster", "limit")
     if node is None or any(node.args.get(key) for key in joining):
         return False
@@ -39,31 +40,26 @@ def union_subfolders(seen: Explained) -> Iterator[str]:
 
 
 def subfolders(seen: Explained) -> Iterator[str]:
-    """For a statement that has a UNION ALL, or is advised one."""
+    """Check a statement that has a UNION ALL, or for which bdops suggests one."""
     if seen.query.writes_ungathered and (not seen.target or (seen.target.has_files and not seen.target.transactional)):
-        yield (
-            "on Tez, each branch of a UNION ALL can write into a subfolder of its own (HIVE_UNION_SUBDIR_1), unless "
-            "the table is transactional. Other engines may miss those rows without an error, Spark too. "
-            "Trino needs `hive.recursive-directories=true`"
-        )
+        yield (Note("union_writes_subdirectories"))
 
 
 def kept_by_overwrite(seen: Explained) -> Iterator[str]:
-    """Of an INSERT OVERWRITE whose partition is dynamic, though the SELECT has constants for it."""
+    """Check an INSERT OVERWRITE whose partition is dynamic although the SELECT has constants for it."""
     head, tree = seen.query.head.lower(), seen.query.tree
     if not seen.target or not re.search(r"\boverwrite\s+table\b", head) or not isinstance(tree, exp.Select):
         return
     dynamic = len(seen.target.keys.keys() - reading.static_keys(seen.query))
     # A SELECT that cannot be parsed has no columns.
     if 0 < dynamic == sum(isinstance(select.unalias(), exp.Literal) for select in tree.selects[-dynamic:]):
-        yield (
-            "if its SELECT finds no rows, the partition keeps its old ones. Should it be empty then? Move the "
-            "constants from the SELECT into `PARTITION (key='value')`"
-        )
+        yield (Note("dynamic_overwrite_keeps_rows"))
 
 
 def columns_to_fill(query: sql.Query, target: Table) -> tuple[dict[str, str], str]:
-    """The names and types that the SELECT of an INSERT must give, and in words where their order is from."""
+    """Return the names and types that an INSERT's SELECT must produce, and a description of where their order is
+    defined.
+    """
     fixed, head = reading.static_keys(query), query.head.lower().replace("`", "")
     wanted = {**target.columns, **{key: kind for key, kind in target.keys.items() if key not in fixed}}
     if named := re.search(r"\(([^)]*)\)\s*$", re.sub(r"\bpartition\s*\(", "", head)):
@@ -72,20 +68,20 @@ def columns_to_fill(query: sql.Query, target: Table) -> tuple[dict[str, str], st
 
 
 def refusals(seen: Explained) -> Iterator[str]:
-    """Why Hive will not take a statement that writes, which gets no EXPLAIN here. One reason at most."""
+    """Yield at most one reason why Hive will reject a writing statement. bdops never sends it to EXPLAIN."""
     if why := next(_of_head(seen), None) or _of_change(seen):
-        yield f"Hive will refuse this {seen.query.head.split()[0].upper()}: {why}"
+        yield Note("statement_rejected", verb=seen.query.head.split()[0].upper(), why=why)
     else:
         yield from _of_columns(seen)
 
 
 def _of_change(seen: Explained) -> str | None:
-    """Of UPDATE, DELETE and MERGE. A storage handler decides for itself."""
+    """Check UPDATE, DELETE and MERGE. Tables with a storage handler have their own rules."""
     statement = seen.query.statement
     words = " ".join(sql.words_of(statement.text))
-    if seen.query.head == "merge" and "when matched" not in words:  # That is only an INSERT.
+    if seen.query.head == "merge" and "when matched" not in words:  # This is only an INSERT.
         return None
-    if seen.query.head == "delete" and not seen.query.tree.args.get("where"):  # Hive 4 makes a TRUNCATE of that.
+    if seen.query.head == "delete" and not seen.query.tree.args.get("where"):  # Hive 4 turns this into a TRUNCATE.
         return None
     named = _CHANGE.match(sql.without_comments(statement.text).lower().replace("`", ""))
     table = seen.tables.get(f"{named[1] or statement.database}.{named[2]}") if named else None
@@ -101,7 +97,7 @@ def _of_head(seen: Explained) -> Iterator[str]:
     if re.match(r"insert overwrite (?!table |local |directory )", head):
         yield "OVERWRITE needs the word TABLE after it"
     if re.match(r"insert .* insert (?:into|overwrite) ", re.sub(sql.QUOTED, "", head)):
-        yield "another INSERT comes before its SELECT. Is a SELECT or a semicolon missing?"
+        yield "another INSERT comes before its SELECT. A SELECT or a semicolon may be missing"
     if head and (sql.words_of(query.statement.text)[0], sql.words_of(query.text)[0]) == ("insert", "with"):
         yield "its WITH must come before the INSERT"
     if target and target.has_files and target.name not in query.statement.changed:
@@ -111,65 +107,56 @@ def _of_head(seen: Explained) -> Iterator[str]:
     if _CREATE.match(head):
         if not head.endswith(" as"):
             yield "AS is missing before its SELECT"
-        is_new = not any(table.before_4 for table in seen.tables.values())  # Not tried on older ones.
+        is_new = not any(table.before_4 for table in seen.tables.values())  # Older versions are untested.
         if is_new and " if not exists " not in head and (twice := next(_named_twice(query.tree), None)):
             yield f"two of its columns are called {twice}. List the columns, and give one an alias"
 
 
 def _named_twice(tree: exp.Query) -> Iterator[str]:
-    """Hive renames one column that is selected twice, and not those of two tables."""
+    """Yield duplicate output names. Hive renames a column that is selected twice, but not columns of two tables."""
     if not isinstance(tree, exp.Select):
         return
     columns = [select for select in tree.selects if isinstance(select, exp.Column) and not select.is_star]
-    pairs: list[Sequence[exp.Expr]] = [*combinations(columns, 2)]
+    pairs = [*combinations(columns, 2)]
     if any(isinstance(select, exp.Star) for select in tree.selects):
-        joins = (one for one in tree.args.get("joins") or () if one.kind not in ("SEMI", "ANTI"))
-        tests = (condition for join in joins for condition in sql.conditions(join.args.get("on")))
-        pairs += ((test.left, test.right) for test in tests if isinstance(test, exp.EQ))
-    sources = {
-        expression.this.alias_or_name
-        for expression in tree.iter_expressions()
-        if isinstance(expression, exp.From | exp.Join)
-    }
-    for a, b in pairs:
-        if (
-            isinstance(a, exp.Column)
-            and isinstance(b, exp.Column)
-            and a.name == b.name
-            and len({a.table, b.table} & sources) == 2
-        ):
-            yield a.name
+        pairs += _joined_columns(tree)
+    sources = {node.this.alias_or_name for node in tree.iter_expressions() if isinstance(node, exp.From | exp.Join)}
+    yield from (a.name for a, b in pairs if a.name == b.name and len({a.table, b.table} & sources) == 2)
+
+
+def _joined_columns(tree: exp.Select) -> Iterator[tuple[exp.Column, exp.Column]]:
+    joins = (join for join in tree.args.get("joins") or () if join.kind not in ("SEMI", "ANTI"))
+    for test in (condition for join in joins for condition in sql.conditions(join.args.get("on"))):
+        if isinstance(test, exp.EQ) and isinstance(test.left, exp.Column) and isinstance(test.right, exp.Column):
+            yield test.left, test.right
 
 
 def _of_columns(seen: Explained) -> Iterator[str]:
-    """Only where the metastore surely has them."""
+    """Check an INSERT against its target's columns, if the metastore certainly has them."""
     query, target = seen.query, seen.target
     if not target or not target.has_files or target.may_lose_types or target.spark_format:
         return
     if target.name in query.statement.changed:
         return
     values = [select.unalias() for select in query.tree.selects]
-    # These can stand for several columns. So can a lone function, and a pattern in backticks.
+    # These can expand to several columns. So can a lone function, and a pattern in backticks.
     is_open = any(one.is_star or (isinstance(one, exp.Column) and not re.fullmatch(r"\w+", one.name)) for one in values)
     if is_open or not values or (len(values) == 1 and not isinstance(values[0], exp.Column | exp.Literal | exp.Null)):
         return
     wanted, order = columns_to_fill(query, target)
     if len(values) != len(wanted):
         given = plural(len(values), "column")
-        yield f"Hive will refuse this INSERT: its SELECT has {given}, not the {len(wanted)} of {order}"
+        yield Note("insert_column_count", given=given, wanted=len(wanted), order=order)
     elif isinstance(query.tree, exp.Select):
         for value, (name, kind) in zip(values, wanted.items(), strict=True):
             if isinstance(value, exp.Null) and "<" in kind:
-                quoted = re.sub(r"(\w+):", r"`\1`:", kind)  # The name of a field may be a reserved word.
-                yield (
-                    f"Hive will refuse this INSERT: a bare NULL does not fit {name}. Write CAST(NULL AS {quoted}). "
-                    "Where Hive lacks that cast, write `if(false, a value of that type, NULL)`"
-                )
+                quoted = re.sub(r"(\w+):", r"`\1`:", kind)  # A field name may be a reserved word.
+                yield (Note("insert_untyped_null", name=name, type=quoted))
                 return
 
 
 def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None) -> Iterator[str]:
-    """Where strings go into a text table from a format that can hold any character. Not about speed."""
+    """Warn if strings are copied into a text table from a format that can hold any character."""
     if not (target.format == "text" if target else MAKES_TEXT.match(query.head)):
         return
     if target and not any(re.search("string|char|binary", kind) for kind in target.columns.values()):
@@ -184,9 +171,5 @@ def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None)
 
     names = [table.full_name for table in scanned if table.format != "text" and may_give_a_string(table)]
     if names:
-        where = f"{target.full_name} is text" if target else "is the new table text, as by Hive's default? Then beware"
-        yield (
-            f"{where}: a line break in a string of {format_list(names, 3)} can split its row, and a "
-            f"delimiter can shift its "
-            "columns, without an error. Take these out by regexp_replace, or write ORC or Parquet"
-        )
+        where = f"{target.full_name} is stored as text" if target else "The new table is stored as text by default"
+        yield (Note("text_target_splits_rows", where=where, tables=format_list(names, 3)))

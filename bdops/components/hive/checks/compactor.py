@@ -10,7 +10,7 @@ from bdops.components.hive.checks.verdicts import diagnosed_verdict
 from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server
-from bdops.core.units import format_list, plural
+from bdops.core.units import format_list
 
 WEEK_S = 7 * 24 * 3600
 MANY_WRITES = 10_000
@@ -42,7 +42,7 @@ def _initiator_problems(metastores: list[Server], initiators: list[Server]) -> I
             [Advice("hive.compactor.not_on_leader") if is_enabled else Advice("hive.compactor.initiator_off")],
         )
     elif initiators[1:] and any(m.conf.get(cluster.ELECTION) != "lock" for m in initiators):
-        detail = f"running in {plural(len(initiators), 'metastore')} instead of one: {format_list(m.short for m in initiators)}"
+        detail = f"running in {len(initiators)} metastores instead of one: {format_list(m.short for m in initiators)}"
         yield Finding("initiator", Severity.WARNING, detail), [Advice("hive.compactor.several_initiators")]
 
 

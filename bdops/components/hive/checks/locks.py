@@ -73,7 +73,7 @@ def _abandoned_findings(state: HiveState) -> Iterator[Finding]:
     for lock in state.locks or ():
         open_s = age_s(state, started_at.get(lock.transaction or 0))
         if lock.waits and lock.blocked_by and lock.blocked_by not in lock_ids and open_s >= CLIENT_GIVES_UP_S:
-            detail = f"{lock_named(lock)}, requested {format_duration(open_s)} ago, waits for released lock {lock.blocked_by}"
+            detail = f"{lock_named(lock)} has waited {format_duration(open_s)} for released lock {lock.blocked_by}"
             yield Finding(lock.table, Severity.WARNING, detail, cause=ABANDONED)
 
 

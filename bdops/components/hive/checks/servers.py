@@ -118,7 +118,8 @@ def _diagnose_hang(
         detail = f"{finding.detail}; compiling {query.id} of {query.user} for {age}: {query.sql[:SQL_SHOWN]}"
         return replace(finding, detail=detail), [Advice("hive.server.hangs_compiling", query=query.id)]
     if server.queries is not None and metastores and cluster.slow_ones(metastores) == metastores:
-        detail = f"{finding.detail}; it may be waiting for a slow metastore ({format_list((m.short for m in metastores), 2)})"
+        slow = format_list((metastore.short for metastore in metastores), 2)
+        detail = f"{finding.detail}; it may be waiting for a slow metastore ({slow})"
         return replace(finding, detail=detail, cause=WAITS_FOR_METASTORE), [Advice("hive.server.waits_for_metastore")]
     return finding, [*specific, Advice("hive.server.hangs")]
 

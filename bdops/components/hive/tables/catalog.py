@@ -18,20 +18,20 @@ from bdops.components.hive.tables.facts import COPY, Part, Table, free_suffix, p
 from bdops.components.hive.tables.paths import is_same, sharing
 
 TABLES_AT_ONCE, PARTITIONS_AT_ONCE = 100, 1000
-"""One call for 100,000 partitions can take a metastore's heap."""
+"""A single call for 100,000 partitions can exhaust a metastore's heap."""
 CONNECTIONS = 4
-"""Nearly all of the time is the metastore's. Of its 10 connections to the database, most stay for others."""
+"""The metastore does nearly all the work. This leaves most of its 10 database connections to other clients."""
 MOST_COMPARED = 1000
-"""So many partitions of all tables together are compared with their table; of each at least the first and the last."""
+"""The most partitions, over all tables, to compare with their table. The first and last of each are always compared."""
 COMPARED_FOR_A_QUERY = 32
-"""Of each table that it reads: all days of a month."""
+"""The limit per table that a query reads, which covers all days of a month."""
 MOST_LOCATED, MOST_LOCATED_PARTS = 5000, 100_000
 BY_NAMES = 0
 OWN_DATABASES = ("sys", "information_schema")
 
 
 def table_names(metastore: Metastore, pattern: str) -> dict[str, list[str]]:
-    """By database, the tables that `DATABASE` or `DATABASE.TABLE` names; both may have `*`."""
+    """Return the tables that match `DATABASE` or `DATABASE.TABLE`, by database. Both parts may contain `*`."""
     databases, _, tables = pattern.lower().partition(".")
     return {
         database: sorted(n for n in metastore.call("get_all_tables", database) if fnmatchcase(n, tables or "*"))
@@ -41,7 +41,7 @@ def table_names(metastore: Metastore, pattern: str) -> dict[str, list[str]]:
 
 
 def told_table(metastore: Metastore, table: str) -> Any:
-    """The metastore's own `Table` of `db.table`; None if it or its database is not there."""
+    """Return the metastore's Thrift `Table` for `db.table`, or None if it does not exist."""
     database, _, name = table.partition(".")
     if database not in metastore.call("get_all_databases"):
         return None
@@ -49,9 +49,9 @@ def told_table(metastore: Metastore, table: str) -> Any:
 
 
 def tables(metastore: Metastore, database: str, names: Sequence[str]) -> Iterator[Table]:
-    """These tables, without their partitions. Raises CallFailed and Unreachable."""
+    """Yield these tables without their partitions. Raises CallFailed and Unreachable."""
     home, taken = "", set()
-    with suppress(CallFailed):  # A user may have rights on tables alone.
+    with suppress(CallFailed):  # A user may have privileges on tables only.
         home = metastore.call("get_database", database).locationUri or ""
     with suppress(CallFailed):
         taken = set(metastore.call("get_tables", database, f"*{COPY}*"))
@@ -68,9 +68,9 @@ def tables(metastore: Metastore, database: str, names: Sequence[str]) -> Iterato
 
 @dataclass(frozen=True, slots=True)
 class Locations:
-    """The `folders` of tables by their full names, and of partitions as `db.table/p=1`.
+    """Directories by `db.table` or `db.table/p=1`.
 
-    `unread` says, by database, why some are missing.
+    `unread` maps a database to why some of its locations are missing.
     """
 
     folders: Mapping[str, str]
@@ -80,9 +80,9 @@ class Locations:
 def locations(
     metastore: Metastore, first: str, at_most: int = MOST_LOCATED, parts: int = MOST_LOCATED_PARTS
 ) -> Locations:
-    """Of `at_most` tables and so many `parts`, beginning with those of the database `first`.
+    """Return the locations of up to `at_most` tables and `parts` partitions, starting with the database `first`.
 
-    In other databases, only the partitions of transactional tables are read: all would be millions.
+    In other databases only the partitions of transactional tables are read, because all could be millions.
     """
     found: dict[str, str] = {}
     partitioned: list[Table] = []
@@ -106,7 +106,7 @@ def locations(
 
 
 def with_all_parts(metastore: Metastore, found: Locations, table: str) -> Locations:
-    """With each partition of this `db.table`, however many it has. Raises CallFailed and Unreachable."""
+    """Add the location of every partition of this `db.table`, without a limit. Raises CallFailed and Unreachable."""
     database, _, name = table.partition(".")
     folders = dict(found.folders)
     for one in (table for table in tables(metastore, database, [name]) if table.keys):
@@ -133,9 +133,9 @@ def _partition_locations(metastore: Metastore, some: Iterable[Table], at_most: i
 
 
 def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None = None, compared: int = 2) -> Table:
-    """The table with the names of all its partitions, and the numbers of the wanted ones (None: all).
+    """Add the names of all partitions, and the statistics of the `wanted` ones (None for all).
 
-    The columns and the storage of `compared` of these, at least 2, are held against the table's.
+    The columns and storage of `compared` of these, at least 2, are compared with the table's.
     """
     if not table.keys or not table.is_countable:
         return table
@@ -145,7 +145,8 @@ def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None 
     parts = sorted(located, key=lambda part: part.order)
     folders = {part.name: located[part] for part in parts if located[part]}
     sample = _descriptors(metastore, table, parts, compared)
-    folders |= {name: one.location for name, one in sample.items() if one.location}  # in case only these tell one
+    # Some metastores report it only here.
+    folders |= {name: one.location for name, one in sample.items() if one.location}
     stored = {
         name: storage_of(one, table.table_options, table.location) for name, one in sample.items() if one.inputFormat
     }
@@ -167,7 +168,7 @@ def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None 
 
 
 def _descriptors(metastore: Metastore, table: Table, parts: Sequence[Part], most: int) -> dict[str, Any]:
-    """The `StorageDescriptor` of partitions at even steps: those of all would be most of the answer."""
+    """Return the `StorageDescriptor` of evenly spaced partitions. Those of all would dominate the response."""
     if not parts:
         return {}
     spread = (parts[n * (len(parts) - 1) // (most - 1)] for n in range(most))
@@ -191,7 +192,7 @@ def _other_columns(table: Table, sample: Mapping[str, Any]) -> dict[str, dict[st
 def each_with_parts(
     connections: Sequence[Metastore], some: Iterable[Table], compared: int
 ) -> Iterator[tuple[Table, Future[Table]]]:
-    """Each table, in their order, with what `with_parts` has given or raised. A connection reads one at a time."""
+    """Yield each table in order, with a future for `with_parts`. Each connection reads one table at a time."""
 
     def read(metastore: Metastore, table: Table, answer: Future[Table]) -> None:
         try:
@@ -200,13 +201,13 @@ def each_with_parts(
             answer.set_exception(e)
 
     def oldest() -> tuple[Table, Future[Table]]:
-        begun[0][1].exception()  # waits, and its connection is free then
+        begun[0][1].exception()  # Waits, which frees the connection.
         return begun.popleft()
 
     begun: deque[tuple[Table, Future[Table]]] = deque()
     for metastore, table in zip(cycle(connections), some):
         begun.append((table, Future()))
-        # No pool: after ^C its threads would be waited for, as long as the metastore takes.
+        # A thread pool would be joined after Ctrl-C, for as long as the metastore takes.
         Thread(target=read, args=(metastore, *begun[-1]), daemon=True).start()
         if len(begun) == len(connections):
             yield oldest()
@@ -215,7 +216,7 @@ def each_with_parts(
 
 
 def _located_parts(metastore: Metastore, table: Table, names: Sequence[str]) -> Iterator[tuple[Part, str]]:
-    """Each with its location, or "" where that is not told."""
+    """Yield each partition with its location, or "" if the metastore does not report it."""
     for start in range(0, len(names), PARTITIONS_AT_ONCE):
         some = list(names[start : start + PARTITIONS_AT_ONCE])
         told = {tuple(one.values): (one.parameters, at) for one, at in _partitions(metastore, table, some)}
@@ -235,7 +236,7 @@ def _partitions(metastore: Metastore, table: Table, names: list[str]) -> Iterato
     try:
         specs = metastore.call("get_partitions_with_specs", request).partitionSpec
     except CallFailed:
-        # Hive 3 has no such call. This one sends all columns of each partition too.
+        # Hive 3 lacks that call. This one also returns all columns of each partition.
         whole = metastore.call("get_partitions_by_names", table.database, table.name, names)
         specs = [thrift.PartitionSpec(partitionList=thrift.PartitionListComposingSpec(whole))]
     for spec in specs:

@@ -1,8 +1,8 @@
-"""Reads the files and the first rows of a table, through a HiveServer2."""
+"""Reads a table's directory listings and first rows through HiveServer2."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
@@ -16,6 +16,7 @@ from bdops.components.hive.tables.facts import (
     Table,
 )
 from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.paths import is_hdfs
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
@@ -26,14 +27,14 @@ SAMPLE_S, NAMENODE_S = 30.0, 90.0
 _NO_JOB = {"hive.fetch.task.conversion": "more", "hive.fetch.task.conversion.threshold": "-1"}
 _NOT_ALLOWED = ("Permission denied", "Cannot modify", "Error applying statement specific", "No valid privileges")
 ANSWER_S = 120.0
-"""The least time for one answer: a query is compiled within it."""
+"""The minimum timeout for one response, which includes compiling a query."""
 
 
 def is_cut_off(server: Server, address: str) -> bool:
-    """Whether this HiveServer2 is known not to reach an HDFS. Else Hive answers as it does for a deleted folder."""
+    """Return whether this HiveServer2 cannot reach an HDFS. Hive otherwise reports that like a deleted directory."""
     if not is_hdfs(address) or not (statement := statements.show_root(address)):
         return False
-    # `dfs` cannot be cancelled, and keeps its session busy while the NameNode is silent.
+    # `dfs` cannot be cancelled, and blocks its session while the NameNode does not respond.
     with suppress(BdopsError), Server(server.instance, timeout_s=NAMENODE_S) as own:
         try:
             return _fails(own, statement)
@@ -43,7 +44,7 @@ def is_cut_off(server: Server, address: str) -> bool:
 
 
 def _fails(server: Server, dfs: str) -> bool:
-    """Whether the file system fails this statement. Hive gives a reason only where it refuses `dfs` itself."""
+    """Return whether the file system fails this statement. Hive gives a reason only if it rejects `dfs` itself."""
     try:
         server.execute(dfs)
     except StatementFailed as e:
@@ -52,15 +53,15 @@ def _fails(server: Server, dfs: str) -> bool:
 
 
 def cut_off(address: str) -> str:
-    """What to say where `is_cut_off`."""
+    """Return the message for an HDFS that `is_cut_off`."""
     return (
-        f"HiveServer2 cannot read {address}. Is its NameNode down, or on standby? Run `bdops hdfs check`. "
-        "It may also be an old address, or refuse Hive's login"
+        f"HiveServer2 cannot read {address}. Its NameNode may be down or on standby, so run `bdops hdfs "
+        "check`. The address may also be outdated, or HDFS may reject Hive's credentials"
     )
 
 
 def with_read_files(server: Server, table: Table) -> Table:
-    """As `with_files`, without the hidden files where these may be what the statistics lack."""
+    """Like `with_files`, but excludes hidden files if they may explain a difference from the statistics."""
     table, location = _with_files(server, table)
     last = table.parts[-1] if table.parts else Part()
     if not last.on_disk or last.on_disk == (last.files, last.size_bytes) or last.known_files > MOST_LISTED:
@@ -70,7 +71,7 @@ def with_read_files(server: Server, table: Table) -> Table:
 
 
 def _without_hidden(server: Server, table: Table, last: Folder) -> Table:
-    """Hive's own count has them too."""
+    """Exclude hidden files, which Hive's own count includes."""
     has_hidden = not table.transactional and any(entry.is_hidden for entry in last.entries)
     counted = _counted(server, last) if has_hidden else last.read
     if not counted or not table.parts[-1].on_disk:
@@ -79,19 +80,16 @@ def _without_hidden(server: Server, table: Table, last: Folder) -> Table:
 
 
 def with_files(server: Server, table: Table) -> Table:
-    """The table with the files of its last part counted: that is where others write, and one look is cheap.
-
-    The session is in the table's database afterwards.
-    """
+    """Count the files of the last partition, where other programs write. This changes the session's database."""
     return _with_files(server, table)[0]
 
 
 @dataclass(frozen=True, slots=True)
 class Listed:
-    """A table with `notes` on what lies in its folders.
+    """A table with `notes` on the contents of its directories.
 
-    `is_whole`: each folder that was asked for could be listed. `has_all_writes`: no limit left a partition out of the
-    search for unknown deltas.
+    `is_whole` means that every requested directory could be listed. `has_all_writes` means that no limit excluded a
+    partition from the search for unknown deltas.
     """
 
     table: Table
@@ -101,41 +99,70 @@ class Listed:
 
 
 def with_folders(server: Server, metastore: Metastore, table: Table) -> Listed:
-    """As `with_files`, with a look into its folders."""
+    """Like `with_files`, but also list and check the table's directories."""
     if not table.has_files:
         return Listed(with_files(server, table))
-    table, last = with_last_folder(server, table)
+    table, last = _with_last_listing(server, table)
     top = _folder(server, table.location) if table.keys and len(table.partitions) <= MOST_LISTED else None
-    if last:
-        part = replace(table.parts[-1], compacted=last.is_one_base, uncleaned=last.is_uncleaned)
-        part = replace(part, splittable=files.are_splittable(last))
-        table = replace(table, parts=(*table.parts[:-1], part))
+    if top:
+        listed = _check_partition_tree(server, metastore, table, top, last)
+    else:
+        notes = [*_unknown_deltas(metastore, table, [last]), *_check_unpartitioned(server, table, last)]
+        listed = Listed(table, notes, is_whole=not table.keys)
+    table = _without_hidden(server, listed.table, last) if last else listed.table
+    # A missing directory gets its own note.
+    has_last = bool(last or not table.parts or table.parts[-1].unreadable)
+    return replace(listed, table=table, is_whole=listed.is_whole and has_last)
+
+
+def _with_last_listing(server: Server, table: Table) -> tuple[Table, Folder | None]:
+    table, last = with_last_folder(server, table)
+    if not last:
+        return table, None
+    part = replace(table.parts[-1], compacted=last.is_one_base, uncleaned=last.is_uncleaned)
+    return replace(table, parts=(*table.parts[:-1], replace(part, splittable=files.are_splittable(last)))), last
+
+
+def _check_unpartitioned(server: Server, table: Table, last: Folder | None) -> Iterator[str]:
+    """Check a table without a listing of its partition directories."""
+    if overlap := folders.overlap(table, {}):
+        yield overlap
+    yield from folders.notes(folders.by_folders(table, {}, ()), None, last)
+    yield from _inside_deltas(server, table, last)
+
+
+def _check_partition_tree(
+    server: Server, metastore: Metastore, table: Table, top: Folder, last: Folder | None
+) -> Listed:
     is_nested = len(table.keys) > 1 and bool(table.partitions)
-    above, leaves = _leaves(server, table, top) if top and is_nested else ("", None)
-    there = {leave.name for leave in leaves or (top.entries if top else ())}
-    absent = [name for name in table.partitions if top and name.startswith(above) and name not in there]
-    paths = folders.placed(table) if top else {}
-    table = _with_absent(server, table, top, paths) if top else table
-    named = folders.by_folders(table, paths, there)
-    overlap = folders.overlap(table, paths)
-    if top and not (overlap or above):
+    above, leaves = _leaves(server, table, top) if is_nested else ("", None)
+    existing = {entry.name for entry in leaves or top.entries}
+    absent = [name for name in table.partitions if name.startswith(above) and name not in existing]
+    paths = folders.placed(table)
+    table = _with_absent(server, table, top, paths)
+    named, overlap = folders.by_folders(table, paths, existing), folders.overlap(table, paths)
+    if not (overlap or above):
         top = replace(top, strays=folders.strays(table, top, _levels(server, table, top), absent))
-    notes = [overlap, *folders.notes(named, None, last)] if overlap else list(folders.notes(named, top, last))
     moved = {*absent, *(name for name, path in paths.items() if path != name)}
-    older, has_all = _writes_of_partitions(server, table, moved) if top and table.partitions[1:] else ([], True)
-    if unknown := next(filter(None, (unknown_writes(metastore, table, one) for one in (*older, last) if one)), None):
-        notes.insert(0, unknown)
-    notes += _inside_deltas(server, table, last) if last and table.transactional else ()
-    if top and leaves and not overlap:
-        notes += folders.nested(named, top, leaves, above)
-    table = _without_hidden(server, table, last) if last else table
-    # A folder that is gone gets a note of its own.
-    is_whole = bool((last or not table.parts or table.parts[-1].unreadable) and (top or not table.keys))
-    return Listed(table, notes, is_whole and all(older) and (bool(leaves) or not is_nested), has_all)
+    older, has_all = _writes_of_partitions(server, table, moved) if table.partitions[1:] else ([], True)
+    notes = [
+        *_unknown_deltas(metastore, table, [*older, last]),
+        *((overlap, *folders.notes(named, None, last)) if overlap else folders.notes(named, top, last)),
+        *_inside_deltas(server, table, last),
+        *(folders.nested(named, top, leaves, above) if leaves and not overlap else ()),
+    ]
+    return Listed(table, notes, all(older) and (bool(leaves) or not is_nested), has_all)
 
 
-def _inside_deltas(server: Server, table: Table, last: Folder) -> list[str]:
-    """Notes that need a recursive listing. That is made only where it can tell something."""
+def _unknown_deltas(metastore: Metastore, table: Table, listings: Sequence[Folder | None]) -> list[str]:
+    first = next(filter(None, (unknown_writes(metastore, table, folder) for folder in listings if folder)), None)
+    return [first] if first else []
+
+
+def _inside_deltas(server: Server, table: Table, last: Folder | None) -> list[str]:
+    """Return the notes that need a recursive listing, which is requested only if it can show something."""
+    if not last or not table.transactional:
+        return []
     is_short = deltas.may_lack_files(table, last)
     if not (is_short or buckets.applies(table, table.parts[-1])):
         return []
@@ -145,24 +172,24 @@ def _inside_deltas(server: Server, table: Table, last: Folder) -> list[str]:
 
 
 def unknown_writes(metastore: Metastore, table: Table, folder: Folder) -> str | None:
-    """`deltas.unknown_writes`, or why that is not told. Asked after the listing, so a new write is known by then."""
+    """Check for deltas that the metastore does not know. Call this after listing, so that a new write is known."""
     if not table.transactional or not folder.writes:
         return None
     try:
-        # Hive 2 names its deltas by the IDs of transactions.
+        # Hive 2 names its deltas by transaction ID.
         last_id = metastore.newest_transaction() if table.before_3 else metastore.last_write_id(table.full_name)
         said = deltas.unknown_writes(table, folder, last_id)
         if not said and (last := folder.last_compacted) and not metastore.has_had_transaction(last[0]):
             return deltas.unknown_compaction(table, folder, last[1])
         return said
     except CallFailed as e:
-        return f"{table.full_name} was not checked for deltas that were copied there: {e.message}"
+        return Note("copied_deltas_not_checked", table=table.full_name, error=e.message)
 
 
 def _writes_of_partitions(server: Server, table: Table, moved: set[str]) -> tuple[list[Folder | None], bool]:
-    """Folders with the bases and deltas of its partitions (None: the listing failed), and whether these are all.
+    """List the bases and deltas of the partitions (None for a failed listing), and return whether that covers all.
 
-    Each partition costs one listing at the NameNode. The `moved` ones are not in a folder of their name.
+    Each partition costs one NameNode listing. The `moved` ones are not in a directory of their own name.
     """
     if not table.transactional or table.before_3:
         return [], True
@@ -177,9 +204,9 @@ def _writes_of_partitions(server: Server, table: Table, moved: set[str]) -> tupl
 
 
 def _leaves(server: Server, table: Table, top: Folder) -> tuple[str, tuple[Entry, ...] | None]:
-    """The folders of the last key, and before them the only parent that was listed, or "" for all."""
+    """Return the only parent that was listed ("" for all), and the directories of the last partition key."""
     parents = {name.rpartition("/")[0] for name in table.partitions}
-    # Each parent costs one listing at the NameNode.
+    # Each parent costs one NameNode listing.
     above = f"{max(parents)}/" if len(parents) > MOST_MEASURED else ""
     statement = statements.list_leaves(f"{top.location.rstrip('/')}/{above}", list(table.keys)[above.count("/") :])
     rows = _rows(server, statement) if statement else None
@@ -187,11 +214,11 @@ def _leaves(server: Server, table: Table, top: Folder) -> tuple[str, tuple[Entry
 
 
 def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | None:
-    """What is in the folders of each key but the last. None where that is not told, or could be very much."""
+    """List the directories of every partition key but the last. None if that fails or could be very large."""
     keys, start = list(table.keys), f"{top.location.rstrip('/')}/"
     if not keys[1:] or table.files > MOST_LISTED:
         return None
-    # HiveServer2 holds all that fits a glob in its heap.
+    # HiveServer2 holds all matches of a glob in its heap.
     counted = _count_below(server, top.location, hidden_too=True)
     if not counted or counted[0] > MOST_LISTED:
         return None
@@ -201,18 +228,21 @@ def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | No
         statement = statements.list_leaves(start, keys[:depth], within="*")
         if not statement or sum(one.is_folder for one in level) > MOST_MEASURED:
             return None
-        if not (rows := _rows(server, statement)):  # It also fails where nothing fits.
+        if not (rows := _rows(server, statement)):  # It also fails if nothing matches.
             return None
         found += (level := listing.entries_in(rows, top.location, recursive=True))
     return found
 
 
 def _with_absent(server: Server, table: Table, top: Folder, paths: Mapping[str, str]) -> Table:
-    """Marks the partitions whose folders are gone. Of those that lie outside the table's, the first few are asked."""
+    """Mark the partitions whose directories are missing.
+
+    Of those outside the table's directory, check the first few.
+    """
     there = {"", *(entry.name for entry in top.entries)}
-    # Hive 4.0.1 counts 0 files in a partition whose folder is gone.
+    # Hive 4.0.1 counts 0 files for a partition whose directory is missing.
     unseen = (part for part in table.parts if not (part.on_disk and part.on_disk[0]))
-    elsewhere = table.moved.keys() - paths.keys()  # A folder of their name says nothing.
+    elsewhere = table.moved.keys() - paths.keys()  # A directory with their name proves nothing.
     absent = [p for p in unseen if p.name in elsewhere or paths.get(p.name, p.name).partition("/")[0] not in there]
     # An empty listing may have lost its lines.
     known = {part.name: replace(part, unreadable=True) for part in absent if part.name in paths and top.entries}
@@ -222,16 +252,16 @@ def _with_absent(server: Server, table: Table, top: Folder, paths: Mapping[str, 
 
 
 def with_last_folder(server: Server, table: Table) -> tuple[Table, Folder | None]:
-    """As `with_files`, with the folder of that part; None where it is missing, huge or not told."""
+    """Like `with_files`, and also list that partition's directory. The listing is None if it is missing or huge."""
     table, location = _with_files(server, table)
-    # HiveServer2 writes a whole listing to its disk, so a huge one is not asked for.
+    # HiveServer2 writes the whole listing to its disk, so do not request a huge one.
     few_files = bool(table.parts) and table.parts[-1].known_files <= MOST_LISTED
     folder = _folder(server, location) if few_files else None
     return table, None if folder and listing.is_lost(folder, table.parts[-1]) else folder
 
 
 def sampled(server: Server, table: Table) -> sample.Sampled:
-    """What its first rows show, and why some were not read. HiveServer2 reads them itself, without a job."""
+    """Check the first rows. HiveServer2 reads them itself, without a job."""
     if table.is_iceberg:
         return sample.Sampled(not_read="it is an Iceberg table")
     notes = _misplaced_writes(server, table) if table.transactional else []
@@ -244,10 +274,10 @@ def sampled(server: Server, table: Table) -> sample.Sampled:
     for part in parts:
         counted = part if part.on_disk else with_files(server, replace(table, parts=(part,))).parts[0]
         if counted.unreadable:
-            return sample.Sampled(notes, f"the folder of {counted.name or 'the table'} is gone, or cannot be read")
+            return sample.Sampled(notes, f"the directory of {counted.name or 'the table'} is missing or unreadable")
         if not counted.on_disk or counted.known_files > sample.MOST_FILES:
             return sample.Sampled(
-                notes, f"it has over {sample.MOST_FILES:,} files in one folder, or they could not be counted"
+                notes, f"it has over {sample.MOST_FILES:,} files in one directory, or they could not be counted"
             )
         try:
             answer = server.execute(statements.first_rows(table, part, sample.ROWS), conf=_NO_JOB, deadline_s=SAMPLE_S)
@@ -262,14 +292,14 @@ def sampled(server: Server, table: Table) -> sample.Sampled:
 
 
 def _misplaced_writes(server: Server, table: Table) -> list[str]:
-    """Of a transactional table's last part. Not beside deletions: HiveServer2 would load all of them."""
+    """Check the buckets of a transactional table's last partition, unless HiveServer2 would have to load deletions."""
     if not table.bucket_columns or not table.parts or not statements.can_select(table, table.parts[-1]):
         return []
     table, last = with_last_folder(server, table)
     if not last or table.parts[-1].known_files > sample.MOST_FILES:
         return []
     has_deletions = any(one.name.startswith("delete_delta_") for one in last.unmerged)
-    # Hive 2 keeps them in its plain deltas.
+    # Hive 2 keeps deletions in its plain deltas.
     return [] if has_deletions or table.before_3 else _misplaced(server, table, table.parts[-1])
 
 
@@ -280,29 +310,28 @@ def _misplaced(server: Server, table: Table, part: Part) -> list[str]:
     try:
         rows = server.execute(statement, conf=_NO_JOB, deadline_s=SAMPLE_S).rows
     except StatementFailed:
-        why = f"Does a writer have it locked? Hive did not answer: {statement}"
-        return [f"{table.full_name} was not checked for rows in wrong buckets. {why}"]
+        return [Note("buckets_not_checked", table=table.full_name, statement=statement)]
     return [sample.note(table, part, len(rows), said) for said in buckets.misplaced(table, rows)]
 
 
 def _losses(server: Server, table: Table, part: Part) -> list[str]:
-    """In a statement of its own: its failure says nothing about the table."""
+    """Check for dropped fields in a separate statement, whose failure says nothing about the table."""
     if not lines.are_plain(table, part):
         return []
     statement = statements.first_rows(table, part, sample.ROWS, columns="BLOCK__OFFSET__INSIDE__FILE, *")
     try:
         rows = server.execute(statement, conf=_NO_JOB, deadline_s=SAMPLE_S).rows
     except StatementFailed:
-        return [f"{table.full_name} was not checked for fields that it drops. Hive did not answer: {statement}"]
+        return [Note("dropped_fields_not_checked", table=table.full_name, statement=statement)]
     return [sample.note(table, part, len(rows), said) for said in lines.losses(table, part, rows)]
 
 
 def stray_files(server: Server, table: Table) -> tuple[Folder, list[str]] | None:
-    """The folder of a transactional table's last part, and what a compaction may delete there. None: not told."""
+    """Return the last partition's directory and the files that a compaction may delete there. None if unknown."""
     table, folder = with_last_folder(server, table)
     if not folder:
         return None
-    # An insert-only table reads each file of a base or a delta.
+    # An insert-only table reads every file in a base or delta.
     if (beside := deltas.stray_files(table, folder)) or table.insert_only or deltas.lost_originals(table, folder):
         return folder, beside
     below = _all_below(server, table, folder)
@@ -310,7 +339,7 @@ def stray_files(server: Server, table: Table) -> tuple[Folder, list[str]] | None
 
 
 def has_plain_files(server: Server, table: Table) -> bool:
-    """`deltas.has_plain_files` of its last part; False where that is not told."""
+    """Apply `deltas.has_plain_files` to the last partition. False if it cannot be listed."""
     table, folder = with_last_folder(server, table)
     return bool(folder and deltas.has_plain_files(folder, _all_below(server, table, folder) or ()))
 
@@ -323,7 +352,7 @@ def _all_below(server: Server, table: Table, folder: Folder) -> tuple[Entry, ...
 
 
 def _with_files(server: Server, table: Table) -> tuple[Table, str]:
-    """With the location of that part."""
+    """Count the last partition's files, and also return its location."""
     if not table.parts or not table.is_countable:
         return table, ""
     *older, last = table.parts
@@ -332,7 +361,7 @@ def _with_files(server: Server, table: Table) -> tuple[Table, str]:
     if table.before_3 and not rows and (location := table.moved.get(last.name, "")):
         # Hive 2 looks for it on the table's file system, and fails with "Wrong FS".
         on_disk = _count_below(server, location, hidden_too=True)
-    # Hive also counts 0 files in a folder that it may not read.
+    # Hive also counts 0 files in a directory that it may not read.
     if on_disk == (0, 0) and (statement := statements.list_folder(location)) and _fails(server, statement):
         return replace(table, parts=(*older, replace(last, on_disk=None, unreadable=True))), location
     if table.before_3 and on_disk and on_disk[0] <= MOST_LISTED:
@@ -342,14 +371,14 @@ def _with_files(server: Server, table: Table) -> tuple[Table, str]:
 
 
 def _with_subfolders(server: Server, table: Table, location: str, told: tuple[int, int]) -> tuple[int, int] | None:
-    """Hive 2 tells only the files at the top: none of a delta, or of a UNION ALL."""
+    """Hive 2 reports only top-level files, and none in a delta or a UNION ALL subdirectory."""
     if not (folder := _folder(server, location)):
         return told if told[1] and not table.transactional else None
     return _counted(server, folder)
 
 
 def _counted(server: Server, folder: Folder) -> tuple[int, int] | None:
-    """`Folder.read`, also with subfolders."""
+    """Like `Folder.read`, but including subdirectories."""
     return folder.read or _count_below(server, folder.location, hidden_too=len(folder.entries) > MOST_MEASURED)
 
 
@@ -359,12 +388,12 @@ def _count_below(server: Server, location: str, *, hidden_too: bool) -> tuple[in
 
 
 def _folder(server: Server, location: str) -> Folder | None:
-    """None where it is not there, or not told: Ranger and Hive's SQL standard authorization refuse `dfs`."""
+    """List a directory. None if it is missing, or if Ranger or SQL standard authorization rejects `dfs`."""
     statement = statements.list_folder(location)
     if statement is None or (rows := _rows(server, statement)) is None:
         return None
     entries = listing.entries_in(rows, location)
-    # Rows can get lost in the stream that all sessions share. An empty folder has no row at all.
+    # Rows can get lost in the output stream that all sessions share. An empty directory has no rows at all.
     if rows and (rows[0][0] or "").split() != ["Found", str(len(entries)), "items"]:
         return None
     unfinished = [entry.name for entry in entries if entry.is_unfinished]
@@ -374,7 +403,7 @@ def _folder(server: Server, location: str) -> Folder | None:
 
 
 def _rows(server: Server, *some: str) -> tuple[tuple[Any, ...], ...] | None:
-    """The answer to the last of these statements; None where one fails."""
+    """Run the statements and return the rows of the last, or None if one fails."""
     try:
         return [server.execute(statement, deadline_s=request_timeout(ANSWER_S)) for statement in some][-1].rows
     except StatementFailed:

@@ -1,7 +1,7 @@
-"""Where Hive's compaction does not keep a table's rows. Pure.
+"""Finds the cases in which Hive's compaction does not preserve a table's rows.
 
-Its worker builds a query, and writes the result through a table of its own.
-docs/hive.md lists the losses that were seen in Hive 4.0.1. Similar cases are refused untested.
+The worker builds a query and writes the result through a temporary table. docs/hive.md lists the losses that were seen
+in Hive 4.0.1. Similar cases are refused without having been tested.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from bdops.components.hive.tables.listing import Folder
 from bdops.components.hive.tables.paths import if_one_hdfs, on_any_hdfs
 
 DIRECT_INSERT = "hive.acid.direct.insert.enabled"
-"""HIVE-21164. Apache has it since Hive 4, and some vendors in their Hive 3."""
+"""Added by HIVE-21164 in Apache Hive 4, and by some vendors in Hive 3."""
 _EXACT_BITS = {"float": 24, "double": 53}
 _TEXT = r"(?!.*\$\{)[^\\']*"
 _FOUND_AGAIN = {
@@ -29,22 +29,22 @@ _FOUND_AGAIN = {
     "timestamp": r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?",
     "boolean": "(?i:true|false)",
 }
-"""By a key's type, the values that `key='VALUE'` selects. The worker writes that, and escapes nothing."""
+"""By key type, the values that `key='VALUE'` selects. The worker generates that condition without escaping."""
 
 
 def lost_rows(table: Table, part: Part, *, minor: bool = False) -> Iterator[str]:
-    """Why a compaction may lose or double rows that queries now return, or changes that were committed."""
+    """Yield each reason why a compaction may lose or duplicate rows, or lose committed changes."""
     if part.name in table.sharing:
         yield "it shares files with another partition, and its merged files can hide the rows of that one"
     if not table.before_4:
         yield from unread_writes(table, part)
-    if minor and not table.insert_only:  # That merges the files without a query.
+    if minor and not table.insert_only:  # This merges the files without a query.
         return
     for (key, kind), value in zip(table.keys.items(), part.values, strict=False):
         if not re.fullmatch(_FOUND_AGAIN.get(kind.partition("(")[0], ""), value) or not _fits(kind, value):
             yield f"Hive may not find its rows by {key}='{value}', and then leaves it empty"
     if twin := table.twins.get(part.name):
-        yield f"Hive takes {twin} for the same partition, and can copy its rows, so that they are there twice"
+        yield f"Hive treats {twin} as the same partition and can copy its rows, so that they are there twice"
     if not table.insert_only:
         return
     if table.bucket_columns and table.old_hash:
@@ -53,7 +53,7 @@ def lost_rows(table: Table, part: Part, *, minor: bool = False) -> Iterator[str]
         yield "the merged file has no header or footer, so rows are skipped in their place"
     yield from _changed_values(table)
     if table.not_compared:
-        yield "the metastore did not tell its format. If that differs from the table's, its values can change"
+        yield "the metastore did not report its format. If that differs from the table's, its values can change"
     own = table.other_storage.get(part.name, table.storage)
     columns = list(table.other_columns.get(part.name, {}).items())
     is_alike = replace(own, location="") == table.storage
@@ -62,7 +62,7 @@ def lost_rows(table: Table, part: Part, *, minor: bool = False) -> Iterator[str]
 
 
 def why_it_fails(table: Table, *, minor: bool = False) -> str | None:
-    """Why Hive 4.0.1 fails each such compaction of it. Only the query of a major one names the table and its keys."""
+    """Return why Hive 4.0.1 always fails this compaction. Only a major compaction's query names the table and keys."""
     reasons = {
         "it has SORTED BY": table.is_sorted,
         "it has STORED AS DIRECTORIES": table.skews_to_folders and not (minor and table.is_full_acid),
@@ -73,18 +73,18 @@ def why_it_fails(table: Table, *, minor: bool = False) -> str | None:
 
 
 def unread_writes(table: Table, part: Part) -> Iterator[str]:
-    """Why a partition that was moved must not be compacted, on a Hive that has DIRECT_INSERT."""
+    """Yield why a moved partition must not be compacted on a Hive that has DIRECT_INSERT."""
     if table.is_full_acid and (location := table.moved.get(part.name)):
         usual = table.usual_folder(part.name)
-        alike = f". These two are one folder{if_one_hdfs(location, usual)}: then no write is hidden"
+        alike = f". These two are one directory{if_one_hdfs(location, usual)}: then no write is hidden"
         yield (
-            f"some of its writes may lie unread in {usual}, as its location is {location}. "
-            f"Merged files would hide them for good{alike * (on_any_hdfs(location) == on_any_hdfs(usual))}"
+            f"some of its writes may lie unread in {usual}, as its location is {location}. Merged files would "
+            f"hide them permanently{alike * (on_any_hdfs(location) == on_any_hdfs(usual))}"
         )
 
 
 def _changed_values(table: Table) -> Iterator[str]:
-    """Of an insert-only table, whose rows are read by vectorized tasks and written again by its SerDe."""
+    """Check an insert-only table, whose rows are read by vectorized tasks and rewritten by its SerDe."""
     if table.has_other_charset and table.format in ("text", "sequence"):
         yield f"its {table.charset} is read as UTF-8, which breaks the letters that are not ASCII"
     if names := table.conflicting_options:
@@ -96,19 +96,25 @@ def _changed_values(table: Table) -> Iterator[str]:
 
 
 def _fits(kind: str, value: str) -> bool:
-    """An ALTER can make a key's type too small for the values that it has."""
+    """An ALTER can make a key's type too small for its existing values."""
     if length := re.search(r"char\((\d+)", kind):
         return len(value) <= int(length[1])
     return kind not in BITS or -(1 << BITS[kind]) <= int(value) < 1 << BITS[kind]
 
 
 def loses_fields(table: Table) -> bool:
-    """Whether the files may have values that the columns do not show. ORC has such only after an ALTER."""
+    """Return whether the files may have values that the columns do not show.
+
+    In ORC that happens only after an ALTER.
+    """
     return table.insert_only and table.format != "orc"
 
 
 def cut_columns(table: Table, part: Part) -> list[str]:
-    """Columns of a partition whose values the table's type may not hold. After a CASCADE, nothing shows them."""
+    """Return the partition's columns whose values may not fit the table's type.
+
+    After a CASCADE this is undetectable.
+    """
     own = table.other_columns.get(part.name, {})
     pairs = zip(own.items(), chain(table.columns.values(), repeat("dropped")), strict=False)
     return [f"{name} ({old}, now {new})" for (name, old), new in pairs if not _holds(new, old)]
@@ -131,9 +137,9 @@ def _holds(new: str, old: str) -> bool:
 
 
 def sharers(table: Table, part: Part, locations: Mapping[str, str]) -> list[str]:
-    """The other tables and partitions on the table's folder, or on one that has files of this part.
+    """Return the other tables and partitions whose location is the table's, or holds files of this part.
 
-    `locations` are the folders of a `Locations`. One on another address of HDFS comes last, with that condition.
+    `locations` are the directories of a `Locations`. Matches on another HDFS address come last, with a condition.
     """
     location = table.folder_of(part.name)
     folder, home = on_any_hdfs(location), on_any_hdfs(table.location)
@@ -148,9 +154,10 @@ def sharers(table: Table, part: Part, locations: Mapping[str, str]) -> list[str]
 
 
 def without_markers(table: Table, part: Part) -> Part:
-    """With only its files of data. Since Hive 3, each base and delta of full ACID has an `_orc_acid_version` too.
+    """Count only data files. Since Hive 3, each full ACID base and delta also has an `_orc_acid_version` marker.
 
-    At most half of the files are such. The metastore's count has none, but may be old: so the result can be too low.
+    At most half of the files are markers. The metastore's count has none but may be stale, so the result can be too
+    low.
     """
     if table.before_3 or not table.is_full_acid or not part.on_disk:
         return part
@@ -160,7 +167,7 @@ def without_markers(table: Table, part: Part) -> Part:
 
 
 def left_behind(before: Folder, after: Folder, *, minor: bool) -> int:
-    """How many deltas a compaction has not merged, though it had something to merge them with."""
+    """Count the deltas that a compaction did not merge although it had something to merge them with."""
     left = after.unmerged
     if len(left) + (not minor and after.has_base) < 2:
         return 0
@@ -170,7 +177,7 @@ def left_behind(before: Folder, after: Folder, *, minor: bool) -> int:
 
 
 def has_merged(before: Folder, after: Folder) -> bool:
-    """Whether there is a new base, or a new delta of writes that were there before."""
+    """Return whether there is a new base, or a new delta for writes that existed before."""
     names = {entry.name for entry in before.entries}
     starts = {0, *(entry.span[0] for entry in before.entries if entry.span)}
     made = (entry for entry in after.entries if entry.name not in names and not entry.is_of_a_statement)

@@ -1,4 +1,4 @@
-"""Partitions whose names differ, and whose values are equal for Hive. Pure."""
+"""Finds partitions whose names differ but whose values Hive considers equal."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from ctypes import c_float
 from bdops.components.hive.tables.facts import NULL_PARTITION, values_of
 
 _FALSE = ("false", "off", "no", "0", "")
-"""Hive casts each other text to true."""
+"""Hive casts every other string to true."""
 _TIME = re.compile(r"(\d+)-(\d+)-(\d+)(?:[ T](\d+):(\d+):(\d+(?:\.\d*)?))?")
 
 
 def twins(kinds: Sequence[str], names: Iterable[str]) -> dict[str, str]:
-    """For each such partition, another one with its values, as `m=1` for `m=01`. `kinds` are the types of the keys."""
+    """Map each such partition to another with the same values, such as `m=01` to `m=1`. `kinds` are the key types."""
     alike = defaultdict(list)
     for name in names:
         alike[tuple(map(_value, kinds, values_of(name)))].append(name)
@@ -23,7 +23,7 @@ def twins(kinds: Sequence[str], names: Iterable[str]) -> dict[str, str]:
 
 
 def _value(kind: str, text: str) -> Hashable:
-    """What the text is once it is cast to the type."""
+    """Return the value after Hive's cast to the type."""
     if length := re.search(r"char\((\d+)", kind):
         return text[: int(length[1])].rstrip(" " if kind.startswith("char") else "")
     if kind == "boolean" and text != NULL_PARTITION:

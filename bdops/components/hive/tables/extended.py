@@ -1,4 +1,4 @@
-"""Reads the answer to SHOW TABLE EXTENDED, which asks the file system. Pure."""
+"""Parses the output of SHOW TABLE EXTENDED, which queries the file system."""
 
 from __future__ import annotations
 
@@ -6,27 +6,27 @@ from collections.abc import Iterable, Sequence
 
 
 def on_disk_in(rows: Iterable[Sequence[str | None]], table: str) -> tuple[int, int] | None:
-    """Files and bytes of a table in the answer to SHOW TABLE EXTENDED; None where it says `unknown`."""
+    """Return the table's file count and size, or None if they are `unknown`."""
     said = _said_of(rows, table)
     files, size = said.get("totalNumberFiles", ""), said.get("totalFileSize", "")
     return (int(files), int(size)) if files.isdecimal() and size.isdecimal() else None
 
 
 def is_unreadable_in(rows: Iterable[Sequence[str | None]], table: str) -> bool:
-    """SHOW TABLE EXTENDED says `unknown` after any error of the file system."""
+    """SHOW TABLE EXTENDED reports `unknown` after any file system error."""
     return _said_of(rows, table).get("totalNumberFiles") == "unknown"
 
 
 def location_in(rows: Iterable[Sequence[str | None]], table: str) -> str:
-    """The folder that the answer to SHOW TABLE EXTENDED is about, or ""."""
+    """Return the reported directory, or ""."""
     return _said_of(rows, table).get("location", "")
 
 
 def _said_of(rows: Iterable[Sequence[str | None]], table: str) -> dict[str, str]:
-    """The answer may have other tables too: in its LIKE, `_` stands for any character."""
+    """Return the table's fields. The output may include other tables, because `_` is a wildcard in LIKE."""
     said, about = {}, ""
     for key, _, value in ((row[0] or "").partition(":") for row in rows):
         about = value.strip() if key == "tableName" else about
         if about == table:
-            said[key] = value if key == "location" else value.strip()  # A char key pads its folder's name.
+            said[key] = value if key == "location" else value.strip()  # A CHAR key pads its directory's name.
     return said

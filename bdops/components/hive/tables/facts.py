@@ -1,10 +1,10 @@
-"""What the metastore says of a table and its partitions. A number that it does not tell is None."""
+"""A table and its partitions as the metastore describes them. An unreported number is None."""
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Container, Mapping
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Any
@@ -15,16 +15,16 @@ from bdops.components.hive.tables.iceberg import Totals, totals_of
 from bdops.components.hive.tables.paths import address_of, is_within
 
 BITS = {"tinyint": 7, "smallint": 15, "int": 31, "bigint": 63}
-"""Of the integer types, without the sign."""
+"""The bits of each integer type, without the sign."""
 NULL_PARTITION = "__HIVE_DEFAULT_PARTITION__"
 COPY = "_new"
 COMPRESSION = {"orc": "orc.compress", "parquet": "parquet.compression"}
 _HEADER_BYTES, _COLUMN_BYTES = 256, 200
-"""A file without rows may have so much: a header, and unless it is text a schema."""
+"""The size of a file without rows: a header, and a schema unless the format is text."""
 _BY_METASTORE = ("LazySimpleSerDe", "LazyBinarySerDe", "ColumnarSerDe", "OrcSerde", "ParquetHiveSerDe")
-"""Of the default of `metastore.serdes.using.metastore.for.schema`."""
+"""The default of `metastore.serdes.using.metastore.for.schema`."""
 _LOST = re.compile(r"[^a-z?]*\?\?[^a-z]*")
-"""A comment whose letters are question marks, but for a word such as ID."""
+"""Matches a comment whose letters became question marks, apart from an ASCII word such as ID."""
 _SKIPS = ("skip.header.line.count", "skip.footer.line.count")
 _FORMATS = {
     "OrcInputFormat": "orc",
@@ -38,15 +38,14 @@ _FORMATS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """A partition such as `ds=1/hour=2`, or with the name "" all of a table that has none.
+    """A partition such as `ds=1/hour=2`, or a whole unpartitioned table, whose name is "".
 
-    `accurate`: Hive holds `rows` to be right. `on_disk`: its files and bytes, where the file system was asked.
-    `columns_counted`: it holds the statistics of some column to be right; None where that is not told.
-    `raw_bytes`: its rows without compression, which each format and version counts in its own way.
-    `unreadable`: the file system was asked, and HiveServer2 could not open its folder.
-    `compacted`: its folder was listed, and has nothing but the base of a transactional table.
-    `splittable`: its folder was listed, and each file's name says that several tasks can read it.
-    `uncleaned`: a compaction has merged all its deltas, and the old ones are still there.
+    `accurate` and `columns_counted` mean that Hive considers the row count, or some column statistics, current.
+    `raw_bytes` is the uncompressed size, which each format and version computes differently.
+
+    These fields are set only if the file system was queried. `on_disk` is the file count and size. `unreadable`:
+    HiveServer2 could not open the directory. `compacted`: it contains only a base. `splittable`: by their names, all
+    files can be split. `uncleaned`: a compaction has merged all deltas, but the old ones still exist.
     """
 
     name: str = ""
@@ -69,7 +68,7 @@ class Part:
 
     @property
     def order(self) -> list[tuple[bool, str]]:
-        """Sorts what is likely newest to the end: 12 after 9, and the partition of NULLs first."""
+        """A sort key that puts the probably newest partition last: 12 after 9, and the default partition first."""
         return [(value != NULL_PARTITION, value.zfill(20) if value.isdecimal() else value) for value in self.values]
 
     @property
@@ -83,9 +82,9 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Storage:
-    """How a table or a partition is read. `location` is "" unless it is outside the table's folder.
+    """How a table or partition is read. `location` is "" unless it is outside the table's directory.
 
-    `options` are the properties of its SerDe that say how values are written.
+    `options` are the SerDe properties that determine how values are encoded.
     """
 
     format: str
@@ -97,106 +96,104 @@ class Storage:
 
     @property
     def is_quoted_csv(self) -> bool:
-        """Whether OpenCSVSerde reads it, or the CSVSerde that this came from (HIVE-7777)."""
+        """Whether the SerDe is OpenCSVSerde or its predecessor CSVSerde (HIVE-7777)."""
         return self.serde.endswith("CSVSerde")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Table:
-    """`columns` and `keys` (of its partitions) give the type of each name.
-
-    `format` is orc, parquet, text, sequence, avro, rc, view, or other: Iceberg, HBase and what else has a storage
-    handler or an input format of its own. `partitions` are the names of all, `parts` only those that were asked for.
-    `compression` is what a property of an ORC or Parquet table asks of its writers, or "".
-    `location` is the URI of its folder, or ""; `database_location` that in which new external tables get theirs.
-    `other_columns` has the columns of partitions that were looked at and do not have the table's, by their names;
-    `other_storage` likewise. `serde` and `handler` are names of classes. `deletes`: a DROP deletes its folder.
-    `old_hash`: its `bucketing_version` is that of Hive 2. `charset` is its `serialization.encoding`, or "".
-    `is_sorted`: it has SORTED BY. `skews_to_folders`: it has SKEWED BY with STORED AS DIRECTORIES.
-    `spark_format`: the data source of a table that Spark made by `saveAsTable` or USING, or "". Its `format` is other.
-    `iceberg`: the totals of a table that `is_iceberg`. Old releases of Iceberg tell none.
-    `table_options`: the options for its SerDe that are in TBLPROPERTIES. `options` has them too, unless the SerDe has
-    its own value. `odd_skips`: its counts of header and footer lines that are no numbers.
-    `sharing`: those of its `parts` whose folders are the same, or one in the other.
-    `twins`: of a transactional table, see `spellings.twins`.
-    `moved`: the locations of those that are not in the `usual_folder` of their name. `unlocated`: those of which
-    the metastore tells none. `cut_off`: the parts on an HDFS that HiveServer2 cannot reach; see `without`.
-    `folder_names`: by partition, the folder that it was found in; see `folders.by_folders`.
-    `not_compared`: the metastore did not tell the columns and the storage of its partitions.
-    `partly_compared`: those of some `parts` were not asked for, or not told.
-    `lost_comments`: its comments, or those of its columns, have question marks in the place of letters.
-    `copy_suffix`: with this after it, its name is free for a copy.
-    `before_4`: its metastore is of Hive 3 or older, which takes other statements. `before_3`: of Hive 2 or older.
-    """
+    """A table or view, with those of its partitions that were requested."""
 
     database: str
     name: str
     format: str
+    """orc, parquet, text, sequence, avro, rc, view, or `other` for storage handlers and custom input formats."""
     transactional: bool = False
     insert_only: bool = False
     auto_compaction: bool = True
     no_cleanup: bool = False
     compression: str = ""
+    """The codec that a property of an ORC or Parquet table requests."""
     columns: Mapping[str, str] = field(default_factory=dict)
     keys: Mapping[str, str] = field(default_factory=dict)
+    """The partition keys. Like `columns`, it maps names to types."""
     buckets: int = 1
     bucket_columns: tuple[str, ...] = ()
     external: bool = False
     location: str = ""
     database_location: str = ""
+    """The directory in which new external tables are created."""
     view_text: str = ""
     partitions: tuple[str, ...] = ()
+    """The names of all partitions. `parts` has only the requested ones."""
     parts: tuple[Part, ...] = ()
     other_columns: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """The columns of each compared partition that differs from the table. `other_storage` is analogous."""
     other_storage: Mapping[str, Storage] = field(default_factory=dict)
     serde: str = ""
     delimiter: str = ""
     options: Mapping[str, str] = field(default_factory=dict)
     table_options: Mapping[str, str] = field(default_factory=dict)
+    """The SerDe options in TBLPROPERTIES. `options` includes them unless the SerDe has its own value."""
     skips_lines: bool = False
     odd_skips: Mapping[str, str] = field(default_factory=dict)
+    """Header and footer line counts that are not numbers."""
     charset: str = ""
     handler: str = ""
     spark_format: str = ""
+    """The data source of a table that Spark created with `saveAsTable` or USING. Its `format` is `other`."""
     is_iceberg: bool = False
     iceberg: Totals | None = None
+    """Old Iceberg releases report no totals."""
     deletes: bool = False
+    """A DROP deletes the directory."""
     old_hash: bool = False
+    """`bucketing_version` is that of Hive 2."""
     is_sorted: bool = False
     skews_to_folders: bool = False
+    """The table has SKEWED BY with STORED AS DIRECTORIES."""
     lost_comments: bool = False
+    """Comments have question marks in place of letters."""
     not_compared: bool = False
+    """The metastore reported no columns or storage for the partitions; with `partly_compared`, only for some."""
     partly_compared: bool = False
     sharing: tuple[str, ...] = ()
+    """The `parts` whose directories are the same or nested."""
     twins: Mapping[str, str] = field(default_factory=dict)
+    """See `duplicate_partitions.twins`. Set only for a transactional table."""
     moved: Mapping[str, str] = field(default_factory=dict)
+    """The locations of partitions that are not in their `usual_folder`."""
     unlocated: frozenset[str] = frozenset()
     cut_off: tuple[Part, ...] = ()
+    """The partitions on an HDFS that HiveServer2 cannot reach; see `without`."""
     folder_names: Mapping[str, str] = field(default_factory=dict)
+    """The directory in which each partition was found; see `folders.by_folders`."""
     copy_suffix: str = COPY
+    """A suffix that gives an unused name for a copy."""
     before_3: bool = False
     before_4: bool = False
+    """The metastore is older than Hive 4, and so needs different statements."""
 
     @property
     def counts_by_statistics(self) -> bool:
-        """Whether Hive trusts them for count(*), though no transactions keep other writers out."""
+        """Whether Hive answers count(*) from statistics although no transactions keep other writers out."""
         return not self.transactional and (self.before_3 or (self.before_4 and not self.external))
 
     @property
     def has_other_charset(self) -> bool:
-        """Whether its files cannot be read as UTF-8."""
+        """Whether the files cannot be read as UTF-8."""
         return self.charset.upper().replace("-", "") not in ("", "UTF8", "ASCII", "USASCII")
 
     @property
     def formats(self) -> set[str]:
-        """Its own, and those of the partitions that were compared."""
+        """The formats of the table and of its compared partitions."""
         return {self.format, *(one.format for one in self.other_storage.values())}
 
     @property
     def miscounted(self) -> set[str]:
-        """The compared partitions whose old number of rows ANALYZE marks as right, so that count(*) may be wrong.
+        """The compared partitions whose stale row count ANALYZE marks as current, so that count(*) may be wrong.
 
-        In a table of ORC or Parquet it counts by the files' footers, and other formats have none.
+        In an ORC or Parquet table, ANALYZE counts by file footers, which other formats lack.
         """
         others = self.other_storage if self.format in COMPRESSION else {}
         return {name for name, own in others.items() if own.format not in COMPRESSION}
@@ -209,38 +206,38 @@ class Table:
 
     @property
     def conflicting_options(self) -> list[str]:
-        """Those with one value in TBLPROPERTIES, and another in the SerDe of the table or of a partition."""
+        """The options whose value in TBLPROPERTIES differs from that in the SerDe of the table or a partition."""
         stored = (one for one in (self.storage, *self.other_storage.values()) if one.format not in COMPRESSION)
         each = (serde_options.conflicts(self.table_options, one.options, one.serde, one.delimiter) for one in stored)
         return sorted({key for keys in each for key in keys})
 
     @property
     def holds_its_database(self) -> bool:
-        """Each new table of the database then lies in this table's folder."""
+        """Whether each new table of the database is created inside this table's directory."""
         return bool(self.location) and is_within(self.database_location, self.location)
 
     def usual_folder(self, partition: str) -> str:
         return f"{self.location.rstrip('/')}/{partition}"
 
     def folder_of(self, partition: str) -> str:
-        """The usual one, unless it is known to be moved."""
+        """Return the partition's directory: the usual one unless it is known to be moved."""
         return self.moved.get(partition) or self.usual_folder(partition)
 
     def without(self, addresses: Container[str]) -> Table:
-        """Moves the parts on these file systems from `parts` to `cut_off`. All need the table's own folder."""
+        """Move the partitions on these file systems from `parts` to `cut_off`. All need the table's own directory."""
         has_home = address_of(self.location) not in addresses
         kept = {p.name: p for p in self.parts if has_home and address_of(self.folder_of(p.name)) not in addresses}
         return replace(self, parts=tuple(kept.values()), cut_off=tuple(p for p in self.parts if p.name not in kept))
 
     @property
     def whole(self) -> Table:
-        """With those that are `cut_off` in its `parts` again, for sums and averages."""
+        """The table with the `cut_off` partitions back in `parts`, for sums and averages."""
         there = {part.name for part in self.parts}
         return replace(self, parts=(*(part for part in self.cut_off if part.name not in there), *self.parts))
 
     @property
     def is_full_acid(self) -> bool:
-        """Whether it takes UPDATE and DELETE."""
+        """Whether the table supports UPDATE and DELETE."""
         return self.transactional and not self.insert_only
 
     @property
@@ -249,30 +246,35 @@ class Table:
 
     @property
     def has_files(self) -> bool:
-        """Whether its rows are in the files of its folders, and nowhere else."""
+        """Whether all rows are in the files of the table's directories."""
         return self.format not in ("view", "other")
 
     @property
     def is_placeholder(self) -> bool:
-        """Spark registers an empty folder or a dummy column where it cannot describe a table (HiveExternalCatalog)."""
+        """Spark registers an empty directory or a dummy column for a table that it cannot describe
+        (HiveExternalCatalog).
+        """
         is_dummy = self.columns == {"col": "array<string>"} and not self.is_countable
         return bool(self.spark_format) and (is_dummy or self.location.endswith("-__PLACEHOLDER__"))
 
     @property
     def is_countable(self) -> bool:
-        """Whether Hive can count and read its files. So too for plain tables of Spark, which only Spark should mend."""
+        """Whether Hive can count and read the files.
+
+        That includes plain Spark tables, which only Spark should repair.
+        """
         return self.has_files or (self.spark_format in COMPRESSION and self.spark_format in self.serde.lower())
 
     @property
     def may_lose_types(self) -> bool:
-        """Whether an ALTER of its columns can break it: not so with a SerDe that takes them from the metastore."""
+        """Whether altering the columns can break the table, because its SerDe does not take them from the metastore."""
         return bool(self.serde) and not self.serde.endswith(_BY_METASTORE)
 
     @property
     def doubted(self) -> tuple[Part, ...]:
-        """The partitions that are called empty and may not be: ADD PARTITION can write zeros without a look.
+        """The partitions that are listed as empty but may not be: ADD PARTITION can write zeros without checking.
 
-        One that was counted speaks for the others. Without one, a few empty partitions are believed.
+        One counted partition decides for the others. If none was counted, a few empty partitions are believed.
         """
         empty = [part for part in self.parts if part.name and part.files == 0 and not self.transactional]
         counted = [part.known_bytes for part in empty if part.on_disk]
@@ -280,7 +282,7 @@ class Table:
         return tuple(part for part in empty if not part.on_disk) if wrong else ()
 
     def uncounted(self, part: Part) -> bool:
-        """Many writers leave 0 rows for "not counted", and ANALYZE with NOSCAN even marks that as right."""
+        """Many writers leave 0 rows to mean "not counted", and ANALYZE with NOSCAN even marks that as current."""
         if part.rows != 0:
             return part.rows is None
         if self.format == "text":
@@ -306,18 +308,18 @@ class Table:
 
 
 def free_suffix(name: str, taken: Container[str]) -> str:
-    """If the CREATE of a copy failed for its name, the INSERT after it would fill the table that has that name."""
+    """Find an unused name. If the copy's CREATE failed, its INSERT would fill the existing table of that name."""
     suffixes = (f"{COPY}{n if n > 1 else ''}" for n in count(1))
     return next(suffix for suffix in suffixes if name + suffix not in taken)
 
 
 def values_of(partition: str) -> tuple[str, ...]:
-    """The values in a partition's name, in which Hive escapes some characters as a URL does."""
+    """Return the values in a partition name, in which Hive URL-escapes some characters."""
     return tuple(unquote(pair.partition("=")[2]) for pair in partition.split("/")) if partition else ()
 
 
 def table_of(told: Any) -> Table:
-    """Of the metastore's `Table`. One with partitions has no `parts` yet."""
+    """Convert the metastore's Thrift `Table`. A partitioned table has no `parts` yet."""
     parameters, storage = told.parameters or {}, told.sd
     table_options = serde_options.among(parameters)
     stored = storage_of(storage, table_options)
@@ -325,16 +327,9 @@ def table_of(told: Any) -> Table:
     is_iceberg = parameters.get("table_type", "").upper() == "ICEBERG"
     spark_format = "" if is_handled else parameters.get("spark.sql.sources.provider", "").lower()
     spark_buckets = parameters.get("spark.sql.sources.schema.numBuckets", "") if spark_format else ""
-    fields = (*((storage and storage.cols) or ()), *(told.partitionKeys or ()))
-    comments = (parameters.get("comment"), *(field.comment for field in fields))
-    if told.tableType == "VIRTUAL_VIEW":
-        kind = "view"
-    elif is_handled or spark_format:
-        # Their files, or their statistics, are kept where Hive does not look.
-        kind = "other"
-    else:
-        kind = stored.format
-    return Table(
+    # Storage handlers and Spark keep their files or statistics where Hive does not look.
+    kind = "view" if told.tableType == "VIRTUAL_VIEW" else "other" if is_handled or spark_format else stored.format
+    table = Table(
         database=told.dbName,
         name=told.tableName,
         format=kind,
@@ -343,35 +338,45 @@ def table_of(told: Any) -> Table:
         auto_compaction=not _is_on(parameters, "no_auto_compaction"),
         no_cleanup=_is_on(parameters, "no_cleanup"),
         compression=parameters.get(COMPRESSION.get(kind, ""), "").upper(),
-        columns={column.name: column.type for column in (storage and storage.cols) or ()},
-        keys={key.name: key.type for key in told.partitionKeys or ()},
         buckets=int(spark_buckets) if spark_buckets.isdecimal() else stored.buckets,
-        bucket_columns=tuple((storage and storage.bucketCols) or ()),
         external=told.tableType == "EXTERNAL_TABLE",
-        location=(storage and storage.location) or "",
         serde=stored.serde,
         delimiter=stored.delimiter,
         options=stored.options,
         table_options=table_options,
-        skips_lines=any(parameters.get(key, "0") != "0" for key in _SKIPS),
-        odd_skips={key: parameters[key] for key in _SKIPS if not parameters.get(key, "0").lstrip("+-").isdecimal()},
         charset={**stored.options, **parameters}.get("serialization.encoding", ""),
         handler=parameters.get("storage_handler", ""),
         spark_format=spark_format,
         is_iceberg=is_iceberg,
         iceberg=totals_of(parameters) if is_iceberg else None,
         deletes=told.tableType == "MANAGED_TABLE" or parameters.get("external.table.purge", "").lower() == "true",
-        is_sorted=bool(storage and storage.sortCols),
-        skews_to_folders=bool(storage and storage.storedAsSubDirectories),
         old_hash=parameters.get("bucketing_version") != "2",
-        lost_comments=any(isinstance(comment, str) and _LOST.fullmatch(comment) for comment in comments),
         view_text=told.viewExpandedText or "",
         parts=() if told.partitionKeys else (part_of("", parameters),),
+        skips_lines=any(parameters.get(key, "0") != "0" for key in _SKIPS),
+        odd_skips={key: parameters[key] for key in _SKIPS if not parameters.get(key, "0").lstrip("+-").isdecimal()},
+    )
+    return _with_layout(table, storage, told.partitionKeys or (), parameters.get("comment"))
+
+
+def _with_layout(table: Table, storage: Any, keys: Sequence[Any], comment: str | None) -> Table:
+    """Add the columns, the partition keys and the fields of the Thrift `StorageDescriptor`, which may be None."""
+    columns = (storage and storage.cols) or ()
+    comments = (comment, *(column.comment for column in (*columns, *keys)))
+    return replace(
+        table,
+        columns={column.name: column.type for column in columns},
+        keys={key.name: key.type for key in keys},
+        bucket_columns=tuple((storage and storage.bucketCols) or ()),
+        location=(storage and storage.location) or "",
+        is_sorted=bool(storage and storage.sortCols),
+        skews_to_folders=bool(storage and storage.storedAsSubDirectories),
+        lost_comments=any(isinstance(text, str) and _LOST.fullmatch(text) for text in comments),
     )
 
 
 def storage_of(told: Any, table_options: Mapping[str, str], home: str = "") -> Storage:
-    """Of the metastore's `StorageDescriptor`, or of None. For a partition, `home` is the folder of its table."""
+    """Convert a Thrift `StorageDescriptor`, which may be None. For a partition, `home` is its table's directory."""
     serde, location = told and told.serdeInfo, (told and told.location) or ""
     options = {**table_options, **((serde and serde.parameters) or {})}
     return Storage(
@@ -385,7 +390,7 @@ def storage_of(told: Any, table_options: Mapping[str, str], home: str = "") -> S
 
 
 def part_of(name: str, parameters: Mapping[str, str]) -> Part:
-    """Of the parameters of a partition or table. Hive writes -1 for a number that it does not know."""
+    """Convert the parameters of a partition or table. Hive writes -1 for an unknown number."""
 
     def number(key: str) -> int | None:
         text = parameters.get(key, "")

@@ -1,4 +1,4 @@
-"""The steps of `hive tables --fix`: ANALYZE and compaction. Both may be done twice."""
+"""Plans and runs the steps of `hive tables --fix`: ANALYZE and compaction. Both are safe to repeat."""
 
 from __future__ import annotations
 
@@ -29,25 +29,25 @@ from bdops.plugin.driver import ActionContext
 
 ANALYZE = "analyze"
 LISTING_S = 120.0
-"""For so long a plan looks for compactions that would merge nothing."""
+"""Planning spends at most this long looking for compactions that would merge nothing."""
 FIXABLE = ("NOT_COMPACTED", "NO_STATISTICS", "STALE_STATISTICS")
-"""The other remedies make a new table. Only its owner can move the readers and writers there."""
+"""The other remedies create a new table, and only its owner can move the readers and writers there."""
 ONE_WRITE = "Hive does not merge the files of a single base or delta. A copy with buckets has fewer"
 PLAIN_FILES = (
     "Hive 4.0.1 fails its major compaction, and refuses a minor one: it has files of LOAD DATA, or from before its "
     "transactions. Write a copy of the table"
 )
-OTHER_FORMAT = f"Its format is not that of its table, or is not told: {MISCOUNTS}"
+OTHER_FORMAT = f"Its format is unknown or differs from its table's: {MISCOUNTS}"
 NOT_MERGED = (
-    "That is not safe without transactions: what another program writes into the folder meanwhile can be lost.",
+    "That is not safe without transactions: what another program writes into the directory meanwhile can be lost.",
     "By hand: stop the table's writers, write this merged copy, compare the two, and move readers and writers to it.",
 )
-"""Hive itself refuses CONCATENATE on an external table (error 30034), and its locks hold no other program."""
+"""Hive itself refuses CONCATENATE on an external table (error 30034), and its locks do not stop other programs."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Analyzing:
-    """What a step is told."""
+    """The stored arguments of an ANALYZE step."""
 
     statement: str
     table: str = ""
@@ -57,14 +57,14 @@ class Analyzing:
 
 @dataclass(frozen=True, slots=True)
 class Mending:
-    """The targets of the job, and what a person is told first."""
+    """The job's targets, and the notes to show before the plan."""
 
     targets: Sequence[Target]
     notes: Sequence[str]
 
 
 def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> Mending:
-    """Mend the first `top` of the problems that are FIXABLE. Raises as `targets`, and Unreachable."""
+    """Plan fixes for the first `top` FIXABLE problems. Raises what `targets` raises, and Unreachable."""
     out = {problem.table for problem in problems if any(fnmatchcase(problem.table, name.lower()) for name in exclude)}
     said = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
     problems = [problem for problem in problems if problem.table not in out]
@@ -75,7 +75,7 @@ def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclu
 
 
 def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tuple[list[Problem], list[str]]:
-    """The first `top` with work in them, and lines on what was passed over: that would come first each night."""
+    """Return the first `top` problems that need work, and notes on skipped ones, which would rank first every night."""
     chosen: list[Problem] = []
     passed_over: dict[str, list[str]] = {}
     until = time.monotonic() + LISTING_S
@@ -101,7 +101,7 @@ def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tu
 
 
 def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -> list[str]:
-    """`Table.miscounted`, with each of these compared. All of an insert-only table, where that is not told."""
+    """Return `Table.miscounted` among these partitions, or all of them if an insert-only table cannot be compared."""
     if not any(partitions):
         return []
     database, _, name = table.partition(".")
@@ -113,10 +113,10 @@ def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -
 
 
 def _without_work(deployment: Deployment, problem: Problem, until: float) -> dict[str, str | None]:
-    """Its first parts in which a compaction would merge nothing. What is not told counts as work.
+    """Return the leading partitions in which a compaction would merge nothing. Unknown counts as work.
 
-    Each has its ANALYZE, if the files are merged and only the metastore's number is old. Hive 4.0.1 leaves that after
-    the compaction of an insert-only table, or where the partition's name needs quotes.
+    Each maps to an ANALYZE if the files are merged and only the metastore's count is stale. Hive 4.0.1 leaves that
+    after compacting an insert-only table, or a partition whose name needs quotes.
     """
     found: dict[str, str | None] = {}
     if time.monotonic() > until:
@@ -134,7 +134,7 @@ def _without_work(deployment: Deployment, problem: Problem, until: float) -> dic
 
 
 def _refused(deployment: Deployment, problem: Problem, idle: Container[str], until: float) -> Iterator[str]:
-    """Its parts whose minor compaction Hive would refuse. Such a step would fail each night."""
+    """Yield the partitions whose minor compaction Hive would refuse. Such a step would fail every night."""
     if not problem.is_minor or time.monotonic() > until:
         return
     metastores = with_role(deployment, METASTORE)
@@ -148,7 +148,7 @@ def _refused(deployment: Deployment, problem: Problem, idle: Container[str], unt
 
 
 def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
-    """What `--fix` does not mend, in lines; for the first `top` tables with small files, what to run by hand. Pure."""
+    """Describe what `--fix` skips, with manual statements for the first `top` tables that have small files."""
     small = [problem for problem in problems if problem.rule == "SMALL_FILES" and problem.statements]
     lines = []
     if small:
@@ -166,7 +166,7 @@ def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
 
 
 def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
-    """One for each table or partition of these FIXABLE problems, in their order. Raises as `compact_targets`."""
+    """Return one target per table or partition of these FIXABLE problems. Raises what `compact_targets` raises."""
     found: list[Target] = []
     for problem in problems:
         if problem.rule == "NOT_COMPACTED":
@@ -191,7 +191,7 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
 
 
 def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
-    """`Actor.outdated`. One step of each table tells its change. An ANALYZE looks for itself, when its turn comes."""
+    """Implement `Driver.outdated`. One step per table reports its change. An ANALYZE step checks when it runs."""
     found: dict[str, list[str]] = {
         s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, Analyzing).fingerprint
     }
@@ -203,10 +203,10 @@ def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[st
 
 
 def analyze(deployment: Deployment, step: Step, context: ActionContext) -> None:
-    """A pause, or the end of the window, cancels the statement. Raises OperationFailed and Unreachable."""
+    """Run an ANALYZE step. A pause or the end of the window cancels it. Raises OperationFailed and Unreachable."""
     args = step_arguments(step, Analyzing)
     if changed := identity.change(deployment, args.table, args.fingerprint):
-        # Many tables are made anew each night. They must not hold up the others.
+        # Many tables are recreated every night, and must not block the others.
         context.say(f"{changed}, so it is not analyzed")
         return
     if args.partition and _miscounted(deployment, args.table, [args.partition]):

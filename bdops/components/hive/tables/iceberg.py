@@ -1,4 +1,4 @@
-"""What the metastore knows of an Iceberg table: the totals that each commit leaves there. Pure."""
+"""Checks the totals that each commit of an Iceberg table stores in the metastore."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_size
 
 MANY_FILES, MANY_SNAPSHOTS = 100, 1000
@@ -14,7 +15,7 @@ SMALL_BYTES = 16 << 20
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Totals:
-    """Of the current snapshot. `size_bytes` is that of both kinds of files. `snapshots`: how many the table keeps."""
+    """The totals of the current snapshot. `size_bytes` covers both kinds of files. `snapshots` is how many are kept."""
 
     data_files: int
     delete_files: int
@@ -24,7 +25,7 @@ class Totals:
 
 
 def totals_of(parameters: Mapping[str, str]) -> Totals | None:
-    """None where they are not told. `numFiles` will not do: the metastore may have counted old files into it."""
+    """Return the totals, or None if absent. `numFiles` is unusable, because the metastore may include old files."""
     try:
         summary = json.loads(parameters["current-snapshot-summary"])
         return Totals(
@@ -39,21 +40,13 @@ def totals_of(parameters: Mapping[str, str]) -> Totals | None:
 
 
 def notes(name: str, totals: Totals) -> Iterator[str]:
-    """No findings: the totals do not tell how the files are spread over partitions."""
+    """Yield notes rather than findings, because the totals do not show how files are spread over partitions."""
     files = totals.data_files
     if files >= MANY_FILES and totals.size_bytes < files * SMALL_BYTES:
-        spread = ". It merges only within a partition: if each has one file, they need a coarser key"
-        yield (
-            f"the Iceberg table {name} has {files:,} data files for {format_size(totals.size_bytes)}. Merge them by "
-            f"Spark's `rewrite_data_files` or Trino's `optimize`{spread * totals.partitioned}"
-        )
+        note = Note("iceberg_small_files", name=name, files=files, size=format_size(totals.size_bytes))
+        caveat = "That merges only within a partition. If each has one file, they need a coarser key."
+        yield note.followed_by(caveat if totals.partitioned else None)
     if totals.delete_files >= max(MANY_FILES, files // 10):
-        yield (
-            f"the Iceberg table {name} has {totals.delete_files:,} delete files, which its readers must apply. In "
-            "Spark, run `rewrite_data_files` with a `delete-file-threshold`, then `rewrite_position_delete_files`"
-        )
+        yield (Note("iceberg_delete_files", name=name, files=totals.delete_files))
     if totals.snapshots >= MANY_SNAPSHOTS:
-        yield (
-            f"the Iceberg table {name} keeps {totals.snapshots:,} snapshots, and each commit writes their list again. "
-            "`expire_snapshots` deletes old ones for good: first ask who reads them, by time travel or as a stream"
-        )
+        yield (Note("iceberg_many_snapshots", name=name, snapshots=totals.snapshots))

@@ -1,4 +1,4 @@
-"""Whether a table is still the one that a plan was made for. A job can wait for days, and names are used again."""
+"""Checks that a table is still the one that a plan was made for. A job can wait for days, and names are reused."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from bdops.core.timeouts import request_timeout
 
 
 def fingerprint(told: Any) -> str | None:
-    """Of when a `told_table` was made, its folder, format and columns; None if it is gone. Writes do not change it.
+    """Hash a Thrift table's creation time, location, format and columns. None if the table is gone.
 
-    Hive 2 and 3 tell no id of a table.
+    Writes do not change the hash. Hive 2 and 3 report no table ID that could be used instead.
     """
     if not told:
         return None
@@ -25,7 +25,7 @@ def fingerprint(told: Any) -> str | None:
 
 
 def change(deployment: Deployment, table: str, planned: str | None) -> str | None:
-    """In words, if its fingerprint is not the `planned` one. An older bdops saved none. Raises as `told_table`."""
+    """Describe the change if the table's fingerprint differs from `planned`. Plans of older releases have none."""
     if planned is None:
         return None
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:

@@ -1,6 +1,6 @@
-"""What the lines of a text file have, and its table does not show. A copy of the table would lose that. Pure.
+"""Finds data in text lines that the table does not show, and that a copy of the table would lose.
 
-Hive tells where each line begins. So a line's length can be compared with its values, without access to the file.
+Hive reports the offset of each line, so a line's length can be compared with its values without access to the file.
 """
 
 from __future__ import annotations
@@ -14,35 +14,38 @@ from typing import Any
 
 from bdops.components.hive.tables.definition import PLAIN_SERDE
 from bdops.components.hive.tables.facts import Part, Table
+from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list, plural
 
 _PADDING = 4
-"""The bytes that a number or a time may have in a file beyond what Hive prints, as in 1.50000."""
+"""The extra bytes that a number or time may have in a file compared with Hive's output, as in 1.50000."""
 _FEWEST = 3
 _CSV = "OpenCSVSerde"
 _CSV_SIGNS = {"separatorChar": ",", "quoteChar": '"', "escapeChar": '"'}
 _TEXTS = ("string", "varchar")
-_SHORT = ". The last column is NULL there too. Does the writer leave out empty fields? Then later ones move left"
-_LOOK = "Compare a line of `hdfs dfs -head FILE` with the columns"
+_SHORT = "The last column is NULL there too. If the writer omits empty fields, later ones move left."
 
 
 @dataclass(frozen=True, slots=True)
 class _Line:
-    """`spare`: its bytes beyond its values and delimiters. `nulls`: the columns that read as NULL."""
+    """`spare` is the line's bytes beyond its values and delimiters. `nulls` are the columns that read as NULL."""
 
     spare: int
     nulls: tuple[str, ...]
 
 
 def are_plain(table: Table, part: Part) -> bool:
-    """Whether a line of its files is about as long as its values."""
+    """Return whether a line in the files is about as long as its values."""
     storage = table.other_storage.get(part.name, table.storage)
     is_flat = not any("<" in kind or kind == "binary" for kind in table.columns.values())
     return storage.format == "text" and storage.serde.endswith((PLAIN_SERDE, _CSV)) and is_flat
 
 
-def losses(table: Table, part: Part, rows: Sequence[Sequence[Any]]) -> Iterator[str]:
-    """Each row begins with its offset in its file. Those of a packed file stand still, and tell nothing."""
+def losses(table: Table, part: Part, rows: Sequence[Sequence[Any]]) -> Iterator[Note]:
+    """Each row starts with its offset in the file.
+
+    In a compressed file the offset does not advance, so it is skipped.
+    """
     pairs = list(pairwise(rows))
     if any(0 < row[0] == after[0] for row, after in pairs):
         return
@@ -66,28 +69,20 @@ def _line(size: int, values: Sequence[Any], types: Mapping[str, str], null: str)
     return _Line(size - shown, tuple(name for name, value in own.items() if value is None))
 
 
-def _dropped_signs(lines: Sequence[_Line]) -> Iterator[str]:
-    """Of quoted CSV whose values need no escape. Quotes come in pairs, and the lines of a file end alike."""
+def _dropped_signs(lines: Sequence[_Line]) -> Iterator[Note]:
+    """Check quoted CSV whose values need no escaping. Quotes come in pairs, and all lines end alike."""
     odd = Counter(line.spare % 2 for line in lines if not line.nulls)
     if min(odd[0], odd[1]) >= _FEWEST:
-        yield (
-            "some lines have bytes that no value shows, besides quotes. This SerDe drops backslashes, and fields after "
-            f"the last column, in a copy too. {_LOOK}. If backslashes are data and escape nothing, set the SerDe's "
-            "`escapeChar` to a character that the files lack"
-        )
+        yield (Note("csv_serde_drops_bytes"))
 
 
-def _more_fields(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[str]:
+def _more_fields(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[Note]:
     allowed = len("\r") + _PADDING * sum(not kind.startswith(_TEXTS) for kind in types.values())
     if (usual := spare[len(spare) // 4]) > allowed:
-        yield (
-            f"most lines have at least {usual} bytes that no column shows. Do they have more fields than its "
-            f"{plural(len(types), 'column')}? Hive goes by position and drops the rest, in a copy too. {_LOOK}: "
-            "it may also be a type that cuts its values, or only padding"
-        )
+        yield (Note("more_fields_than_columns", bytes=usual, columns=plural(len(types), "column")))
 
 
-def _cut_values(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[str]:
+def _cut_values(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[Note]:
     padded = sum(kind.startswith(("float", "double", "timestamp")) for kind in types.values())
     lost = spare[-_FEWEST] - _PADDING * padded
     for pattern, least, how in (
@@ -95,16 +90,12 @@ def _cut_values(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[str]
         ("date", len(" 23:59"), "A DATE drops the time of day"),
     ):
         if lost >= least and (names := [name for name, kind in types.items() if re.fullmatch(pattern, kind)]):
-            yield f"some lines are longer than their values. {how}: is that so in {format_list(names, 3)}? {_LOOK}"
+            yield Note("values_truncated_by_type", how=how, columns=format_list(names, 3))
 
 
-def _unread_values(longer: Sequence[_Line], types: Mapping[str, str]) -> Iterator[str]:
+def _unread_values(longer: Sequence[_Line], types: Mapping[str, str]) -> Iterator[Note]:
     nulls = Counter(name for line in longer for name in line.nulls if not types[name].startswith(_TEXTS))
     if names := [name for name, times in nulls.items() if times >= _FEWEST]:
-        yield (
-            f"{format_list(names, 3)} read as NULL where the file seems to have a value. Hive gives NULL "
-            f"for what does not "
-            "fit the type, in a copy too. A delimiter inside an earlier value can also shift the fields. "
-            "To see these values, read the folder as an external table of STRING columns"
-            f"{_SHORT * all([*types][-1] in line.nulls[1:] for line in longer if names[0] in line.nulls)}"
-        )
+        note = Note("unparsed_values", columns=format_list(names, 3))
+        ends_early = all([*types][-1] in line.nulls[1:] for line in longer if names[0] in line.nulls)
+        yield note.followed_by(_SHORT if ends_early else None)

@@ -1,4 +1,4 @@
-"""What `dfs -ls` and `dfs -du` answer. Pure."""
+"""Parses the output of `dfs -ls`, `dfs -du` and `dfs -count`."""
 
 from __future__ import annotations
 
@@ -13,15 +13,12 @@ from bdops.components.hive.tables.paths import path_of
 _LINE = re.compile(r"([-d])\S{9,10} +\S+ +.+? +(\d+) ((\d{4}-\d\d-\d\d) \d\d:\d\d) (.+)")
 _WRITES = re.compile(r"(?:base|(?:delete_)?delta_(\d+))_(-?\d+)(_\d+)?")
 _WORK = (".hive-staging", ".spark-staging", "_temporary", "_tmp.", "_SCRATCH", "_DYN", ".distcp.tmp")
-"""How Hive, Spark, MapReduce, HCatalog and DistCp begin the name of what they have not finished."""
+"""The name prefixes of unfinished output from Hive, Spark, MapReduce, HCatalog and DistCp."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """A file or folder. `changed` is a date such as 2026-01-31, in the zone of HiveServer2.
-
-    `changed_at` is that date with the hour and minute.
-    """
+    """A file or directory. `changed` is a date in HiveServer2's time zone, and `changed_at` adds hour and minute."""
 
     name: str
     is_folder: bool = False
@@ -31,7 +28,7 @@ class Entry:
 
     @property
     def is_hidden(self) -> bool:
-        """Hive does not read it."""
+        """Whether Hive ignores the entry."""
         return self.name.startswith((".", "_"))
 
     @property
@@ -40,13 +37,13 @@ class Entry:
 
     @property
     def span(self) -> tuple[int, int] | None:
-        """The first and the last write of a delta; 0 is the first of a base. That of converted files ends below 0."""
+        """The first and last write ID of a delta. A base starts at 0, and a base of converted files ends below 0."""
         found = _WRITES.match(self.name)
         return (int(found[1] or 0), int(found[2])) if found else None
 
     @property
     def is_of_a_statement(self) -> bool:
-        """A delta with a statement's number. One MERGE or UNION ALL writes several, and a compaction none."""
+        """Whether this delta has a statement ID. One MERGE or UNION ALL writes several, and a compaction none."""
         found = _WRITES.match(self.name)
         return bool(found and found[3])
 
@@ -57,9 +54,9 @@ class Entry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Folder:
-    """One level of a folder. `unfinished_bytes`: all that is below its unfinished entries, or None if not told.
+    """One level of a directory. `unfinished_bytes` is the size of its unfinished entries, or None if unknown.
 
-    `strays` lie between it and its partitions, and belong to none. Their names are paths from here.
+    `strays` are entries between it and its partitions that belong to none. Their names are relative paths.
     """
 
     location: str
@@ -69,13 +66,13 @@ class Folder:
 
     @property
     def read(self) -> tuple[int, int] | None:
-        """The files and bytes that queries read; None where subfolders have some of them."""
+        """The count and size of the files that queries read, or None if some are in subdirectories."""
         seen = [entry for entry in self.entries if not entry.is_hidden]
         return None if any(one.is_folder for one in seen) else (len(seen), sum(one.size_bytes for one in seen))
 
     @property
     def is_one_write(self) -> bool:
-        """It has one base or one delta, and nothing else. A compaction has nothing to do here."""
+        """Whether there is exactly one base or delta and nothing else, so that a compaction has nothing to do."""
         seen = [entry for entry in self.entries if not entry.is_hidden]
         return len(seen) == 1 and seen[0].is_folder and seen[0].name.startswith(("base_", "delta_"))
 
@@ -85,13 +82,13 @@ class Folder:
 
     @property
     def writes(self) -> dict[str, int]:
-        """The last write id of each base and delta, by its name."""
+        """The last write ID of each base and delta, by name."""
         found = {entry.name: _WRITES.match(entry.name.rpartition("/")[2]) for entry in self.entries}
         return {name: int(write[2]) for name, write in found.items() if write and write[2].isdecimal()}
 
     @property
     def last_compacted(self) -> tuple[int, str] | None:
-        """The transaction of its newest compaction, and the folder that it wrote (HIVE-20823)."""
+        """The transaction of the newest compaction, and the directory that it wrote (HIVE-20823)."""
         return max(((int(id[1]), name) for name in self.writes if (id := re.search(r"_v(\d+)$", name))), default=None)
 
     @property
@@ -100,7 +97,7 @@ class Folder:
 
     @property
     def unmerged(self) -> list[Entry]:
-        """The deltas that Hive reads: no base or merged delta has their writes (AcidUtils.getAcidState)."""
+        """The deltas that Hive reads, because no base or merged delta covers their writes (AcidUtils.getAcidState)."""
         found, reached = set(), 0
         for first, last in sorted(
             {entry.span for entry in self.entries if entry.span}, key=lambda one: (one[0], -one[1])
@@ -114,7 +111,7 @@ class Folder:
 
     @property
     def replaced(self) -> set[str]:
-        """The names of its entries that a base or a merged delta stands for. Hive does not read them."""
+        """The names of the entries that a base or merged delta supersedes. Hive does not read them."""
         bases = sorted(
             (entry.span, entry.name) for entry in self.entries if entry.span and entry.name.startswith("base_")
         )
@@ -123,7 +120,10 @@ class Folder:
 
     @property
     def is_uncleaned(self) -> bool:
-        """A compaction has merged all deltas, and the old ones are still there. Before Hive 4 no name shows that."""
+        """Whether a compaction has merged all deltas but the old ones still exist.
+
+        Names show this only since Hive 4.
+        """
         writes, left = self.writes, self.unmerged
         bases = [id for name, id in writes.items() if re.fullmatch(r"base_\d+_v\d+", name)]
         if not left:
@@ -133,13 +133,13 @@ class Folder:
         return is_merged and is_one and sum("delta_" in name for name in writes) > len(left)
 
     def without(self, write_ids: Collection[int]) -> Folder:
-        """As if the deltas of these single writes were gone."""
+        """Return the listing without the deltas of these single writes."""
         gone = {(id, id) for id in write_ids}
         return replace(self, entries=tuple(entry for entry in self.entries if entry.span not in gone))
 
 
 def entries_in(rows: Iterable[Sequence[str | None]], location: str, *, recursive: bool = False) -> tuple[Entry, ...]:
-    """Of the answer to `dfs -ls`. Lines of other folders are left out: all sessions print through one stream.
+    """Parse `dfs -ls`, skipping lines of other directories, because all sessions print through one stream.
 
     In a `recursive` listing, a name is the path below `location`.
     """
@@ -154,25 +154,25 @@ def entries_in(rows: Iterable[Sequence[str | None]], location: str, *, recursive
 
 
 def is_lost(listing: Folder, part: Part) -> bool:
-    """Whether the listing is empty though files were counted there: another session has got its lines."""
+    """Return whether the listing is empty although files were counted, because another session got its lines."""
     return not listing.entries and bool(part.on_disk and part.known_bytes)
 
 
 def is_whole(below: Sequence[Entry], top: Folder, part: Part) -> bool:
-    """Of a recursive listing, which has no count of its own that would show lost lines."""
+    """Check a recursive listing by its total size. It has no entry count that would reveal lost lines."""
     size = sum(one.size_bytes for one in below if not one.is_folder)
     return not top.entries or (part.on_disk is not None and size >= part.known_bytes)
 
 
 def bytes_in(rows: Iterable[Sequence[str | None]], location: str) -> int | None:
-    """The sum in the answer to `dfs -du -s`, without replicas."""
+    """Return the sum of `dfs -du -s`, without replication."""
     lines = ((row[0] or "").split(maxsplit=1) for row in rows)
     sizes = [int(line[0]) for line in lines if line and line[0].isdecimal() and path_of(location) in line[-1]]
     return sum(sizes) if sizes else None
 
 
 def counts_in(rows: Iterable[Sequence[str | None]], location: str) -> tuple[int, int] | None:
-    """The files and bytes in the answer to `dfs -count`."""
+    """Return the file count and size from `dfs -count`."""
     lines = (re.fullmatch(r" *\d+ +(\d+) +(\d+) (.+)", row[0] or "") for row in rows)
     own = [line for line in lines if line and f"{path_of(line[3])}/".startswith(f"{path_of(location)}/")]
     return (sum(int(line[1]) for line in own), sum(int(line[2]) for line in own)) if own else None

@@ -1,8 +1,8 @@
-"""Goes through the tables of a warehouse, a few at a time, and keeps a row of each."""
+"""Scans the tables of a warehouse a few at a time, and keeps one row for each."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
@@ -16,11 +16,11 @@ from bdops.components.hive.settings import METASTORE, SERVER, with_role
 from bdops.components.hive.tables import catalog, collect
 from bdops.components.hive.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.notes import called_empty, notes, of_lost_comments, of_uncounted_columns
 from bdops.components.hive.tables.paths import address_of
 from bdops.components.hive.tables.problems import (
     FILE_COST_BYTES,
-    OWN_COPY,
     Problem,
     copy_notes,
     is_outgrown,
@@ -39,13 +39,13 @@ from bdops.errors import UsageError
 
 @dataclass(slots=True)
 class Overview:
-    """`unread` says why, by table. `foreign` are the tables whose files Hive does not keep itself.
+    """The rows, problems and notes of all tables, and the tables that could not be checked completely.
 
-    `doubted` are those whose partitions are called empty and may not be. `unlisted` have a folder that was
-    to be listed, and was not. Of those in `partly_compared` only some partitions were compared with the table.
-    Of those in `partly_searched` only some were searched for unknown deltas.
-    `not_sampled` says why no rows were read, by table. Spark's and Iceberg's are `only_counted`.
-    `cut_off` has the tables of each HDFS that HiveServer2 cannot read, by its address.
+    `unread` and `not_sampled` map tables to the reason. `cut_off` maps each HDFS address that HiveServer2 cannot read
+    to its tables. `foreign` tables have files that Hive does not manage, and Spark and Iceberg tables are
+    `only_counted`. `doubted` tables have partitions that are listed as empty but may not be. `unlisted` tables have a
+    directory that could not be listed. In `partly_compared` and `partly_searched` tables, only some partitions were
+    compared with the table or searched for unknown deltas.
     """
 
     rows: list[dict[str, Any]] = field(default_factory=list)
@@ -74,10 +74,10 @@ def read_overview(
     columns: bool,
     timeout_s: float,
 ) -> Overview:
-    """For `files` a HiveServer2 is asked too, and then reads rows for `sample`.
+    """Read the matching tables. `files` also lists directories through HiveServer2, and `sample` reads rows there.
 
-    With `columns`, missing statistics of columns are problems; else they share one note.
-    Raises UsageError where nothing has this name, and Unreachable.
+    With `columns`, missing column statistics are problems instead of one note. Raises UsageError if nothing matches,
+    and Unreachable.
     """
     timeout_s = max(timeout_s, collect.ANSWER_S)
     with ExitStack() as stack:
@@ -126,39 +126,18 @@ def _overview(
         except CallFailed as e:
             found.unread[table.full_name] = e.message
             continue
-        addresses = map(address_of, (table.location, *table.moved.values()) if table.is_countable else ())
-        dead = list(filter(is_cut_off, dict.fromkeys(addresses)))
-        for address in dead:
-            found.cut_off.setdefault(address, []).append(table.full_name)
-        table = table.without(dead) if dead else table
-        cut_off = bool(dead) and not table.parts
-        if with_folders and not cut_off:
-            seen = with_folders(table)
-            table = seen.table
-            found.notes += seen.notes
-            found.unlisted += () if seen.is_whole else (table.full_name,)
-            found.partly_searched += () if seen.has_all_writes else (table.full_name,)
-        else:
-            found.notes += called_empty(table)
-        sampled = collect.sampled(sampler, table) if sampler and not cut_off else Sampled()
+        table, is_unreachable = _without_unreachable(found, table, is_cut_off)
+        table = _check_files(found, table, None if is_unreachable else with_folders)
+        sampled = collect.sampled(sampler, table) if sampler and not is_unreachable else Sampled()
         found.notes += sampled.notes
-        found.not_sampled |= {table.full_name: sampled.not_read} if sampled.not_read else {}
-        found.partly_compared += (table.full_name,) if table.partly_compared else ()
-        # A statement that reads the rows would fail in the same way.
+        if sampled.not_read:
+            found.not_sampled[table.full_name] = sampled.not_read
+        # A statement that reads the rows would fail in the same way as the sample.
         found.problems += (problem for problem in problems(table) if not (sampled.failed and problem.statements))
         uncounted += () if sampled.failed else no_column_statistics(table)
-        table = table.whole
-        found.rows.append(_row(table))
-        found.notes += (*rows_lost_in_blocks(table), *notes(table))
+        _add_table(found, table.whole)
         homes.extend(homes_of(table))
         garbled += [table.full_name] * table.lost_comments
-        by_spark = bool(table.spark_format) and table.is_countable
-        if table.doubted or (by_spark and found.rows[-1]["bytes"] is None):
-            found.doubted.append(table.full_name)
-        if by_spark or table.iceberg:
-            found.only_counted.append(table.full_name)
-        elif table.format == "other":
-            found.foreign.append(table.full_name)
     found.notes[:0] = shared_folders(homes)
     found.notes += of_lost_comments(garbled)
     if columns:
@@ -170,12 +149,52 @@ def _overview(
     return found
 
 
+def _without_unreachable(found: Overview, table: Table, is_cut_off: Callable[[str], bool]) -> tuple[Table, bool]:
+    """Drop the partitions on an unreachable HDFS, and return whether that leaves nothing to check."""
+    addresses = map(address_of, (table.location, *table.moved.values()) if table.is_countable else ())
+    unreachable = list(filter(is_cut_off, dict.fromkeys(addresses)))
+    for address in unreachable:
+        found.cut_off.setdefault(address, []).append(table.full_name)
+    table = table.without(unreachable) if unreachable else table
+    return table, bool(unreachable) and not table.parts
+
+
+def _check_files(found: Overview, table: Table, with_folders: Callable[[Table], collect.Listed] | None) -> Table:
+    if not with_folders:
+        found.notes += called_empty(table)
+        return table
+    listed = with_folders(table)
+    found.notes += listed.notes
+    found.unlisted += () if listed.is_whole else (table.full_name,)
+    found.partly_searched += () if listed.has_all_writes else (table.full_name,)
+    return listed.table
+
+
+def _add_table(found: Overview, table: Table) -> None:
+    found.rows.append(row := _row(table))
+    found.notes += (*rows_lost_in_blocks(table), *notes(table))
+    if table.partly_compared:
+        found.partly_compared.append(table.full_name)
+    by_spark = bool(table.spark_format) and table.is_countable
+    if table.doubted or (by_spark and row["bytes"] is None):
+        found.doubted.append(table.full_name)
+    if by_spark or table.iceberg:
+        found.only_counted.append(table.full_name)
+    elif table.format == "other":
+        found.foreign.append(table.full_name)
+
+
+def _has_row_count(table: Table) -> bool:
+    return not any(
+        part.rows is None or (part.known_bytes and table.uncounted(part)) or is_outgrown(table, part)
+        for part in table.parts
+    )
+
+
 def _row(table: Table) -> dict[str, Any]:
-    # Spark may find its partitions by their folders, and register none.
+    # Spark may discover partitions from their directories, and register none.
     believed = table.is_countable and not table.doubted and (table.has_files or bool(table.parts))
     sized = believed and all(part.on_disk or part.size_bytes is not None for part in table.parts)
-    counted = not any(part.rows is None or (part.known_bytes and table.uncounted(part)) for part in table.parts)
-    counted = counted and not any(is_outgrown(table, part) for part in table.parts)
     row = {
         "table": table.full_name,
         "format": (table.is_countable and table.spark_format) or table.format,
@@ -183,60 +202,60 @@ def _row(table: Table) -> dict[str, Any]:
         "partitions": len(table.partitions) if table.keys and table.is_countable else None,
         "files": table.files if sized else None,
         "bytes": table.size_bytes if sized else None,
-        "rows": table.rows if believed and counted and table.has_files else None,
+        "rows": table.rows if believed and _has_row_count(table) and table.has_files else None,
     }
     if totals := table.iceberg:
         row |= {"format": "iceberg", "files": totals.data_files + totals.delete_files, "bytes": totals.size_bytes}
     return row
 
 
-def _report(found: Overview, table: result.Table, first: str = "") -> Report:
-    partitions = sum(row["partitions"] or 0 for row in found.rows)
-    said = [f"{first}{plural(len(found.rows), 'table')} with {plural(partitions, 'partition')}"]
-    said += (
-        f"files of {format_list(some)} were not checked: {collect.cut_off(at)}" for at, some in found.cut_off.items()
-    )
+def _metadata_gaps(found: Overview) -> Iterator[str]:
+    for address, tables in found.cut_off.items():
+        yield f"files of {format_list(tables)} were not checked: {collect.cut_off(address)}"
     if found.foreign:
-        said.append(
-            f"not looked at, as bdops does not know their format or storage handler: {format_list(found.foreign)}"
-        )
+        yield f"not checked, as bdops does not know their format or storage handler: {format_list(found.foreign)}"
     if found.only_counted:
-        said.append(
-            f"statistics and folders were not checked, as Spark or Iceberg keeps them: "
-            f"{format_list(found.only_counted)}"
-        )
+        tables = format_list(found.only_counted)
+        yield f"statistics and directories were not checked, as Spark or Iceberg keeps them: {tables}"
     if found.doubted:
-        said.append(f"size not known: {format_list(found.doubted)}")
+        yield f"size not known: {format_list(found.doubted)}"
     if found.partly_compared:
-        said.append(
+        yield (
             f"in {plural(len(found.partly_compared), 'table')} not all partitions were compared with the "
             f"table's columns and format (up to {catalog.MOST_COMPARED:,} if you name one table)"
         )
+
+
+def _file_gaps(found: Overview) -> Iterator[str]:
     if found.partly_searched:
-        said.append(
-            f"not all partitions of {format_list(found.partly_searched)} were searched for copied deltas "
-            f"(the limits are "
-            f"{collect.MOST_MEASURED:,} partitions, {collect.MOST_LISTED:,} files, {collect.MOST_ABSENT} "
-            f"LOCATIONs of their own)"
+        yield (
+            f"not all partitions of {format_list(found.partly_searched)} were searched for copied deltas (the limits "
+            f"are {collect.MOST_MEASURED:,} partitions, {collect.MOST_LISTED:,} files, {collect.MOST_ABSENT} "
+            "LOCATIONs of their own)"
         )
     if found.unlisted:
-        said.append(
-            f"a folder of {format_list(found.unlisted)} was not listed: it is missing, huge or oddly named, or Hive "
-            "may not read it, or refuses `dfs`. `hdfs dfs -du -h` shows what is in it, such as a left .hive-staging. "
-            "Does its location name an old NameNode? See DESCRIBE FORMATTED"
+        yield (
+            f"a directory of {format_list(found.unlisted)} was not listed: it is missing, huge or oddly named, or Hive "
+            "may not read it, or refuses `dfs`. `hdfs dfs -du -h` shows its contents, such as an old .hive-staging. "
+            "DESCRIBE FORMATTED shows whether its location names an old NameNode"
         )
     if found.with_files and any((row["partitions"] or 0) > 1 for row in found.rows):
-        said.append("files were listed in the last partition of each table")
+        yield "files were listed in the last partition of each table"
     if found.with_sample:
-        said.append("a sample has only the first rows: if a query fails, give its error to `bdops hive log`")
+        yield "a sample has only the first rows: if a query fails, give its error to `bdops hive log`"
     if found.not_sampled:
-        name, why = next(iter(found.not_sampled.items()))
-        said.append(f"rows of {format_list(found.not_sampled)} were not read ({name}: {why})")
+        name, reason = next(iter(found.not_sampled.items()))
+        yield f"rows of {format_list(found.not_sampled)} were not read ({name}: {reason})"
     if found.unread:
-        said.append(f"could not read {format_list(found.unread)}: {next(iter(found.unread.values()))}")
+        yield f"could not read {format_list(found.unread)}: {next(iter(found.unread.values()))}"
+
+
+def _report(found: Overview, table: result.Table, first: str = "") -> Report:
+    partitions = sum(row["partitions"] or 0 for row in found.rows)
+    total = f"{first}{plural(len(found.rows), 'table')} with {plural(partitions, 'partition')}"
     return Report(
         status="unknown" if found.unread or found.cut_off else "ok",
-        summary="; ".join(said),
+        summary="; ".join((total, *_metadata_gaps(found), *_file_gaps(found))),
         facts={
             "_unread": found.unread,
             "_not_looked_at": found.foreign,
@@ -251,7 +270,7 @@ def _report(found: Overview, table: result.Table, first: str = "") -> Report:
 
 
 def tables_report(found: Overview) -> Report:
-    """The largest table first."""
+    """List the tables, largest first."""
     columns = (
         Column("table"),
         Column("format"),
@@ -265,7 +284,7 @@ def tables_report(found: Overview) -> Report:
 
 
 def problems_report(found: Overview, top: int) -> Report:
-    """The `top` most costly problems."""
+    """List the `top` most costly problems."""
     columns = (
         Column("table"),
         Column("rule"),
@@ -289,11 +308,11 @@ def problems_report(found: Overview, top: int) -> Report:
     shown = f" (the first {top} are shown; --top)" if len(found.problems) > top else ""
     notes = f" and {plural(len(found.notes), 'note')}" if found.notes else ""
     empty = "no rule finds wasted work, but read the notes" if notes else "no problems"
-    empty += " in the tables that were looked at" if (found.foreign or found.cut_off) and not notes else ""
-    empty += "" if found.with_files else ". Only the metastore was asked: `--files` looks into the folders too"
-    empty += "" if found.with_sample else ". Are values wrong, or do reads fail? `--sample` reads the first rows"
+    empty += " in the tables that were checked" if (found.foreign or found.cut_off) and not notes else ""
+    empty += "" if found.with_files else ". Only the metastore was queried. Add `--files` to check the directories too"
+    empty += "" if found.with_sample else ". If values are wrong or reads fail, add `--sample` to read the first rows"
     table = result.Table(name="problems", columns=columns, rows=rows, empty=empty)
-    if notes and not rows:  # "0 problems" would reassure, and a note may tell of rows that no query sees.
+    if notes and not rows:  # "0 problems" would reassure, although a note may report invisible rows.
         return _report(found, table, f"{plural(len(found.notes), 'note')} to read, on ")
     report = _report(found, table, f"{plural(len(found.problems), 'problem')}{shown}{notes} in ")
     by_files = any(row["rule"] in ("SMALL_FILES", "NOT_COMPACTED") for row in rows)
@@ -302,8 +321,8 @@ def problems_report(found: Overview, top: int) -> Report:
 
 
 def note_lines(found: Overview, top: int) -> list[str]:
-    """The first `top` notes, for people, and the one that makes their advice safe."""
-    shown = [f"note: {note}" for n, note in enumerate(found.notes) if n < top or note == OWN_COPY]
+    """Return the first `top` notes, and always the one on copies, which makes their advice safe."""
+    shown = [f"note: {note}" for n, note in enumerate(found.notes) if n < top or note == Note("manual_copy")]
     left = len(found.notes) - len(shown)
     return [*shown, f"and {left} more notes (--top)"] if left else shown
 

@@ -1,4 +1,4 @@
-"""How the folders of tables and partitions lie to each other. Pure."""
+"""Compares the locations of tables and partitions."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ _HDFS = ("hdfs:", "webhdfs:", "swebhdfs:", "viewfs:")
 
 
 def address_of(location: str) -> str:
-    """The scheme and the authority of a URI, as in `hdfs://nn:8020`; "" for a bare path."""
+    """Return a URI's scheme and authority, such as `hdfs://nn:8020`, or "" for a bare path."""
     return found[0] if (found := _ADDRESS.match(location)) else ""
 
 
@@ -23,7 +23,7 @@ def is_hdfs(location: str) -> bool:
 
 
 def is_snapshot(location: str) -> bool:
-    """Whether it lies in a snapshot of HDFS, where nothing can be written or deleted."""
+    """Return whether the location is in an HDFS snapshot, where nothing can be written or deleted."""
     return "/.snapshot/" in location
 
 
@@ -32,20 +32,20 @@ def is_same(one: str, other: str) -> bool:
 
 
 def is_within(location: str, home: str) -> bool:
-    """Whether a URI is surely that of this folder, or lies in it. What a snapshot keeps does not count."""
+    """Return whether a URI is certainly this directory or inside it. The contents of a snapshot do not count."""
     return _spelled_alike(location).startswith(_spelled_alike(home))
 
 
 def on_any_hdfs(location: str) -> str:
-    """A URI that is equal for all folders that may be one.
+    """Return a URI that is equal for all locations that may be the same directory.
 
-    A nameservice, a NameNode's name, its IP and WebHDFS can all be one HDFS. The metastore does not tell.
+    A nameservice, a NameNode's name, its IP address and WebHDFS can all be one HDFS, and the metastore does not know.
     """
     return _spelled_alike(f"hdfs:{path_of(location)}" if is_hdfs(location) else location)
 
 
 def if_one_hdfs(one: str, other: str) -> str:
-    """The condition for a sentence that takes these two URIs for one file system; "" where that is sure."""
+    """Return the caveat for a sentence that treats two URIs as one file system, or "" if that is certain."""
     first, second = address_of(one), address_of(other)
     return "" if is_same(first, second) else f", if {first} and {second} are one HDFS"
 
@@ -57,10 +57,10 @@ def _spelled_alike(location: str) -> str:
 
 
 def sharing(locations: Mapping[str, str]) -> tuple[str, ...]:
-    """The names of those whose folder is also that of another, lies in one, or has one in it."""
+    """Return the names whose directory equals, contains or lies inside that of another."""
     found: set[str] = set()
     outer = None
-    # In this order, all that lies in a folder comes right after it.
+    # In this order, a directory's contents come directly after it.
     for name in sorted(locations, key=lambda name: _spelled_alike(locations[name])):
         if outer is not None and is_within(locations[name], locations[outer]):
             found |= {outer, name}

@@ -1,4 +1,4 @@
-"""What is wrong with how a table is stored. Pure."""
+"""Rules that find problems in how a table is stored."""
 
 from __future__ import annotations
 
@@ -11,13 +11,14 @@ from statistics import median
 
 from bdops.components.hive.tables import compaction, statements
 from bdops.components.hive.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
+from bdops.components.hive.tables.note import MANUAL_COPY, Note, suggestions
 from bdops.components.hive.tables.paths import is_snapshot
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
 
 MIB = 1 << 20
 FILE_COST_BYTES = 4 * MIB
-"""Opening a file or a partition counts as reading so much: Spark's default for `spark.sql.files.openCostInBytes`."""
+"""Opening a file or partition costs as much as reading this (Spark's `spark.sql.files.openCostInBytes`)."""
 SMALL_FILE_BYTES, GOOD_FILE_BYTES, MANY_FILES = 64 * MIB, 256 * MIB, 100
 MANY_DELTAS = 10
 """Hive's default for `hive.compactor.delta.num.threshold`."""
@@ -26,7 +27,7 @@ LARGE_TEXT_BYTES = 10 * MIB
 SKEW, SKEWED_BYTES = 20, 1024 * MIB
 MOST_STATEMENTS = 100
 JOINED_ROWS = 100_000
-"""With fewer, any plan of a join is quick."""
+"""With fewer rows, any join plan is fast."""
 
 GAINS = {
     "HIDDEN_FILTER": "30 times fewer rows read, in files ordered by the column",
@@ -50,41 +51,32 @@ GAINS = {
     "SMALL_FILES": "5 times fewer bytes read, from files of 10 rows; larger ones save mostly the time to open them",
     "MANY_PARTITIONS": "3.4 times fewer bytes read, from partitions of 10 rows; larger ones save mostly time",
 }
-"""What the remedy of a rule gave on the lab's warehouse, with equal results: see docs/hive-advice.md."""
+"""The measured gain of each rule's remedy on the lab's warehouse; see docs/hive-advice.md."""
 OLD_COUNTS = (
     "After ANALYZE, this Hive answers count(*) from the statistics, and misses files that other programs add later. "
     "If any write there, first set `hive.compute.query.using.stats=false` on each HiveServer2"
 )
 MISCOUNTS = "ANALYZE does not count its rows, and count(*) can be wrong afterwards"
 EACH_LOAD = "Do so after each load by another program, or each INSERT if a column is a struct, an array or a map."
-OWN_COPY = (
-    f"before you write a copy by hand, run `{statements.ROW_BY_ROW}`. Give the new table STORED AS ORC or PARQUET: "
-    "text, which is the default, splits a row at a line break. In Hive 2, ORC can cut a CHAR or VARCHAR. "
-    "Compare both tables before you drop one"
-)
 PARSE_ONCE = (
-    "Its one column is JSON, which each run parses anew. Write a copy as ORC that has the fields in use as columns. "
-    "A plain copy as ORC saves little."
+    "Its one column is JSON, which each run parses again. Write a copy as ORC that has the fields in use as "
+    "columns. A plain copy as ORC saves little."
 )
 _MAKES_A_COPY = re.compile(rf"CREATE (?:EXTERNAL )?TABLE `[^`]+`\.`[^`]+?({COPY}\d*)` ")
-_COPY_IN_WORDS = re.compile(
-    r"(?i)(?<!Spark )write a (?:merged )?copy|(?:rows|once) (?:in)?to a new table|a copy of these rows"
-)
 CHANGE_THE_RESULT = ("ALL_PARTITIONS", "CROSS_PRODUCT", "SORT_OF_ALL")
-"""Rules with no gain to show. Their findings stand: the fault is real."""
+"""The rules whose remedy changes the result, so that no gain can be proved."""
 
 
-OLD_FILE_COUNT = "Was it compacted already? Then the metastore may have its old number of files, and --fix analyzes it."
+OLD_FILE_COUNT = "If it was already compacted, the metastore may have its old number of files, and --fix analyzes it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """`cost_bytes` is a rough guess of the work that one reading loses by it, and is only good for an order.
+    """A finding on a table or query. `cost_bytes` roughly estimates the waste per read, and is only for ranking.
 
-    `statements` carry out the `remedy`. Where they are one for each part, `parts` has the names of those.
-    `by_hand`: they have a risk that the table's owner must weigh, so `--fix` leaves them.
-    `was_measured`: False where the remedy is not the one that GAINS has for its rule.
-    `is_minor`: its compaction must be a minor one.
+    `statements` implement the `remedy`. If there is one per partition, `parts` has their names. `by_hand` means that
+    the owner must weigh a risk, so `--fix` skips it. `was_measured` is False if the remedy is not the one in GAINS.
+    `is_minor` means that a compaction must be minor. `suggests` is as in a Note.
     """
 
     rule: str
@@ -97,10 +89,11 @@ class Problem:
     by_hand: bool = False
     was_measured: bool = True
     is_minor: bool = False
+    suggests: tuple[str, ...] = ()
 
     @property
     def commands(self) -> tuple[str, ...]:
-        """For a shell, in place of `statements`: Hive's own ALTER would compact without a look at what is lost."""
+        """Shell commands to use instead of `statements`. Hive's own ALTER would compact without checking for losses."""
         parts = self.parts if self.rule == "NOT_COMPACTED" else ()
         words = [self.table, "--minor"] if self.is_minor else [self.table]
         return tuple(command("bdops hive compact", *words, *(("--partition", part) if part else ())) for part in parts)
@@ -113,45 +106,41 @@ class Problem:
 
 
 def problems(table: Table) -> list[Problem]:
-    """All problems of the parts that `table` has, the most costly first; not `no_column_statistics`."""
+    """Return all problems of the table's `parts` except `no_column_statistics`, most costly first."""
     of_all = (found for rule in (small_files, text_format, many_partitions, skew) for found in rule(table.whole))
     of_each = (found for rule in (not_compacted, no_statistics, stale_statistics) for found in rule(table))
     return ranked((*of_all, *of_each)) if table.is_countable else []
 
 
 def copy_notes(found: Sequence[Problem], notes: Iterable[str] = ()) -> Iterator[str]:
-    """What to know of the copies that these advise. Several copies of one table have the same name."""
-    in_words = (one.remedy for one in found if not (one.statements or one.commands))
-    if any(map(_COPY_IN_WORDS.search, (*notes, *in_words))):
-        yield OWN_COPY
+    """Warn of the risks of the copies that these problems and notes suggest. Copies of one table share a name."""
+    by_hand = any(MANUAL_COPY in problem.suggests for problem in found if not (problem.statements or problem.commands))
+    if by_hand or MANUAL_COPY in suggestions(notes):
+        yield Note("manual_copy")
     texts = {(one.table, text) for one in found for text in one.statements}
     copies = [name + made[1] for name, text in texts if (made := _MAKES_A_COPY.match(text))]
     if copies:
-        yield (
-            "a copy lacks the buckets, comments, constraints, grants, properties and empty partitions of its table, "
-            "and what is written meanwhile. Before you use it, compare count(*) and sum(hash(COLUMN, ...)) of both, "
-            "with the partition keys, in the session that made it. Then end that session, so that its SETs end too"
-        )
+        yield (Note("copy_lacks_metadata"))
     for name, count in sorted(Counter(copies).items()):
         if count > 1:
-            yield f"{count} remedies make {name}. Run only one of them, and then ask again about the copy"
+            yield Note("copies_share_name", count=count, name=name)
 
 
 def with_reason(remedy: str, table: Table, keys: Sequence[str] | None = None) -> str:
-    """A remedy by `statements.copy`. Where that has no statements, it says why. Else it says what was not checked."""
+    """Extend a remedy that uses `statements.copy` with why there are no statements, or with what was not checked."""
     if why := statements.why_no_copy(table, table.keys if keys is None else keys):
         return f"{remedy} bdops prints no copy: {why}."
     if cased := statements.cased_columns(table):
         remedy += (
-            f" The fields of {format_list(cased, 3)} can get small letters in the copy, and so in what clients read."
+            f" The fields of {format_list(cased, 3)} can turn to lower case in the copy, and so in what clients read."
         )
     if len(table.parts) < len(table.partitions):
         look = command("bdops hive tables", table.full_name, "--problems")
-        return f"{remedy} The copy also reads partitions that bdops did not look at. Run `{look}` first."
+        return f"{remedy} The copy also reads partitions that bdops did not check. Run `{look}` first."
     if table.partly_compared and table.table_options and table.format not in COMPRESSION:
         return (
-            f"{remedy} Does a partition have its own value for {format_list(table.table_options, 3)}? Then a copy can "
-            "change its rows. bdops looked at only some partitions."
+            f"{remedy} If a partition has its own value for {format_list(table.table_options, 3)}, a copy can "
+            "change its rows. bdops checked only some partitions."
         )
     return remedy
 
@@ -161,7 +150,7 @@ def ranked(found: Iterable[Problem]) -> list[Problem]:
 
 
 def _spare_files(table: Table, part: Part) -> int:
-    """How many files it would lose by a merge. Each bucket needs its own."""
+    """Return how many files a merge would save. Each bucket needs its own file."""
     if part.known_bytes >= part.known_files * SMALL_FILE_BYTES:
         return 0
     return max(part.known_files - max(table.buckets, math.ceil(part.known_bytes / GOOD_FILE_BYTES)), 0)
@@ -178,6 +167,7 @@ def small_files(table: Table) -> Iterator[Problem]:
             remedy=with_reason(_fewer_files(table), table),
             cost_bytes=spare * FILE_COST_BYTES,
             statements=statements.copy(table),
+            suggests=() if table.spark_format else (MANUAL_COPY,),
         )
 
 
@@ -185,7 +175,7 @@ _BY_KEY = " Each writer leaves a file in each partition that it gets rows of: us
 
 
 def _most_in(table: Table) -> str:
-    """One bad load is mended by loading that partition again."""
+    """Name a partition that has most of the files, because reloading just that one fixes a single bad load."""
     worst = max(table.parts, key=lambda part: part.known_files)
     return f"; {worst.name} has {worst.known_files:,} of them" * (table.files > worst.known_files > table.files / 2)
 
@@ -207,25 +197,25 @@ def _fewer_files(table: Table) -> str:
 
 
 def has_many_files(table: Table, part: Part) -> bool:
-    """Enough to be worth a compaction."""
+    """Return whether the partition has enough files to be worth a compaction."""
     return _spare_files(table, compaction.without_markers(table, part)) >= MANY_DELTAS * table.buckets
 
 
 def how_to_merge(table: Table) -> str:
-    """The files of one base. In Hive 4.0.1 the rebalance of a partition copies the rows of all others into it."""
+    """Explain how to merge the files of a base. In Hive 4.0.1, rebalancing a partition copies all others into it."""
     rebalance = ", or in Hive 4 run `COMPACT 'rebalance' CLUSTERED INTO n BUCKETS` while nobody writes"
     return f"write a copy with buckets{'' if table.keys or table.insert_only else rebalance}"
 
 
 def not_compacted(table: Table) -> Iterator[Problem]:
     behind = [part for part in table.parts if has_many_files(table, part) and not (part.compacted or part.uncleaned)]
-    behind = [part for part in behind if not any(compaction.lost_rows(table, part))]  # these get a note
+    behind = [part for part in behind if not any(compaction.lost_rows(table, part))]  # These get a note instead.
     behind = [compaction.without_markers(table, part) for part in behind]
     if table.transactional and behind:
-        writers = f" Do files stay after it? It keeps one for each task that wrote. Then {how_to_merge(table)}."
+        writers = f" It keeps one file for each task that wrote. If too many stay, {how_to_merge(table)}."
         remedy = (
-            "Compact it by `bdops hive compact`, which refuses where it sees that data would be lost. "
-            "`bdops hive check` tells whether Hive's own compactor is at work."
+            "Compact it with `bdops hive compact`, which refuses if it sees that data would be lost. `bdops "
+            "hive check` shows whether Hive's own compactor is working."
         )
         found = for_each_part(
             table,
@@ -247,13 +237,15 @@ def _without_major(table: Table, found: Problem, why: str) -> Problem:
         remedy = f"Hive 4.0.1 fails its major compaction, as {why}. {minor}. {OLD_FILE_COUNT}"
         return replace(found, remedy=remedy, is_minor=True, was_measured=False)
     remedy = with_reason(f"Hive 4.0.1 cannot compact it, as {why}. Write a merged copy.", table)
-    return replace(found, remedy=remedy, parts=(), statements=statements.copy(table), was_measured=False)
+    return replace(
+        found, remedy=remedy, parts=(), statements=statements.copy(table), was_measured=False, suggests=(MANUAL_COPY,)
+    )
 
 
 def text_format(table: Table, *, is_json: bool = False) -> Iterator[Problem]:
-    """`is_json`: its only column holds documents. A copy as it is would be parsed just as often."""
+    """`is_json` means that the only column holds JSON documents, which a plain copy would still have to parse."""
     if table.format == "text" and table.size_bytes >= LARGE_TEXT_BYTES:
-        packed = " Are the files gzip (.gz)? Then one task reads each alone, whatever the settings."
+        packed = " If the files are gzip (.gz), one task reads each alone, whatever the settings."
         is_open = table.size_bytes >= table.files * LARGE_TEXT_BYTES and not all(p.splittable for p in table.parts)
         remedy = (
             f"Write a copy as ORC.{packed if is_open else ''} "
@@ -267,18 +259,22 @@ def text_format(table: Table, *, is_json: bool = False) -> Iterator[Problem]:
             cost_bytes=table.size_bytes // 2,
             statements=() if is_json else statements.copy(table),
             was_measured=not is_json,
+            suggests=(MANUAL_COPY,),
         )
 
 
 def analyzable(table: Table) -> Iterator[Part]:
-    """ANALYZE fails without a folder to write in, and on a partition that it cannot name. Spark counts itself."""
+    """ANALYZE fails without a writable directory, and on a partition that it cannot name.
+
+    Spark keeps its own counts.
+    """
     parts = () if table.spark_format or is_snapshot(table.location) else table.parts
     wrong = table.miscounted
     return (part for part in parts if not (part.unreadable or part.name in wrong) and statements.can_name(table, part))
 
 
 def unnamed(table: Table) -> list[Part]:
-    """The partitions whose rows were never counted, and which no ANALYZE can name."""
+    """Return the partitions whose rows were never counted, and which no ANALYZE can name."""
     parts = () if table.spark_format else table.parts
     return [p for p in parts if not statements.can_name(table, p) and table.uncounted(p) and not p.unreadable]
 
@@ -300,12 +296,12 @@ def stale_statistics(table: Table) -> Iterator[Problem]:
         what = f"its statistics are of {format_size(then)}, and its files have {format_size(now)}"
         yield to_analyze(table, changed, "STALE_STATISTICS", what)
     elif marked := [part for part in counted if not part.accurate and not table.transactional]:
-        # Each UPDATE and DELETE takes the mark from a transactional table, whose numbers stay near the truth.
+        # Every UPDATE and DELETE clears that mark on a transactional table, although its counts stay roughly right.
         yield to_analyze(table, marked, "STALE_STATISTICS", "it was changed after its rows were counted")
 
 
 def no_column_statistics(table: Table) -> Iterator[Problem]:
-    """Of parts whose rows are counted. It ranks low: only a join suffers, and the table may be in none."""
+    """Check partitions whose rows are counted. This ranks low, because only joins suffer."""
     counted = (p for p in analyzable(table) if p.accurate and p.rows and not is_outgrown(table, p))
     parts = [part for part in counted if part.columns_counted is False]
     # Hive 4.0.1 stores none for the partition `false`.
@@ -319,7 +315,10 @@ def no_column_statistics(table: Table) -> Iterator[Problem]:
 
 
 def is_outgrown(table: Table, part: Part) -> bool:
-    """A transactional table keeps its old files for a while after a compaction: its folder tells nothing."""
+    """Return whether the size on disk contradicts the statistics.
+
+    A transactional table keeps old files, so is exempt.
+    """
     if table.transactional or part.on_disk is None or part.size_bytes is None:
         return False
     less, more = sorted((part.size_bytes, part.known_bytes))
@@ -327,7 +326,7 @@ def is_outgrown(table: Table, part: Part) -> bool:
 
 
 def to_analyze(table: Table, parts: Sequence[Part], rule: str, what: str) -> Problem:
-    """A problem that ANALYZE mends. What a bad plan costs is not known: a tenth of the bytes stands for it."""
+    """Return a problem that ANALYZE fixes. The cost of a bad plan is unknown, and estimated as a tenth of the bytes."""
     problem = for_each_part(
         table,
         sorted(parts, key=lambda part: -part.known_bytes),
@@ -338,7 +337,7 @@ def to_analyze(table: Table, parts: Sequence[Part], rule: str, what: str) -> Pro
         cost_bytes=sum(part.known_bytes for part in parts) // 10,
     )
     if 0 < table.whole.size_bytes < MIB and all(part.on_disk for part in table.whole.parts):
-        # Hive broadcasts so small a table by its size alone: the lab's gain is of a large one.
+        # Hive broadcasts such a small table by its size alone, and the measured gain is for a large one.
         problem = replace(problem, was_measured=False)
     if table.miscounted and table.partly_compared:
         check = f"Leave out each partition that is not of ORC or Parquet, as --fix does: {MISCOUNTS}."
@@ -376,7 +375,9 @@ def many_partitions(table: Table) -> Iterator[Problem]:
     *kept, last = table.keys
     coarser = "" if kept else " Or give the copy a coarser key, such as the month: queries must then filter by that."
     changes = (
-        f" There {last} comes before {kept[0]}: mend each INSERT and `SELECT *` that goes by position." if kept else ""
+        f" There {last} comes before {kept[0]}, so fix each INSERT and `SELECT *` that relies on position."
+        if kept
+        else ""
     )
     if last in statements.null_keys(table) and table.keys[last].startswith(("string", "varchar")):
         changes += f" Its NULL becomes the text '{NULL_PARTITION}'."
@@ -390,6 +391,7 @@ def many_partitions(table: Table) -> Iterator[Problem]:
         remedy=with_reason(copy, table, kept) if small else "Drop or archive the partitions that nobody reads.",
         cost_bytes=len(table.parts) * FILE_COST_BYTES,
         statements=statements.copy(table, keys=kept, sort_by=last) if small else (),
+        suggests=(MANUAL_COPY,) if small else (),
     )
 
 
@@ -403,8 +405,8 @@ def skew(table: Table) -> Iterator[Problem]:
             rule="SKEWED_PARTITION",
             table=table.full_name,
             what=f"{largest.name} has {format_size(largest.known_bytes)}, and the usual partition {format_size(usual)}",
-            remedy="Its rows have no value for the key: mend what writes them."
+            remedy="Its rows have no value for the key, so fix their writer."
             if NULL_PARTITION in largest.values
-            else "See whether it was loaded more than once. If it is right, partition by one more column.",
+            else "Check whether it was loaded more than once. If it is correct, partition by one more column.",
             cost_bytes=int(largest.known_bytes - usual),
         )

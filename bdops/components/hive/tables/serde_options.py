@@ -1,7 +1,7 @@
-"""Options of a SerDe that stand in TBLPROPERTIES. Pure.
+"""Handles SerDe options that are set in TBLPROPERTIES.
 
-Hive takes them from there too. Where SERDEPROPERTIES has another value, some of its readers go by one and some by
-the other (seen on 4.0.1). A copy then has other values than a SELECT shows.
+Hive reads options from there too. If SERDEPROPERTIES has a different value, some readers use one and some the other
+(seen on 4.0.1), so a copy gets different values than a SELECT shows.
 """
 
 from __future__ import annotations
@@ -15,20 +15,20 @@ _OPTION = re.compile(
     r"|serialization\.(?:format|null\.format|encoding|last\.column\.takes\.rest)|(?:json|mapping)\..+"
 )
 _FALLBACK = "serialization.format"
-"""The delimiter where there is no `field.delim`."""
+"""The delimiter if there is no `field.delim`."""
 _WITH_DELIMITERS = ("LazySimpleSerDe", ".ColumnarSerDe", "MultiDelimitSerDe")
 
 
 def among(properties: Mapping[str, str]) -> dict[str, str]:
-    """Those of a table's properties that say how its values are read."""
+    """Return the table properties that determine how values are read."""
     return {key: value for key, value in properties.items() if _OPTION.fullmatch(key) or key == BY_POSITION}
 
 
 def delimiter(options: Mapping[str, str], serde: str) -> str:
-    """That of the fields, or "" where none is named. Hive's plain SerDe reads a number as a character's code."""
+    """Return the field delimiter, or "" if none is set. LazySimpleSerDe reads a number as a character code."""
     named = options.get("field.delim")
     text = options.get(_FALLBACK, "") if named is None else named
-    if named is None and text == "1":  # Each table has that, for ^A.
+    if named is None and text == "1":  # This is every table's default, meaning ^A.
         return ""
     if serde.endswith("LazySimpleSerDe") and re.fullmatch(r"[0-9]{1,3}", text) and int(text) < 128:
         return chr(int(text))
@@ -36,7 +36,7 @@ def delimiter(options: Mapping[str, str], serde: str) -> str:
 
 
 def conflicts(of_table: Mapping[str, str], own: Mapping[str, str], serde: str, delimiter: str) -> Iterator[str]:
-    """The keys that mean something else in `own`, the options of one Storage."""
+    """Yield the table's options that have a different meaning in `own`, the options of one Storage."""
     if "field.delim" not in own:
         own = {**own, _FALLBACK: delimiter or "\1"}
     for key, value in of_table.items():

@@ -1,4 +1,4 @@
-"""Tables and partitions whose DROP would delete the files of another table. Pure."""
+"""Finds tables and partitions whose DROP would delete the files of another table."""
 
 from __future__ import annotations
 
@@ -7,13 +7,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.paths import address_of, if_one_hdfs, is_within, on_any_hdfs
 from bdops.core.units import format_list
 
 
 @dataclass(frozen=True, slots=True)
 class Home:
-    """The folder of `db.table`, or of `db.table/p=1`. `deletes`: a DROP of that deletes it."""
+    """The directory of `db.table` or `db.table/p=1`. `deletes` means that a DROP deletes it."""
 
     name: str
     location: str
@@ -25,7 +26,7 @@ class Home:
 
 
 def homes_of(table: Table) -> Iterator[Home]:
-    """Its folder, and those of partitions outside it."""
+    """Yield the table's directory, and those of partitions outside it."""
     yield Home(table.full_name, table.location, table.deletes)
     for name, location in table.moved.items():
         if not is_within(location, table.location):
@@ -33,7 +34,7 @@ def homes_of(table: Table) -> Iterator[Home]:
 
 
 def shared_folders(homes: Iterable[Home]) -> Iterator[str]:
-    """A note for each shared folder. Where two tables share those of many partitions, only the first gets one."""
+    """Yield a note per shared directory. If two tables share many partitions' directories, only the first gets one."""
     told: set[tuple[str, str, str]] = set()
     for host, guests in _hosts(homes):
         by_condition: dict[str, list[Home]] = defaultdict(list)
@@ -44,17 +45,21 @@ def shared_folders(homes: Iterable[Home]) -> Iterator[str]:
                 told.update([pair] * (host.name != host.table))
         for condition, some in by_condition.items():
             deleting = dict.fromkeys(one.table for one in (host, *some) if one.deletes)
-            more = ". So can that of one partition, and more partitions may be shared"
+            more = " So can that of one partition, and more partitions may be shared."
             yield (
-                f"the folder of {host.name} also has the files of "
-                f"{format_list((one.name for one in some), 3)}{condition}. "
-                f"A DROP, a TRUNCATE or an INSERT OVERWRITE of {format_list(deleting, 3)} can delete them"
-                f"{more * any(one.name != one.table for one in (host, *some) if one.deletes)}"
+                Note(
+                    "shared_directory",
+                    name=host.name,
+                    others=format_list((guest.name for guest in some), 3),
+                    condition=condition,
+                    tables=format_list(deleting, 3),
+                    more=more * any(home.name != home.table for home in (host, *some) if home.deletes),
+                )
             )
 
 
 def _hosts(homes: Iterable[Home]) -> Iterator[tuple[Home, list[Home]]]:
-    """A home for each folder and address, with those of other tables that lie in it, if either one deletes."""
+    """Yield each distinct location with the locations of other tables inside it, if a DROP of either deletes files."""
     at: dict[str, dict[str, Home]] = defaultdict(dict)
     within: dict[str, list[Home]] = defaultdict(list)
     for home in sorted((home for home in homes if home.location), key=lambda one: (not one.deletes, "/" in one.name)):

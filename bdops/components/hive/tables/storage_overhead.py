@@ -1,20 +1,20 @@
-"""Why the files of a table take more room than its rows need, as far as its statistics tell. Pure."""
+"""Uses a table's statistics to find why its files are larger than its rows require."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from bdops.components.hive.tables.facts import COMPRESSION, Part, Table
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.problems import MIB
 from bdops.core.units import format_size, plural
 
 WORTH_BYTES, ENOUGH_ROWS = 10 * MIB, 100_000
 HARDLY, PARQUET_OVERHEAD, SWOLLEN = 0.9, 1.1, 1.8
-IN_ORDER = "SORT BY the column that most others depend on, such as the user or the device"
 _OUTPUT = "`SET hive.exec.compress.output=true`"
 _TO_COMPRESS = {
     "orc": f"Set {COMPRESSION['orc']} to ZLIB or SNAPPY",
-    "parquet": f"Hive compresses Parquet only when it is told to: set the property {COMPRESSION['parquet']} to SNAPPY",
+    "parquet": f"Hive does not compress Parquet by default, so set the property {COMPRESSION['parquet']} to SNAPPY",
     "sequence": "A SequenceFile may be compressed row by row, which saves little. Let its writers "
     f"{_OUTPUT} and `SET mapreduce.output.fileoutputformat.compress.type=BLOCK`",
     "rc": f"Let its writers {_OUTPUT}",
@@ -22,7 +22,7 @@ _TO_COMPRESS = {
 
 
 def notes(table: Table) -> Iterator[str]:
-    """Of the parts that `table` has."""
+    """Check the partitions in the table's `parts`."""
     counted = [part for part in table.parts if part.accurate and part.rows and part.size_bytes]
     plain = [part for part in counted if _hardly_compressed(table, part)]
     if table.format == "orc" and table.compression == "NONE" and table.size_bytes >= WORTH_BYTES:
@@ -32,25 +32,25 @@ def notes(table: Table) -> Iterator[str]:
         where = f" in {plural(len(plain), 'partition')}" if table.keys else ""
         yield _to_compress(table, f"is hardly compressed{where}: {raw} of rows take {format_size(size)}")
     elif table.format in COMPRESSION and not table.transactional:
-        # The files of a transactional table also hold the rows that were changed.
+        # The files of a transactional table also hold old versions of changed rows.
         yield from _swollen(table, [part for part in counted if (part.rows or 0) >= ENOUGH_ROWS])
 
 
 def _to_compress(table: Table, what: str) -> str:
-    return f"{table.full_name} {what}. {_TO_COMPRESS[table.format]}. Old files shrink only when they are written anew"
+    return Note("poor_compression", table=table.full_name, problem=what, repair=_TO_COMPRESS[table.format])
 
 
 def _hardly_compressed(table: Table, part: Part) -> bool:
-    """The raw size of ORC is that of Java's objects, and tells nothing of this."""
+    """The raw size of ORC is that of Java objects, so it says nothing about compression."""
     size, raw = part.size_bytes or 0, part.raw_bytes or 0
     if table.format == "parquet":
-        # Older versions write the number of values there.
+        # Older versions store the number of values as the raw size.
         return raw != (part.rows or 0) * len(table.columns) and HARDLY * raw <= size <= PARQUET_OVERHEAD * raw
     return table.format in ("sequence", "rc") and 0 < HARDLY * raw <= size
 
 
 def _swollen(table: Table, parts: list[Part]) -> Iterator[str]:
-    """Partitions against the better ones of their table. The raw size of ORC grows with the length of the rows."""
+    """Compare partitions with the most compact ones of their table. The raw size of ORC grows with the row length."""
     by_raw = table.format == "orc" and all(part.raw_bytes for part in parts)
 
     def room(part: Part) -> float:
@@ -64,8 +64,13 @@ def _swollen(table: Table, parts: list[Part]) -> Iterator[str]:
         worst = max(lost, key=lambda part: lost[part])
         times = round(room(worst) / room(good), 1)
         yield (
-            f"in {table.full_name}, {worst.name} takes {times:g} times the room of {good.name} "
-            f"for as much data: {format_size(sum(lost.values()))} more in {plural(len(lost), 'such partition')}. "
-            "Are the rows of one kind? Then compare the writers: the compression, the number of files, and a "
-            f"DISTRIBUTE BY that parts rows which are alike. Against that, {IN_ORDER}"
+            Note(
+                "partition_compresses_poorly",
+                table=table.full_name,
+                worst=worst.name,
+                times=format(times, "g"),
+                good=good.name,
+                excess=format_size(sum(lost.values())),
+                partitions=plural(len(lost), "such partition"),
+            )
         )
