@@ -166,7 +166,7 @@ def test_an_or_in_brackets_of_its_own_is_rewritten_too(real: Hive) -> None:
         f"JOIN countries c ON e.country = c.country JOIN events every ON every.id = e.id WHERE {BY_DAY}",
         "JOIN countries c WHERE e.ds BETWEEN '2026' AND '2027' AND e.code < c.name OR e.ds = '2026-01-02'",
     ],
-    ids=["Hive drops the OR", "a seed", "read twice", "all are named"],
+    ids=["Hive drops the OR", "a seed", "rewrite_reads_shared_files", "all are named"],
 )
 def test_an_or_over_a_join_stays_where_rows_would_change_or_nothing_is_saved(real: Hive, rest: str) -> None:
     tips = advised(real, f"SELECT count(*) FROM events e {rest}", None).tips
@@ -310,7 +310,7 @@ def test_a_cast_in_a_join_saves_nothing_and_is_only_a_note(real: Hive, owner: Ow
     text = "SELECT count(b.id), max(a.code), max(b.code) FROM refs a LEFT JOIN orders b ON a.ref = b.id"
     followed = text.replace("= b.id", "= cast(b.id AS string)")
     assert compared("a cast", owner.measured(text), owner.measured(followed)).verdict == "no gain"
-    assert any("makes doubles of both" in note for note in advised(real, text, None).notes)
+    assert any("join_as_doubles" in note for note in advised(real, text, None).notes)
 
 
 def test_keys_are_counted_beside_a_function_that_may_not_run(optional_bdops: Bdops) -> None:
@@ -323,7 +323,7 @@ def test_keys_are_counted_beside_a_function_that_may_not_run(optional_bdops: Bdo
 def test_a_key_that_is_not_counted_is_told(real: Hive, key: str, is_told: bool) -> None:
     text = f"SELECT max(a.code), max(a.country), max(b.code) FROM orders a LEFT JOIN events b ON {key} = b.id"
     notes = advised(real, text).notes
-    assert any("could not count the key" in note for note in notes) == is_told, notes
+    assert any("join_key_not_counted" in note for note in notes) == is_told, notes
     assert any("counted in shop.orders" in note for note in notes) != is_told, notes
 
 

@@ -182,7 +182,7 @@ def test_columns_are_analyzed_once(optional_bdops: Bdops, owner: Owner, kind: st
     assert "--column-statistics --fix" in " ".join(optional_bdops(*asked).stdout.split())
     assert not fix(optional_bdops, "--dry-run")["data"].get("waves"), "only on request"
     assert names(fix(optional_bdops, "--column-statistics"), "steps")[0].startswith("statistics of shop.nightly_nested")
-    assert "statistics of the columns" not in " ".join(optional_bdops(*asked).stdout.split())
+    assert "no_column_statistics" not in " ".join(optional_bdops(*asked).stdout.split())
     assert owner.server.execute(count).rows == before
     if not key:
         described = owner.server.execute("DESCRIBE FORMATTED nightly_nested").rows

@@ -168,7 +168,7 @@ def test_no_alter_is_offered_that_takes_the_types_of_a_json_table(optional_bdops
     (note,) = told(optional_bdops)["notes"]
     assert "ADD COLUMNS" not in note
     owner.run("ALTER TABLE odd PARTITION (m=1) ADD COLUMNS (n int)")
-    assert "has lost the types" in " ".join(told(optional_bdops)["notes"])
+    assert "column_types_lost" in " ".join(told(optional_bdops)["notes"])
 
 
 @pytest.mark.parametrize(
@@ -230,7 +230,7 @@ def test_a_delimiter_in_tblproperties(optional_bdops: Bdops, owner: Owner, real:
     owner.run(*copy)
     assert ids(owner, "odd_new") == [None], "the copy has gone by the other delimiter"
     assert not statements.copy(real.table("shop.odd", parts))
-    assert "in both places" in " ".join(told(optional_bdops)["notes"])
+    assert "conflicting_serde_options" in " ".join(told(optional_bdops)["notes"])
 
 
 def schema(default: int) -> str:
@@ -295,7 +295,7 @@ def test_new_data_must_stay_outside_a_partition_on_the_tables_folder(
 ) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "", "m=2")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{real.table('shop.odd', ()).location}'")
-    assert "ADD PARTITION there can double" in str(told(optional_bdops))
+    assert "partition_overlaps_others" in str(told(optional_bdops))
     owner.run("ALTER TABLE odd ADD PARTITION (m=2)")
     assert fetched(owner, "odd") == [(0, 1), (1, 1), (1, 2)]
 
@@ -340,7 +340,7 @@ def test_a_partition_in_the_folder_of_a_failed_write_is_read(optional_bdops: Bdo
     made(owner, "(id int) PARTITIONED BY (m int)", "_temporary/0/m=1")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{ODD}/_temporary/0/m=1'")
     said = " ".join(told(optional_bdops)["notes"])
-    assert ("Do not delete it" in said, "No query reads" in said, fetched(owner, "odd")) == (True, False, [(0, 1)])
+    assert ("partition_in_staging_directory" in said, "No query reads" in said, fetched(owner, "odd")) == (True, False, [(0, 1)])
 
 
 def test_partitions_that_were_not_looked_at_are_not_called_gone(optional_bdops: Bdops, owner: Owner) -> None:

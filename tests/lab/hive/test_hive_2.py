@@ -106,7 +106,7 @@ def test_a_converted_table_keeps_its_rows(optional_bdops: Bdops, owner: Owner) -
     table = f"shop.{owner.own('converted')}"
     owner.run(f"CREATE TABLE {table} {BUCKETS}", *(f"INSERT INTO {table} VALUES ({n})" for n in (1, 2)))
     owner.run(f"ALTER TABLE {table} SET TBLPROPERTIES ({BY_HAND})")
-    assert "must not be compacted" in optional_bdops("hive", "tables", table, "--problems", "--files").stdout
+    assert "originals_lost_by_compaction" in optional_bdops("hive", "tables", table, "--problems", "--files").stdout
     done = optional_bdops("hive", "compact", table, "--yes", timeout_s=300)
     assert sorted(owner.server.execute(f"SELECT id FROM {table}").rows) == [(1,), (2,)]
     assert "HIVE_ROWS_LOST" in done.stderr + done.stdout

@@ -207,7 +207,7 @@ def test_the_indexes_are_advised_only_where_they_keep_the_rows(
     owner.run(f"CREATE TABLE {owner.own('rough')} STORED AS ORC AS SELECT id, {value} v FROM {numbers(120_000)}")
     text = f"SELECT count(*) FROM rough WHERE id + 1 = 8 AND v {condition}"
     found = advised(real, text, None)
-    assert (bool(found.tips), "Leave them so" in str(found.notes)) == (is_safe, not is_safe)
+    assert (bool(found.tips), "keep_indexes_off" in str(found.notes)) == (is_safe, not is_safe)
     off, on = (real.run(text, {CACHE: "false", INDEX_FILTER: one}).rows for one in ("false", "true"))
     assert (off == on) == is_safe
 
@@ -218,7 +218,7 @@ def test_no_broadcast_is_advised_for_decimal_keys_of_two_scales(real: Hive, owne
         owner.run(f"CREATE TABLE {owner.own(name)} STORED AS ORC AS {rows}")
     text = "SELECT count(b.m) FROM cents a JOIN finer b ON a.m = b.m"
     (held,) = (tip.problem for tip in advised(real, text, None).tips if tip.problem.rule == "NEARLY_BROADCAST")
-    assert (held.statements, "differ in scale" in held.remedy) == ((), True)
+    assert (held.statements, "broadcast_decimal_scale" in held.remedy) == ((), True)
     conf = {CACHE: "false", BROADCAST_LIMIT: "40000000"}
     assert [real.run(text, conf | {VECTORIZED: one}).rows == ((120_000,),) for one in ("true", "false")] == [
         False,
@@ -299,5 +299,5 @@ def test_an_added_column_is_noted_where_it_can_read_as_null(real: Hive, owner: O
     # Of Parquet, Hive 3 gives NULL for the first and the value for the second.
     queries = (f"SELECT city FROM {table}", f"SELECT max(city) FROM {table} WHERE id > 0")
     has_null = any(owner.server.execute(query).rows == ((None,),) for query in queries)
-    noted = [any("lacks: it can be NULL" in note for note in advised(real, query).notes) for query in queries]
+    noted = [any("column_missing_in_partition" in note for note in advised(real, query).notes) for query in queries]
     assert noted == [has_null, has_null] == [stored_as != "ORC"] * 2

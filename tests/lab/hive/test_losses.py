@@ -396,7 +396,7 @@ def test_the_way_out_of_two_deltas_for_one_write(optional_bdops: Bdops, owner: O
     shutil.copytree(delta.rename(first), second)
     assert fetched(owner, "twins") == [(1, 1), (2, 2), (2, 2)]
     told = optional_bdops("hive", "tables", "shop.twins", "--problems", "--files", "-o", "json").json["data"]
-    (note,) = (note for note in told["notes"] if "ran twice" in note)
+    (note,) = (note for note in told["notes"] if "duplicate_compaction" in note)
     if stored == FULL:
         assert [row[0] for row in owner.measured(note.rpartition(": ")[2]).rows] == [2]
         number = note[note.index("row_number()") : note.rindex(": ")]

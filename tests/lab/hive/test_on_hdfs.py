@@ -97,7 +97,7 @@ def test_msck_is_not_advised_for_a_folder_that_is_read_by_another_address(option
         f"ALTER TABLE t ADD PARTITION (p='a') LOCATION '{far.web}/e/t/p=b'",
     )
     said = tables(optional_bdops).stdout
-    assert ("MSCK can double" in said, "MSCK REPAIR" in said) == (True, False), said
+    assert ("partition_may_overlap" in said, "MSCK REPAIR" in said) == (True, False), said
     assert far.run("MSCK REPAIR TABLE t", "SELECT id FROM t") == [1, 1]
 
 
@@ -187,8 +187,8 @@ def test_advice_counts_no_staging_files(optional_bdops: Bdops, far: Far, in_subf
 
 def test_a_folder_that_hive_may_not_read_is_not_empty(optional_bdops: Bdops, far: Far) -> None:
     far.run(f"CREATE EXTERNAL TABLE t (id int) LOCATION '{far.rpc}/e/t'")
-    assert "has no files" in tables(optional_bdops).stdout
+    assert "external_table_without_files" in tables(optional_bdops).stdout
     far.run("INSERT INTO t VALUES (1)", f"dfs -chmod 300 {far.rpc}/e/t")
     said = tables(optional_bdops).stdout
     far.run(f"dfs -chmod 755 {far.rpc}/e/t")
-    assert ("cannot read it" in said, "has no files" in said) == (True, False)
+    assert ("cannot read it" in said, "external_table_without_files" in said) == (True, False)

@@ -74,7 +74,7 @@ def test_old_deltas_beside_a_merged_one_wait_for_no_compaction(optional_bdops: B
     assert (code, "Its old files stay" in said) == (0, True), said
     told = optional_bdops("hive", "tables", "shop.kept", "--problems", "--files", "-o", "json").json["data"]
     assert "NOT_COMPACTED" not in [one["rule"] for one in told["problems"]]
-    assert "wait for the cleaner" in " ".join(told["notes"])
+    assert "files_wait_for_cleaner" in " ".join(told["notes"])
 
 
 def test_loaded_files_need_a_major_compaction(optional_bdops: Bdops, owner: Owner) -> None:

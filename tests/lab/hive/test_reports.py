@@ -40,8 +40,8 @@ def test_a_header_costs_a_row_of_each_block(optional_bdops: Bdops, owner: Owner)
     (warehouse.folder(owner.lab, table) / "rows.csv").write_text("id\n" + f"{'x' * 999}\n" * 70_000)
     query, setting = f"SELECT length(id) FROM {table}", "SET hive.fetch.task.conversion=none"
     for asked in (("advise", query, "--database", "shop"), ("tables", f"shop.{table}", "--problems", "--files")):
-        assert "loses a row" in optional_bdops("hive", *asked).stdout
-    assert "loses a row" not in optional_bdops("hive", "advise", f"{setting}; {query}", "--database", "shop").stdout
+        assert "header_skipped_in_each_block" in optional_bdops("hive", *asked).stdout
+    assert "header_skipped_in_each_block" not in optional_bdops("hive", "advise", f"{setting}; {query}", "--database", "shop").stdout
     assert len(owner.server.execute(query).rows) < 70_000
     owner.run(setting)
     assert len(owner.server.execute(query).rows) == 70_000
@@ -55,7 +55,7 @@ def test_like_with_an_underscore_misses_line_breaks(optional_bdops: Bdops, owner
     )
     query = f"SELECT count(*) FROM {table} WHERE s LIKE '%b_c%'"
     for text, is_noted in ((query, True), (query.replace("b_c", "b"), False)):
-        assert ("have a line break" in optional_bdops("hive", "advise", text, "--database", "shop").stdout) is is_noted
+        assert ("like_misses_line_breaks" in optional_bdops("hive", "advise", text, "--database", "shop").stdout) is is_noted
         assert owner.server.execute(text).rows == ((0 if is_noted else 1,),)
     owner.run("SET hive.vectorized.execution.enabled=false")
     assert owner.server.execute(query).rows == ((1,),)
@@ -94,7 +94,7 @@ def test_a_dynamic_overwrite_without_rows_keeps_the_old_ones(
     )
     assert len(owner.server.execute(f"SELECT id FROM {table}").rows) == left
     said = " ".join(optional_bdops("hive", "advise", insert, "--database", "shop").stdout.split())
-    assert ("keeps its old ones" in said) is bool(left), said
+    assert ("dynamic_overwrite_keeps_rows" in said) is bool(left), said
 
 
 def test_a_new_column_without_cascade_gets_a_warning(optional_bdops: Bdops) -> None:
@@ -140,7 +140,7 @@ def test_the_partition_for_null_is_taken_for_a_late_day(optional_bdops: Bdops, o
     for query, is_wrong in asked.items():
         has_it = any(row[0] == NULL_PARTITION for row in owner.server.execute(query).rows)
         said = " ".join(optional_bdops("hive", "advise", query, "--database", "shop").stdout.split())
-        assert (has_it, "sorts after all dates" in said) == (is_wrong, is_wrong), (query, said)
+        assert (has_it, "default_partition_as_string" in said) == (is_wrong, is_wrong), (query, said)
 
 
 def test_a_proof_names_the_functions_that_cannot_read_their_texts(optional_bdops: Bdops, owner: Owner) -> None:
@@ -154,7 +154,7 @@ def test_a_proof_names_the_functions_that_cannot_read_their_texts(optional_bdops
     asked = ("hive", "advise", f"SELECT {', '.join((*wrong, *right))} FROM {table} t", "--database", "shop")
     assert "--prove tries `" in optional_bdops(*asked).stdout
     (query,) = optional_bdops(*asked, "--prove", "-o", "json", timeout_s=600).json["data"]["queries"]
-    told = [note for note in query["notes"] if "gives nothing" in note]
+    told = [note for note in query["notes"] if "conversion_returns_null" in note]
     assert {note.split("`")[1] for note in told} == {one.replace("t.day", "day") for one in wrong}, query
     assert ("'99.99.9999'" in str(told), "31.01" in str(told), query["rows_may_be_wrong"]) == (True, False, True)
 

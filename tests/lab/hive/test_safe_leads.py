@@ -43,7 +43,7 @@ def test_it_is_given_only_where_it_keeps_the_rows(real: Hive, advice: str, safe:
     [
         (f"{PAIRS} JOIN orders b ON a.country = b.country", "changes counts and sums"),
         (f"{PAIRS} JOIN orders b ON a.id = b.id OR a.amount = b.id", "NOT coalesce"),
-        ("SELECT id FROM orders WHERE id NOT IN (SELECT id FROM events)", "own value is NULL"),
+        ("SELECT id FROM orders WHERE id NOT IN (SELECT id FROM events)", "not_in_subquery_with_null"),
         ("SELECT a.id FROM events a LEFT JOIN events b ON a.id = b.id WHERE a.ds = '2026-01-30'", "Does it need only"),
     ],
 )

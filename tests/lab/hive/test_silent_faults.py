@@ -184,12 +184,12 @@ def test_a_lost_counter_of_write_ids_and_its_cure(owner: Owner) -> None:
 def test_a_deleted_delta(optional_bdops: Bdops, owner: Owner) -> None:
     owner.run(f"CREATE TABLE {owner.own('holed')} (id int) CLUSTERED BY (id) INTO 2 BUCKETS {FULL}")
     owner.run(*["INSERT INTO holed VALUES (1), (2), (3), (4)"] * 3)
-    assert "deleted by hand" not in noted(optional_bdops, "shop.holed")
+    assert "delta_files_missing" not in noted(optional_bdops, "shop.holed")
     delta = servers.warehouse(owner.lab) / "managed/shop.db/holed/delta_0000002_0000002_0000"
     next(delta.glob("bucket_*")).write_bytes(b"")
-    assert "cut short" in noted(optional_bdops, "shop.holed")
+    assert "delta_files_missing" in noted(optional_bdops, "shop.holed")
     shutil.rmtree(delta)
-    assert "deleted by hand" in noted(optional_bdops, "shop.holed")
+    assert "delta_files_missing" in noted(optional_bdops, "shop.holed")
 
 
 def test_servers_with_another_database_and_another_zone(optional_lab: Lab, tmp_path: Path) -> None:

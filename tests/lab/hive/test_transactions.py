@@ -76,7 +76,7 @@ def test_two_folders_for_one_write_are_not_compacted(
 def test_a_delta_that_the_metastore_does_not_know_is_seen(optional_bdops: Bdops, owner: Owner) -> None:
     owner.run(f"CREATE TABLE {owner.own('ahead')} (id int) {FULL}", *["INSERT INTO ahead VALUES (1)"] * 2)
     look, compact = ("hive", "tables", "shop.ahead", "--problems", "--files"), ("hive", "compact", "shop.ahead", *GO)
-    assert "write id" not in optional_bdops(*look, "-o", "json").stdout
+    assert "unknown_write_ids" not in optional_bdops(*look, "-o", "json").stdout
     assert optional_bdops(*compact, "--dry-run").returncode == 0
     first = min(servers.warehouse(owner.lab).glob("*/shop.db/ahead/delta_*"))
     shutil.copytree(first, first.with_name("delta_0000003_0000003_0000"))
@@ -95,10 +95,10 @@ def test_an_unknown_delta_is_seen_in_a_partition_with_its_own_location(optional_
     (top,) = (row[1] for row in told if row[0].startswith("Location"))
     owner.run(f"ALTER TABLE apart PARTITION (p=1) SET LOCATION '{top}/own'")
     look = ("hive", "tables", "shop.apart", "--problems", "--files", "-o", "json")
-    assert "write id" not in optional_bdops(*look).stdout
+    assert "unknown_write_ids" not in optional_bdops(*look).stdout
     first = min(own.glob("delta_*"))
     shutil.copytree(first, first.with_name("delta_0000009_0000009_0000"))
-    assert "write id in the metastore is" in optional_bdops(*look).stdout
+    assert "unknown_write_ids" in optional_bdops(*look).stdout
     for p in range(3, 9):
         owner.run(f"ALTER TABLE apart ADD PARTITION (p={p})")
         own.with_name(f"p={p}").rename(own.with_name(f"own{p}"))
@@ -116,7 +116,7 @@ def test_the_note_brings_back_the_rows_of_a_copied_table(optional_bdops: Bdops, 
     (repair,) = re.findall(r"run (MSCK [^,]+), and then ANALYZE", optional_bdops(*look).stdout)
     owner.run(repair, "ANALYZE TABLE copied COMPUTE STATISTICS")
     assert owner.server.execute("SELECT count(*) FROM copied").rows == ((2,),)
-    assert "write id" not in optional_bdops(*look).stdout
+    assert "unknown_write_ids" not in optional_bdops(*look).stdout
 
 
 def test_a_minor_compaction_does_not_pass_for_a_major_one(optional_bdops: Bdops, owner: Owner) -> None:
@@ -139,7 +139,7 @@ def test_files_that_wait_for_the_cleaner_are_not_compacted_again(optional_bdops:
     told = optional_bdops("hive", "tables", "shop.uncleaned", "--problems", "--files", "-o", "json").json["data"]
     assert "NOT_COMPACTED" not in [one["rule"] for one in told["problems"]]
     (note,) = told["notes"]
-    assert "wait for the cleaner" in note
+    assert "files_wait_for_cleaner" in note
 
 
 @pytest.mark.parametrize("of_partition", [False, True])

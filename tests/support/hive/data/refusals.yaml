@@ -20,7 +20,7 @@
   says: ORDER is a reserved
 - sql: SELECT id, _x FROM t
   error: 'ParseException line 1:14 missing \'' at ''FROM'' near ''<EOF>'' [at: FROM t]'
-  says: begins with `_`
+  says: null_key_misread
   mended: SELECT id, `_x` FROM t
 - sql: SELECT id AS "my id" FROM t
   error: 'ParseException line 1:13 cannot recognize input near ''AS'' ''"my id"'' ''FROM'' in selection target [at: "my id" FROM t]'

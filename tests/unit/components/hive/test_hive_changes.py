@@ -27,8 +27,8 @@ PLAIN, PART = "SELECT id FROM t", "2 of 9 partitions of d.t"
         (f"INSERT INTO a {PLAIN}", f"INSERT OVERWRITE TABLE a {PLAIN}", {}, "warning", "where or how"),
         (f"INSERT INTO a {PLAIN}", f"insert into table d.`A` {PLAIN}", {}, "ok", "results equal"),
         ("SELECT id a, code b FROM t", "SELECT id b, code a FROM t", {}, "ok", "a is now b"),
-        (f"{PLAIN} ORDER BY id", f"{PLAIN} ORDER BY id DESC", {}, "ok", "was not compared"),
-        (f"{PLAIN} ORDER BY code LIMIT 5", PLAIN, {"equal": False}, "warning", "Can rows tie"),
+        (f"{PLAIN} ORDER BY id", f"{PLAIN} ORDER BY id DESC", {}, "ok", "order_not_compared"),
+        (f"{PLAIN} ORDER BY code LIMIT 5", PLAIN, {"equal": False}, "warning", "limit_with_ties"),
     ],
 )
 def test_only_a_checked_change_passes(old: str, new: str, seen: dict[str, Any], status: str, words: str) -> None:

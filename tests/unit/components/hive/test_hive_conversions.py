@@ -61,4 +61,4 @@ def test_the_largest_of_numbers_in_texts_is_doubted_where_their_order_differs(
 ) -> None:
     (call,) = calls("max(code) OVER (PARTITION BY id), min(code), max(id) FROM t")
     rows = [(text, None if text.isalpha() else float(text)) for text in texts]
-    assert ("compares texts" in str(conversions.note(call, rows))) is is_told
+    assert ("max_compares_strings" in str(conversions.note(call, rows))) is is_told

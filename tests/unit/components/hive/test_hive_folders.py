@@ -81,8 +81,8 @@ def test_an_odd_location_is_not_given_to_dfs(location: str) -> None:
         (FLAT, folder("000000_0", ".hive-staging_1/"), "1 unfinished write"),
         # https://github.com/trinodb/trino/issues/6485
         (FLAT, folder("HIVE_UNION_SUBDIR_1/"), "A UNION ALL"),
-        (FLAT, folder("a._COPYING_"), "still written"),
-        (FLAT, folder("a.gz", size_bytes=1 << 30), "One task reads"),
+        (FLAT, folder("a._COPYING_"), "files_being_written"),
+        (FLAT, folder("a.gz", size_bytes=1 << 30), "unsplittable_file"),
         (replace(FLAT, format="parquet"), folder("a", size_bytes=0), "0 bytes"),
         (FLAT, folder("000000_0", "small.gz", "_SUCCESS", ".a.tmp", "_impala_insert_staging/"), None),
         (replace(FLAT, format="parquet"), folder("_SUCCESS", size_bytes=0), None),

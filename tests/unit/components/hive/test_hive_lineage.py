@@ -62,14 +62,14 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
         (EXPLODED.replace("VIEW", "VIEW {}") + " WHERE x = id", "", "OUTER", "HIVE-29084"),
         (f"SELECT 1 FROM ({EXPLODED} {{}}) s WHERE x = id", "", "LIMIT 9", "HIVE-29084"),
         (f"SELECT 1 FROM (SELECT 1 a, 2 b UNION ALL {EXPLODED}) s WHERE a = {{}}", "b", "1", "HIVE-29084"),
-        ("SELECT sum(cast(x AS decimal({},12))) * -1 FROM v", "30", "26", "decimal places"),
-        ("SELECT concat(round(sum(id) / {}, 4) * 100, '%') FROM v", "count(*)", "3.0", "round last"),
-        ("SELECT cast(100 * round(id / 3, 4) AS {}) FROM v", "string", "decimal(9,2)", "round last"),
-        ("SELECT id FROM t WHERE code >= {} -- 2026-01-01", "2026-01-31", "'2026-01-31'", "has no quotes"),
-        ("SELECT id FROM t WHERE code >= {}", "2000/10/02", "2000/10/2", "has no quotes"),
+        ("SELECT sum(cast(x AS decimal({},12))) * -1 FROM v", "30", "26", "decimal_product_loses_scale"),
+        ("SELECT concat(round(sum(id) / {}, 4) * 100, '%') FROM v", "count(*)", "3.0", "round_before_multiplication"),
+        ("SELECT cast(100 * round(id / 3, 4) AS {}) FROM v", "string", "decimal(9,2)", "round_before_multiplication"),
+        ("SELECT id FROM t WHERE code >= {} -- 2026-01-01", "2026-01-31", "'2026-01-31'", "unquoted_date"),
+        ("SELECT id FROM t WHERE code >= {}", "2000/10/02", "2000/10/2", "unquoted_date"),
         ("SELECT cast(x AS decimal({},12)) * id FROM v", "38", "18", "keeps 6 of 12"),
         ("SELECT cast(cast(x AS decimal(38,12)) * id AS decimal(38,{})) FROM v", "12", "6", "keeps 6 of 12"),
-        ("SELECT cast(sum(if(x = 'a', {}, 0)) AS decimal) FROM v", "1.5", "1", "bare DECIMAL"),
+        ("SELECT cast(sum(if(x = 'a', {}, 0)) AS decimal) FROM v", "1.5", "1", "decimal_without_size"),
         ("SELECT cast(x AS decimal(9,2)) / 12 * {} FROM v", "6", "100", "Multiply first"),
         ("SELECT cast(x AS {}) / 12 * id FROM v", "decimal(9,2)", "int", "Multiply first"),
         ("SELECT round(cast(x AS decimal(9,2)) / 12 * id, {}) FROM v", "8", "2", "Multiply first"),
@@ -79,7 +79,7 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "coalesce(t.id, v.id)",
             "Join by coalesce(t.id, v.id)",
         ),
-        ("SELECT 1 FROM t {} JOIN v ON t.id = v.id FULL JOIN v w ON w.id = t.id", "FULL", "LEFT", "in two rows"),
+        ("SELECT 1 FROM t {} JOIN v ON t.id = v.id FULL JOIN v w ON w.id = t.id", "FULL", "LEFT", "full_join_misses_key"),
         ("SELECT {} / cast(x AS decimal(9,2)) * 86400 FROM v", "1.5", "id", "Multiply first"),
         ("SELECT cast(x AS decimal(9,2)) / {} * id FROM v", "3", "(0.5)", "Multiply first"),
         ("SELECT {}(cast(x AS decimal(9,2)) / 12 * 6) FROM v", "floor", "round", "Multiply first"),
@@ -88,15 +88,15 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "SELECT 1 FROM t FULL JOIN v ON t.id = v.id FULL JOIN v w ON w.id = t.id {}",
             "",
             "WHERE t.id > 0",
-            "two rows",
+            "full_join_misses_key",
         ),
-        ("SELECT 1 FROM v WHERE x <> '' OR x IS {} NULL", "NOT", "", "drops nothing"),
-        ("SELECT 1 FROM t LEFT JOIN v ON v.id = t.id AND {}.id > 7 WHERE v.id IS NULL", "t", "v", "the other table"),
+        ("SELECT 1 FROM v WHERE x <> '' OR x IS {} NULL", "NOT", "", "or_with_not_null"),
+        ("SELECT 1 FROM t LEFT JOIN v ON v.id = t.id AND {}.id > 7 WHERE v.id IS NULL", "t", "v", "anti_join_one_sided"),
         (ORPHANS, "", "AND code = 'a'", "without a match"),
         ("SELECT id FROM t WHERE NOT EXISTS (SELECT 1 FROM v WHERE v.{} = 7 AND v.id = t.id)", "id", "x", "a match"),
-        ("SELECT sum(id) OVER (ORDER BY {} RANGE 6 PRECEDING) FROM v", "x", "id", "ignores its distance"),
-        ("SELECT sum(id) OVER (ORDER BY x RANGE {} PRECEDING) FROM v", "6", "UNBOUNDED", "ignores its distance"),
-        ("SELECT sum(id) OVER (ORDER BY id {} BETWEEN 7 PRECEDING AND 1 PRECEDING) FROM t", "range", "ROWS", "ends at"),
+        ("SELECT sum(id) OVER (ORDER BY {} RANGE 6 PRECEDING) FROM v", "x", "id", "range_frame_on_string"),
+        ("SELECT sum(id) OVER (ORDER BY x RANGE {} PRECEDING) FROM v", "6", "UNBOUNDED", "range_frame_on_string"),
+        ("SELECT sum(id) OVER (ORDER BY id {} BETWEEN 7 PRECEDING AND 1 PRECEDING) FROM t", "range", "ROWS", "range_ends_at_midnight"),
         (
             "SELECT sum(id) OVER (ORDER BY id RANGE BETWEEN 1 {} AND 7 FOLLOWING) FROM t",
             "FOLLOWING",
@@ -104,7 +104,7 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "starts at",
         ),
         ("SELECT to_date('20260131{}') FROM t", "12", "", "substr(..., 1, 8)"),
-        ("SELECT 1 FROM t JOIN v ON t.id = v.{}", "x", "id", "makes doubles"),
+        ("SELECT 1 FROM t JOIN v ON t.id = v.{}", "x", "id", "join_as_doubles"),
         ("SELECT 1 FROM t LEFT {} JOIN v ON t.id = v.id AND t.code = 'a'", "", "SEMI", "keeps them"),
         ("SELECT id, count(*) FROM t WHERE id IN ({}) GROUP BY id WITH ROLLUP", "7", "7, 8", "totals"),
         ("SELECT id FROM t WHERE t.id = 7 GROUP BY id, code GROUPING SETS (id, ({}))", "code", "id, code", "totals"),
@@ -202,7 +202,7 @@ def test_what_is_never_null(text: str, nullable: str, never: str) -> None:
 def test_a_flag_with_three_values_has_one_for_no_match() -> None:
     text = "SELECT if(t.code <> v.x, 'changed', {}) FROM t LEFT JOIN v ON t.id = v.id".format
     both = (explained(text(one)) for one in ("'same'", "if(v.x = t.code, 'same', 'new')"))
-    assert [any("as equal" in str(note) for note in results.notes(one)) for one in both] == [True, False]
+    assert [any("unmatched_counts_as_equal" in str(note) for note in results.notes(one)) for one in both] == [True, False]
 
 
 @pytest.mark.parametrize(

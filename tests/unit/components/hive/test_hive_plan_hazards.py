@@ -92,7 +92,7 @@ def test_decimals_that_were_not_looked_at_are_not_called_right(hive: Recorded) -
     for key in [key for key in refusing if "VECTORIZATION" in key]:
         as_text = key.replace("FORMATTED ", "").replace('"hive.query.', '"hive.explain.user": "false", "hive.query.')
         refusing[as_text] = {"failed": "no"}
-    assert "did not look for decimals" in printed(Recorded(refusing), QUERIES[0][0], "plans")
+    assert "decimals_not_checked" in printed(Recorded(refusing), QUERIES[0][0], "plans")
     text, limit, _ = BROADCASTS[0]
     assert not problems(Recorded(refusing), text, {BROADCAST_LIMIT: str(limit)})["NEARLY_BROADCAST"].statements
 

@@ -25,7 +25,7 @@ TEXT = replace(table(3, format="text"), serde=PLAIN_SERDE, delimiter=",")
 )
 def test_a_renamed_column_of_parquet(kind: str, rows: list[tuple[Any, ...]], is_asked: bool) -> None:
     one = table(1, format=kind)
-    assert ("Was it renamed?" in " ".join(sample.notes(one, one.parts[0], ("name", "age"), rows))) is is_asked
+    assert ("parquet_column_renamed" in " ".join(sample.notes(one, one.parts[0], ("name", "age"), rows))) is is_asked
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_the_commas_of_a_struct_are_no_delimiter() -> None:
 @pytest.mark.parametrize(("first", "blamed"), [("a", True), ("a|true", False)])
 def test_booleans_are_not_blamed_for_a_wrong_delimiter(first: str, blamed: bool) -> None:
     flags = replace(TEXT, columns={"x": "string", "y": "boolean"})
-    assert ("true and false" in " ".join(sample.notes(flags, TEXT.parts[0], ("x", "y"), [(first, None)]))) == blamed
+    assert ("boolean_spelling" in " ".join(sample.notes(flags, TEXT.parts[0], ("x", "y"), [(first, None)]))) == blamed
 
 
 def test_only_the_ends_of_a_plain_table_are_read() -> None:
@@ -79,7 +79,7 @@ def test_only_the_ends_of_a_plain_table_are_read() -> None:
         ("int", r"\N", None, ""),
         ("int", "", None, ""),
         ("int", "007", 7, ""),
-        ("decimal(10,0)", "25.60", "26", "rounds fractions"),
+        ("decimal(10,0)", "25.60", "26", "decimal_without_size"),
         ("date", "2026-01-31 10:00:00", "2026-01-31", "time of day"),
         ("double", "1.5000", 1.5, ""),
     ],

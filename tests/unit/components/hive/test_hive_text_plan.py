@@ -15,7 +15,7 @@ QUERIES = (
     (ORPHANS, "a match in which u.code is NULL", True),
     ("SELECT id FROM uncounted WHERE code > 2", "optimizer", False),
     ("SELECT id FROM uncounted WHERE code > 2 DISTRIBUTE BY id", "has distribute by", True),
-    ("SELECT sum(b * coalesce(a, 0)) FROM uncounted", "computes or compares decimals", True),
+    ("SELECT sum(b * coalesce(a, 0)) FROM uncounted", "vectorized_decimals", True),
     (ORPHANS.replace("uncounted", r"(SELECT * FROM uncounted WHERE nvl(code, '') <> '\001')"), "u.code is NULL", True),
 )
 NEED_THE_OPTIMIZER = (

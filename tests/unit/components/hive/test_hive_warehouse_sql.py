@@ -35,7 +35,7 @@ CASES = {
         "coalesce(a.id, b.id) and coalesce(a.code, b.code)",
         "will refuse",
     ),
-    "SELECT n FROM tiny LATERAL VIEW explode(array(7, 30)) t AS n": ("reads", "Without OUTER"),
+    "SELECT n FROM tiny LATERAL VIEW explode(array(7, 30)) t AS n": ("reads", "lateral_view_drops_rows"),
 }
 """Each with words that are said of it, and words that are not."""
 
