@@ -340,7 +340,11 @@ def test_a_partition_in_the_folder_of_a_failed_write_is_read(optional_bdops: Bdo
     made(owner, "(id int) PARTITIONED BY (m int)", "_temporary/0/m=1")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{ODD}/_temporary/0/m=1'")
     said = " ".join(told(optional_bdops)["notes"])
-    assert ("partition_in_staging_directory" in said, "No query reads" in said, fetched(owner, "odd")) == (True, False, [(0, 1)])
+    assert ("partition_in_staging_directory" in said, "No query reads" in said, fetched(owner, "odd")) == (
+        True,
+        False,
+        [(0, 1)],
+    )
 
 
 def test_partitions_that_were_not_looked_at_are_not_called_gone(optional_bdops: Bdops, owner: Owner) -> None:

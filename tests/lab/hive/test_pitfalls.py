@@ -40,7 +40,12 @@ TWINS = "a.id FROM pit a JOIN pit b ON a.id = b.id WHERE a.ts = b.ts AND a.s = b
         ("last_value(n{}) OVER (ORDER BY id DESC) FROM pit", "", ", true", "last_value_default_frame"),
         ("date_sub({}, 1) FROM pit", "ds", AS_DAY, "gives NULL for '20260105'"),
         ("datediff(ts, '{}') FROM pit", "2026/01/01", "2026-01-01", "needs yyyy-MM-dd"),
-        ("id FROM pit WHERE ts {}", "BETWEEN '2026-01-01' AND '2026-01-05'", "< '2026-01-06'", "range_ends_at_midnight"),
+        (
+            "id FROM pit WHERE ts {}",
+            "BETWEEN '2026-01-01' AND '2026-01-05'",
+            "< '2026-01-06'",
+            "range_ends_at_midnight",
+        ),
         ("cast(id / 4 AS decimal{}) FROM pit", "", "(18,4)", "decimal_without_size"),
         ("id FROM pit WHERE id NOT IN (5{})", ", NULL", "", "null_in_list"),
         ("id FROM pit WHERE id <> 1 {} id <> 2", "OR", "AND", "or_always_true"),
@@ -64,7 +69,12 @@ TWINS = "a.id FROM pit a JOIN pit b ON a.id = b.id WHERE a.ts = b.ts AND a.s = b
         ("s FROM pit WHERE {} >= 2", '"id"', "`id`", "quoted_column_is_string"),
         ("id FROM pit WHERE {} IS NULL", "'n'", "`n`", "quoted_column_is_string"),
         ("id FROM pit WHERE {}", "n <> 'y'", "NOT (n <=> 'y')", "keeps it"),
-        ("id FROM (SELECT id, s AS t FROM (SELECT * FROM pit) a) b WHERE t <> {}", "-1", "'-1'", "string_compared_with_number"),
+        (
+            "id FROM (SELECT id, s AS t FROM (SELECT * FROM pit) a) b WHERE t <> {}",
+            "-1",
+            "'-1'",
+            "string_compared_with_number",
+        ),
         ("id FROM (SELECT * FROM pit) a WHERE ds <= '{}'", "2026-01-06", "20260106", "partition_date_format"),
         (OUTER + "{} m = 'x'", "WHERE", "AND", "is an inner join"),
         (OUTER + "{} a.s < upper(b.m)", "WHERE", "AND", "is an inner join"),
@@ -83,13 +93,23 @@ TWINS = "a.id FROM pit a JOIN pit b ON a.id = b.id WHERE a.ts = b.ts AND a.s = b
         ("id FROM pit WHERE st_contains(st_polygon(0,0, 0,4, {}), st_point(id, 3.5))", "4,0, 4,4", "4,4, 4,0", "cross"),
         ("coalesce(d / {} * 100, 0) FROM pit", "(id - 1)", "nullif(id - 1, 0)", "nullif(id - 1, 0)"),
         ("{}(d / (id - 1), 0) FROM pit", "coalesce", "nvl", "division_by_zero_not_null"),
-        ("id FROM (SELECT id, 1 / {} r FROM pit) x WHERE r IS NULL", "(d - 1)", "nullif(d - 1, 0)", "division_by_zero_not_null"),
+        (
+            "id FROM (SELECT id, 1 / {} r FROM pit) x WHERE r IS NULL",
+            "(d - 1)",
+            "nullif(d - 1, 0)",
+            "division_by_zero_not_null",
+        ),
         ("coalesce(r, 0) FROM pit p JOIN (SELECT id, 1 / {} r FROM pit) x USING (id)", *BY_0),
         ("coalesce(if(s <> '', 1 / {}, 0), 0) FROM pit", *BY_0),
         ("substr(ds, 2, {}) FROM pit", "-1", "length(ds) - 2", "substr_negative_length"),
         ("coalesce(1 / {} > 0, false) FROM pit", *BY_0),
         ("coalesce(cast(1 / {} AS double), 0) FROM pit", *BY_0),
-        ("coalesce(sum(d) / {}, 0) FROM pit GROUP BY id", "count(n)", "nullif(count(n), 0)", "division_by_zero_not_null"),
+        (
+            "coalesce(sum(d) / {}, 0) FROM pit GROUP BY id",
+            "count(n)",
+            "nullif(count(n), 0)",
+            "division_by_zero_not_null",
+        ),
         ("id FROM pit WHERE -{} IS NULL", "s", "cast(s AS double)", "non_numeric_string_not_null"),
         ("coalesce(floor({}), 0) FROM pit", "s", "cast(s AS double)", "non_numeric_string_not_null"),
         (FLAG, "if(a.s <> b.s, 1, 0)", "if(NOT (a.s <=> b.s), 1, 0)", "unmatched_counts_as_equal"),
@@ -153,7 +173,9 @@ def test_a_merge_inserts_a_null_key_again(optional_bdops: Bdops, owner: Owner, k
         *[merge] * 2,
     )
     assert len(owner.measured("SELECT * FROM pit_new").rows) == rows
-    assert ("merge_reinserts_null_keys" in optional_bdops("hive", "advise", merge, "--database", "shop").stdout) == (rows == 2)
+    assert ("merge_reinserts_null_keys" in optional_bdops("hive", "advise", merge, "--database", "shop").stdout) == (
+        rows == 2
+    )
 
 
 @pytest.mark.parametrize("value", ["{} / 10", "sum({})", "avg({})"])
@@ -170,4 +192,6 @@ def test_cents_of_a_text_lose_one(optional_bdops: Bdops, owner: Owner) -> None:
     for price, cents in (("price", 1998), ("cast(price AS decimal(9,2))", 1999)):
         query = f"SELECT cast({price} * 100 AS int) FROM pit"
         assert owner.server.execute(query).rows == ((cents,),)
-        assert ("string_arithmetic" in optional_bdops("hive", "advise", query, "--database", "shop").stdout) is (cents == 1998)
+        assert ("string_arithmetic" in optional_bdops("hive", "advise", query, "--database", "shop").stdout) is (
+            cents == 1998
+        )

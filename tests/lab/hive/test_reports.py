@@ -41,7 +41,10 @@ def test_a_header_costs_a_row_of_each_block(optional_bdops: Bdops, owner: Owner)
     query, setting = f"SELECT length(id) FROM {table}", "SET hive.fetch.task.conversion=none"
     for asked in (("advise", query, "--database", "shop"), ("tables", f"shop.{table}", "--problems", "--files")):
         assert "header_skipped_in_each_block" in optional_bdops("hive", *asked).stdout
-    assert "header_skipped_in_each_block" not in optional_bdops("hive", "advise", f"{setting}; {query}", "--database", "shop").stdout
+    assert (
+        "header_skipped_in_each_block"
+        not in optional_bdops("hive", "advise", f"{setting}; {query}", "--database", "shop").stdout
+    )
     assert len(owner.server.execute(query).rows) < 70_000
     owner.run(setting)
     assert len(owner.server.execute(query).rows) == 70_000
@@ -55,7 +58,9 @@ def test_like_with_an_underscore_misses_line_breaks(optional_bdops: Bdops, owner
     )
     query = f"SELECT count(*) FROM {table} WHERE s LIKE '%b_c%'"
     for text, is_noted in ((query, True), (query.replace("b_c", "b"), False)):
-        assert ("like_misses_line_breaks" in optional_bdops("hive", "advise", text, "--database", "shop").stdout) is is_noted
+        assert (
+            "like_misses_line_breaks" in optional_bdops("hive", "advise", text, "--database", "shop").stdout
+        ) is is_noted
         assert owner.server.execute(text).rows == ((0 if is_noted else 1,),)
     owner.run("SET hive.vectorized.execution.enabled=false")
     assert owner.server.execute(query).rows == ((1,),)

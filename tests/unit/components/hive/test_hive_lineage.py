@@ -79,7 +79,12 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "coalesce(t.id, v.id)",
             "Join by coalesce(t.id, v.id)",
         ),
-        ("SELECT 1 FROM t {} JOIN v ON t.id = v.id FULL JOIN v w ON w.id = t.id", "FULL", "LEFT", "full_join_misses_key"),
+        (
+            "SELECT 1 FROM t {} JOIN v ON t.id = v.id FULL JOIN v w ON w.id = t.id",
+            "FULL",
+            "LEFT",
+            "full_join_misses_key",
+        ),
         ("SELECT {} / cast(x AS decimal(9,2)) * 86400 FROM v", "1.5", "id", "Multiply first"),
         ("SELECT cast(x AS decimal(9,2)) / {} * id FROM v", "3", "(0.5)", "Multiply first"),
         ("SELECT {}(cast(x AS decimal(9,2)) / 12 * 6) FROM v", "floor", "round", "Multiply first"),
@@ -91,12 +96,22 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "full_join_misses_key",
         ),
         ("SELECT 1 FROM v WHERE x <> '' OR x IS {} NULL", "NOT", "", "or_with_not_null"),
-        ("SELECT 1 FROM t LEFT JOIN v ON v.id = t.id AND {}.id > 7 WHERE v.id IS NULL", "t", "v", "anti_join_one_sided"),
+        (
+            "SELECT 1 FROM t LEFT JOIN v ON v.id = t.id AND {}.id > 7 WHERE v.id IS NULL",
+            "t",
+            "v",
+            "anti_join_one_sided",
+        ),
         (ORPHANS, "", "AND code = 'a'", "without a match"),
         ("SELECT id FROM t WHERE NOT EXISTS (SELECT 1 FROM v WHERE v.{} = 7 AND v.id = t.id)", "id", "x", "a match"),
         ("SELECT sum(id) OVER (ORDER BY {} RANGE 6 PRECEDING) FROM v", "x", "id", "range_frame_on_string"),
         ("SELECT sum(id) OVER (ORDER BY x RANGE {} PRECEDING) FROM v", "6", "UNBOUNDED", "range_frame_on_string"),
-        ("SELECT sum(id) OVER (ORDER BY id {} BETWEEN 7 PRECEDING AND 1 PRECEDING) FROM t", "range", "ROWS", "range_ends_at_midnight"),
+        (
+            "SELECT sum(id) OVER (ORDER BY id {} BETWEEN 7 PRECEDING AND 1 PRECEDING) FROM t",
+            "range",
+            "ROWS",
+            "range_ends_at_midnight",
+        ),
         (
             "SELECT sum(id) OVER (ORDER BY id RANGE BETWEEN 1 {} AND 7 FOLLOWING) FROM t",
             "FOLLOWING",
@@ -202,7 +217,10 @@ def test_what_is_never_null(text: str, nullable: str, never: str) -> None:
 def test_a_flag_with_three_values_has_one_for_no_match() -> None:
     text = "SELECT if(t.code <> v.x, 'changed', {}) FROM t LEFT JOIN v ON t.id = v.id".format
     both = (explained(text(one)) for one in ("'same'", "if(v.x = t.code, 'same', 'new')"))
-    assert [any("unmatched_counts_as_equal" in str(note) for note in results.notes(one)) for one in both] == [True, False]
+    assert [any("unmatched_counts_as_equal" in str(note) for note in results.notes(one)) for one in both] == [
+        True,
+        False,
+    ]
 
 
 @pytest.mark.parametrize(
