@@ -224,7 +224,7 @@ def test_no_broadcast_is_advised_by_a_guess(real: Hive, owner: Owner) -> None:
 
 def test_a_query_that_could_end_the_server_is_not_sent(optional_bdops: Bdops) -> None:
     done = optional_bdops("hive", "advise", nested(11), "--database", "shop")
-    assert (done.returncode != 0, "does not ask Hive for its plan" in done.stderr) == (True, True), done
+    assert (done.returncode != 0, "does not request its plan" in done.stderr) == (True, True), done
 
 
 def test_views_that_could_end_the_server_are_not_sent(owner: Owner, optional_bdops: Bdops) -> None:

@@ -126,7 +126,7 @@ def test_an_older_partition_has_no_empty_buckets(optional_bdops: Bdops, owner: O
         "ALTER TABLE parted CLUSTERED BY (id) INTO 4 BUCKETS",
     )
     said = noted(optional_bdops, "parted")
-    assert ("leaves old partitions as they were" in said, "fewer_files_than_buckets" in said) == (True, False)
+    assert ("partition_buckets_differ" in said, "fewer_files_than_buckets" in said) == (True, False)
 
 
 def test_an_older_partition_is_read_whole_but_must_get_no_deletes(optional_bdops: Bdops, owner: Owner) -> None:

@@ -36,7 +36,7 @@ def test_the_statement_for_a_wrong_serde_mends_the_table(optional_bdops: Bdops, 
     [
         ("SET FILEFORMAT ORC", "declared as text"),
         ("SET SERDEPROPERTIES ('field.delim'=',')", "older than the table's delimiter ','"),
-        (f"SET LOCATION '{SHOP}/elsewhere'", "outside its table's folder"),
+        (f"SET LOCATION '{SHOP}/elsewhere'", "partition_outside_table"),
     ],
 )
 def test_an_alter_leaves_the_partitions_behind(optional_bdops: Bdops, owner: Owner, change: str, words: str) -> None:

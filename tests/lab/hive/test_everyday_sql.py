@@ -126,7 +126,7 @@ def test_a_count_from_statistics_does_not_lack_its_partitions(real: Hive, owner:
         f"CREATE TABLE {table} (id int) PARTITIONED BY (k int) STORED AS ORC TBLPROPERTIES ('transactional'='true')",
         f"INSERT INTO {table} PARTITION (k = 1) VALUES (1)",
     )
-    lacking = ["no partition of" in notes(real, f"SELECT count(*) FROM {table} WHERE k = {k}") for k in (1, 5)]
+    lacking = ["no_partition_matches" in notes(real, f"SELECT count(*) FROM {table} WHERE k = {k}") for k in (1, 5)]
     assert lacking == [False, True]
 
 

@@ -133,9 +133,9 @@ def test_the_count_stays_right_beside_partitions_of_text(optional_bdops: Bdops, 
         parts=parts,
         statements=texts,
     )
-    planned = planned(hive, [unseen], 1).targets
-    assert [one.args["statement"] for one in planned] == [texts[0], texts[2]]
-    step: Any = replace(planned[0], args={**planned[0].args, "partition": "p=2", "statement": texts[1]})
+    targets = planned(hive, [unseen], 1).targets
+    assert [one.args["statement"] for one in targets] == [texts[0], texts[2]]
+    step: Any = replace(targets[0], args={**targets[0].args, "partition": "p=2", "statement": texts[1]})
     said: list[str] = []
     context: Any = SimpleNamespace(say=said.append)
     analyze(hive, step, context)

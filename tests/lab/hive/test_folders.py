@@ -120,7 +120,7 @@ def test_no_analyze_is_offered_for_a_partition_without_a_folder(optional_bdops: 
     )
     shutil.rmtree(warehouse.folder(owner.lab, "holed") / "one")
     done = optional_bdops("hive", "tables", "shop.holed", "--problems", "--files")
-    assert ("without a folder" in done.stdout + done.stderr, "ANALYZE" in done.stdout) == (True, False)
+    assert ("without a directory" in done.stdout + done.stderr, "ANALYZE" in done.stdout) == (True, False)
 
 
 @pytest.mark.parametrize("path", ["p=2/00", "p=1_v2", ""])
@@ -143,4 +143,4 @@ def test_gzip_is_no_question_where_the_files_were_seen(
     (warehouse.folder(owner.lab, "texts") / name).write_text("a line of text\n" * 800_000)
     said = optional_bdops("hive", "tables", "shop.texts", "--problems", "--files", "-o", "json").stdout
     assert "TEXT_FORMAT" in said
-    assert ("Are the files gzip" in said) is asks
+    assert ("If the files are gzip" in said) is asks

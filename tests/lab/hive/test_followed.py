@@ -353,7 +353,7 @@ def test_partitions_that_were_not_looked_at_are_not_called_gone(optional_bdops: 
         "MSCK REPAIR TABLE odd", *(f"ALTER TABLE odd ADD PARTITION (m={m}) LOCATION '{ODD}/{m}'" for m in range(6))
     )
     said = " ".join(told(optional_bdops)["notes"])
-    assert ("did not look at: m=5" in said, "drop the partition" in said) == (True, False)
+    assert ("did not check: m=5" in said, "drop the partition" in said) == (True, False)
 
 
 def test_an_empty_folder_whose_name_is_padded_is_not_gone(optional_bdops: Bdops, owner: Owner) -> None:

@@ -108,7 +108,7 @@ def test_a_frame_with_other_rows_is_named(
     text = f"SELECT n, sum(n) OVER (PARTITION BY k ORDER BY {frame}) FROM daily"
     sums = [row[1] for row in sorted(owner.measured(text).rows)]
     # The note on the speed of a RANGE says nothing of its rows.
-    is_named = bool(re.search(r"a RANGE (?:starts|ends|ignores|over)", notes(real, text)))
+    is_named = bool(re.search(r"RANGE (?:starts|ends|ignores|over)", notes(real, text)))
     assert (sums != by_the_standard) == is_named == is_wrong
 
 
@@ -124,7 +124,7 @@ ROWS_OF_A_NUMBER = "LATERAL VIEW explode(split(space(cast(id % 3 AS int)), ' '))
         (ONE_SIDED.format("t.id", 500) + " ORDER BY t.id LIMIT 5", "before a LIMIT can do that too", "ok"),
         (ONE_SIDED.format("t.id", 500) + " LIMIT 400", "did not try that, because a LIMIT", "ok"),
         (ONE_SIDED.format("reflect('java.lang.Math', 'abs', t.id)", 500), "runs code of its own", "ok"),
-        (f"SELECT x FROM ({ONE_SIDED.format('t.id', 500)}) s {ROWS_OF_A_NUMBER}", "makes rows with `space`", "ok"),
+        (f"SELECT x FROM ({ONE_SIDED.format('t.id', 500)}) s {ROWS_OF_A_NUMBER}", "generates rows with `space`", "ok"),
     ],
 )
 def test_a_proof_tries_the_way_round(optional_bdops: Bdops, text: str, outcome: str, status: str) -> None:
@@ -191,7 +191,7 @@ def test_a_subquery_that_needs_the_optimizer_is_named(real: Hive, owner: Owner, 
 def test_a_second_distinct_count_changes_the_first(real: Hive, owner: Owner) -> None:
     alone, beside = (f"SELECT count(DISTINCT id, user_id){more} FROM tiny" for more in ("", ", count(DISTINCT id)"))
     assert [owner.measured(text).rows[0][0] for text in (alone, beside)] == [500, 1000]
-    assert ["Beside a second" in notes(real, text) for text in (alone, beside)] == [False, True]
+    assert ["second_count_distinct" in notes(real, text) for text in (alone, beside)] == [False, True]
 
 
 @pytest.mark.parametrize("stored", ["ORC", "PARQUET"])

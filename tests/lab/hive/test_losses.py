@@ -306,7 +306,7 @@ def test_a_proof_says_that_it_does_not_cover_the_writing(optional_bdops: Bdops, 
 def test_the_newest_partition_is_not_filled_in_after_a_write(optional_bdops: Bdops) -> None:
     script = f"ALTER TABLE events ADD PARTITION (ds='9'); {BAD['NEWEST_BY_SUBQUERY']}"
     done = optional_bdops("hive", "advise", script, "--database", "shop", timeout_s=300)
-    assert "could not tell which that is" in done.stdout, done.stdout + done.stderr
+    assert "could not determine which that is" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize(("below", "code"), [("", 5), ("/p=1", 5), ("/p=10", 0), ("_2", 0)])

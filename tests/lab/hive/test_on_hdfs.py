@@ -122,12 +122,12 @@ def test_a_partition_out_of_reach_does_not_hide_the_others(optional_bdops: Bdops
         *(f"ALTER TABLE u ADD PARTITION (p={p}) LOCATION '{far.rpc}/e/u{p}'" for p in (0, 1)),
         f"dfs -cp {home}/p=2 {home}/p=3",
     )
-    assert "without a folder" not in tables(optional_bdops).stdout
+    assert "without a directory" not in tables(optional_bdops).stdout
     far.run(f"ALTER TABLE u ADD PARTITION (p=9) LOCATION '{far.rpc}/e/u9'")
     with on_standby(optional_lab):
         fixed = optional_bdops("hive", "tables", "far", "--fix", "--sample", "--yes", timeout_s=300)
-    assert (fixed.returncode, "without a folder" in fixed.stderr) == (3, False), fixed.stderr
-    assert "1 folder without a partition" in fixed.stderr
+    assert (fixed.returncode, "without a directory" in fixed.stderr) == (3, False), fixed.stderr
+    assert "1 directory without a partition" in fixed.stderr
     assert "numRows=1" in str(far.server.execute("DESCRIBE EXTENDED u PARTITION (p=2)").rows)
 
 
@@ -142,7 +142,7 @@ def test_a_namenode_on_standby_is_no_deleted_folder(optional_bdops: Bdops, optio
         told, fixed, refused = tables(optional_bdops), optional_bdops(*fix), optional_bdops(*argv, "--dry-run")
     assert (told.returncode, fixed.returncode, refused.returncode) == (3, 3, 5)
     assert all(
-        "on standby?" in said and "is gone" not in said for said in (told.stdout, refused.stdout + refused.stderr)
+        "on standby" in said and "is gone" not in said for said in (told.stdout, refused.stdout + refused.stderr)
     )
     assert "drop the partition" not in told.stdout
     far.run(f"dfs -rm -r -skipTrash {far.rpc}/m/t/p=1")

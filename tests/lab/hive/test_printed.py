@@ -218,7 +218,7 @@ def test_a_load_from_the_tables_own_folder_loses_it(optional_bdops: Bdops, owner
         (folder / name).write_text("1\n")
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} (id int) LOCATION '{folder}'")
     load = f"LOAD DATA INPATH '{folder}/new' OVERWRITE INTO TABLE shop.printed"
-    assert "Never OVERWRITE from the table's own folder" in said(optional_bdops, "advise", load)
+    assert "Never OVERWRITE from the table's own directory" in said(optional_bdops, "advise", load)
     with pytest.raises(StatementFailed) as failed:
         owner.run(load)
     assert not list(folder.iterdir())
@@ -268,9 +268,7 @@ def test_a_copy_does_not_lie_in_another_table(real: Hive, owner: Owner) -> None:
     assert owner.measured("SELECT id FROM printed").rows == owner.measured("SELECT id FROM `printed/x_new`").rows
 
 
-@pytest.mark.parametrize(
-    ("column", "words"), [("`a,b` int", "prints no copy"), ("s struct<userId:int>", "small letters")]
-)
+@pytest.mark.parametrize(("column", "words"), [("`a,b` int", "prints no copy"), ("s struct<userId:int>", "lower case")])
 def test_the_remedy_tells_of_names_that_a_copy_does_not_keep(real: Hive, owner: Owner, column: str, words: str) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} ({column})")
     assert words in with_reason("Write a copy.", real.table("shop.printed", ()))

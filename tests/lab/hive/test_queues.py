@@ -137,7 +137,7 @@ def test_a_statement_that_jams_one_server_is_not_sent_to_another(
     with clients(optional_lab) as run:
         run("INSERT OVERWRITE DIRECTORY '{}' SELECT id FROM queued")
         done = optional_bdops("hive", "advise", eventually(slow, 90), *PATIENT)
-    assert (done.returncode != 0, "could hold up another server" in " ".join(done.stderr.split())) == (True, True), done
+    assert (done.returncode != 0, "could block another server" in " ".join(done.stderr.split())) == (True, True), done
 
 
 @pytest.mark.thorough

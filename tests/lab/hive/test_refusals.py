@@ -74,4 +74,4 @@ def test_hive_lacks_each_foreign_function_and_takes_the_nearest(optional_bdops: 
     for nearest in {one for examples in FOREIGN_FUNCTIONS.values() for one in examples.split(" or ")}:
         owner.run(f"EXPLAIN SELECT {nearest} FROM ({row}) t")
     done = optional_bdops("hive", "advise", "SELECT own_udf(id), now() FROM tiny", "--database", "shop")
-    assert (done.returncode, "The nearest is current_timestamp" in done.stderr) == (1, True), done.stderr
+    assert (done.returncode, "The closest is current_timestamp" in done.stderr) == (1, True), done.stderr

@@ -107,7 +107,7 @@ def test_a_new_column_without_cascade_gets_a_warning(optional_bdops: Bdops) -> N
     said = [
         optional_bdops("hive", "advise", one, "--database", "shop").stdout for one in (alter, f"{alter} CASCADE -- why")
     ]
-    assert ["Without CASCADE" in " ".join(one.split()) for one in said] == [True, False], said
+    assert ["add_columns_without_cascade" in " ".join(one.split()) for one in said] == [True, False], said
 
 
 def test_statistics_of_a_tiny_table_promise_no_gain(optional_bdops: Bdops, owner: Owner) -> None:
@@ -157,7 +157,7 @@ def test_a_proof_names_the_functions_that_cannot_read_their_texts(optional_bdops
     wrong = ("to_date(t.day)", "cast(price AS decimal(9, 2))", "get_json_object(doc, '$.id')")
     right = ("unix_timestamp(day, 'dd.MM.yyyy')", "get_json_object(doc, '$.Id')", "nvl(cast(day AS int), 0)")
     asked = ("hive", "advise", f"SELECT {', '.join((*wrong, *right))} FROM {table} t", "--database", "shop")
-    assert "--prove tries `" in optional_bdops(*asked).stdout
+    assert "conversion_needs_prove" in optional_bdops(*asked).stdout
     (query,) = optional_bdops(*asked, "--prove", "-o", "json", timeout_s=600).json["data"]["queries"]
     told = [note for note in query["notes"] if "conversion_returns_null" in note]
     assert {note.split("`")[1] for note in told} == {one.replace("t.day", "day") for one in wrong}, query
@@ -171,7 +171,7 @@ def test_a_trial_of_a_function_doubts_only_rows_that_are_surely_used(real: Hive,
     for rest, most_bytes, words in (
         (f"cast(short AS int), cast(code AS int) FROM {view}", 1 << 30, None),
         ("cast(code AS int) FROM tiny WHERE code RLIKE '^[0-9]+$'", 1 << 30, None),
-        ("cast(code AS int) FROM tiny WHERE country = 'de'", 1 << 30, "if the query's conditions leave those rows out"),
+        ("cast(code AS int) FROM tiny WHERE country = 'de'", 1 << 30, "if the query's conditions exclude those rows"),
         ("cast(code AS int) FROM tiny", 10, "did not try `cast(code AS int)`: shop.tiny does not fit"),
     ):
         found = advised(real, f"SELECT {rest}", most_bytes)

@@ -20,9 +20,9 @@ BY_DAY = "SELECT o.id FROM orders o LEFT JOIN events e ON o.id = e.id"
 @pytest.mark.parametrize(
     ("advice", "safe", "harmful"),
     [
-        ("Leave it out", WRITTEN, f"{WRITTEN} LIMIT 200000"),
+        ("Remove it, or sort", WRITTEN, f"{WRITTEN} LIMIT 200000"),
         (
-            "Cut that into",
+            "Split that into",
             f"{PAIRS} JOIN orders b ON a.country LIKE concat('%', b.country)",
             f"{PAIRS} JOIN orders b ON a.country NOT LIKE concat('%', b.country)",
         ),
@@ -44,7 +44,10 @@ def test_it_is_given_only_where_it_keeps_the_rows(real: Hive, advice: str, safe:
         (f"{PAIRS} JOIN orders b ON a.country = b.country", "changes counts and sums"),
         (f"{PAIRS} JOIN orders b ON a.id = b.id OR a.amount = b.id", "NOT coalesce"),
         ("SELECT id FROM orders WHERE id NOT IN (SELECT id FROM events)", "not_in_subquery_with_null"),
-        ("SELECT a.id FROM events a LEFT JOIN events b ON a.id = b.id WHERE a.ds = '2026-01-30'", "Does it need only"),
+        (
+            "SELECT a.id FROM events a LEFT JOIN events b ON a.id = b.id WHERE a.ds = '2026-01-30'",
+            "If this one needs only",
+        ),
     ],
 )
 def test_it_says_how_the_rows_can_change(real: Hive, text: str, warning: str) -> None:

@@ -20,11 +20,11 @@
   says: ORDER is a reserved
 - sql: SELECT id, _x FROM t
   error: 'ParseException line 1:14 missing \'' at ''FROM'' near ''<EOF>'' [at: FROM t]'
-  says: null_key_misread
+  says: '`_`'
   mended: SELECT id, `_x` FROM t
 - sql: SELECT id AS "my id" FROM t
   error: 'ParseException line 1:13 cannot recognize input near ''AS'' ''"my id"'' ''FROM'' in selection target [at: "my id" FROM t]'
-  says: for a text
+  says: for a string
   mended: SELECT id AS `my id` FROM t
 - sql: "SELECT id,\r\n-- a comment, with a comma\r\nFROM t"
   error: 'ParseException line 1:9 missing EOF at '','' near ''id'' [at: ,]'
@@ -129,11 +129,11 @@
   says: s has no column name
 - sql: SELECT id FROM t WHERE ds = sysdate
   error: 'SemanticException [Error 10004]: Line 1:28 Invalid table alias or column reference ''sysdate'': (possible column names are: id, name, amount, end, date, _x, ds) [at: sysdate]'
-  says: Take current_date
+  says: Use current_date
   mended: SELECT id FROM t WHERE ds = current_date
 - sql: SELECT id FROM t WHERE name = bob
   error: 'SemanticException [Error 10004]: Line 1:30 Invalid table alias or column reference ''bob'': (possible column names are: id, name, amount, end, date, _x, ds) [at: bob]'
-  says: Is it a text?
+  says: If it is a string
 - sql: SELECT DISTINCT id FROM t ORDER BY name
   error: 'SemanticException [Error 10004]: Line 1:35 Invalid table alias or column reference ''name'': (possible column names are: id) [at: name]'
   says: After DISTINCT

@@ -30,7 +30,7 @@ def test_a_cell_without_an_end_is_read() -> None:
 
 
 def test_a_page_that_is_cut_short_is_no_shorter_list() -> None:
-    with pytest.raises(ValueError, match="delta_files_missing"):
+    with pytest.raises(ValueError, match="cut short"):
         html_status.tables(OPEN)
 
 

@@ -34,7 +34,7 @@ def behind(kind: str, value: str) -> Table:
 def test_a_partition_that_hive_may_not_find_again_gets_a_warning_and_no_statement(kind: str, value: str) -> None:
     table = behind(kind, value)
     assert not any(not_compacted(table))
-    assert next(notes(table)).startswith(f"do not compact d.t/p={value}")
+    assert next(notes(table)).startswith(f"[compaction_loses_rows] Do not compact d.t/p={value}")
 
 
 @pytest.mark.parametrize(("kind", "value"), [("string", NULL_PARTITION), ("int", "10"), ("date", "2026-01-07")])
@@ -48,7 +48,7 @@ def test_no_file_is_to_be_moved_into_a_transactional_partition(transactional: bo
     table = replace(behind("int", "1"), transactional=transactional)
     top = listing.Folder(location="/t", entries=(listing.Entry(name="ids.orc", size_bytes=9),))
     (note,) = folders.notes(table, top, None)
-    assert ("into the folder of its partition" in note) is not transactional
+    assert ("into the directory of its partition" in note) is not transactional
 
 
 @pytest.mark.parametrize("not_compared", [True, False])

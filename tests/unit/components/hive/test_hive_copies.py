@@ -22,6 +22,7 @@ from bdops.components.hive.tables import (
 )
 from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Storage, Table, free_suffix
 from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.paths import sharing
 
 TABLE = Table(database="d", name="t", format="orc", columns={"id": "int"})
@@ -59,7 +60,7 @@ def test_a_column_without_a_type_gets_no_copy() -> None:
     table = replace(TABLE, format="avro", columns={"n": "void"}, parts=(Part(files=500, size_bytes=900),))
     (found,) = problems.small_files(table)
     assert (found.statements, "type void" in found.remedy) == ((), True)
-    assert list(problems.copy_notes([found])) == [problems.OWN_COPY]
+    assert list(problems.copy_notes([found])) == [Note("manual_copy")]
 
 
 @pytest.mark.parametrize(
@@ -92,9 +93,9 @@ def test_parquet_partitions_of_another_kind_of_table_count_too() -> None:
 
 def test_a_copy_that_a_note_advises_gets_its_warning() -> None:
     table = replace(TABLE, keys={"p": "string"}, partitions=("p=2026-1-1", "p=2026-01-02"))
-    assert list(problems.copy_notes([], definition.notes(table))) == [problems.OWN_COPY]
-    shown = overview.note_lines(overview.Overview(notes=["a", "b", "c", problems.OWN_COPY]), 1)
-    assert shown == ["note: a", f"note: {problems.OWN_COPY}", "and 2 more notes (--top)"]
+    assert list(problems.copy_notes([], definition.notes(table))) == [Note("manual_copy")]
+    shown = overview.note_lines(overview.Overview(notes=["a", "b", "c", Note("manual_copy")]), 1)
+    assert shown == ["note: a", f"note: {Note('manual_copy')}", "and 2 more notes (--top)"]
 
 
 @pytest.mark.parametrize(("kind", "own", "differ"), [("text", "|", True), ("text", ",", False), ("orc", "|", False)])
@@ -168,13 +169,18 @@ def test_a_drop_would_delete_the_partition_of_another_table() -> None:
     (note,) = shared_locations.shared_folders(
         (shared_locations.Home("d.s", "/s", deletes=True), *shared_locations.homes_of(guest))
     )
-    assert "the folder of d.s also has the files of d.t/m=1" in note
+    assert "directory of d.s also has the files of d.t/m=1" in note
 
 
-@pytest.mark.parametrize(("major", "start"), [(2, ""), (3, "does"), (4, "UPDATE,")])
-def test_only_a_direct_insert_loses_the_writes_of_a_moved_partition(major: int, start: str) -> None:
+@pytest.mark.parametrize(
+    ("major", "is_noted", "is_conditional"), [(2, False, False), (3, True, True), (4, True, False)]
+)
+def test_only_a_direct_insert_loses_the_writes_of_a_moved_partition(
+    major: int, is_noted: bool, is_conditional: bool
+) -> None:
     table = replace(TABLE, transactional=True, moved={"m=1": "/x"}, before_3=major < 3, before_4=major < 4)
-    assert "".join(notes.notes(table)).partition(" ")[0] == start
+    text = "".join(notes.notes(table))
+    assert ("writes_to_moved_partition_lost" in text, "applies only if" in text) == (is_noted, is_conditional)
     assert any(compaction.lost_rows(table, Part(name="m=1"), minor=True)) == (major == 4)
     assert not any(compaction.lost_rows(replace(table, insert_only=True), Part(name="m=1")))
 
@@ -186,4 +192,4 @@ def test_a_copy_is_not_written_into_a_table_that_has_its_name() -> None:
     assert ("`t_new3` " in create, "`t_new3` " in insert, free_suffix("u", {"t_new"})) == (True, True, "_new")
     one = problems.Problem(rule="SMALL_FILES", table="d.t", what="", remedy="", cost_bytes=0, statements=copy)
     other = replace(one, statements=statements.copy(table, properties={"a": "b"}))
-    assert "2 remedies make d.t_new3." in str(list(problems.copy_notes([one, other])))
+    assert "2 remedies create d.t_new3." in str(list(problems.copy_notes([one, other])))

@@ -130,4 +130,4 @@ def test_a_folder_may_have_a_blank_in_its_name() -> None:
 def test_loading_the_missing_rows_brings_no_delete_back(name: str, is_enough: bool) -> None:
     said = deltas.unknown_writes(replace(BY_DAY, transactional=True), folder(name), 2)
     assert said
-    assert ("Load only the rows" in said) == is_enough
+    assert ("Load only the missing rows" in said) == is_enough

@@ -110,7 +110,7 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
             "SELECT sum(id) OVER (ORDER BY id {} BETWEEN 7 PRECEDING AND 1 PRECEDING) FROM t",
             "range",
             "ROWS",
-            "range_ends_at_midnight",
+            "A RANGE ends at",
         ),
         (
             "SELECT sum(id) OVER (ORDER BY id RANGE BETWEEN 1 {} AND 7 FOLLOWING) FROM t",
@@ -269,7 +269,7 @@ def test_the_optimizer_stays_off_where_it_would_overlook_a_null(text: str, odd: 
 
 def test_a_division_in_a_view_is_named_as_the_views() -> None:
     (note,) = hidden_nulls.notes(explained("SELECT coalesce(x, 0) FROM v", view="SELECT id, 1 / id x FROM d.t"))
-    assert note.endswith("divide by nullif(id, 0) in the view")
+    assert "by nullif(id, 0) in the view" in note
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ def test_the_indexes_need_the_optimizer_for_a_constant_of_another_type(text: str
     on = [explained(f"SELECT {text.format(one)}") for one in (odd, sound)]
     off = [replace(one, uses_cbo=False) for one in on]
     assert [any(optimizer.missing_rows(one)) for one in (*off, *on)] == [True, False, False, False]
-    assert [any(optimizer.cautions(one, ["Add DISTRIBUTE BY"])) for one in (*on, *off)] == [True, False, False, False]
+    assert [any(optimizer.cautions(one, ["DISTRIBUTE BY"])) for one in (*on, *off)] == [True, False, False, False]
     assert [any(hazards.of_query(one)) for one in (*off, *on)] == [True, False, False, False]
     assert [INDEX_FILTER in optimizer.turned_off(one) for one in on] == [True, False]
     unindexed = [replace(one, uses_indexes=False) for one in off]

@@ -74,8 +74,8 @@ PARTITIONED = replace(TABLE, keys={"ds": "int"}, partitions=NAMES, parts=tuple(r
     ("hive", "text", "why"),
     [
         (Warehouse(on_disk=100 * MIB), QUERY, "does not fit"),
-        (Warehouse(on_disk="unknown"), QUERY, "does not tell the size"),
-        (Warehouse(one=PARTITIONED), QUERY, "cannot hold it to a part"),
+        (Warehouse(on_disk="unknown"), QUERY, "does not report the size"),
+        (Warehouse(one=PARTITIONED), QUERY, "cannot restrict it to part"),
         (Warehouse(stage="Move Operator"), QUERY, "not known to only read"),
         (Warehouse(), QUERY + " AND mine(i)", "(mine)"),
         (Warehouse(), QUERY + " AND java_method('a', 'b') = ''", "(java_method)"),
@@ -106,7 +106,7 @@ def test_advice_must_halve_the_work(rows: int | None, equal: bool | None, verdic
 
 def test_no_proof_where_hive_does_not_tell_where_its_tasks_run() -> None:
     hive = Recorded({"SET -v {}": {"failed": "Insufficient privileges to execute SET"}})
-    with pytest.raises(NotRun, match="does not tell"):
+    with pytest.raises(NotRun, match="does not report"):
         refuse_local_mode(hive)
 
 

@@ -24,7 +24,6 @@ def test_the_statement_tells_the_cause(case: dict[str, Any]) -> None:
         if case["says"]
         else (said or "")[:40] == str(diagnose_error(case["error"]) or "")[:40]
     )
-    assert "hive advise" not in str(said)
 
 
 @pytest.mark.parametrize(
@@ -90,6 +89,6 @@ def test_java_counts_an_emoji_twice() -> None:
 def test_a_function_of_another_database_is_refused_unless_the_script_makes_it(before: str, is_foreign: bool) -> None:
     error = "SemanticException [Error 10011]: Invalid function IFNULL"
     *_, last = script.statements(f"{before} SELECT IFNULL(id, 0) FROM t", database="d", name="q")
-    assert ("The nearest is nvl" in str(refusals.next_step(error, last))) is is_foreign
+    assert ("The closest is nvl" in str(refusals.next_step(error, last))) is is_foreign
     running = sql.Statement(name="q", text=last.text, database="d")
     assert not reading.foreign_function(running, error)

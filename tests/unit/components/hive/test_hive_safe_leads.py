@@ -46,7 +46,7 @@ def shuffled(text: str) -> Explained:
 def test_partitions_are_shown_as_a_condition_needs_them(values: tuple[str, ...], said: str) -> None:
     table = replace(TABLE, partitions=tuple(f"p={one}" for one in values))
     assert said in partitions.why_none(table, [Scan(table="d.r", column_statistics=None, pruned_late=False)])
-    assert partitions.why_none(table, []).startswith("Hive needs no row")
+    assert partitions.why_none(table, []).startswith("[no_rows_needed]")
 
 
 @pytest.mark.parametrize(("condition", "keeps"), [("r.p IS NOT NULL", False), ("nvl(r.p, 'a') = 'a'", True)])
@@ -72,7 +72,7 @@ def test_a_key_is_counted_if_all_its_rows_are_shuffled(condition: str, is_counte
 
 @pytest.mark.parametrize("clause", ["ON a.p = b.p OR a.id = b.id", "WHERE a.p = b.p OR a.id = b.id"])
 def test_the_remedy_of_a_cross_product_fits_its_condition(clause: str) -> None:
-    assert "cannot join by an OR" in rules.key_for_join(shuffled(f"SELECT 1 FROM r a JOIN r b {clause}"))
+    assert "cannot join by an OR" in rules.key_for_join(shuffled(f"SELECT 1 FROM r a JOIN r b {clause}"))[0]
 
 
 def test_a_count_of_no_rows_rules_nothing_out() -> None:

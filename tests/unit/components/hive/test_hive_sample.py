@@ -46,7 +46,7 @@ def test_a_renamed_column_of_parquet(kind: str, rows: list[tuple[Any, ...]], is_
         ([("??", 1), ("???", 1)], "question marks"),
         ([("??", 1), ("??", 1), ("?", 1)], None),
         ([("secret", None)], "age read only as NULL"),
-        ([("name", None), ("secret", 1)], "a header"),
+        ([("name", None), ("secret", 1)], "header_read_as_row"),
         ([("ORC\0secret", None)], "begins as ORC"),
     ],
 )
@@ -79,7 +79,7 @@ def test_only_the_ends_of_a_plain_table_are_read() -> None:
         ("int", r"\N", None, ""),
         ("int", "", None, ""),
         ("int", "007", 7, ""),
-        ("decimal(10,0)", "25.60", "26", "decimal_without_size"),
+        ("decimal(10,0)", "25.60", "26", "fraction"),
         ("date", "2026-01-31 10:00:00", "2026-01-31", "time of day"),
         ("double", "1.5000", 1.5, ""),
     ],
@@ -137,5 +137,5 @@ def test_padding_counts_outside_a_char(kind: str, values: tuple[str, ...], is_pa
 def test_a_new_table_for_quoted_csv_comes_with_the_way_to_keep_the_files(deletes: bool) -> None:
     table = replace(TEXT, columns={"a": "string"}, delimiter=",", external=True, deletes=deletes)
     (note,) = sample.notes(table, table.parts[0], ["a"], [('"x"',)])
-    assert "with OpenCSVSerde on its folder" in note
+    assert "with OpenCSVSerde on its directory" in note
     assert ("`external.table.purge` to false" in note) == deletes

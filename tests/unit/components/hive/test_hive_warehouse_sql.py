@@ -15,7 +15,7 @@ CASES = {
     "SELECT * FROM orders WHERE id NOT IN (SELECT id FROM tiny WHERE 1 = 0)": ("reads 1 file", "may be wrong"),
     f"SELECT * FROM events WHERE 'one' IN ('all', 'x') AND {DAY}": ("needs no row", "MSCK"),
     "SELECT * FROM events LIMIT 0": ("needs no row", "MSCK"),
-    "SELECT * FROM events WHERE ds = 'x'": ("no partition of shop.events fits", "needs no row"),
+    "SELECT * FROM events WHERE ds = 'x'": ("no_partition_matches", "no_rows_needed"),
     f"SELECT count(*) FROM events a LEFT JOIN (SELECT * FROM raw WHERE {DAY}) b ON a.id = b.id": (
         "is on shop.raw, and this table has none",
         "does not get through",

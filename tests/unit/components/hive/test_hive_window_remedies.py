@@ -13,8 +13,11 @@ from bdops.components.hive.advisor.one_task import _instead
     [
         ("count(*) OVER (ORDER BY day)", "a sum of counts"),
         ("count(DISTINCT id) OVER (ORDER BY day)", "where each value comes first"),
-        ("count(DISTINCT id) OVER (ORDER BY day RANGE BETWEEN 6 PRECEDING AND CURRENT ROW)", "need all rows"),
-        ("sum(DISTINCT amount) OVER (ORDER BY day)", "need all rows"),
+        (
+            "count(DISTINCT id) OVER (ORDER BY day RANGE BETWEEN 6 PRECEDING AND CURRENT ROW)",
+            "filter or aggregate in a subquery",
+        ),
+        ("sum(DISTINCT amount) OVER (ORDER BY day)", "filter or aggregate in a subquery"),
     ],
 )
 def test_totals_by_day_are_advised_only_where_they_add_up(window: str, words: str) -> None:
