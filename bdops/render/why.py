@@ -61,8 +61,9 @@ def describe_log(evidence: LogEvidence) -> str:
 
 def _summary(answer: Answer) -> str:
     if answer.incidents:
-        root = answer.incidents[0].root
-        return f"Details: `{command('bdops docs', root.result.code)}`. All findings and logs: -v"
+        incident = answer.incidents[0]
+        source = incident.headline if incident.root.tier is Tier.PROCESS else incident.root
+        return f"Details: `{command('bdops docs', source.result.code)}`. All findings and logs: -v"
     if answer.unavailable:
         return f"The cause is unknown: no check of {format_list(answer.unavailable)} could run."
     return "No check reports a problem, but the logs show errors." if answer.logged else "No problems found."
@@ -71,7 +72,7 @@ def _summary(answer: Answer) -> str:
 def _write_incident(incident: Incident, answer: Answer, writer: TextWriter) -> None:
     blamed = {name for part in (incident.root, incident.headline) for f in part.findings for name in f.blames}
     logs = [evidence for evidence in answer.all_logged if blamed.intersection(evidence.servers)]
-    logs.sort(key=lambda evidence: evidence.means is None)
+    logs.sort(key=lambda evidence: evidence.rule_id is None)
     write_headline(incident.severity, incidents.headline(incident), writer)
     write_detail(_cause(incident, logs), writer, label="Cause")
     source = incident.headline if incident.headline.findings else incident.root
@@ -82,7 +83,8 @@ def _write_incident(incident: Incident, answer: Answer, writer: TextWriter) -> N
     if incident.effects:
         effects = sorted(incident.effects, key=lambda part: answer.asked.isdisjoint(part.problems[:1000]))
         write_detail(incidents.effects(effects, incident.headline.result.subject), writer, label="Effect")
-    write_advice(incidents.shown_advice(incident.advice), writer, label="Action")
+    logged = [Hint(evidence.rule_id, evidence.hint) for evidence in logs[:1] if evidence.rule_id]
+    write_advice([*incidents.shown_advice(incident.advice), *logged], writer, label="Action")
 
 
 def _cause(incident: Incident, logs: Sequence[LogEvidence]) -> str:
@@ -91,7 +93,7 @@ def _cause(incident: Incident, logs: Sequence[LogEvidence]) -> str:
     if root.tier is not None and root.tier < Tier.PROCESS:
         return f"{incidents.evidence(root)} [{root.result.code}]"
     if root.tier is not None and root.tier <= Tier.MEMBERSHIP:
-        if logs and logs[0].means:
+        if logs and logs[0].rule_id:
             return f"Probably what its log shows: {logs[0].means}"
         process = f"{incidents.evidence(root)} [{root.result.code}]. " if root is not incident.headline else ""
         return f"{process}The reason is unknown. No check or log explains it."

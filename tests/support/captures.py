@@ -114,13 +114,13 @@ def page() -> str:
 
 
 def picture() -> str:
-    """The README's terminal as SVG: a broker is down, and bdops is asked why, and whether a second one may stop."""
+    """Return the README's picture: the diagnosis of a dead broker, and the refusal to stop a second one."""
     columns, state = 100, ROOT / "examples/kafka-broker-down.json"
     console = Console(record=True, width=columns, file=io.StringIO(), color_system="truecolor")
     for command in ("why KAFKA_AT_MIN_ISR", "kafka can-stop node3 --accept-risk KAFKA_SILENT"):
         with TemporaryDirectory() as home:
-            said = printed([*command.split(), "--state", str(state)], Path(home), columns)
-        console.print(Text(f"$ bdops {command}", style="bold"), Text.from_ansi(said), sep="\n")
+            output = printed([*command.split(), "--state", str(state)], Path(home), columns)
+        console.print(Text(f"$ bdops {command}", style="bold"), Text.from_ansi(output), sep="\n")
     svg = console.export_svg(title="bdops", unique_id="t")
     # Rich's fonts come from a network.
     return re.sub(r"@font-face \{.*?\}", "", svg, flags=re.DOTALL)
