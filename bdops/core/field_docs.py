@@ -11,11 +11,11 @@ import textwrap
 from itertools import pairwise
 
 
-def field_docstrings(kind: type) -> dict[str, str]:
-    """Return the string below each field or member of a class and its bases, in their order."""
+def field_docstrings(kind: type, package: str = "bdops.") -> dict[str, str]:
+    """Return the string below each field or member of a class and of its bases in `package`, in their order."""
     docstrings = {}
     for base in reversed(kind.__mro__):
-        if not base.__module__.startswith("bdops."):
+        if not base.__module__.startswith(package):
             continue
         (definition,) = ast.parse(textwrap.dedent(inspect.getsource(base))).body
         assert isinstance(definition, ast.ClassDef)

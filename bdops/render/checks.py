@@ -91,7 +91,7 @@ def _write_total_outage(survey: Survey, writer: TextWriter) -> Sequence[Incident
     covered = [incident for incident in survey.incidents if _is_outage(incident, survey)]
     if not covered:  # The outage is muted or planned.
         return survey.incidents
-    codes = format_list(dict.fromkeys(incident.headline.result.code for incident in covered), 10)
+    codes = ", ".join(dict.fromkeys(outage.codes[0] for outage in survey.outages.values()))
     write_headline(covered[0].severity, f"No server of {format_list(survey.outages)} responds [{codes}]", writer)
     subject, outage = next(iter(survey.outages.items()))
     write_detail("{}: {}".format(*next(iter(outage.errors.items()))), writer)

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, TextIO
 
+from bdops.checks.advice import Hint
 from bdops.core.report import Report
 from bdops.core.sanitize import sanitize, sanitize_all
 from bdops.core.shell import command
@@ -19,6 +20,7 @@ from bdops.render import incidents
 from bdops.render.checks import painted, write_advice, write_detail, write_headline
 from bdops.render.text import TextWriter
 
+NO_ERROR = "log.no_error"
 SHOWN_OTHERS = 3
 SHOWN_LOG_LINES = 2
 LOG_LINE_CHARACTERS = 160
@@ -72,7 +74,7 @@ def _summary(answer: Answer) -> str:
 def _write_incident(incident: Incident, answer: Answer, writer: TextWriter) -> None:
     blamed = {name for part in (incident.root, incident.headline) for f in part.findings for name in f.blames}
     logs = [evidence for evidence in answer.all_logged if blamed.intersection(evidence.servers)]
-    logs.sort(key=lambda evidence: evidence.rule_id is None)
+    logs.sort(key=lambda evidence: evidence.rule_id in (None, NO_ERROR))
     write_headline(incident.severity, incidents.headline(incident), writer)
     write_detail(_cause(incident, logs), writer, label="Cause")
     source = incident.headline if incident.headline.findings else incident.root
@@ -83,7 +85,11 @@ def _write_incident(incident: Incident, answer: Answer, writer: TextWriter) -> N
     if incident.effects:
         effects = sorted(incident.effects, key=lambda part: answer.asked.isdisjoint(part.problems[:1000]))
         write_detail(incidents.effects(effects, incident.headline.result.subject), writer, label="Effect")
-    logged = [Hint(evidence.rule_id, evidence.hint) for evidence in logs[:1] if evidence.rule_id]
+    logged = [
+        Hint(evidence.rule_id, evidence.hint)
+        for evidence in logs[:1]
+        if evidence.rule_id and evidence.rule_id != NO_ERROR
+    ]
     write_advice([*incidents.shown_advice(incident.advice), *logged], writer, label="Action")
 
 
@@ -93,7 +99,7 @@ def _cause(incident: Incident, logs: Sequence[LogEvidence]) -> str:
     if root.tier is not None and root.tier < Tier.PROCESS:
         return f"{incidents.evidence(root)} [{root.result.code}]"
     if root.tier is not None and root.tier <= Tier.MEMBERSHIP:
-        if logs and logs[0].rule_id:
+        if logs and logs[0].rule_id not in (None, NO_ERROR):
             return f"Probably what its log shows: {logs[0].means}"
         process = f"{incidents.evidence(root)} [{root.result.code}]. " if root is not incident.headline else ""
         return f"{process}The reason is unknown. No check or log explains it."

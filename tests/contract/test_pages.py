@@ -41,7 +41,7 @@ def test_a_check_says_and_exits_the_same_with_a_page(tmp_path: Path) -> None:
     page = tmp_path / "check.html"
     without, written = (bdops("check", "--state", DOWN, *more, home=tmp_path) for more in ((), ("--html", str(page))))
     assert (written.returncode, written.stdout) == (2, without.stdout)
-    assert "the likely cause is rack r2 of prod" in words_of(page)
+    assert "common cause: rack prod/rack:r2" in words_of(page)
     assert "no run was recorded before this one" in words_of(page)
 
 

@@ -13,6 +13,7 @@ from bdops.core.units import format_list, plural
 from bdops.diagnosis.causes import Explanation, host_of
 from bdops.diagnosis.survey import Survey
 from bdops.render.incidents import headline
+from bdops.render.summary import describe_cause
 
 ORDER = (Severity.CRITICAL, Severity.WARNING, Severity.UNKNOWN, Severity.OK)
 """Known problems come first."""
@@ -65,7 +66,8 @@ def verdict(survey: Survey) -> str:
         return "Nothing was checked."
     if survey.incidents:
         others = len(survey.incidents) - 1
-        return headline(survey.incidents[0]) + (f", and {plural(others, 'other problem')}" if others else "")
+        rack = f"; {describe_cause(survey.cause)}" if survey.cause and survey.cause.kind == "rack" else ""
+        return headline(survey.incidents[0]) + rack + (f", and {plural(others, 'other problem')}" if others else "")
     muted = sum(len(result.muted) for result in survey.results)
     passed = f"{plural(len(survey.results), 'check')} passed"
     return f"{passed}, with {plural(muted, 'finding')} muted." if muted else f"No problems found: {passed}."

@@ -160,7 +160,7 @@ def test_an_interrupt_is_not_reported_as_a_timeout(tmp_path: Path, news: bool) -
 @pytest.mark.parametrize("news", [True, False])
 def test_a_command_is_stopped_at_its_time_limit(tmp_path: Path, news: bool) -> None:
     done = run(job(tmp_path, "sleep", "20", limit_s=1, news=news))
-    assert "stopped, it took longer than 1 s" in done.stdout
+    assert "time limit of 1 s" in done.stdout
 
 
 def test_one_runs_at_a_time_and_the_other_is_silent(tmp_path: Path) -> None:

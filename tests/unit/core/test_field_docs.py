@@ -1,39 +1,38 @@
-"""What a class's source says of its fields."""
+from enum import Enum
+from pathlib import Path
 
-from __future__ import annotations
-
-from dataclasses import dataclass
-from enum import IntEnum
-
-from bdops.components.hdfs.settings import HdfsRules
 from bdops.core.field_docs import field_docstrings
-from bdops.errors import ExitCode
 
 
-def test_the_string_below_a_field_is_its_docstring() -> None:
-    said = field_docstrings(HdfsRules)
-    assert said["blocks_share"] == "The part of its blocks that a DataNode must have again after its restart."
-    assert "\n" not in "".join(said.values())
+class Base:
+    first: int
+    """A docstring
+    on two lines."""
+    second: int
+    """The base's text."""
 
 
-def test_base_fields_come_first_and_can_be_overridden() -> None:
-    said = field_docstrings(HdfsRules)
-    assert next(iter(said)) == "gate_timeout_s"
-    assert "NameNode" in said["gate_timeout_s"]
-    assert said["act_timeout_s"].startswith("For an act")
+class Derived(Base):
+    undocumented: int
+    second: int
+    """The subclass's text."""
 
 
-def test_members_of_an_enumeration_are_fields_too() -> None:
-    assert set(field_docstrings(ExitCode)) == {code.name for code in ExitCode}
+class Color(Enum):
+    RED = 1
+    """Warm."""
 
 
-def test_a_library_class_has_no_field_docstrings() -> None:
-    @dataclass
-    class Local:
-        here: int = 0
-        """Told, but not in bdops."""
+def test_fields_come_in_order_and_a_subclass_overrides_its_base():
+    assert list(field_docstrings(Derived, package=__name__).items()) == [
+        ("first", "A docstring on two lines."),
+        ("second", "The subclass's text."),
+    ]
 
-    class Code(IntEnum):
-        ONE = 1
 
-    assert field_docstrings(Local) == field_docstrings(Code) == {}
+def test_members_of_an_enum_are_fields():
+    assert field_docstrings(Color, package=__name__) == {"RED": "Warm."}
+
+
+def test_classes_of_other_packages_are_skipped():
+    assert field_docstrings(Path) == {}

@@ -27,7 +27,7 @@ OK = (Permission.OK, "")
 def test_idle_members_do_not_count_toward_the_minimum() -> None:
     found = facts({"a": Member(), "b": Member(), "c": Member(), "down": Member(0)}, at_least=2)
     assert said(found, "a") == said(found, "a", "down") == OK
-    assert said(found, "a", "b") == (Permission.REFUSE, "1 of 4 would take work, and 2 must")
+    assert said(found, "a", "b") == (Permission.REFUSE, "1 of 4 would remain, but 2 must")
 
 
 def test_a_short_pool_does_not_block_other_instances() -> None:
@@ -41,7 +41,7 @@ def test_the_load_of_a_large_member_does_not_fit_where_that_of_a_small_one_does(
     assert said(found, "small") == OK
     assert said(found, "large") == (
         Permission.REFUSE,
-        "10 slots of work would need another place, and the 2 that stay have 7 slots free",
+        "10 slots of work would have to move, but the remaining 2 have 7 slots free",
     )
 
 
@@ -59,8 +59,8 @@ def test_an_overloaded_member_does_not_reduce_free_capacity() -> None:
 def test_unreported_load_is_unknown_if_the_verdict_depends_on_it() -> None:
     found = facts({"a": Member(8, 2), "b": Member(8, 5), "c": Member(8, None), "d": Member(8, 7)})
     assert said(found, "a") == OK
-    assert said(found, "c") == (Permission.UNKNOWN, "load or capacity is not told of c")
-    assert said(found, "a", "b") == (Permission.UNKNOWN, "load or capacity is not told of c")
+    assert said(found, "c") == (Permission.UNKNOWN, "load or capacity is unknown for c")
+    assert said(found, "a", "b") == (Permission.UNKNOWN, "load or capacity is unknown for c")
     assert said(found, "a", "c", in_flight={"c"}) == OK
     assert said(found, "a", "b", "c")[0] is Permission.REFUSE
 

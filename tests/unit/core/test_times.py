@@ -30,7 +30,7 @@ def test_a_window_over_midnight_ends_on_the_next_day(clock: str, left_h: float |
 
 @pytest.mark.parametrize("text", ["23:00", "25:00-05:00", "03:00-03:00", "night"])
 def test_an_invalid_window_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="no window"):
+    with pytest.raises(ValueError, match="not a window"):
         parse_window(text)
 
 
