@@ -107,8 +107,9 @@ def _group_by_root(
 
 
 def _system_of(problem: Problem) -> str:
-    """Return the component of the blamed instance. Stopped services of two systems are two incidents."""
-    return problem.blames[0].split("/")[1] if problem.blames and problem.blames[0].count("/") > 1 else ""
+    """Return the component that a host check blames. Stopped services of two systems are two incidents."""
+    blames_instance = problem.subject.endswith("/host") and problem.blames and problem.blames[0].count("/") > 1
+    return problem.blames[0].split("/")[1] if blames_instance else ""
 
 
 def _incident(

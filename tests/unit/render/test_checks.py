@@ -70,6 +70,11 @@ def test_stopped_services_of_two_systems_are_two_blocks():
     assert sorted(incident.headline.result.code for incident in checked.incidents) == [DOWN.code, "ZK_SERVER_DOWN"]
 
 
+def test_findings_of_one_check_are_one_block_whatever_they_blame():
+    throttles = result("KAFKA_THROTTLE_LEFT", ("broker 3", "rate", BROKER), ("topic t", "replicas", ()))
+    assert len(survey(throttles).incidents) == 1
+
+
 def test_a_check_that_is_unknown_for_another_reason_is_not_folded():
     other = result("KAFKA_DISK_USE", ("node1", "denied", ("prod/kafka/node1",)), severity=Severity.UNKNOWN)
     assert [codes(incident) for incident in survey(DOWN, other).incidents] == [[DOWN.code], [other.code]]
