@@ -38,7 +38,7 @@ def test_no_index_goes_for_a_snapshot_that_was_deleted_after_the_plan(
     try:
         done = bdops(*start, *UNCHECKED, timeout_s=240)
         assert node.get("customers/_count", timeout_s=30)["count"] == 0
-        assert ("gone: the one of that name" if again else "gone: it was deleted") in done.stderr
+        assert ("gone: the snapshot with that name" if again else "gone: it was deleted") in done.stderr
         assert bdops("jobs", "abort", timeout_s=120).returncode == 0
     finally:
         put_back(lab, "customers")

@@ -324,7 +324,7 @@ def test_a_restore_that_has_reached_one_server_is_not_closed(
     snapshot("create", "--name", "base", "--yes")
     put(lab, a="2")
     snapshot(*argv)
-    taken = next(e["n"] for e in job_control.newest_events(lab) if e["event"] == "said" and "has taken" in e["text"])
+    taken = next(e["n"] for e in job_control.newest_events(lab) if e["event"] == "said" and "has loaded" in e["text"])
     put(lab, a="3")
     assert job_control.killed(lab, home, "after", taken, "-i", inventory, "zk", "snapshot", *argv) == -9
     # A session moves the last zxid of every server.
@@ -332,7 +332,7 @@ def test_a_restore_that_has_reached_one_server_is_not_closed(
         pass
     refused = bdops("jobs", "abort", timeout_s=240, BDOPS_INVENTORY=inventory)
     assert refused.returncode != 0
-    assert "has been restored, and the others not" in refused.stderr
+    assert "has been restored, but the others have not" in refused.stderr
     resumed = bdops("jobs", "resume", timeout_s=240, BDOPS_INVENTORY=inventory)
     assert resumed.returncode == 0, resumed.stderr
     assert not changes(snapshot, "base")
@@ -484,7 +484,9 @@ def test_another_snapshot_of_the_planned_name_is_not_restored(bdops: Bdops, snap
     snapshot("create", "--name", "one", "--yes")
     assert "the planned snapshot one is gone" in own(*start, *UNCHECKED, timeout_s=240).stderr
     aborted = own("jobs", "abort")
-    assert (aborted.returncode, "clients come back" in aborted.stdout + aborted.stderr) == (0, True), aborted.stderr
+    assert (aborted.returncode, "before clients reconnect" in aborted.stdout + aborted.stderr) == (0, True), (
+        aborted.stderr
+    )
 
 
 @pytest.mark.thorough

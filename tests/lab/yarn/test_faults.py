@@ -15,7 +15,7 @@ CAUSES = {
     "yarn-rm-down": ("YARN_RM_DOWN", "connection refused"),
     "yarn-rms-down": ("YARN_RM_DOWN", "connection refused"),
     "yarn-zk-paused": ("ZK_QUORUM", ""),
-    "yarn-node-lost": ("YARN_NODES_LOST", "does not run"),
+    "yarn-node-lost": ("YARN_NODES_LOST", "is not running"),
     "yarn-disk-bad": ("YARN_LOCAL_DIRS", "local1"),
     "yarn-node-unhealthy": ("YARN_NODES_UNHEALTHY", "local2"),
     "yarn-left-excluded": ("YARN_NODE_DRAINING", "exclude file"),

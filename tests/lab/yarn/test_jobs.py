@@ -122,7 +122,7 @@ def test_a_drain_ends_though_yarn_still_counts_ended_applications(optional_lab, 
     lab, bdops, node = optional_lab, optional_bdops, busy_node(loaded)
     kit.done(bdops, "yarn", "restart", f"{node}/nodemanager")
     applications.kill(lab, "")
-    assert "applications that have ended" in kit.done(bdops, "yarn", "drain", node)
+    assert "applications that have already ended" in kit.done(bdops, "yarn", "drain", node)
     kit.done(bdops, "yarn", "undrain", node)
 
 
@@ -150,7 +150,7 @@ def test_hidden_applications_are_not_none(optional_lab, optional_bdops, loaded, 
         kit.done(bdops, "yarn", "restart", "@resourcemanager")
         assert bdops("yarn", "apps").stdout.count("application_") >= 3
         hidden = bdops("yarn", "apps", BDOPS_INVENTORY=str(guest))
-        assert "hides the applications of others" in hidden.stderr, hidden.stdout
+        assert "hides other users' applications" in hidden.stderr, hidden.stdout
     finally:
         for host in hosts:
             servers.configure(lab, host)

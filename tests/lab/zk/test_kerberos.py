@@ -105,7 +105,7 @@ def without_login(zk: dict[str, Any]) -> None:
 
 
 REFUSED: dict[str, tuple[Callable[[dict[str, Any]], object], str]] = {
-    "no login": (without_login, "the server answers no client without a login"),
+    "no login": (without_login, "the server requires authentication"),
     "no ticket": (lambda zk: zk["sasl"]["kerberos"].pop("keytab"), "there is no Kerberos ticket of operator@LAB.TEST"),
     "another mechanism": (
         lambda zk: zk["sasl"].update(mechanism="DIGEST-MD5", user="operator", password=zk["password"]),
@@ -133,4 +133,4 @@ def test_no_restart_is_begun_without_the_login_that_it_needs(
 ) -> None:
     done = run("restart", "node3", "--yes", BDOPS_INVENTORY=changed(without_login))
     assert done.returncode == 4, done.stdout + done.stderr
-    assert "without a login" in done.stderr
+    assert "the server requires authentication" in done.stderr

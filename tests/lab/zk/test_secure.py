@@ -133,9 +133,9 @@ def certificate_of_another(secured: Secured) -> Path:
 REFUSED: dict[str, tuple[Callable[[Secured], Path], str]] = {
     "another authority": (other_authority, "the server's certificate is not accepted"),
     "a name that is in no certificate": (Secured.by_another_name, "the server's certificate is not accepted"),
-    "no certificate of our own": (without_certificate, "wants a client certificate"),
-    "a certificate of another authority": (certificate_of_another, "wants a client certificate"),
-    "plaintext": (lambda s: s.with_settings(tls=None, admin_tls=False), "the client port speaks TLS"),
+    "no certificate of our own": (without_certificate, "a client certificate"),
+    "a certificate of another authority": (certificate_of_another, "a client certificate"),
+    "plaintext": (lambda s: s.with_settings(tls=None, admin_tls=False), "the client port uses TLS"),
 }
 
 
@@ -152,7 +152,7 @@ def test_what_does_not_fit_is_told_as_what_it_is(name: str, secured: Secured) ->
 def test_a_wrong_password_is_refused_where_the_identity_counts(secured: Secured) -> None:
     wrong = secured.with_settings(password=secured.secret(WRONG), snapshot_dir=str(secured.scratch / "wrong"))
     done = secured.run("zk", "snapshot", "create", "--name", "no", "--yes", code=7, inventory=wrong)
-    assert "does not let us snapshot" in done.stderr
+    assert "does not allow a snapshot" in done.stderr
     assert "all permissions on the root znode" in done.stderr
     secured.run("jobs", "abort", "--yes", inventory=wrong)
 

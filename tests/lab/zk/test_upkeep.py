@@ -149,7 +149,7 @@ def test_a_dry_run_finds_a_missing_login(lab: Lab, bdops: Bdops, tmp_path: Path)
 def test_a_dry_run_finds_that_reconfiguration_is_off(lab: Lab, bdops: Bdops) -> None:
     with configured(lab, "reconfigEnabled=true", "reconfigEnabled=false"):
         refused = bdops("zk", "members", "remove", "3", "--dry-run", *RISK)
-    assert (refused.returncode, "set `reconfigEnabled=true`" in refused.stderr) == (5, True), refused.stderr
+    assert (refused.returncode, "Set `reconfigEnabled=true`" in refused.stderr) == (5, True), refused.stderr
 
 
 def test_a_purged_server_recovers_from_the_oldest_snapshot_that_stays(lab: Lab, bdops: Bdops) -> None:

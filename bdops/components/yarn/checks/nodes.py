@@ -179,7 +179,7 @@ def check_node_draining(state: YarnState, limits: Limits) -> Verdict:
 
 def _drain_progress(worker: Worker) -> str:
     if worker.state == DRAINED or worker.node is None:
-        return "drained, but still in the inventory"
+        return "drained by the exclude file or the include file, but still in the inventory"
     if worker.node.containers == 0:
         return "draining: no container is left, but YARN waits for the applications that ran there"
     return f"draining: {plural(worker.node.containers, 'container')} left" if worker.node.containers else "draining"

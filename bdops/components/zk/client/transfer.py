@@ -163,9 +163,8 @@ def refusal(command: str, status: int, body: bytes, where: str) -> BdopsError:
         return NotAuthorised(
             f"the AdminServer does not allow a {command}: {message or f'HTTP {status}'}",
             where=where,
-            hint="Set `user` and `password` to a digest identity with all permissions on the root znode. `sasl` "
-            "does not "
-            "apply here.",
+            hint="Set `user` and `password` to a digest identity with all permissions on the root znode. "
+            "`sasl` does not apply here.",
             code="ZK_NO_AUTH",
         )
     if status == 429:

@@ -34,8 +34,8 @@ NO_CONFIG_VERSION, NO_ZNODE_VERSION = 1, 2**31 - 2
 """Versions that never exist, so a request with one changes nothing. A configuration's version is 0 or a zxid."""
 DISABLED_HINT = "Set `reconfigEnabled=true` in every zoo.cfg, then run `bdops zk restart`."
 PERMISSION_HINT = (
-    f"This user may not write {CONFIG_NODE}. Use the super user's `user` and `password` or `sasl` in the inventory, or "
-    "a user that the znode's ACL allows."
+    f"This user may not write {CONFIG_NODE}. In the inventory, use the super user (the servers' `superDigest`, or "
+    "`zookeeper.superUser` for `sasl`) or a user that the znode's ACL allows."
 )
 _LOST = (zk.ConnectionLoss, zk.SessionExpiredError, zk.SessionMovedError, KazooTimeoutError)
 
