@@ -127,6 +127,8 @@ class Causation:
     """Checks of Tier.SETTINGS whose warnings can explain a missing server."""
     shown_by: Mapping[str, str] = field(default_factory=dict)
     """By check, a pattern like `ExternalDependency.sign` that a symptom must match to be explained by it."""
+    defers_to: Mapping[str, str] = field(default_factory=dict)
+    """By the cause ID of a result, even an UNKNOWN one, the check of the same subject that explains it."""
     unseen: Mapping[str, str] = field(default_factory=dict)
     """By component, a note on what its checks do not cover."""
 
@@ -313,12 +315,13 @@ class CauseGraph:
     def of(self, problem: Problem) -> tuple[Link, ...]:
         """Return a problem's direct causes.
 
-        The first kind that exists wins: a dependency that the problem names, the same object, each blamed place, the
-        whole cluster, and a dependency that is down.
+        The first kind that exists wins: a check or a dependency that the problem names, the same object, each blamed
+        place, the whole cluster, and a dependency that is down.
         """
         if problem not in self._links and problem not in self._visiting:
             self._visiting.add(problem)
-            links = self._used(problem, evident=True) or self._find(problem) or self._used(problem, evident=False)
+            links = self._deferred(problem) or self._used(problem, evident=True) or self._find(problem)
+            links = links or self._used(problem, evident=False)
             self._visiting.remove(problem)
             self._links[problem] = links
         return self._links.get(problem, ())
@@ -429,6 +432,11 @@ class CauseGraph:
         if not effect.advice or not self._repeats(links[0].cause):
             return cause
         return replace(cause, hint="\n".join(map(str, effect.advice)), cause=effect.advice[0].id)
+
+    def _deferred(self, problem: Problem) -> tuple[Link, ...]:
+        code = self._rules.defers_to.get(problem.advice[0].id, "") if problem.advice else ""
+        cause = next(iter(self._by_code.get((problem.cluster, code), ())), None)
+        return (Link(cause, "cluster", problem.cluster),) if cause and not self._leads_back(cause) else ()
 
     def _find(self, problem: Problem) -> tuple[Link, ...]:
         tier = self._rules.tier_of.get(problem.code)

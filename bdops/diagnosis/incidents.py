@@ -73,8 +73,12 @@ def group_incidents(
     unexplained: dict[Hashable, list[Part]] = defaultdict(list)
     explained: dict[int, list[Part]] = defaultdict(list)
     down = [_unavailable(incident) for incident in incidents]
+    owners = {
+        (part.result.subject, part.result.code): n for n, incident in enumerate(incidents) for part in incident.parts
+    }
     for part in filter(None, map(_unknown_part, results)):
-        owner = next((n for n, incident in enumerate(incidents) if _explains(incident, down[n], part, outages)), None)
+        named = owners.get((part.result.subject, causation.defers_to.get(part.result.cause or "", "")))
+        owner = next((n for n, incident in enumerate(incidents) if _explains(incident, down[n], part, outages)), named)
         if owner is None:
             unexplained[part.result.subject, part.result.cause].append(part)
         else:

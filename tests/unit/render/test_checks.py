@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import Outage
+from bdops.diagnosis.causes import Causation
 from bdops.diagnosis.survey import Survey
 from bdops.render.checks import show_survey
 from tests.support.diagnosis import CAUSATION, DISK, DOWN, FENCED, SERVICE, UNDER, result
@@ -78,6 +79,14 @@ def test_findings_of_one_check_are_one_block_whatever_they_blame():
 def test_a_check_that_is_unknown_for_another_reason_is_not_folded():
     other = result("KAFKA_DISK_USE", ("node1", "denied", ("prod/kafka/node1",)), severity=Severity.UNKNOWN)
     assert [codes(incident) for incident in survey(DOWN, other).incidents] == [[DOWN.code], [other.code]]
+
+
+def test_a_result_joins_the_block_of_the_check_that_it_defers_to():
+    rules = Causation(defers_to={SKEW.cause: DOWN.code, "kafka_quorum": DOWN.code})
+    unknown = result("KAFKA_QUORUM", severity=Severity.UNKNOWN)
+    (incident,) = Survey((SKEW, unknown, DOWN), NOW, causation=rules).incidents
+    assert codes(incident) == [DOWN.code, SKEW.code, unknown.code]
+    assert len(Survey((SKEW, unknown), NOW, causation=rules).incidents) == 2
 
 
 def test_a_block_has_the_severity_that_sets_the_exit_code():
