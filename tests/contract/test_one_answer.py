@@ -32,7 +32,7 @@ from bdops.core.report import Report
 from bdops.placement.capacity import room_under
 from bdops.registry import component
 from tests.support.answers import checks_of
-from tests.unit.components.hdfs.test_states import CASES, DATA, changed, state_of
+from tests.support.hdfs.states import CASES, DATA, changed, state_of
 
 TESTS = Path(__file__).parents[1]
 

@@ -30,6 +30,11 @@ if TYPE_CHECKING:
     from bdops.transport.ssh.pool import SshPool
 
 
+JMX_CHECKS = frozenset(
+    {"HDFS_NAMENODE_HEAP", "HDFS_RPC_QUEUE", "HDFS_NAME_DIR_FAILED", "HDFS_CHECKPOINT_AGE", "HDFS_STANDBY_LAG"}
+)
+
+
 def serving(state: HdfsState) -> Mapping[str, bool | None]:
     """Return whether each instance serves, or None if that is unknown. The active NameNode decides for DataNodes."""
     result: dict[str, bool | None] = {expected.name: None for expected in state.expected or ()}
@@ -64,9 +69,12 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
 
 
 def advise_unknown(state: HdfsState, code: str, missing: Sequence[str]) -> Advice | None:
-    """Point to the election when fields are missing only because no NameNode is active."""
-    if missing and any(n.state for n in state.namenodes or ()) and not active_namenodes(state):
+    """Explain an unknown result that is not a connection problem: no active NameNode, or an unreported metric."""
+    namenodes = state.namenodes or ()
+    if missing and any(n.state for n in namenodes) and not active_namenodes(state):
         return Advice("hdfs.unknown.no_active_namenode")
+    if not missing and code in JMX_CHECKS and not any(n.error or n.http_error for n in namenodes):
+        return Advice("check.not_reported", code=code, subject=f"{state.cluster}/hdfs")
     return None
 
 

@@ -29,10 +29,10 @@ from bdops.lab import processes, volumes
 from bdops.lab.lab import Lab
 from bdops.lab.supervision import SSHD
 from tests.conftest import Bdops
-from tests.faults.hdfs.test_restart import assert_nothing_is_left, compiled_clients, observed
-from tests.lab.hdfs.test_copies import being_written
 from tests.support import job_control, requirements
 from tests.support.hdfs import disks
+from tests.support.hdfs.jobs import assert_nothing_is_left, compiled_clients, observed
+from tests.support.hdfs.open_files import being_written
 from tests.support.labs import against, own_lab
 
 # Thorough: a lab of its own, and minutes of copying at a low bandwidth.
@@ -46,7 +46,7 @@ DECOMMISSION = ("hdfs", "decommission", "node4", "--yes", "--streams", "8")
 
 @pytest.fixture(scope="module")
 def small(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
-    """A lab of its own; or that of BDOPS_TEST_LAB, which loses all its files."""
+    """Start a separate lab, or use BDOPS_TEST_LAB and delete all its files."""
     if not volumes.is_possible():
         requirements.missing("only root can mount")
     with ExitStack() as stack:
@@ -103,7 +103,7 @@ def entries(lab: Lab) -> set[str]:
 
 
 def assert_clean(lab: Lab, hosts: tuple[str, ...] = hdfs.DATANODES) -> None:
-    """No balancer, no bandwidth and no streams of ours, by the servers' own word."""
+    """Assert that the servers report no balancer and no overridden setting."""
     assert balancers(lab) == []
     lab.wait("the usual bandwidth", lambda: {disks.bandwidth(lab, host) for host in hosts} == {USUAL}, 30)
     for host in hdfs.NAMENODES.values():
@@ -125,7 +125,7 @@ def assert_nothing_lost(what: str, report: job_control.Observed) -> None:
 
 @contextmanager
 def dead(lab: Lab, host: str) -> Iterator[None]:
-    """A host has lost its power: its servers, its sshd and its balancer are gone without a word."""
+    """Simulate a power loss: kill the host's servers, sshd and balancer."""
     sshd = processes.from_pid_file(lab.host(host).sshd_pid_file, lab.host(host).sshd_config)
     assert sshd is not None
     sessions = processes.descendants(sshd.pid)
@@ -160,7 +160,7 @@ def test_a_rebalance_under_load_loses_nothing(small: Lab, run: Bdops, clients: l
 def test_a_window_and_an_interrupt_pause_it_and_leave_nothing(
     small: Lab, run: Bdops, home: Path, eventually: Eventually
 ) -> None:
-    # At its start, and after a higher bandwidth, a DataNode has 50 MB to its credit, which no lower one holds back.
+    # After a start or a higher bandwidth, a DataNode's throttler lets 50 MB pass at any bandwidth.
     disks.make_uneven(small, 24)
     paused = run(*REBALANCE, "100KiB/s", "--within", "15s")
     assert (paused.returncode, "end of the window" in paused.stderr) == (7, True), paused.stderr
@@ -187,7 +187,7 @@ def test_the_hours_of_a_window_hold(small: Lab, run: Bdops) -> None:
         now = datetime.now(UTC).astimezone()
         return "--between", "-".join(f"{now + timedelta(minutes=n):%H:%M}" for n in (begin_min, end_min))
 
-    # More than the 50 MB that a DataNode has to its credit after a higher bandwidth.
+    # This is more than the 50 MB that the throttler lets pass after a higher bandwidth.
     disks.make_uneven(small, 24)
     closed = run(*REBALANCE, "10KiB/s", *hours(60, 120))
     assert (closed.returncode, "outside of the window" in closed.stderr) == (5, True), closed.stderr
@@ -236,9 +236,7 @@ def test_a_foreign_balancer_is_refused_and_its_lock_is_waited_out_after_a_crash(
     assert_clean(small)
 
 
-def test_it_goes_on_elsewhere_when_the_host_of_the_balancer_dies(
-    small: Lab, home: Path, eventually: Eventually
-) -> None:
+def test_the_balancer_moves_to_another_host_when_its_host_dies(small: Lab, home: Path, eventually: Eventually) -> None:
     files = disks.make_uneven(small, 8)
     with job_control.running(small, home, *REBALANCE, "1MiB/s") as (job, await_event):
         await_event("borrowed", object="balancer")
@@ -270,7 +268,7 @@ def test_a_rebalance_that_is_killed_leaves_nothing(small: Lab, run: Bdops, home:
 
 
 def single_copy_on(lab: Lab, host: str, path: str, megabytes: int = 16) -> dict[str, bytes]:
-    """A file of one copy with a block on a host."""
+    """Write a single-replica file that has a block on the host."""
     while True:
         data = os.urandom(megabytes << 20)
         web.write(lab, path, data, replication=1)
@@ -301,7 +299,7 @@ def test_a_datanode_is_drained_under_load_stopped_and_brought_back(
     assert_clean(small)
 
 
-def test_files_get_fewer_copies_for_a_decommission_and_theirs_back(small: Lab, run: Bdops, home: Path) -> None:
+def test_lowered_replication_factors_are_restored(small: Lab, run: Bdops, home: Path) -> None:
     def wanted() -> dict[str, int]:
         with live_blocks(small.deployment("hdfs"), "/", timeout_s=20) as blocks:
             return {b.file: b.wanted for b in blocks}
@@ -329,9 +327,7 @@ def test_a_datanode_that_is_dead_for_good_is_taken_out(small: Lab, run: Bdops, e
     web.write(small, "/three", b"x" * (8 << 20))
     with dead(small, "node4"):
         eventually(lambda: "node4" not in disks.live(small), 60)
-        assert "is left as it is" in succeeds(run, "hdfs", "decommission", "node4", "--stop", "--yes").replace(
-            "\n", " "
-        )
+        assert "is not stopped" in succeeds(run, "hdfs", "decommission", "node4", "--stop", "--yes").replace("\n", " ")
         assert entries(small) == {f"{small.host('node4').address}:9866\n"}
         succeeds(run, "hdfs", "recommission", "node4", "--yes")
     assert entries(small) == {""}

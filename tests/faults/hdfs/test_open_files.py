@@ -14,7 +14,7 @@ from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults.hdfs.test_snapshots import FILES, IN_ROOT, ROOT, a_directory, ok, snapshot
+from tests.support.hdfs.snapshots import FILES, IN_ROOT, ROOT, a_directory, ok, snapshot
 from tests.support.hdfs.trees import read
 from tests.support.plan_files import UNCHECKED, saved
 
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(900)]
 
 @contextmanager
 def held_open(lab: Lab, path: str) -> Iterator[None]:
-    """A writer appends to a file, and its data never come."""
+    """Keep a file open with an append whose data never arrives."""
     asked = f"/webhdfs/v1{path}?op=APPEND&user.name={config.USER}&namenoderpcaddress={config.NAMESERVICE}"
     with socket.create_connection((lab.host("node1").address, 9864)) as writer:
         writer.sendall(f"POST {asked} HTTP/1.1\r\nHost: node1\r\nContent-Length: 10\r\n\r\n".encode())

@@ -1,4 +1,4 @@
-"""A rolling restart of a real nameservice under load, as its applications see it; and disturbed ones."""
+"""Rolling restarts of a real nameservice under client load, with and without faults."""
 
 from __future__ import annotations
 
@@ -10,69 +10,28 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from bdops.components.hdfs.client.connect import await_heartbeat, nameservice
 from bdops.components.hdfs.client.namenode import DataNodeReport, NameNode
-from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.operations.driver import HdfsDriver
-from bdops.lab import java
 from bdops.lab.lab import Lab
-from bdops.lab.supervision import clean_environment
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.support import job_control
+from tests.support.hdfs.actions import SHUTDOWN
+from tests.support.hdfs.jobs import assert_nothing_is_left, compiled_clients, observed
 from tests.support.hdfs.observer import listens
-from tests.unit.components.hdfs.test_acts import SHUTDOWN, Told
+from tests.unit.components.hdfs.test_acts import RecordingContext
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
-SOURCE = Path(__file__).parent / "java" / "HdfsObserver.java"
-QUIET = (
-    "log4j.rootLogger=ERROR,e\nlog4j.appender.e=org.apache.log4j.ConsoleAppender\nlog4j.appender.e.target=System.err\n"
-)
-QUIET += (
-    "log4j.appender.e.layout=org.apache.log4j.PatternLayout\nlog4j.appender.e.layout.ConversionPattern=%d %p %c: %m%n\n"
-)
 
 
 @pytest.fixture(scope="module")
 def clients(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> list[str]:
     return compiled_clients(lab, tmp_path_factory.mktemp("observer"))
-
-
-def compiled_clients(lab: Lab, folder: Path) -> list[str]:
-    """The argv of the clients, compiled against the lab's Hadoop."""
-    argv = [java.require("javac"), "-proc:none", "-cp", lab.class_path("hdfs"), "-d", str(folder), str(SOURCE)]
-    lab.run_java(argv, timeout_s=120)
-    (folder / "quiet.properties").write_text(QUIET)
-    one = hdfs.node(lab, "node1")
-    return lab.java(
-        heap_mb=160,
-        class_path=f"{folder}:{one.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
-        main="HdfsObserver",
-        options=[f"-Dbdops.address={one.address}", f"-Dlog4j.configuration=file:{folder / 'quiet.properties'}"],
-    )
-
-
-@contextmanager
-def observed(lab: Lab, clients: list[str]) -> Iterator[job_control.Observed]:
-    """Clients work while this lasts; afterwards the report is there."""
-
-    def addresses(hosts: Any, port: int) -> dict[str, str]:
-        return {host: f"{lab.host(host).address}:{port}" for host in hosts}
-
-    spec = {
-        "java": clients,
-        "env": {**clean_environment(lab.folder), "HADOOP_USER_NAME": config.USER},
-        "namenodes": addresses(hdfs.NAMENODES.values(), 9870),
-        "journalnodes": addresses(hdfs.JOURNALS, 8485),
-        "datanodes": addresses(hdfs.DATANODES, 9867),
-    }
-    with job_control.observing("hdfs", json.dumps(spec), timeout_s=300) as report:
-        yield report
 
 
 def active_of(lab: Lab) -> str:
@@ -88,14 +47,8 @@ def standby_of(lab: Lab) -> str:
     return next(host for host in hdfs.NAMENODES.values() if host != active_of(lab))
 
 
-def assert_nothing_is_left(lab: Lab) -> None:
-    """No setting, no act, no lease; one that could not be given up in time on a host runs out within a minute."""
-    assert not job_control.newest_state(lab).open_loans
-    lab.wait("leases to be gone", lambda: not job_control.remains(lab), 70)
-
-
 def assert_unnoticed(report: job_control.Observed) -> None:
-    """What every restart must keep, as the clients and the sampler saw it."""
+    """Assert the invariants of every restart, as the clients and the sampler observed them."""
     assert report["violations"] == []
     assert report["most_active"] == 1
     assert report["fewest_namenodes"] >= 1
@@ -104,15 +57,15 @@ def assert_unnoticed(report: job_control.Observed) -> None:
     assert report["most_missing"] == 0
 
 
-def await_whole(lab: Lab) -> None:
-    lab.wait("HDFS to be whole", lambda: hdfs.unhealthy(lab) is None, 90)
+def await_healthy(lab: Lab) -> None:
+    lab.wait("HDFS to be healthy", lambda: hdfs.unhealthy(lab) is None, 90)
 
 
 @pytest.mark.parametrize("whole", [False, pytest.param(True, marks=pytest.mark.thorough)])
 def test_a_restart_under_load_loses_nothing_and_fails_nobody(
     lab: Lab, bdops: Bdops, clients: list[str], whole: bool
 ) -> None:
-    """Of the host of the active NameNode, which has servers of every role; or of all eleven."""
+    """Restart the active NameNode's host, which has every role, or all eleven servers."""
     before, active = job_control.spawns(lab, "hdfs"), active_of(lab)
     chosen = hdfs.DATANODES if whole else (active,)
     began = time.monotonic()
@@ -133,11 +86,11 @@ def test_a_restart_under_load_loses_nothing_and_fails_nobody(
     assert report["samples"] > 50
 
 
-def test_a_datanode_is_told_to_end_just_after_a_heartbeat(lab: Lab) -> None:
-    """A heartbeat while it ends can tell a load below zero. The NameNode then finds all others too busy."""
+def test_a_datanode_shuts_down_just_after_a_heartbeat(lab: Lab) -> None:
+    """A heartbeat during shutdown can report a negative load, which makes all other DataNodes look too busy."""
     deployment, address = lab.deployment("hdfs"), lab.host("node4").address
     step = replace(SHUTDOWN, instance=f"{lab.name}/hdfs/node4/datanode")
-    actor = HdfsDriver(deployment, SshPool())
+    driver = HdfsDriver(deployment, SshPool())
     with nameservice(deployment, timeout_s=20) as client:
 
         def report() -> DataNodeReport:
@@ -146,19 +99,19 @@ def test_a_datanode_is_told_to_end_just_after_a_heartbeat(lab: Lab) -> None:
         await_heartbeat(deployment, report().uuid, timeout_s=20)
         heard_before = report().last_contact_ms
         try:
-            actor.act(step, "shutdown-upgrade").perform(step, Told())
+            driver.act(step, "shutdown-upgrade").perform(step, RecordingContext())
             assert report().last_contact_ms > heard_before
         finally:
             lab.stop("datanode", "node4")
             lab.start("datanode", "node4")
     lab.wait("node4 to serve", lambda: listens(f"{address}:9867"), 120)
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @pytest.mark.thorough
 def test_a_busy_writer_on_another_host_outlasts_one_datanode(lab: Lab, bdops: Bdops, clients: list[str]) -> None:
-    """In a restart of all four it fails at the second, with "Failed to replace a bad datanode": that plan warns."""
-    assert "a writer shuns" in bdops("hdfs", "restart", "@datanode", "--dry-run", "-o", "json").stdout
+    """Restarting all four fails the writer with "Failed to replace a bad datanode", so that plan has a warning."""
+    assert "a writer excludes" in bdops("hdfs", "restart", "@datanode", "--dry-run", "-o", "json").stdout
     with observed(lab, [clients[0], "-Dobserver.remote=true", *clients[1:]]) as report:
         done = bdops("hdfs", "restart", "node3/datanode", "--yes", timeout_s=300)
     assert done.returncode == 0, done.stderr
@@ -204,12 +157,12 @@ def test_another_datanode_that_dies_meanwhile_pauses_the_job_and_is_named(lab: L
     after = {name: n for name, n in job_control.restarts(lab, "hdfs", before).items() if n}
     assert after == {"node1/datanode": 1, "node3/datanode": 1, "node4/datanode": 1}
     assert_nothing_is_left(lab)
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @contextmanager
 def paused(lab: Lab, instance: str) -> Iterator[None]:
-    """The process of an instance (`host/process`) is stopped by a signal while this lasts."""
+    """Suspend an instance (`host/process`) with SIGSTOP during the block."""
     pid = job_control.pids(lab, "hdfs")[f"{lab.name}/hdfs/{instance}"]
     assert pid is not None
     os.kill(pid, signal.SIGSTOP)
@@ -227,7 +180,7 @@ def paused(lab: Lab, instance: str) -> Iterator[None]:
         pytest.param("zkfc", "node4/datanode", marks=pytest.mark.thorough),
     ],
 )
-def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops, role: str, asked: str) -> None:
+def test_nothing_stops_while_a_server_hangs(lab: Lab, bdops: Bdops, role: str, asked: str) -> None:
     before = job_control.spawns(lab, "hdfs")
     victim = f"{standby_of(lab) if role == 'zkfc' else 'node3'}/{role}"
     with paused(lab, victim):
@@ -238,11 +191,11 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops, ro
     assert "HDFS_SILENT" in json.dumps(refused.json["errors"])
     assert victim in json.dumps(refused.json["errors"])
     assert set(job_control.restarts(lab, "hdfs", before).values()) == {0}
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @pytest.mark.thorough
-def test_beside_a_paused_standby_the_active_namenode_stays_whatever_is_accepted(lab: Lab, bdops: Bdops) -> None:
+def test_the_active_namenode_never_stops_while_the_standby_hangs(lab: Lab, bdops: Bdops) -> None:
     before, standby, active = job_control.spawns(lab, "hdfs"), standby_of(lab), active_of(lab)
     with paused(lab, f"{standby}/namenode"):
         answer = bdops("--timeout", "4", "hdfs", "can-stop", "node4/datanode", "-o", "json")
@@ -255,7 +208,7 @@ def test_beside_a_paused_standby_the_active_namenode_stays_whatever_is_accepted(
         assert rule in json.dumps(done.json["errors"])
         assert standby in json.dumps(done.json["errors"])
     assert set(job_control.restarts(lab, "hdfs", before).values()) == {0}
-    await_whole(lab)
+    await_healthy(lab)
 
 
 @pytest.mark.thorough
@@ -272,7 +225,7 @@ def test_only_the_servers_whose_configuration_changed_are_stale(lab: Lab, bdops:
 
 
 @pytest.mark.parametrize("name", ["hdfs-site.xml", "core-site.xml"])
-def test_a_broken_file_holds_a_restart(lab: Lab, bdops: Bdops, name: str, tmp_path: Path) -> None:
+def test_a_broken_configuration_file_blocks_a_restart(lab: Lab, bdops: Bdops, name: str, tmp_path: Path) -> None:
     path = hdfs.node(lab, "node4").conf_dir / name
     kept, plan = path.rename(path.with_suffix(".kept")), str(tmp_path / "plan.json")
     try:

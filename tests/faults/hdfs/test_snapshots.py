@@ -1,4 +1,4 @@
-"""Snapshots of a real HDFS: under writes, killed at any event, through a failover, deleted behind bdops' back."""
+"""Snapshots of a real HDFS: under writes, killed at any event, during a failover, and deleted outside bdops."""
 
 from __future__ import annotations
 
@@ -28,48 +28,23 @@ from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.support import job_control
-from tests.support.hdfs.trees import by_hand, read, remove, take_snapshot
+from tests.support.hdfs.snapshots import FILES, IN_ROOT, NOTES, ROOT, drills, ok, snapshot
+from tests.support.hdfs.trees import by_hand, read
 from tests.support.plan_files import UNCHECKED, saved
 from tests.support.sampling import some
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(900)]
 
-ROOT, NOTES = "/snapped", "/.bdops"
-FILES = {f"{ROOT}/day-{n % 3}/part-{n:03}": bytes([n]) * (1000 + 300_000 * (n % 5)) for n in range(12)}
-IN_ROOT = ("--destination", ROOT)
 EVENTS = {"create": 9, "prune": 15, "drill": 20, "image": 9, "restore": 17}
-"""So many events have the journals of these jobs, about: a moment is chosen by it where not every one is tried."""
-
-
-@pytest.fixture(autouse=True)
-def a_directory(lab: Lab, bdops: Bdops) -> Iterator[None]:
-    """Every test has a directory with files of which snapshots may be made, and leaves nothing."""
-    remove(lab, ROOT, "/copy", NOTES)
-    for path, data in FILES.items():
-        hdfs_web.write(lab, path, data)
-    on_active(lab, lambda n: calls.allow_snapshots(n, ROOT))
-    yield
-    if job_control.job_folders(lab) and job_control.newest_state(lab).status not in ("done", "aborted"):
-        bdops("jobs", "abort", timeout_s=120)
-    assert not drills(lab)
-    remove(lab, ROOT, "/copy", NOTES)
+"""These are the approximate event counts of the jobs' journals, used to sample a point to kill them."""
 
 
 def names(lab: Lab) -> set[str]:
     return {s.name for s in on_active(lab, lambda n: calls.list_snapshots(n, ROOT))}
 
 
-def snapshot(lab: Lab, name: str) -> None:
-    take_snapshot(lab, ROOT, name)
-
-
-def drills(lab: Lab) -> list[str]:
-    """What drills have left."""
-    return [e.name for e in on_active(lab, lambda n: list(n.listing(f"{NOTES}/drills")))]
-
-
 def noted(lab: Lab) -> set[str]:
-    """Of which snapshots there are notes, by their names."""
+    """Return the names of the snapshots that have notes."""
 
     def read(namenode: NameNode) -> set[str]:
         root = next(r for r in calls.snapshot_roots(namenode) if r.path == ROOT)
@@ -83,14 +58,9 @@ def listed(bdops: Bdops, *more: str) -> dict[str, dict[str, Any]]:
     return {r["snapshot"]: r for r in rows}
 
 
-def ok(bdops: Bdops, *argv: str, at: tuple[str, ...] = IN_ROOT) -> None:
-    done = bdops("hdfs", "snapshot", *argv, *at, "--yes", timeout_s=240)
-    assert done.returncode == 0, done.stderr
-
-
 @contextmanager
 def written(lab: Lab) -> Iterator[list[int]]:
-    """Files are written over, and new ones written, without end while this lasts."""
+    """Keep creating and overwriting files during the block."""
     stop, count = threading.Event(), [0]
 
     def write() -> None:
@@ -109,7 +79,7 @@ def written(lab: Lab) -> Iterator[list[int]]:
         thread.join(60)
 
 
-def test_made_under_writes_proved_held_and_pruned(lab: Lab, bdops: Bdops) -> None:
+def test_create_test_hold_and_prune_under_writes(lab: Lab, bdops: Bdops) -> None:
     with written(lab) as count:
         for name in ("one", "two"):
             ok(bdops, "create", "--name", name, "--reason", "nightly")
@@ -135,7 +105,7 @@ def test_made_under_writes_proved_held_and_pruned(lab: Lab, bdops: Bdops) -> Non
 
 
 @pytest.mark.thorough  # tests/unit/components/hdfs has the pages
-def test_what_changed_is_told_page_by_page(lab: Lab, bdops: Bdops) -> None:
+def test_a_diff_is_read_page_by_page(lab: Lab, bdops: Bdops) -> None:
     make(lab, *(f"{ROOT}/many/{n:04}" for n in range(1100)), f"{ROOT}/later")  # more than a page
     ok(bdops, "create", "--name", "one")
     hdfs_web.write(lab, f"{ROOT}/added", b"x" * 777)
@@ -265,7 +235,7 @@ def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: P
 
 
 @pytest.mark.thorough  # tests/unit/snapshots has the rule
-def test_deleted_behind_our_back_it_is_named_and_nothing_else_goes(lab: Lab, bdops: Bdops) -> None:
+def test_a_snapshot_deleted_outside_bdops_is_reported_and_protects_the_rest(lab: Lab, bdops: Bdops) -> None:
     for name in ("one", "two"):
         ok(bdops, "create", "--name", name)
     on_active(lab, lambda n: calls.delete_snapshot(n, ROOT, "two"))
@@ -282,7 +252,7 @@ def test_deleted_behind_our_back_it_is_named_and_nothing_else_goes(lab: Lab, bdo
 
 
 @pytest.mark.thorough
-def test_a_hold_that_comes_between_plan_and_act_is_heeded(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_a_hold_set_after_planning_is_respected(lab: Lab, home: Path, bdops: Bdops) -> None:
     for name in ("one", "two"):
         ok(bdops, "create", "--name", name)
     argv = ("hdfs", "snapshot", "prune", "--keep", "1h", "--min-good", "1", *IN_ROOT, "--yes")
@@ -323,7 +293,7 @@ def test_the_active_namenode_dies_during_a_drill(lab: Lab, home: Path, bdops: Bd
     assert listed(bdops)["one"]["proved_at"] is not None
 
 
-def test_an_image_is_whole_or_no_snapshot(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+def test_a_damaged_image_does_not_count(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
     at = ("--destination", f"file:{tmp_path}")
     for name in ("one", "two"):
         ok(bdops, "image", "--name", name, "--to", str(tmp_path), at=())
@@ -343,7 +313,7 @@ def test_an_image_is_whole_or_no_snapshot(lab: Lab, bdops: Bdops, tmp_path: Path
 
 
 def checkpoint(lab: Lab) -> None:
-    """Have the active NameNode write an image of what is there now."""
+    """Make the active NameNode save a current image."""
 
     def save(namenode: NameNode) -> None:
         namenode.enter_safe_mode()
@@ -356,7 +326,7 @@ def checkpoint(lab: Lab) -> None:
 
 
 @pytest.mark.thorough  # the lab of an older version proves one too
-def test_an_image_is_proved_by_a_namenode_that_loads_it(lab: Lab, home: Path, bdops: Bdops, tmp_path: Path) -> None:
+def test_an_image_is_tested_by_loading_it_into_a_namenode(lab: Lab, home: Path, bdops: Bdops, tmp_path: Path) -> None:
     at = ("--destination", f"file:{tmp_path}")
     snapshot(lab, "one")
     checkpoint(lab)
@@ -376,14 +346,14 @@ def test_an_image_is_proved_by_a_namenode_that_loads_it(lab: Lab, home: Path, bd
 
 
 def in_restoring(lab: Lab) -> list[str]:
-    """Folders of copies that were left anywhere."""
+    """Return leftover staging directories."""
     folders = ["/", "/copy", ROOT, *(f"{ROOT}/day-{n}" for n in range(3))]
     found = on_active(lab, lambda n: [f"{f}/{e.name}" for f in folders for e in n.listing(f)])
     return [f for f in found if "bdops-restoring" in f]
 
 
 def at(root: str, day: int) -> dict[str, bytes]:
-    """The files of a day, where they belong or below another directory."""
+    """Return the files of a day, with their paths below `root`."""
     return {p.replace(f"{ROOT}/day-{day}", root): d for p, d in FILES.items() if f"/day-{day}/" in p}
 
 
@@ -410,13 +380,13 @@ def test_a_path_is_restored_beside_and_what_is_missing_into_place(lab: Lab, bdop
     ok(bdops, "restore", "one", "--in-place", "--path", "day-2", "--overwrite", named.removeprefix(ROOT))
     assert {p: read(lab, p) for p in FILES} == {**FILES, changed: b"new"}
     nothing = bdops("hdfs", "snapshot", "restore", "one", "--in-place", *IN_ROOT, "--yes", "-o", "json")
-    assert "nothing of it is missing" in nothing.stdout
+    assert "nothing is missing" in nothing.stdout
     assert not in_restoring(lab)
     assert not job_control.remains(lab)
 
 
 @pytest.mark.thorough
-def test_a_restore_that_was_closed_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_an_aborted_restore_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> None:
     snapshot(lab, "one")
     argv = ("hdfs", "snapshot", "restore", "one", "--to", "/copy/deep/all", *IN_ROOT, "--yes")
     with job_control.running(lab, home, *argv) as (process, await_event):
@@ -435,7 +405,7 @@ def in_deep(lab: Lab) -> list[str]:
 
 
 @pytest.mark.thorough
-def test_without_hadoop_on_the_hosts_the_commands_that_are_told_restore(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+def test_the_printed_commands_restore_without_hadoop_on_the_hosts(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
     odd, inside = f"{ROOT}/day-1/a[1]*{{b}} c", f"{ROOT}/day-1/d[2]?/in"
     whole = {**FILES, odd: b"odd", inside: b"in an odd directory"}
     for path in (odd, inside):

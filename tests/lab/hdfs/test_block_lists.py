@@ -25,8 +25,8 @@ from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS, settings
 from bdops.transport.hadoop.rpc import Connection
-from tests.lab.hdfs.test_copies import being_written, holder
 from tests.support.hdfs import trees
+from tests.support.hdfs.open_files import being_written, holder
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 

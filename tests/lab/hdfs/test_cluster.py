@@ -1,4 +1,4 @@
-"""The lab's HDFS: its reader, lists and clients, and that every fault is found by the checks that it names."""
+"""Collection, lists and clients against the lab's HDFS, and detection of every lab fault."""
 
 from __future__ import annotations
 
@@ -56,17 +56,17 @@ def severities(bdops: Any) -> dict[str, str]:
 
 
 def address_of(lab: Any, state: str) -> str:
-    """The address of the NameNode that is active, or standby."""
+    """Return the address of the active or the standby NameNode."""
     first = hdfs_faults.active_host(lab)
     hosts = hdfs.NAMENODES.values()
     return lab.host(first if state == "active" else next(h for h in hosts if h != first)).address
 
 
 class TestReading:
-    def test_everything_is_read_and_all_is_well(self, deployment: Deployment) -> None:
+    def test_a_healthy_cluster_is_read_completely(self, deployment: Deployment) -> None:
         state = read_state(deployment, timeout_s=10)
         assert state.unread == {}
-        # HDFS looks for slow DataNodes only where it is told to (dfs.datanode.peer.stats.enabled).
+        # HDFS reports slow DataNodes only with dfs.datanode.peer.stats.enabled.
         assert {name for name in ALL if getattr(state, name) is None} == {"slow_servers"}
         found = run_checks(COMPONENT.checks, state, component="hdfs", overrides=deployment.checks)
         assert {r.code: r.summary for r in found if r.severity.value != "ok"} == {}
@@ -78,13 +78,13 @@ class TestReading:
         known = {d.address: (d.rack, len(d.volumes)) for d in state.datanodes or ()}
         assert known == {host.address: (f"/{host.rack}", 2) for host in lab.hosts}
 
-    def test_a_user_who_is_nobody_is_told_so(self, deployment: Deployment) -> None:
+    def test_an_unprivileged_user_gets_a_permission_error(self, deployment: Deployment) -> None:
         state = read_state(with_settings(deployment, user="nobody"), timeout_s=10)
         assert "user nobody may not do this" in state.unread["datanodes"]
 
-    def test_a_cluster_without_kerberos_says_so_to_who_logs_in(self, deployment: Deployment) -> None:
+    def test_a_kerberos_login_to_an_insecure_cluster_is_explained(self, deployment: Deployment) -> None:
         state = read_state(with_settings(deployment, security="kerberos"), timeout_s=10)
-        assert "and not Kerberos" in state.unread["namenodes/test/hdfs/node1/namenode"]
+        assert "but not Kerberos" in state.unread["namenodes/test/hdfs/node1/namenode"]
 
     def test_the_web_port_in_place_of_the_rpc_port_is_named(self, lab) -> None:
         web = Connection(lab.host("node1").address, 9870, user="hdfs", timeout_s=5)
@@ -102,7 +102,7 @@ class TestReading:
         with web, pytest.raises(Unreachable, match="no TLS"):
             web.ask("/jmx")
 
-    def test_a_hung_standby_costs_its_own_checks_and_not_the_run(self, lab, deployment: Deployment) -> None:
+    def test_a_hung_standby_affects_only_its_own_checks(self, lab, deployment: Deployment) -> None:
         host = hdfs_faults.standby_host(lab)
         lab.pause("namenode", host)
         try:
@@ -113,7 +113,7 @@ class TestReading:
             lab.resume("namenode", host)
         found = {r.code: r for r in run_checks(COMPONENT.checks, state, component="hdfs")}
         assert found["HDFS_NAMENODE_DOWN"].severity.value == "critical"
-        assert "no answer" in found["HDFS_NAMENODE_DOWN"].objects[0].detail
+        assert "no response" in found["HDFS_NAMENODE_DOWN"].objects[0].detail
         assert found["HDFS_UNDER_REPLICATED"].severity.value == "ok"
 
 
@@ -134,13 +134,13 @@ class TestClients:
         with hdfs.connection(lab, standby, 8019, timeout_s=30) as connection:
             FailoverController(connection).graceful_failover(timeout_s=30)
         lab.wait("the failover", lambda: hdfs_faults.active_host(lab) == standby, hdfs_faults.DETECTED_S)
-        # The client still believes in the old one, which is a standby now.
+        # The client still uses the previous active NameNode.
         assert service.on_active(lambda n: list(n.listing("/")))
         assert service.active() != before
         state = read_state(deployment, timeout_s=10)
         assert state.replicated_blocks is not None
 
-    def test_a_datanode_tells_of_itself(self, lab) -> None:
+    def test_a_datanode_reports_its_version(self, lab) -> None:
         with Connection(lab.host("node4").address, 9867, user="hdfs", timeout_s=5) as connection:
             datanode = DataNodeServer(connection)
             assert datanode.info().version == release_of(lab).version

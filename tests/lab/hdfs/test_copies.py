@@ -1,10 +1,7 @@
-"""A real HDFS with copies that no count tells of: of a file being written, and of one that only a snapshot has."""
+"""Replicas that the NameNode's counters omit: those of open files, and of files that only a snapshot has."""
 
 from __future__ import annotations
 
-import threading
-from collections.abc import Iterator
-from contextlib import contextmanager
 from typing import Any
 
 from bdops.components.hdfs.client.webhdfs import WebFiles
@@ -12,50 +9,12 @@ from bdops.components.hdfs.collect.collector import read_state
 from bdops.components.hdfs.gates.federation import unknown_block_pools
 from bdops.components.hdfs.lab.faults import active
 from bdops.components.hdfs.snapshots import calls
-from bdops.lab.lab import Lab
 from tests.support.hdfs import trees
-
-SIZE_BYTES = 400_000
-"""More than a client keeps for itself before it sends a packet to the DataNodes."""
-
-
-@contextmanager
-def being_written(lab: Lab, path: str) -> Iterator[None]:
-    """A file of one copy whose writer has sent half of it, and goes on when the test is done."""
-    go_on, half_sent = threading.Event(), threading.Event()
-
-    def parts() -> Iterator[bytes]:
-        yield b"x" * (SIZE_BYTES // 2)
-        half_sent.set()
-        go_on.wait(120)
-        yield b"x" * (SIZE_BYTES // 2)
-
-    web = WebFiles.of(lab.deployment("hdfs"))
-    sizes = {"size_bytes": SIZE_BYTES, "block_bytes": 0, "replication": 1}
-    writer = threading.Thread(target=lambda: web.write(path, parts(), **sizes))
-    writer.start()
-    try:
-        assert half_sent.wait(60)
-        yield
-    finally:
-        go_on.set()
-        writer.join(60)
-
-
-def holder(lab: Lab, path: str, but: str | None = None) -> str | None:
-    """The host of the only copy of a file. HDFS also names one that is decommissioned: `but` leaves that out."""
-
-    def where(namenode: Any) -> list[str]:
-        located = namenode.block_locations(path)
-        blocks = [*located.blocks, located.lastBlock] if located else []
-        return [d.id.ipAddr for b in blocks for d in b.locs]
-
-    addresses = active(lab, where)
-    return next((h.name for h in lab.hosts if h.address in addresses and h.name != but), None)
+from tests.support.hdfs.open_files import being_written, holder
 
 
 def single_copies(bdops: Any, host: str) -> list[str]:
-    """The files for whose sake a DataNode may not be stopped."""
+    """Return the files that forbid stopping a DataNode."""
     answer = bdops("hdfs", "can-stop", f"{host}/datanode", "-o", "json").json["data"]
     return [o for r in answer["reasons"] if r["rule"] == "HDFS_SINGLE_COPY" for o in r["objects"]]
 

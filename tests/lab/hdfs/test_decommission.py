@@ -1,4 +1,4 @@
-"""DataNodes of a real cluster leave for good: refused when they cannot, carried out, killed, and taken back."""
+"""Decommissioning on a real cluster: refusal, completion, interruption and undo."""
 
 from __future__ import annotations
 
@@ -26,9 +26,10 @@ from bdops.plugin.driver import Override
 from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.server_files import xml
 from tests.conftest import Bdops
-from tests.lab.hdfs.test_copies import being_written, holder
 from tests.support import job_control
 from tests.support.hdfs import trees
+from tests.support.hdfs.decommission import await_state, states
+from tests.support.hdfs.open_files import being_written, holder
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 OTHERS = "somebody-elses-host\n"
@@ -38,7 +39,7 @@ LESS = ("--accept-risk", "HDFS_LEAVE_COPIES")
 
 @pytest.fixture
 def files(lab: Lab) -> Iterator[list[Path]]:
-    """The exclude files of both NameNodes, with an entry of somebody else."""
+    """Return both NameNodes' exclude files, each with an unrelated entry."""
     found = [hdfs.exclude_file(lab, host) for host in hdfs.NAMENODES.values()]
     for file in found:
         file.write_text(OTHERS)
@@ -48,8 +49,11 @@ def files(lab: Lab) -> Iterator[list[Path]]:
 
 @pytest.fixture
 def settled(lab: Lab, eventually: Callable[..., Any]) -> None:
-    """No surplus copies: after a failover HDFS keeps them until each DataNode has reported all its blocks, and those of
-    erasure-coded groups leave no DataNode for another unit."""
+    """Wait until there are no excess replicas.
+
+    After a failover, HDFS keeps them until each DataNode sends a full block report. Excess erasure-coded units leave no
+    target for another unit.
+    """
 
     def rest() -> bool:
         host = active_host(lab)
@@ -68,22 +72,7 @@ def texts(files: list[Path]) -> set[str]:
     return {file.read_text() for file in files}
 
 
-def await_state(lab: Lab, host: str, wanted: str) -> None:
-    """Return when both NameNodes say this of a DataNode: the standby looks at its blocks a little later."""
-    lab.wait(f"{host} to be {wanted}", lambda: states(lab, host) == {wanted}, 90)
-
-
-def states(lab: Lab, host: str) -> set[str]:
-    """What a DataNode is to the two NameNodes."""
-    found = set()
-    for nn in hdfs.NAMENODES:
-        with hdfs.namenode(lab, nn).connection as connection:
-            reports = hdfs.NameNode(connection).datanode_reports()
-        found |= {d.admin_state for d in reports if d.address == lab.host(host).address}
-    return found
-
-
-def test_a_datanode_leaves_and_serves_again(lab: Lab, bdops: Bdops, files: list[Path]) -> None:
+def test_decommission_and_recommission(lab: Lab, bdops: Bdops, files: list[Path]) -> None:
     refused = bdops("hdfs", "decommission", "node4", "--yes")
     assert refused.returncode == 5, refused.stderr
     assert "HDFS_LEAVE_COPIES" in refused.stderr
@@ -125,7 +114,7 @@ def combined(lab: Lab, bdops: Bdops) -> Iterator[list[Path]]:
 
 
 @pytest.mark.thorough  # two restarts of the NameNodes
-def test_a_datanode_rests_for_a_while_by_the_json_file(lab: Lab, bdops: Bdops, combined: list[Path]) -> None:
+def test_maintenance_with_the_json_hosts_file(lab: Lab, bdops: Bdops, combined: list[Path]) -> None:
     def done(wanted: str, *argv: str) -> list[dict[str, Any]]:
         ran = bdops("hdfs", *argv, "--yes")
         assert ran.returncode == 0, ran.stderr
@@ -138,7 +127,7 @@ def test_a_datanode_rests_for_a_while_by_the_json_file(lab: Lab, bdops: Bdops, c
     assert entry["adminState"] == "IN_MAINTENANCE"
     assert bdops("hdfs", "can-stop", "node4/datanode").returncode == 0
     checked = bdops("hdfs", "check", "-o", "json", "--timeout", "60s")
-    assert "it ends in " in checked.stdout, checked.stdout
+    assert "maintenance ends in " in checked.stdout, checked.stdout
     (later,) = done("in_maintenance", "maintenance", "node4", "--for", "2h")
     assert later["maintenanceExpireTimeInMS"] - entry["maintenanceExpireTimeInMS"] >= 3600_000
     assert done("normal", "recommission", "node4") == []
@@ -171,7 +160,7 @@ def test_a_writer_may_close_its_file_first(
 
 
 @pytest.mark.thorough  # tests/unit/jobs kills jobs at every event
-def test_killed_it_goes_on_and_a_pause_takes_our_entries_back(
+def test_a_killed_job_resumes_and_a_pause_removes_its_entries(
     lab: Lab, bdops: Bdops, home: Path, settled: None, files: list[Path], eventually: Callable[..., Any]
 ) -> None:
     with job_control.running(lab, home, "hdfs", "decommission", "node4", "--yes", *LESS) as (job, await_event):

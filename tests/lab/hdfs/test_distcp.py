@@ -1,4 +1,4 @@
-"""The command lines of distcp that bdops prints, and those that it runs for much data, done by Hadoop's own DistCp."""
+"""Run the distcp commands that bdops prints or uses with Hadoop's own DistCp."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.thorough, pytest.mark.timeout
 
 SOURCE, TARGET, BESIDE = "/distcp-from", "/distcp-to", "/distcp-beside"
 MADE = (SOURCE, TARGET, BESIDE, "/tmp/hadoop")
-"""The last is where a job of MapReduce in one process keeps its files."""
+"""The last path is the working directory of a local MapReduce job."""
 FILES = {"a/one": b"1" * 3_000_000, "a/two": b"2" * 1000, "b/three": b"3" * 1000, "b/odd [1]*{x} c": b"odd"}
 ARTIFACTS = tuple(
     f"org.apache.hadoop:{name}:{RELEASES[0].version}" for name in ("hadoop-distcp", "hadoop-mapreduce-client-jobclient")
@@ -46,7 +46,7 @@ def directories(lab: Lab) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def hadoop(lab: Lab) -> Hadoop:
-    """Runs a line as a person does on a host; the job of `hadoop distcp` runs in its own process, without YARN."""
+    """Return a function that runs a shell command. `hadoop distcp` runs locally, without YARN."""
     folder = jars.resolve("distcp", ARTIFACTS, cache=lab.cache, say=print)
     argv = hdfs.argv(lab, "node4", heap_mb=256, main="org.apache.hadoop.tools.DistCp")
     argv[argv.index("-cp") + 1] += f":{jars.class_path(folder)}"
@@ -59,7 +59,7 @@ def hadoop(lab: Lab) -> Hadoop:
 
 
 def content(lab: Lab, root: str) -> dict[str, bytes]:
-    """All files below a directory, by their paths in it."""
+    """Return all files below a directory, by relative path."""
     found: dict[str, bytes] = {}
 
     def walk(path: str) -> None:
@@ -99,7 +99,7 @@ def test_the_planned_lines_copy_a_snapshot_and_then_what_changed(
     assert int(copied.split("=")[1]) < 1000, "what was renamed is not copied again"
 
 
-def test_what_is_much_is_copied_as_what_is_little(lab: Lab, directories: None, hadoop: Hadoop) -> None:
+def test_a_large_restore_with_distcp_copies_the_same_files(lab: Lab, directories: None, hadoop: Hadoop) -> None:
     take_snapshot(lab, SOURCE, "one")
     sources = [f"{SOURCE}/.snapshot/one/{path}" for path in ("a", "b/three", "b/odd [1]*{x} c")]
     on_active(lab, lambda n: calls.make_directory(n, BESIDE, mode=0o755))

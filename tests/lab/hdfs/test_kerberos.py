@@ -1,4 +1,4 @@
-"""HDFS with Kerberos on every port and privacy on the wire: bdops against real servers, as a principal of its own."""
+"""bdops with its own principal against HDFS with Kerberos and wire encryption on every port."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def run(servers: Lab, home: Path) -> Callable[..., Ran]:
     return partial(against, servers, "hdfs", home=home)
 
 
-def test_all_is_well_for_a_principal_that_is_not_hdfs(run: Callable[..., Ran]) -> None:
+def test_checks_pass_for_a_principal_other_than_hdfs(run: Callable[..., Ran]) -> None:
     checked = run("check", "-o", "json")
     assert checked.returncode == 0, checked.stdout
     assert "HDFS_WEB_OPEN" in {c["code"] for c in checked.json["data"]["checks"]}
@@ -53,7 +53,7 @@ def test_a_restart_with_its_failover(run: Callable[..., Ran]) -> None:
     assert done.json["data"]["done"] == done.json["data"]["of"]
 
 
-def test_a_snapshot_is_proved_and_restored(run: Callable[..., Ran]) -> None:
+def test_a_snapshot_is_tested_and_restored(run: Callable[..., Ran]) -> None:
     for words in (
         ("snapshot", "allow", "/data"),
         ("snapshot", "create", "--destination", "/data"),
@@ -66,7 +66,7 @@ def test_a_snapshot_is_proved_and_restored(run: Callable[..., Ran]) -> None:
 
 @pytest.fixture
 def short_tickets(servers: Lab) -> Iterator[None]:
-    """The operator's own; the copies on the hosts are made as somebody else."""
+    """Shorten the operator's tickets. The copies on the hosts use another principal."""
     kdc.administer(servers, f"modprinc -maxlife {TICKET_S}sec {kdc.OPERATOR}")
     yield
     kdc.administer(servers, f"modprinc -maxlife 1day {kdc.OPERATOR}")
@@ -74,7 +74,7 @@ def short_tickets(servers: Lab) -> Iterator[None]:
 
 @contextmanager
 def clients(lab: Lab) -> Iterator[list[str]]:
-    """Two write and read back, file after file, while this lasts; what was not as it should be."""
+    """Run two clients that write and read back files, and collect their errors."""
     files, over, wrong = WebFiles.of(lab.deployment("hdfs")), threading.Event(), list[str]()
 
     def work(name: str) -> None:
@@ -157,17 +157,15 @@ def test_without_a_ticket_it_says_what_to_do(servers: Lab, run: Callable[..., Ra
     assert "run `kinit`" in refused.stderr
 
 
-def test_a_server_that_says_it_is_another_one_is_not_believed(
-    servers: Lab, run: Callable[..., Ran], tmp_path: Path
-) -> None:
+def test_a_server_that_claims_another_name_is_rejected(servers: Lab, run: Callable[..., Ran], tmp_path: Path) -> None:
     def rename(component: dict[str, Any]) -> None:
         component["instances"]["node1/namenode"]["server_name"] = "node9.lab.test"
 
     said = run("status", BDOPS_INVENTORY=str(changed(servers, tmp_path, rename))).stdout
-    assert "says that it is hdfs/node1.lab.test" in said
+    assert "claims to be hdfs/node1.lab.test" in said
 
 
-def test_a_kdc_that_hangs_holds_nothing_up_for_long(servers: Lab, run: Callable[..., Ran]) -> None:
+def test_a_hung_kdc_times_out(servers: Lab, run: Callable[..., Ran]) -> None:
     server = int((kdc.folder(servers) / "kdc.pid").read_text())
     os.kill(server, signal.SIGSTOP)
     try:
@@ -177,7 +175,7 @@ def test_a_kdc_that_hangs_holds_nothing_up_for_long(servers: Lab, run: Callable[
 
 
 def changed(servers: Lab, folder: Path, change: Callable[[dict[str, Any]], object]) -> Path:
-    """The lab's inventory after a change of its hdfs component."""
+    """Write a copy of the lab's inventory with a changed hdfs component."""
     data = yaml.safe_load(servers.inventory.read_text())
     change(data["clusters"][servers.name]["components"]["hdfs"])
     file = folder / "inventory.yaml"

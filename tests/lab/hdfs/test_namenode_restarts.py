@@ -1,4 +1,4 @@
-"""What a NameNode loses or regains with a restart: decommissions, and a directory on a replaced disk."""
+"""NameNode restarts that lose a decommission, and recovery of a name directory on a replaced disk."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.checks.namenode_advice import CHECKPOINT_NOW, RESTORE
+from bdops.checks.pages import check_text
 from bdops.components.hdfs.collect.collector import read_state
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.config import USER
 from bdops.components.hdfs.lab.faults import active_host, heal_exclude
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hdfs.test_decommission import await_state, states
 from tests.support.answers import checks_of
+from tests.support.hdfs.decommission import await_state, states
 from tests.support.hdfs.trees import by_hand
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.thorough, pytest.mark.timeout(600)]
@@ -53,7 +53,7 @@ def test_emptied_exclude_files_are_noticed_before_and_after_a_restart(lab: Lab, 
             file.write_text(f"{lab.host('node4').address}:9866\n")
         refresh(lab)
         await_state(lab, "node4", "decommissioned")
-        assert "can-stop" in check(lab, "HDFS_DATANODE_LEAVING").hint
+        assert "hdfs.leaving.decommissioned" in check(lab, "HDFS_DATANODE_LEAVING").causes
         for file in files:
             file.write_text("")
         plan = bdops("hdfs", "restart", f"{standby}/namenode", "--dry-run", "--timeout", "60s", timeout_s=120)
@@ -62,7 +62,7 @@ def test_emptied_exclude_files_are_noticed_before_and_after_a_restart(lab: Lab, 
         assert states(lab, "node4") == {"decommissioned", "normal"}
         result = check(lab, "HDFS_DATANODE_LEAVING")
         assert ["but in service on" in finding.detail for finding in result.objects] == [True]
-        assert "can-stop" not in result.hint
+        assert result.causes == ("hdfs.leaving.namenodes_disagree",)
     finally:
         heal_exclude(lab, None)
 
@@ -94,11 +94,13 @@ def test_the_advice_brings_back_a_directory_on_a_new_disk(lab: Lab, bdops: Bdops
     with second_name_directory(lab, host) as directory:
         assert bdops("hdfs", "failover", "--to", host, "--yes", timeout_s=120).returncode == 0
         shutil.rmtree(directory / "current")
-        # Without `current`, the NameNode gives the directory up again at once.
+        # Without `current`, the directory fails again at once.
         dfsadmin("-rollEdits", "-restoreFailedStorage true", "-rollEdits")
         assert check(lab, "HDFS_NAME_DIR_FAILED").severity.value == "critical"
         (directory / "current").mkdir()
-        dfsadmin(*re.findall(r"`(?:hdfs dfsadmin )?(-[^`]*)`", RESTORE + CHECKPOINT_NOW))
+        dfsadmin(
+            *re.findall("`hdfs dfsadmin ([^`]*)`", check_text("HDFS_NAME_DIR_FAILED", {}).remedy.partition("\n")[2])
+        )
         assert check(lab, "HDFS_NAME_DIR_FAILED").severity.value == "ok"
         assert (directory / "current" / "VERSION").exists()
         assert list(directory.glob("current/fsimage_*"))

@@ -69,7 +69,7 @@ def test_small_files_are_added_up_by_folder(lab: Lab, bdops: Bdops) -> None:
 
 
 @pytest.mark.thorough  # three jobs
-def test_old_checkpoints_go_and_the_rest_stays(lab: Lab, bdops: Bdops) -> None:
+def test_only_old_checkpoints_are_deleted(lab: Lab, bdops: Bdops) -> None:
     zone = read_settings(lab.deployment("hdfs"), timeout_s=60).zone
     assert zone is not None
     old, young = (f"{datetime.now(UTC).astimezone(zone) - timedelta(days=days):{NAME_FORMAT}}" for days in (9, 2))
@@ -147,7 +147,7 @@ def test_what_came_into_current_during_a_pause_is_not_deleted(lab: Lab, home: Pa
 
 
 @pytest.mark.thorough
-def test_a_checkpoint_that_cannot_go_keeps_no_other(lab: Lab, bdops: Bdops) -> None:
+def test_an_undeletable_checkpoint_does_not_block_the_others(lab: Lab, bdops: Bdops) -> None:
     kept, shared = "200101000000", f"{TOP}/.Trash/{USER}"
     for path in (f"{TRASH}/{kept}", f"{TRASH}/200102000000", f"{shared}/{kept}"):
         web.write(lab, f"{path}/data/file", b"x")

@@ -1,4 +1,4 @@
-"""A lab whose DataNodes have one small disk each, so that a few megabytes make them uneven. It needs root."""
+"""A lab with one small disk per DataNode, so that a few megabytes unbalance it. Requires root."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ def state(lab: Lab) -> HdfsState:
 
 
 def live(lab: Lab) -> dict[str, DataNodeState]:
-    """The active NameNode's records, by host."""
+    """Return the active NameNode's live DataNodes by host."""
     hosts = {lab.host(host).address: host for host in hdfs.DATANODES}
     return {hosts[d.address]: d for d in state(lab).datanodes or () if d.live}
 
 
 def bandwidth(lab: Lab, host: str) -> int:
-    """What a DataNode may use for balancing, by its own word."""
+    """Return the balancer bandwidth that a DataNode reports."""
     with hdfs.connection(lab, host, 9867, 20) as connection:
         return DataNodeServer(connection).balancer_bandwidth()
 
@@ -52,8 +52,8 @@ def set_bandwidth(lab: Lab, bytes_per_s: int) -> None:
 
 
 def make_small(lab: Lab) -> None:
-    """Give each DataNode one empty disk instead of its two folders, unless it has that. All files are deleted."""
-    # What a DataNode uses is counted anew every ten minutes by default, and may be wrong in between.
+    """Replace each DataNode's two directories with one small disk, and delete all files."""
+    # By default, a DataNode recalculates its usage only every ten minutes.
     counted = {"fs.du.interval": "5000", "fs.getspaceused.jitterMillis": "0"}
     for host in hdfs.DATANODES:
         disk, text = lab.small_volume("even", host, DISK_MB).as_uri(), site(lab, host).read_text()
@@ -79,7 +79,7 @@ def empty(lab: Lab) -> None:
     def deleted() -> bool:
         small = {host: d for host, d in live(lab).items() if d.capacity_bytes < DISK_MB << 20}
         left = [host for host, d in small.items() if d.capacity_bytes - d.remaining_bytes > 8 << 20]
-        # The first report of a DataNode that has just started has no block deleted: it needs a second one.
+        # The NameNode deletes blocks of a restarted DataNode only after its second block report.
         for host in left:
             with hdfs.connection(lab, host, 9867, 20) as connection:
                 DataNodeServer(connection).trigger_block_report()
@@ -89,7 +89,7 @@ def empty(lab: Lab) -> None:
 
 
 def make_uneven(lab: Lab, files: int) -> dict[str, bytes]:
-    """So many files of FILE_MB on three DataNodes, and nothing on the fourth; what is in each."""
+    """Write files of FILE_MB to three DataNodes and none to the fourth, and return their contents."""
     empty(lab)
     disk = lab.small_volume("even", "node4").parent
     filler = disk / "filler"
@@ -103,10 +103,10 @@ def make_uneven(lab: Lab, files: int) -> dict[str, bytes]:
     finally:
         filler.unlink()
 
-    def told() -> bool:
+    def reported() -> bool:
         *full, new = (live(lab)[host] for host in hdfs.DATANODES)
         whole = all(d.used_bytes >= 0.8 * (files * FILE_MB << 20) for d in full)
         return whole and new.remaining_bytes > new.capacity_bytes / 2
 
-    lab.wait("node4 to be empty, and the others full", told, 60)
+    lab.wait("node4 to be empty, and the others full", reported, 60)
     return written

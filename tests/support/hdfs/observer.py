@@ -23,7 +23,7 @@ from typing import Any
 SAMPLE_S = 0.2
 ANSWER_S = 1.0
 CONCLUDE_S = 240
-"""Reading back all that was written, with the client's own retries."""
+"""This allows for reading back everything, including the client's retries."""
 
 
 def bean(address: str, name: str) -> dict[str, Any]:
@@ -33,7 +33,7 @@ def bean(address: str, name: str) -> dict[str, Any]:
 
 
 def state_of(address: str) -> str:
-    """active, standby or what else a NameNode says it is; `down` when it does not answer."""
+    """Return the HA state that a NameNode reports, or `down`."""
     try:
         return str(bean(address, "NameNodeStatus")["State"])
     except (OSError, ValueError, LookupError):
@@ -41,7 +41,7 @@ def state_of(address: str) -> str:
 
 
 def missing_by(address: str) -> int:
-    """Blocks and groups without enough good copies, as an active NameNode counts them; 0 when it does not answer."""
+    """Return an active NameNode's count of missing blocks and groups, or 0 if it does not respond."""
     try:
         blocks, groups = bean(address, "ReplicatedBlocksState"), bean(address, "ECBlockGroupsState")
         return int(blocks["MissingReplicatedBlocks"]) + int(groups["MissingECBlockGroups"])
@@ -60,7 +60,7 @@ def listens(address: str) -> bool:
 
 @dataclass
 class Sampler:
-    """Who is active, for how long nobody is, how many of each kind are up at least, and what was missing at most."""
+    """Record the active NameNode, the longest time without one, the fewest servers up, and the most missing blocks."""
 
     namenodes: dict[str, str]
     journalnodes: dict[str, str]

@@ -1,4 +1,4 @@
-"""A tiny Hadoop RPC server, to be given to `tests.support.servers.serving`."""
+"""A minimal Hadoop RPC server for `tests.support.servers.serving`."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from io import BytesIO
 
 from google.protobuf.message import Message
 
+from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.transport.hadoop.proto import ipc_pb2 as ipc
 from bdops.transport.hadoop.rpc import PREAMBLE
 from bdops.transport.hadoop.wire import frame, take
@@ -32,9 +33,9 @@ Respond = Callable[[ipc.RequestHeaderProto, BytesIO], Message | ipc.RpcResponseH
 
 
 def hadoop(respond: Respond, calls: int | None = None) -> Handler:
-    """A Hadoop RPC server. `respond` gives an answer, or a response header with an error in it.
+    """Return a handler that closes the connection after `calls` calls.
 
-    After so many `calls` it closes the connection.
+    `respond` returns a response, or a response header with an error.
     """
 
     def serve(peer: socket.socket) -> None:
@@ -61,3 +62,7 @@ def hadoop(respond: Respond, calls: int | None = None) -> Handler:
 def error(exception: str, text: str, *, fatal: bool = False) -> ipc.RpcResponseHeaderProto:
     kind = ipc.RpcResponseHeaderProto.FATAL if fatal else ipc.RpcResponseHeaderProto.ERROR
     return ipc.RpcResponseHeaderProto(callId=0, status=kind, exceptionClassName=exception, errorMsg=text)
+
+
+def status(state: int) -> pb.GetServiceStatusResponseProto:
+    return pb.GetServiceStatusResponseProto(state=state)  # type: ignore[arg-type]

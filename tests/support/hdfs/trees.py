@@ -1,4 +1,4 @@
-"""Directories of the lab's HDFS as tests make, read and remove them, by bdops' own calls."""
+"""Create, read and remove directories in the lab's HDFS."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bdops.lab.lab import Lab
 
 
 def take_snapshot(lab: Lab, root: str, name: str) -> None:
-    """Make one without bdops' jobs, where the making is not the matter."""
+    """Create a snapshot directly, without a job."""
     on_active(lab, lambda n: calls.create_snapshot(n, root, name))
 
 
@@ -23,7 +23,7 @@ def read(lab: Lab, path: str) -> bytes:
 
 
 def remove(lab: Lab, *paths: str) -> None:
-    """Directories, with their snapshots."""
+    """Remove directories and their snapshots."""
 
     def on_namenode(namenode: NameNode) -> None:
         for root in calls.snapshot_roots(namenode):
@@ -38,7 +38,7 @@ def remove(lab: Lab, *paths: str) -> None:
 
 
 def by_hand(program: Path, line: str, **env: str) -> str:
-    """Run a command line as a person does on a host where `program` is Hadoop's client; what it said."""
+    """Run a shell command with `program` as the Hadoop client, and return its output."""
     path = f"{program.parent}:{os.environ['PATH']}"
     done = subprocess.run(
         ["sh", "-c", line], env={**os.environ, "PATH": path, **env}, capture_output=True, text=True, timeout=180

@@ -15,9 +15,8 @@ from bdops.core.model import Deployment, Host, Instance
 from bdops.errors import NotAuthorised, Unreachable
 from bdops.registry import settings
 from bdops.transport.failover import Failover
-from tests.support.hdfs.servers import hadoop
+from tests.support.hdfs.servers import hadoop, status
 from tests.support.servers import Handler, http, serving
-from tests.unit.components.hdfs.test_rpc import status
 
 
 def test_the_latest_failure_is_last_until_it_answers() -> None:

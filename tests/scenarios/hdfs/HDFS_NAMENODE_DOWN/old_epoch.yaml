@@ -16,8 +16,8 @@ checks:
   HDFS_NAMENODE_DOWN:
     severity: critical
     objects: [batch/hdfs/nn-0/namenode]
-    causes: [hdfs.less_than_last_promised_epoch]
+    causes: [hdfs.fenced_by_journalnodes]
   HDFS_SERVER_LOG:
     severity: warning
     objects: [nn-0/namenode]
-    causes: [hdfs.less_than_last_promised_epoch]
+    causes: [hdfs.fenced_by_journalnodes]

@@ -1,10 +1,9 @@
-"""The acts over RPC, against tiny servers: a DataNode that will not obey, and which failovers are tried again."""
+"""The driver's RPC actions against small fake servers: DataNode shutdown, failover, and error classification."""
 
 from __future__ import annotations
 
 import socket
 import time
-from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from io import BytesIO
 
@@ -21,49 +20,18 @@ from bdops.components.hdfs.state import BlockCounts, BlockSurvey, HdfsState
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
-from bdops.plugin.driver import Override
 from bdops.transport.hadoop.proto import ipc_pb2 as ipc
 from bdops.transport.hadoop.wire import take
 from bdops.transport.ssh.pool import SshPool
+from tests.support.hdfs.actions import SHUTDOWN, RecordingContext
 from tests.support.hdfs.servers import error, hadoop
 from tests.support.servers import Handler, serving, silent
 
 HOST = Host(name="node1", address="127.0.0.1")
 OTHER = Host(name="node2", address="127.0.0.1")
-SHUTDOWN = Step(
-    id="0001",
-    component="hdfs",
-    name="prod/hdfs/node1/datanode",
-    acts=("shutdown-upgrade", "restart"),
-    instance="prod/hdfs/node1/datanode",
-    role="datanode",
-)
 FAILOVER = Step(
     id="0001", component="hdfs", name="failover", acts=("failover",), args={"to": "prod/hdfs/node2/namenode"}
 )
-
-
-@dataclass
-class Told:
-    """An act's context that notes what it is told. There is time for one try, or a few."""
-
-    timeout_s: float = 0.5
-    said: list[str] = field(default_factory=list)
-
-    def say(self, text: str) -> None:
-        self.said.append(text)
-        self.timeout_s = 0.0
-
-    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        raise AssertionError("nothing is borrowed")
-
-    def override(self, object: str, key: str) -> Override | None:
-        return None
-
-    def pause_if_due(self) -> None: ...
-
-    def release_override(self, object: str, key: str) -> None:
-        raise AssertionError("nothing is borrowed")
 
 
 def instance(role: str, host: Host = HOST, **ports: int) -> Instance:
@@ -73,7 +41,7 @@ def instance(role: str, host: Host = HOST, **ports: int) -> Instance:
     )
 
 
-def actor_of(*instances: Instance) -> HdfsDriver:
+def driver_for(*instances: Instance) -> HdfsDriver:
     rules = HdfsRules(interval_s=0.05)
     return HdfsDriver(
         Deployment(cluster="prod", component="hdfs", instances=instances, settings=Settings(restart=rules)), SshPool()
@@ -81,14 +49,14 @@ def actor_of(*instances: Instance) -> HdfsDriver:
 
 
 def test_the_names_of_an_earlier_walk_are_outdated_once_the_count_has_changed(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A DataNode is back, and no block is in trouble any more: a restart paused for those that were."""
+
     walks = []
     monkeypatch.setattr(
         driver, "read_survey", lambda *_, **__: walks.append(1) or BlockSurvey(scanned_files=1, complete=True)
     )
     monkeypatch.setattr(driver, "SURVEY_PAUSE", 1e9)
     monkeypatch.setattr(driver, "SURVEY_PAUSE_CHANGED", 1e9)
-    ours = actor_of()
+    hdfs = driver_for()
 
     def outdated(low: int) -> bool:
         state = HdfsState(
@@ -96,7 +64,7 @@ def test_the_names_of_an_earlier_walk_are_outdated_once_the_count_has_changed(mo
             taken_at=datetime.now(UTC),
             replicated_blocks=BlockCounts(low_redundancy=low, missing=0, corrupt=0),
         )
-        return ours._surveyed(state).outdated
+        return hdfs._surveyed(state).outdated
 
     assert [outdated(low) for low in (6, 6, 0, 6)] == [False, False, True, False]
     assert len(walks) == 1
@@ -108,24 +76,24 @@ def free_port() -> int:
 
 
 class TestShutdown:
-    def shut_down(self, handler: Handler | None) -> tuple[Told, bool]:
-        """What the operator is told, and whether the act counts as done while the DataNode still runs."""
-        told = Told()
+    def shut_down(self, handler: Handler | None) -> tuple[RecordingContext, bool]:
+        """Return the messages, and whether the action counts as done while the DataNode still runs."""
+        context = RecordingContext()
 
         def act(port: int) -> bool:
-            actor = actor_of(instance("datanode", ipc_port=port))
-            shutdown = actor.act(SHUTDOWN, "shutdown-upgrade")
-            shutdown.perform(SHUTDOWN, told)
-            state = read_exactly(actor._deployment, frozenset(), timeout_s=1)
+            hdfs = driver_for(instance("datanode", ipc_port=port))
+            shutdown = hdfs.act(SHUTDOWN, "shutdown-upgrade")
+            shutdown.perform(SHUTDOWN, context)
+            state = read_exactly(hdfs._deployment, frozenset(), timeout_s=1)
             assert shutdown.progress is not None
             return shutdown.progress(state, SHUTDOWN, {}).done
 
         if handler is None:
-            return told, act(free_port())
+            return context, act(free_port())
         with serving(handler) as port:
-            return told, act(port)
+            return context, act(port)
 
-    def test_it_is_told_that_it_comes_back(self) -> None:
+    def test_shutdown_is_requested_for_upgrade(self) -> None:
         asked: list[pb.ShutdownDatanodeRequestProto] = []
 
         def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message:
@@ -133,30 +101,30 @@ class TestShutdown:
             asked.append(take(request, pb.ShutdownDatanodeRequestProto))
             return pb.ShutdownDatanodeResponseProto()
 
-        told, done = self.shut_down(hadoop(respond))
+        context, done = self.shut_down(hadoop(respond))
         assert [a.forUpgrade for a in asked] == [True]
-        assert (told.said, done) == ([], False)
+        assert (context.messages, done) == ([], False)
 
     def test_one_that_is_down_already_needs_no_telling(self) -> None:
-        told, _ = self.shut_down(None)
-        assert told.said == []
+        context, _ = self.shut_down(None)
+        assert context.messages == []
 
     def test_one_that_is_at_it_already_is_waited_for(self) -> None:
-        told, done = self.shut_down(hadoop(lambda *_: error("java.io.IOException", "Shutdown already in progress.")))
-        assert (told.said, done) == ([], False)
+        context, done = self.shut_down(hadoop(lambda *_: error("java.io.IOException", "Shutdown already in progress.")))
+        assert (context.messages, done) == ([], False)
 
     def test_one_that_denies_it_is_left_to_its_service_manager(self) -> None:
         denied = error("org.apache.hadoop.security.AccessControlException", "Superuser privilege is required")
-        told, done = self.shut_down(hadoop(lambda *_: denied))
+        context, done = self.shut_down(hadoop(lambda *_: denied))
         assert done
-        assert "its service manager does that alone" in told.said[0]
-        assert "Superuser privilege is required" in told.said[0]
+        assert "its service manager stops it" in context.messages[0]
+        assert "Superuser privilege is required" in context.messages[0]
 
     def test_one_that_does_not_know_the_call_is_left_to_its_service_manager(self) -> None:
         unknown = error("org.apache.hadoop.ipc.RpcNoSuchMethodException", "Unknown method shutdownDatanode")
-        told, done = self.shut_down(hadoop(lambda *_: unknown))
+        context, done = self.shut_down(hadoop(lambda *_: unknown))
         assert done
-        assert "Unknown method" in told.said[0]
+        assert "Unknown method" in context.messages[0]
 
 
 def namenode(state: int) -> Handler:
@@ -173,17 +141,17 @@ def namenode(state: int) -> Handler:
 
 
 class TestFailover:
-    def fail_over(self, handler: Handler, told: Told, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail_over(self, handler: Handler, context: RecordingContext, monkeypatch: pytest.MonkeyPatch) -> None:
         """A failover to node2, whose controller is `handler`."""
-        # The NameNodes here have no web pages, which would tell of their transactions.
+        # The NameNodes here have no web pages, which would report their transactions.
         monkeypatch.setattr(HdfsView, "lag_txns", lambda self, name: 0)
         with serving(namenode(1)) as first, serving(namenode(2)) as second, serving(handler) as zkfc:
-            actor = actor_of(
+            hdfs = driver_for(
                 instance("namenode", rpc_port=first, http_port=free_port()),
                 instance("namenode", OTHER, rpc_port=second, http_port=free_port()),
                 instance("zkfc", OTHER, rpc_port=zkfc),
             )
-            actor.act(FAILOVER, "failover").perform(FAILOVER, told)
+            hdfs.act(FAILOVER, "failover").perform(FAILOVER, context)
 
     def test_the_controller_of_the_standby_is_asked(self, monkeypatch: pytest.MonkeyPatch) -> None:
         asked: list[str] = []
@@ -194,10 +162,10 @@ class TestFailover:
                 return pb.GracefulFailoverResponseProto()
             return ipc.GetProtocolSignatureResponseProto()
 
-        told = Told()
-        self.fail_over(hadoop(respond), told, monkeypatch)
+        context = RecordingContext()
+        self.fail_over(hadoop(respond), context, monkeypatch)
         assert asked.count("gracefulFailover") == 1
-        assert told.said == ["failover to prod/hdfs/node2/namenode"]
+        assert context.messages == ["failover to prod/hdfs/node2/namenode"]
 
     def test_a_controller_that_fails_is_not_asked_again(self, monkeypatch: pytest.MonkeyPatch) -> None:
         def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message | ipc.RpcResponseHeaderProto:
@@ -206,7 +174,7 @@ class TestFailover:
             return ipc.GetProtocolSignatureResponseProto()
 
         with pytest.raises(OperationFailed, match="Fencing failed") as failed:
-            self.fail_over(hadoop(respond), Told(), monkeypatch)
+            self.fail_over(hadoop(respond), RecordingContext(), monkeypatch)
         assert failed.value.code == "HDFS_FAILOVER_FAILED"
 
     def test_a_controller_that_has_just_started_is_waited_for_within_the_time_of_the_act(
@@ -218,15 +186,15 @@ class TestFailover:
                 return error("org.apache.hadoop.ha.ServiceFailedException", text)
             return ipc.GetProtocolSignatureResponseProto()
 
-        with pytest.raises(OperationFailed, match="has not seen it healthy yet") as failed:
-            self.fail_over(hadoop(respond), Told(), monkeypatch)
+        with pytest.raises(OperationFailed, match="does not consider it healthy yet") as failed:
+            self.fail_over(hadoop(respond), RecordingContext(), monkeypatch)
         assert failed.value.code == "HDFS_NO_STANDBY"
 
 
-class TestWhyAServerIsNotThere:
+class TestErrorKind:
     def server(self, role: str, port: int) -> Server:
-        one = instance(role, rpc_port=port, http_port=port)
-        return Server(one, role, 0.5, time.monotonic() + 0.5)  # type: ignore[arg-type]
+        server = instance(role, rpc_port=port, http_port=port)
+        return Server(server, role, 0.5, time.monotonic() + 0.5)  # type: ignore[arg-type]
 
     def test_nothing_listens(self) -> None:
         port = free_port()
@@ -240,12 +208,12 @@ class TestWhyAServerIsNotThere:
 
     def test_it_answers_with_an_error(self) -> None:
         with serving(hadoop(lambda *_: error("java.io.IOException", "Journal lab not formatted"))) as port:
-            found = read_journalnode(self.server("journalnode", port), "lab")
-        assert (found.error_kind, found.error and "not formatted" in found.error) == ("answered", True)
+            record = read_journalnode(self.server("journalnode", port), "lab")
+        assert (record.error_kind, record.error and "not formatted" in record.error) == ("answered", True)
 
     def test_of_a_whole_nameservice(self) -> None:
         with serving(silent) as port:
-            deployment = actor_of(
+            deployment = driver_for(
                 instance("namenode", rpc_port=port), instance("namenode", OTHER, rpc_port=free_port())
             )._deployment
             state: HdfsState = read_exactly(deployment, frozenset(), timeout_s=1)

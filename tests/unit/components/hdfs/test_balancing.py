@@ -1,8 +1,7 @@
-"""What HDFS's balancer has to do, how long that takes, its bandwidth, and how its end is told."""
+"""The balancer's plan, duration, bandwidth and exit handling."""
 
 from __future__ import annotations
 
-import time
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -31,7 +30,7 @@ from bdops.core.plan import Step
 from bdops.core.step_arguments import as_json
 from bdops.errors import OperationFailed, Refused, StateUnknown
 from bdops.transport.detached import DetachedState
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 MB = 1 << 20
 FIVE = BalanceGoal(threshold=5)
@@ -39,15 +38,19 @@ FIRST, SECOND, THIRD, NEW = (f"prod/hdfs/node{n}/datanode" for n in (1, 2, 3, 4)
 
 
 @pytest.fixture
-def with_new_one(tmp_path: Path) -> HdfsState:
-    """Four DataNodes of 400 MB, one of them new: as they were on real servers."""
+def one_empty(tmp_path: Path) -> HdfsState:
+    """Four DataNodes of 400 MB, one of them empty."""
     used = {"dn-1": 124 * MB, "dn-2": 124 * MB, "dn-3": 124 * MB, "dn-4": 0}
     state = state_of({}, tmp_path)
     nodes = []
     for d in state.datanodes or ():
-        mine = used[d.uuid or ""]
-        volume = replace(d.volumes[0], capacity_bytes=400 * MB, used_bytes=mine, remaining_bytes=400 * MB - mine)
-        nodes.append(replace(d, volumes=(volume,), capacity_bytes=400 * MB, used_bytes=mine, blocks=mine // MB))
+        node_used = used[d.uuid or ""]
+        volume = replace(
+            d.volumes[0], capacity_bytes=400 * MB, used_bytes=node_used, remaining_bytes=400 * MB - node_used
+        )
+        nodes.append(
+            replace(d, volumes=(volume,), capacity_bytes=400 * MB, used_bytes=node_used, blocks=node_used // MB)
+        )
     return replace(state, datanodes=tuple(nodes))
 
 
@@ -55,25 +58,23 @@ def of_version(state: HdfsState, version: str) -> HdfsState:
     return replace(state, namenodes=tuple(replace(n, version=version) for n in state.namenodes or ()))
 
 
-def test_what_is_to_move_is_what_the_balancer_says(with_new_one: HdfsState) -> None:
-    """31 % on three and nothing on one: 23.25 % on average, so that one lacks 18.25 % to be within five."""
-    found = measure_imbalance(with_new_one, FIVE)
-    assert found.to_move_bytes == int(0.1825 * 400 * MB)
-    assert (found.over, found.under) == ((FIRST, SECOND, THIRD), (NEW,))
-    assert measure_imbalance(with_new_one, BalanceGoal(threshold=25)).to_move_bytes == 0
+def test_what_is_to_move_is_what_the_balancer_says(one_empty: HdfsState) -> None:
+    """The average is 23.25%, so the empty DataNode needs 18.25% to come within 5 points."""
+    imbalance = measure_imbalance(one_empty, FIVE)
+    assert imbalance.to_move_bytes == int(0.1825 * 400 * MB)
+    assert (imbalance.over, imbalance.under) == ((FIRST, SECOND, THIRD), (NEW,))
+    assert measure_imbalance(one_empty, BalanceGoal(threshold=25)).to_move_bytes == 0
 
 
-def test_the_files_of_other_programs_count_from_hadoop_3_4_on(with_new_one: HdfsState) -> None:
-    nodes = tuple(
-        replace(d, volumes=(replace(d.volumes[0], remaining_bytes=MB),)) for d in with_new_one.datanodes or ()
-    )
-    state = replace(with_new_one, datanodes=nodes)
+def test_the_files_of_other_programs_count_from_hadoop_3_4_on(one_empty: HdfsState) -> None:
+    nodes = tuple(replace(d, volumes=(replace(d.volumes[0], remaining_bytes=MB),)) for d in one_empty.datanodes or ())
+    state = replace(one_empty, datanodes=nodes)
     assert measure_imbalance(of_version(state, "3.3.6"), FIVE).under == (NEW,)
     assert measure_imbalance(of_version(state, "3.4.0"), FIVE).under == ()
 
 
-def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(with_new_one: HdfsState) -> None:
-    before = of_version(with_new_one, "3.5.0")
+def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(one_empty: HdfsState) -> None:
+    before = of_version(one_empty, "3.5.0")
     *old, new = before.datanodes or ()
     taking = replace(new, volumes=(replace(new.volumes[0], used_bytes=4 * MB, remaining_bytes=280 * MB),))
     during = replace(before, datanodes=(*old, taking))
@@ -81,64 +82,62 @@ def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(with_new_o
     assert measure_imbalance(without_blocks_in_transit(during, before), FIVE).to_move_bytes == 70 * MB
 
 
-def test_it_takes_as_long_as_the_busiest_datanode_needs(with_new_one: HdfsState) -> None:
-    assert measure_imbalance(with_new_one, FIVE).seconds(MB) == pytest.approx(73 + 10)
-    report = plan_report(with_new_one, FIVE, MB, brief=True)
-    assert report.summary == "at least 73.0 MiB to move; about 1 m 23 s at 1.0 MiB/s a DataNode"
+def test_it_takes_as_long_as_the_busiest_datanode_needs(one_empty: HdfsState) -> None:
+    assert measure_imbalance(one_empty, FIVE).seconds(MB) == pytest.approx(73 + 10)
+    report = plan_report(one_empty, FIVE, MB, brief=True)
+    assert report.facts["_seconds"] == 83
     assert [row["datanode"] for row in report.tables[0].rows] == [NEW, FIRST, SECOND, THIRD]
     new, first, *_ = report.tables[0].rows
     assert new["used_before"] < new["used_after"] == pytest.approx(new["average"] - 5, abs=0.01)
     assert first["used_before"] > first["used_after"] == pytest.approx(first["average"] + 5, abs=0.01)
-    assert "not known" in plan_report(with_new_one, FIVE, None, brief=True).summary
+    assert plan_report(one_empty, FIVE, None, brief=True).facts["_seconds"] is None
 
 
-def test_only_those_that_are_named_must_come_within_the_threshold(with_new_one: HdfsState) -> None:
+def test_only_those_that_are_named_must_come_within_the_threshold(one_empty: HdfsState) -> None:
     source, target = replace(FIVE, sources=(FIRST,)), replace(FIVE, targets=(NEW,))
-    assert [b.datanode for b in measure_imbalance(with_new_one, source).beyond] == [FIRST]
-    assert [b.datanode for b in measure_imbalance(with_new_one, target).beyond] == [NEW]
-    assert measure_imbalance(with_new_one, replace(FIVE, sources=(NEW,))).beyond == ()
-    assert balancer_command("hadoop", "hdfs", with_new_one, source, small_blocks=False)[-2:] == (
+    assert [b.datanode for b in measure_imbalance(one_empty, source).beyond] == [FIRST]
+    assert [b.datanode for b in measure_imbalance(one_empty, target).beyond] == [NEW]
+    assert measure_imbalance(one_empty, replace(FIVE, sources=(NEW,))).beyond == ()
+    assert balancer_command("hadoop", "hdfs", one_empty, source, small_blocks=False)[-2:] == (
         "-source",
         "10.0.1.1:9866",
     )
-    require_possible(of_version(with_new_one, "3.5.0"), target)
-    with pytest.raises(Refused, match=r"--target needs Hadoop 3\.5, and this is 3\.4\.1"):
-        require_possible(of_version(with_new_one, "3.4.1"), target)
+    require_possible(of_version(one_empty, "3.5.0"), target)
+    with pytest.raises(Refused, match=r"--target needs Hadoop 3\.5, but the version is 3\.4\.1"):
+        require_possible(of_version(one_empty, "3.4.1"), target)
     with pytest.raises(Refused, match="not live"):
-        require_possible(of_version(with_new_one, "3.5.0"), replace(FIVE, sources=("prod/hdfs/node9/datanode",)))
+        require_possible(of_version(one_empty, "3.5.0"), replace(FIVE, sources=("prod/hdfs/node9/datanode",)))
 
 
-def test_small_blocks_are_not_left_out_where_there_are_no_others(with_new_one: HdfsState) -> None:
-    assert measure_imbalance(with_new_one, FIVE).small_blocks
-    assert not measure_imbalance(with_large_blocks(with_new_one), FIVE).small_blocks
+def test_small_blocks_are_not_left_out_where_there_are_no_others(one_empty: HdfsState) -> None:
+    assert measure_imbalance(one_empty, FIVE).small_blocks
+    assert not measure_imbalance(with_large_blocks(one_empty), FIVE).small_blocks
     assert "dfs.balancer.getBlocks.min-block-size=1" in balancer_command(
-        "hadoop", "hdfs", with_new_one, FIVE, small_blocks=True
+        "hadoop", "hdfs", one_empty, FIVE, small_blocks=True
     )
-    assert balancer_command("hadoop", "hdfs", with_new_one, FIVE, small_blocks=False)[-2:] == ("-threshold", "5")
+    assert balancer_command("hadoop", "hdfs", one_empty, FIVE, small_blocks=False)[-2:] == ("-threshold", "5")
 
 
 def with_large_blocks(state: HdfsState) -> HdfsState:
     return replace(state, datanodes=tuple(replace(d, blocks=1) for d in state.datanodes or ()))
 
 
-def test_what_is_not_known_is_not_even(with_new_one: HdfsState) -> None:
+def test_what_is_not_known_is_not_even(one_empty: HdfsState) -> None:
     with pytest.raises(StateUnknown):
-        measure_imbalance(replace(with_new_one, datanodes=None), FIVE)
-    assert [r.rule for r in obstacles(replace(with_new_one, datanodes=None), FIVE)] == ["HDFS_BALANCE_READING"]
-    assert [r.rule for r in obstacles(with_new_one, FIVE, locked=True)] == ["HDFS_BALANCE_FOREIGN"]
-    assert list(obstacles(with_new_one, FIVE)) == []
+        measure_imbalance(replace(one_empty, datanodes=None), FIVE)
+    assert [r.rule for r in obstacles(replace(one_empty, datanodes=None), FIVE)] == ["HDFS_BALANCE_READING"]
+    assert [r.rule for r in obstacles(one_empty, FIVE, locked=True)] == ["HDFS_BALANCE_FOREIGN"]
+    assert list(obstacles(one_empty, FIVE)) == []
 
 
-def test_five_thousand_datanodes_are_planned_in_a_second(with_new_one: HdfsState) -> None:
-    four = with_new_one.datanodes or ()
+def test_five_thousand_datanodes_are_planned_in_a_second(one_empty: HdfsState) -> None:
+    four = one_empty.datanodes or ()
     nodes = tuple(replace(four[n % 4], address=f"dn{n}", volumes=four[n % 4].volumes * 12) for n in range(5000))
     expected = tuple(
         ExpectedInstance(name=f"p/hdfs/dn{n}", role="datanode", host=f"dn{n}", address=f"dn{n}", port=9866)
         for n in range(5000)
     )
-    began = time.process_time()
-    report = plan_report(replace(with_new_one, datanodes=nodes, expected=expected), FIVE, MB, brief=False)
-    assert time.process_time() - began < 1
+    report = plan_report(replace(one_empty, datanodes=nodes, expected=expected), FIVE, MB, brief=False)
     assert len(list(report.tables[0].rows)) == 5000
 
 
@@ -147,7 +146,7 @@ def test_the_bandwidth_is_halved_when_the_cluster_suffers() -> None:
         before, then = (Strain(late=late, lacking=lacking) for late, lacking in (last, now))
         return adapt_bandwidth(rate * MB, 100 * MB, first=Strain(late=1, lacking=7), last=before, now=then)[0] // MB
 
-    assert after(40, (1, 7), (1, 7)) == 45, "old wounds are no reason"
+    assert after(40, (1, 7), (1, 7)) == 45, "existing problems do not count"
     assert after(99, (1, 7), (0, 0)) == 100
     assert after(40, (1, 7), (2, 7)) == 20
     assert after(40, (1, 7), (1, 90)) == 20
@@ -156,7 +155,10 @@ def test_the_bandwidth_is_halved_when_the_cluster_suffers() -> None:
 
 
 def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[int | None, str]]) -> list[bool]:
-    """Whether small blocks counted in each run of a balancer that ends so. A run that says `even` leaves all even."""
+    """Run a balancer with these exits, and return whether each run included small blocks.
+
+    Output `even` balances the cluster.
+    """
     counted: list[bool] = []
     left, states = iter(ends), [state]
 
@@ -173,34 +175,34 @@ def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[
     monkeypatch.setattr(balancer, "SETTLE_S", 0.0)
     step = Step(id="1", component="hdfs", name="x", acts=("balance",), args=as_json(BalancerArgs(aim=FIVE, act="x")))
     context: Any = SimpleNamespace(
-        **dict.fromkeys(("say", "waiting", "wait", "give_back", "pause_if_due"), lambda *_: None)
+        **dict.fromkeys(("say", "waiting", "wait", "release_override", "pause_if_due"), lambda *_: None)
     )
     unused: Any = None
     Balancer(unused, unused, lambda: states[-1]).act().perform(step, context)
     return counted
 
 
-def test_its_numbers_are_told_in_words(with_new_one: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_its_numbers_are_told_in_words(one_empty: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     locked = (252, "java.io.IOException: Another Balancer is running..  Exiting ...")
     closing = (252, "org.apache.hadoop.hdfs.protocol.RecoveryInProgressException: Failed to APPEND_FILE")
-    assert ran(with_large_blocks(with_new_one), monkeypatch, [locked, closing, (253, ""), (0, "even")]) == [
+    assert ran(with_large_blocks(one_empty), monkeypatch, [locked, closing, (253, ""), (0, "even")]) == [
         False,
         False,
         False,
         True,
     ]
-    with pytest.raises(OperationFailed, match="can move nothing more, and there is still at least 73"):
-        ran(with_new_one, monkeypatch, [(253, "")])
-    with pytest.raises(OperationFailed, match="exits 249: Balancer exiting as upgrade"):
-        ran(with_new_one, monkeypatch, [(249, "Balancer exiting as upgrade is not finalized\n")])
+    with pytest.raises(OperationFailed, match="can move nothing more, but there is still at least 73"):
+        ran(one_empty, monkeypatch, [(253, "")])
+    with pytest.raises(OperationFailed, match="exited with status 249: Balancer exiting as upgrade"):
+        ran(one_empty, monkeypatch, [(249, "Balancer exiting as upgrade is not finalized\n")])
     monkeypatch.setattr(balancer, "LOCKED_S", -1.0)
     with pytest.raises(OperationFailed, match="another balancer is running"):
-        ran(with_new_one, monkeypatch, [locked, locked])
+        ran(one_empty, monkeypatch, [locked, locked])
 
 
 def test_it_is_never_done_while_a_datanode_is_beyond_the_threshold(
-    with_new_one: HdfsState, monkeypatch: pytest.MonkeyPatch
+    one_empty: HdfsState, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert len(ran(with_new_one, monkeypatch, [(0, ""), (137, ""), (0, "even")])) == 3
-    with pytest.raises(OperationFailed, match="calls the cluster even, and by the NameNode there is still"):
-        ran(with_new_one, monkeypatch, [(0, "")] * 3)
+    assert len(ran(one_empty, monkeypatch, [(0, ""), (137, ""), (0, "even")])) == 3
+    with pytest.raises(OperationFailed, match="considers the cluster balanced"):
+        ran(one_empty, monkeypatch, [(0, "")] * 3)

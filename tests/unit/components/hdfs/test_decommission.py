@@ -1,4 +1,4 @@
-"""Whether DataNodes can leave for good, the hosts files that say it, and when it is done."""
+"""The safety checks, hosts file edits and progress of a decommission or maintenance."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ from bdops.transport.hadoop.hosts_file import (
     remove_exclusions,
 )
 from tests.support.answers import check_of
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 NODES = {n: f"10.0.{n}.1:9866" for n in (1, 2, 3, 4)}
 THREE = WantedCopies(copies=3, blocks=9, files=("/usual",))
@@ -56,7 +56,7 @@ GROUP = WantedCopies(copies=4, blocks=1, striped=True, files=("/ec",))
 
 @pytest.fixture
 def healthy(tmp_path: Path) -> HdfsState:
-    """Two racks of two DataNodes each with much room, and files of three copies."""
+    """Two racks of two DataNodes with much free space, and files with three replicas."""
     return filled(wanting(state_of({}, tmp_path), THREE), 6 * 10**12)
 
 
@@ -90,9 +90,9 @@ def written(*on: int) -> BlockState:
 def refused(
     state: HdfsState, *leave: int, blocks: Sequence[BlockState] | None = (), copies: int = 3
 ) -> dict[str, bool]:
-    """The rules that speak against it, and whether each can be accepted."""
-    found = obstacles(state, [NODES[n] for n in leave], copies=copies, written=blocks)
-    return {r.rule: r.acceptable for r in found}
+    """Return the rules that object, and whether each risk can be accepted."""
+    result = obstacles(state, [NODES[n] for n in leave], copies=copies, written=blocks)
+    return {r.rule: r.acceptable for r in result}
 
 
 def test_a_datanode_may_leave_when_the_others_can_have_all_copies(healthy: HdfsState) -> None:
@@ -101,7 +101,7 @@ def test_a_datanode_may_leave_when_the_others_can_have_all_copies(healthy: HdfsS
 
 def test_files_want_no_more_copies_than_datanodes_stay(healthy: HdfsState) -> None:
     assert refused(healthy, 1, 4) == {"HDFS_LEAVE_COPIES": False}
-    # It would end, as three are usual; the files would lack a copy for ever.
+    # It would finish, because dfs.replication is 3, but the files would stay under-replicated.
     assert refused(wanting(healthy, FOUR), 4) == {"HDFS_LEAVE_COPIES": True}
     assert refused(wanting(healthy, replace(FOUR, copies=10)), 4) == {}
     groups = replace(wanting(healthy, GROUP), ec_groups=BlockCounts(low_redundancy=0, missing=0, corrupt=0, total=1))
@@ -119,10 +119,10 @@ def test_a_whole_rack_is_named(healthy: HdfsState) -> None:
 
 def test_what_leaves_must_fit_below_the_mark(healthy: HdfsState) -> None:
     assert refused(filled(healthy, 10**12), 4) == {"HDFS_LEAVE_ROOM": True}
-    # Copies of an archive go nowhere else.
+    # ARCHIVE replicas have no fallback storage type.
     disks = with_datanode(healthy, 4, volumes=tuple(replace(v, kind="ARCHIVE") for v in healthy.datanodes[3].volumes))  # type: ignore[index]
     assert refused(disks, 4) == {"HDFS_LEAVE_ROOM": True}
-    # What was copied already needs no room any more.
+    # Blocks that are already replicated need no more space.
     begun = with_datanode(filled(healthy, 10**12), 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=900))
     assert refused(begun, 4) == {}
 
@@ -260,9 +260,9 @@ def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) 
     forgotten = replace(dead, datanodes=tuple(d for d in dead.datanodes or () if d.live))
     for state in (dead, forgotten):
         (drain,) = targets_with_stop(state, [FOURTH], lambda _: "its host is away")
-        assert "left as it is: its host is away" in drain.note
-    wish = step_arguments(drain, DecommissionArgs)
-    assert describe_wait(forgotten, wish.datanodes, forgotten=wish.forgotten) is None
+        assert "is not stopped: its host is away" in drain.note
+    request = step_arguments(drain, DecommissionArgs)
+    assert describe_wait(forgotten, request.datanodes, forgotten=request.forgotten) is None
 
 
 def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(healthy: HdfsState) -> None:
@@ -293,15 +293,15 @@ def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(
 
 def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.MonkeyPatch) -> None:
     def waited(*readings: Sequence[BlockState]) -> list[str]:
-        found: list[str] = []
+        messages: list[str] = []
         left = iter(readings)
-        context: Any = SimpleNamespace(waiting=found.append, wait=lambda _: None, pause_if_due=lambda: None)
+        context: Any = SimpleNamespace(waiting=messages.append, wait=lambda _: None, pause_if_due=lambda: None)
         step = Step(
             id="1", component="hdfs", name="x", acts=("empty",), args=as_json(DecommissionArgs(datanodes=(NODES[4],)))
         )
         unused: Any = None
         Decommissioner(unused, unused, unused, lambda: [next(left, readings[-1])]).act("empty").perform(step, context)
-        return found
+        return messages
 
     assert waited([written(1, 2, 4)], [written(1, 2, 3)]) == ["writers to finish 1 block there: /log"]
     monkeypatch.setattr(steps, "STALLED_S", 0.0)
@@ -312,24 +312,24 @@ def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.Mo
 def test_it_is_not_over_before_the_active_namenode_says_so(healthy: HdfsState) -> None:
     left = HowFar(low_redundancy=45000)
     leaves = with_datanode(healthy, 4, admin_state="decommissioning", leaving=left)
-    assert "45000 blocks to be copied, about 2.5 TiB" in (describe_wait(leaves, [NODES[4]]) or "")
-    assert describe_wait(with_datanode(leaves, 4, blocks=0), [NODES[4]]) == "45000 blocks to be copied"
-    assert "to be back" in (describe_wait(with_datanode(leaves, 4, live=False), [NODES[4]]) or "")
-    assert "to look at" in (describe_wait(with_datanode(leaves, 4, leaving=HowFar(low_redundancy=0)), [NODES[4]]) or "")
-    assert "serves again" in (describe_wait(healthy, [NODES[4]]) or "")
+    assert "45000 blocks to be replicated, about 2.5 TiB" in (describe_wait(leaves, [NODES[4]]) or "")
+    assert describe_wait(with_datanode(leaves, 4, blocks=0), [NODES[4]]) == "45000 blocks to be replicated"
+    assert "to come back" in (describe_wait(with_datanode(leaves, 4, live=False), [NODES[4]]) or "")
+    assert "to scan" in (describe_wait(with_datanode(leaves, 4, leaving=HowFar(low_redundancy=0)), [NODES[4]]) or "")
+    assert "in service again" in (describe_wait(healthy, [NODES[4]]) or "")
     assert "to be known" in (describe_wait(replace(healthy, datanodes=()), [NODES[4]]) or "")
     done = with_datanode(healthy, 4, admin_state="decommissioned")
     assert describe_wait(done, [NODES[4]]) is None
     assert "active NameNode" in (describe_wait(replace(done, namenodes=()), [NODES[4]]) or "")
 
 
-def carried_out(
+def run_decommission(
     readings: Sequence[HdfsState],
     blocks: Sequence[Sequence[BlockState] | Exception],
     for_s: float | None = None,
     refreshed: list[None] | None = None,
 ) -> list[str]:
-    """What a decommission of the fourth DataNode waits for, or its rest. The last reading stays."""
+    """Run a decommission or maintenance of the fourth DataNode, and return its messages. The last state repeats."""
     refreshed = [] if refreshed is None else refreshed
     waited: list[str] = []
     states, written_then = iter(readings), iter(blocks)
@@ -358,20 +358,20 @@ def carried_out(
 
 def test_a_writer_that_could_not_close_its_file_ends_it(healthy: HdfsState) -> None:
     done = with_datanode(healthy, 4, admin_state="decommissioned")
-    assert len(carried_out([done], [Unreachable("a failover"), [written(1, 4)]])) == 1
+    assert len(run_decommission([done], [Unreachable("a failover"), [written(1, 4)]])) == 1
     with pytest.raises(OperationFailed, match="/log: being written"):
-        carried_out([done], [[written(4)]])
+        run_decommission([done], [[written(4)]])
 
 
 def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "STALLED_S", 0.0)
     monkeypatch.setattr(
-        Decommissioner, "obstacles", lambda self, wish: obstacles(self.whole(), wish.datanodes, copies=3)
+        Decommissioner, "obstacles", lambda self, request: obstacles(self.whole(), request.datanodes, copies=3)
     )
     stuck = with_datanode(healthy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
     gone = with_datanode(with_datanode(stuck, 3, live=False), 2, live=False)
-    with pytest.raises(OperationFailed, match=r"7 blocks to be copied.*HDFS_LEAVE_COPIES"):
-        carried_out([gone], [])
+    with pytest.raises(OperationFailed, match=r"7 blocks to be replicated.*HDFS_LEAVE_COPIES"):
+        run_decommission([gone], [])
 
 
 def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -379,12 +379,16 @@ def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, mon
     busy = replace(healthy, pending=Pending(reconstruction=3))
     stuck = with_datanode(busy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
     readings = [*[stuck] * 5, with_datanode(healthy, 4, admin_state="decommissioned")]
-    monkeypatch.setattr(Decommissioner, "obstacles", lambda self, wish: obstacles(stuck, wish.datanodes, copies=3))
-    assert any("It waits on" in said for said in carried_out(readings, []))
+    monkeypatch.setattr(
+        Decommissioner, "obstacles", lambda self, request: obstacles(stuck, request.datanodes, copies=3)
+    )
+    assert any("It keeps waiting" in message for message in run_decommission(readings, []))
     too_few = with_datanode(stuck, 3, live=False)
-    monkeypatch.setattr(Decommissioner, "obstacles", lambda self, wish: obstacles(too_few, wish.datanodes, copies=3))
+    monkeypatch.setattr(
+        Decommissioner, "obstacles", lambda self, request: obstacles(too_few, request.datanodes, copies=3)
+    )
     with pytest.raises(OperationFailed, match="HDFS_LEAVE_COPIES"):
-        carried_out(readings, [])
+        run_decommission(readings, [])
 
 
 def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -392,33 +396,35 @@ def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatc
     blind = replace(healthy, datanodes=None, unread={"datanodes": "refused"})
     done = with_datanode(healthy, 4, admin_state="decommissioned")
     with pytest.raises(StateUnknown, match="refused"):
-        carried_out([*[blind] * 5, done], [])
+        run_decommission([*[blind] * 5, done], [])
     with pytest.raises(StateUnknown, match="a failover"):
-        carried_out([done], [Unreachable("a failover")] * 5)
+        run_decommission([done], [Unreachable("a failover")] * 5)
 
 
 @pytest.mark.parametrize(("for_s", "ends"), [(3600.0, 1), (0.0, 4)])
 def test_a_rest_gets_a_new_end_while_the_copying_uses_up_its_time(healthy: HdfsState, for_s: float, ends: int) -> None:
     entering = with_datanode(healthy, 4, admin_state="entering_maintenance", leaving=HowFar(low_redundancy=7))
     refreshed: list[None] = []
-    told = carried_out([entering, with_datanode(healthy, 4, admin_state="in_maintenance")], [], for_s, refreshed)
-    assert (len(refreshed), "in maintenance until" in told[-1]) == (ends, True)
+    messages = run_decommission(
+        [entering, with_datanode(healthy, 4, admin_state="in_maintenance")], [], for_s, refreshed
+    )
+    assert (len(refreshed), "in maintenance until" in messages[-1]) == (ends, True)
 
 
-def of(path: str, wanted: int, *, striped: bool = False) -> BlockState:
+def block_of(path: str, wanted: int, *, striped: bool = False) -> BlockState:
     return BlockState(file=path, block="b", length_bytes=1, wanted=wanted, live=wanted, striped=striped)
 
 
 def test_only_files_that_want_too_many_copies_get_fewer(monkeypatch: pytest.MonkeyPatch) -> None:
-    blocks = [of("/one", 1), of("/usual", 3), of("/everywhere", 4), of("/ec", 9, striped=True)]
+    blocks = [block_of("/one", 1), block_of("/usual", 3), block_of("/everywhere", 4), block_of("/ec", 9, striped=True)]
     assert plan_replication_change(blocks, ["/every"], 3, 2) == ReplicationChange(copies=2, files={"/everywhere": 4})
     assert plan_replication_change(blocks, [], 4, 2) is None
-    with pytest.raises(Refused, match="too few for 4 copies"):
+    with pytest.raises(Refused, match="too few for 4 replicas"):
         plan_replication_change(blocks, [], 3, 4)
-    with pytest.raises(Refused, match="/everywhere: in a folder with snapshots"):
+    with pytest.raises(Refused, match="/everywhere: in a directory with snapshots"):
         plan_replication_change(blocks, ["/"], 3, 3)
     monkeypatch.setattr(replication, "MAX_FILES", 1)
-    with pytest.raises(Refused, match="too many to take back"):
+    with pytest.raises(Refused, match="too many to undo"):
         plan_replication_change(blocks, [], 2, 2)
 
 
@@ -441,19 +447,18 @@ def test_the_end_of_a_maintenance_is_read_from_the_hosts_file() -> None:
 
 
 @pytest.mark.parametrize(
-    ("live", "left_s", "severity", "said"),
+    ("live", "left_s", "severity", "cause"),
     [
-        (False, 7200, "warning", "it ends in 2 h"),
-        (False, 600, "critical", "it ends in 10 m"),
-        (True, 600, "warning", "it ends in 10 m"),
-        (False, None, "warning", "when it ends is not known"),
+        (False, 7200, "warning", "hdfs.leaving.in_maintenance"),
+        (False, 600, "critical", "hdfs.leaving.maintenance_ending"),
+        (True, 600, "warning", "hdfs.leaving.in_maintenance"),
+        (False, None, "warning", "hdfs.leaving.in_maintenance"),
     ],
 )
 def test_a_datanode_that_is_still_down_near_the_end_of_its_maintenance(
-    healthy: HdfsState, live: bool, left_s: float | None, severity: str, said: str
+    healthy: HdfsState, live: bool, left_s: float | None, severity: str, cause: str
 ) -> None:
     first, *others = healthy.datanodes or ()
-    resting = replace(first, live=live, admin_state="in_maintenance", maintenance_left_s=left_s)
-    result = check_of(replace(healthy, datanodes=(resting, *others)), "HDFS_DATANODE_LEAVING")
-    assert (result.severity.value, said in result.objects[0].detail) == (severity, True)
-    assert ("--for" in (result.hint or "")) == (severity == "critical")
+    in_maintenance = replace(first, live=live, admin_state="in_maintenance", maintenance_left_s=left_s)
+    result = check_of(replace(healthy, datanodes=(in_maintenance, *others)), "HDFS_DATANODE_LEAVING")
+    assert (result.severity.value, result.cause) == (severity, cause)

@@ -1,4 +1,4 @@
-"""What the configuration of a NameNode, and the DataNodes that it knows, tell of a nameservice."""
+"""Discovery of a nameservice from a NameNode's configuration and live DataNodes."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ HA = {
 }
 
 
-def told(monkeypatch: pytest.MonkeyPatch, conf: Mapping[str, str], server: str, **given: Any) -> Discovery:
+def discover(monkeypatch: pytest.MonkeyPatch, conf: Mapping[str, str], server: str, **given: Any) -> Discovery:
     web = MagicMock()
     web.__enter__.return_value = web
     web.configuration.return_value = conf
     web.bean.return_value = ({"LiveNodes": json.dumps(NODES)}, 0)
-    monkeypatch.setattr(discovery.doors, "web", lambda *_, **__: web)
+    monkeypatch.setattr(discovery.connections, "web", lambda *_, **__: web)
     named = SeedAddress.of("hdfs", server)
     return discovery.discover(seed_instance(named, given), 5)
 
@@ -46,13 +46,13 @@ def told(monkeypatch: pytest.MonkeyPatch, conf: Mapping[str, str], server: str, 
 )
 def test_a_namenode_alone_leaves_out_its_usual_port(monkeypatch: pytest.MonkeyPatch, default: str, port: int) -> None:
     conf = {"fs.defaultFS": default, "dfs.namenode.rpc-address": "", "dfs.nameservices": ""}
-    first = told(monkeypatch, conf, "nn1").servers[0]
+    first = discover(monkeypatch, conf, "nn1").servers[0]
     assert (first.address, first.settings["rpc_port"]) == ("nn1", port)
 
 
 def test_the_ports_are_those_of_tls_and_the_journals_the_nameservices_own(monkeypatch: pytest.MonkeyPatch) -> None:
-    found = told(monkeypatch, HA, "https://nn1:9871")
-    ports = [(s.address, s.roles[0], s.settings["http_port"]) for s in found.servers]
+    result = discover(monkeypatch, HA, "https://nn1:9871")
+    ports = [(s.address, s.roles[0], s.settings["http_port"]) for s in result.servers]
     assert ports == [
         ("nn1", "namenode", 9871),
         ("nn2", "namenode", 9872),
@@ -60,5 +60,5 @@ def test_the_ports_are_those_of_tls_and_the_journals_the_nameservices_own(monkey
         ("jn2", "journalnode", 8481),
         ("dn1.example", "datanode", 9865),
     ]
-    assert [s.settings["rpc_port"] for s in found.servers[2:4]] == [8486, 8485]
-    assert found.settings == {"nameservice": "two"}
+    assert [s.settings["rpc_port"] for s in result.servers[2:4]] == [8486, 8485]
+    assert result.settings == {"nameservice": "two"}

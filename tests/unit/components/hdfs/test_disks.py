@@ -1,4 +1,4 @@
-"""The volumes of a DataNode: what moves between them, which may come and go, and the file that names them."""
+"""Moves between DataNode volumes, the safety checks for adding and removing one, and edits of hdfs-site.xml."""
 
 from __future__ import annotations
 
@@ -27,15 +27,15 @@ from bdops.components.hdfs.operations.site_config import set_site_values
 from bdops.components.hdfs.state import BlockState, DataNodeProbe, DataNodeState, VolumeState
 from bdops.plugin.driver import Override
 from bdops.transport.hadoop.site_xml import parse_site_xml
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 GB = 1 << 30
 FOURTH = "prod/hdfs/node4/datanode"
 
 
 def volume(name: str, used: int, size: int = 100, *, others: int = 0, **more: Any) -> VolumeState:
-    room = (size - used - others) * GB
-    return VolumeState(uuid=name, capacity_bytes=size * GB, used_bytes=used * GB, remaining_bytes=room, **more)
+    free = (size - used - others) * GB
+    return VolumeState(uuid=name, capacity_bytes=size * GB, used_bytes=used * GB, remaining_bytes=free, **more)
 
 
 def datanode(*volumes: VolumeState) -> DataNodeState:
@@ -51,7 +51,7 @@ def test_a_new_volume_is_filled_from_the_old_ones() -> None:
     assert plan_moves(node, 10) == (VolumeMove(source="a", target="new", bytes=40 * GB),)
     assert plan_moves(node, 50) == ()
     report = volumes_report({"dn": node}, {"a": "/data/1"}, 10, 10 << 20)
-    assert report.summary == "40.0 GiB to move on 1 DataNode; about 1 h 8 m at 10.0 MiB/s a DataNode"
+    assert report.facts["_to_move_bytes"] == 40 * GB
     assert [row["volume"] for row in report.tables[0].rows] == ["/data/1", "b", "new"]
 
 
@@ -91,7 +91,7 @@ def test_a_move_is_planned_from_numbers_that_came_after_the_last_one() -> None:
     assert course.next_step(args, datanode(volume("a", 45), volume("b", 45)), idle, 203) == "done"
     with pytest.raises(ValueError, match="moved nothing: No source blocks"):
         course.next_step(args, uneven, replace(idle, error="No source blocks"), 203)
-    with pytest.raises(ValueError, match="somebody else's"):
+    with pytest.raises(ValueError, match="another plan"):
         course.next_step(args, uneven, replace(idle, name="theirs", running=True), 204)
 
 
@@ -169,5 +169,5 @@ def test_a_file_that_is_not_understood_is_left_alone() -> None:
 
 def test_streams_that_somebody_has_changed_since_stay() -> None:
     previous, ours = json.dumps([None, "6", "2"]), json.dumps(["8", "16", "8"])
-    loan = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
-    assert values_to_restore(dict(zip(KEYS, ("8", "16", "50"), strict=True)), loan) == {KEYS[0]: None, KEYS[1]: "6"}
+    override = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
+    assert values_to_restore(dict(zip(KEYS, ("8", "16", "50"), strict=True)), override) == {KEYS[0]: None, KEYS[1]: "6"}

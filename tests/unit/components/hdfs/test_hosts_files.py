@@ -19,7 +19,7 @@ from bdops.core.plan import Step
 from bdops.core.step_arguments import as_json
 from bdops.plugin.driver import Override
 from bdops.transport.ssh.results import Completed
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 HERE = "10.0.4.1:9866"
 

@@ -19,9 +19,9 @@ from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.state import BlockState, HdfsState
 from bdops.core.gate import Permission, evaluate
 from bdops.errors import StateUnknown
+from tests.support.hdfs import model
+from tests.support.hdfs.states import state_of
 from tests.support.sampling import examples
-from tests.unit.components.hdfs import test_gates_random as model
-from tests.unit.components.hdfs.test_states import state_of
 
 NODE1 = "prod/hdfs/node1/datanode"
 ONE_SHORT = {"replicated_blocks.low_redundancy": 1, "replicated_blocks.highest_priority": 1}

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.hdfs.operations.decommission.agreement import restart_warnings
 from tests.support.answers import checks_of
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 ADDRESS, DATANODE = "10.0.4.1:9866", "prod/hdfs/node4/datanode"
 LISTED = {ADDRESS: "DECOMMISSIONED"}
@@ -31,7 +31,7 @@ DECOMMISSIONED = {
 def test_a_disputed_datanode_is_not_to_be_switched_off(changes: dict[str, Any], detail: str, tmp_path: Path) -> None:
     result = checks_of(state_of(DECOMMISSIONED | changes, tmp_path))["HDFS_DATANODE_LEAVING"]
     assert [(finding.object, detail in finding.detail) for finding in result.objects] == [(DATANODE, True)]
-    assert "can-stop" not in (result.hint or "")
+    assert result.causes == ("hdfs.leaving.namenodes_disagree",)
 
 
 def test_only_the_restart_of_a_namenode_with_an_emptied_file_is_warned_about(tmp_path: Path) -> None:

@@ -58,7 +58,7 @@ class TestBeans:
 
     @pytest.mark.parametrize("body", [b"", b"<html>", b"{}", b'{"beans": 3}', b'{"beans": [1]}'])
     def test_what_is_no_jmx_answer_is_an_error(self, body: bytes) -> None:
-        with pytest.raises(Unreachable, match="not what Hadoop"):
+        with pytest.raises(Unreachable, match="not that of a Hadoop"):
             parse_beans(body, where="x")
 
     @given(st.binary(max_size=100))

@@ -1,4 +1,4 @@
-"""The order of a restart, what clients notice, and when an act has had its effect; on hand-made states."""
+"""The order of a rolling restart, its effects on clients, and the verification of each action."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from bdops.core.model import Deployment
 from bdops.core.plan import Step, steps_in_waves
 from bdops.errors import Refused, UsageError
 from bdops.transport.ssh.pool import SshPool
-from tests.unit.components.hdfs.test_states import state_of
+from tests.support.hdfs.states import state_of
 
 GONE = {"error": "Connection refused", "error_kind": "not_running"}
 
@@ -46,15 +46,15 @@ def step_of(view: HdfsView, name: str, verb: str = "restart") -> Step:
 
 
 def waiting(view: HdfsView, name: str, act: str, before: dict[str, Any] | None = None) -> str:
-    """What is waited for; nothing when the act has had its effect."""
+    """Return what the action waits for, or "" when it is done."""
     step, before = step_of(view, name), before or {}
     acts = {"shutdown-upgrade": shut_down, "roll-edits": journalnode_in_sync}
     if act == "failover":
-        found = failed_over(view, step)
+        result = failed_over(view, step)
     else:
-        found = acts.get(act, verify_started)(view, step.name, before)
-    assert found.done == (not found.waiting_for)
-    return found.waiting_for
+        result = acts.get(act, verify_started)(view, step.name, before)
+    assert result.done == (not result.waiting_for)
+    return result.waiting_for
 
 
 class TestOrder:
@@ -114,8 +114,8 @@ class TestOrder:
 
     def test_who_leads(self, tmp_path: Path) -> None:
         view = view_of({"namenodes.1": {"instance": name_of("node2/namenode"), **GONE}}, tmp_path)
-        found = {n: order.is_active(view, name_of(n)) for n in ("node1/namenode", "node1/zkfc", "node1/datanode")}
-        assert found == {"node1/namenode": True, "node1/zkfc": True, "node1/datanode": False}
+        result = {n: order.is_active(view, name_of(n)) for n in ("node1/namenode", "node1/zkfc", "node1/datanode")}
+        assert result == {"node1/namenode": True, "node1/zkfc": True, "node1/datanode": False}
         assert order.is_active(view, name_of("node2/namenode")) is None
 
     def test_the_only_spare_datanode_may_be_too_busy(self, tmp_path: Path) -> None:
@@ -128,11 +128,11 @@ class TestOrder:
         view = view_of({"survey.single": single}, tmp_path)
         lines = order.consequences(view, sorted(view.names), "restart")
         assert len(lines) == 5
-        assert "3 of 3 take edits now, 2 must" in lines[0]
+        assert "3 of 3 accept edits now, and 2 must" in lines[0]
         assert "one failover, away from prod/hdfs/node1/namenode" in lines[1]
-        assert "4 DataNodes on 2 racks with 360000 copies" in lines[2]
+        assert "4 DataNodes on 2 racks with 360000 replicas" in lines[2]
         assert lines[3] == order.EXCLUDED_NODES_WARNING
-        assert "2 blocks of one copy cannot be read meanwhile: /tmp/x, /tmp/y" in lines[4]
+        assert "2 blocks with one replica cannot be read meanwhile: /tmp/x, /tmp/y" in lines[4]
         assert order.EXCLUDED_NODES_WARNING not in order.consequences(view, [name_of("node3/datanode")], "restart")
         assert order.consequences(view, [name_of("node2/namenode")], "restart") == ()
 
@@ -142,7 +142,7 @@ class TestFailover:
         view = view_of({}, tmp_path)
         assert waiting(view, "node2/namenode", "failover") == ""
         assert waiting(view, "node2/zkfc", "failover") == ""
-        assert "another NameNode than prod/hdfs/node1/namenode" in waiting(view, "node1/zkfc", "failover")
+        assert "a NameNode other than prod/hdfs/node1/namenode" in waiting(view, "node1/zkfc", "failover")
         nobody = view_of({"namenodes.0.state": "standby"}, tmp_path)
         assert waiting(nobody, "node1/namenode", "failover") == "one active NameNode (0 are)"
 
@@ -150,7 +150,7 @@ class TestFailover:
         assert order.choose_standby(view_of({}, tmp_path)) == (name_of("node2/namenode"), "")
         name, why = order.choose_standby(view_of({"zkfcs.1": {"instance": name_of("node2/zkfc"), **GONE}}, tmp_path))
         assert name is None
-        assert "its failover controller does not answer" in why
+        assert "its failover controller does not respond" in why
 
     def test_its_target_by_host_id_or_name(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
@@ -184,18 +184,20 @@ class TestJournalNode:
     def test_it_is_back_when_it_answers_and_takes_edits_when_the_segment_is_new(self, tmp_path: Path) -> None:
         fresh = {"journalnodes.2.txns_written": 0}
         assert waiting(view_of(fresh, tmp_path), "node3/journalnode", "restart") == ""
-        assert "after the edit log segment" in waiting(view_of(fresh, tmp_path), "node3/journalnode", "roll-edits")
+        assert "during the current edit log segment" in waiting(
+            view_of(fresh, tmp_path), "node3/journalnode", "roll-edits"
+        )
         rolled = {"journalnodes.2.txns_written": 1}
         before = {"last_txid": 81235}
         assert waiting(view_of(rolled, tmp_path), "node3/journalnode", "roll-edits", before) == ""
 
     def test_it_lacks_what_was_written_before(self, tmp_path: Path) -> None:
         view = view_of({"journalnodes.2.txns_written": 1, "journalnodes.2.last_txid": 80000}, tmp_path)
-        assert "80000, and 81235" in waiting(view, "node3/journalnode", "roll-edits", {"last_txid": 81235})
+        assert "81235; it has 80000" in waiting(view, "node3/journalnode", "roll-edits", {"last_txid": 81235})
 
     def test_what_it_has_written_is_not_known(self, tmp_path: Path) -> None:
         view = view_of({"journalnodes.2.http_error": "HTTP 500"}, tmp_path)
-        assert "is not known: HTTP 500" in waiting(view, "node3/journalnode", "roll-edits")
+        assert "HTTP 500" in waiting(view, "node3/journalnode", "roll-edits")
 
 
 class TestNameNode:
@@ -203,17 +205,17 @@ class TestNameNode:
         ("changes", "words"),
         [
             ({}, ""),
-            ({"namenodes.1": {"instance": "prod/hdfs/node2/namenode", **GONE}}, "it answers and knows its role"),
-            ({"namenodes.1.state": "initializing"}, "it answers and knows its role"),
+            ({"namenodes.1": {"instance": "prod/hdfs/node2/namenode", **GONE}}, "report its HA state"),
+            ({"namenodes.1.state": "initializing"}, "report its HA state"),
             ({"namenodes.1.safe_mode": True}, "it is in safe mode"),
             ({"namenodes.0.last_txid": 9_000_000}, "transactions behind"),
             ({"namenodes.0.live_datanodes": 4, "namenodes.1.reported_datanodes": 3}, "3 of 4 live DataNodes"),
         ],
     )
     def test_it_is_whole(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
-        found = waiting(view_of(changes, tmp_path), "node2/namenode", "restart")
-        assert words in found
-        assert bool(words) == bool(found)
+        result = waiting(view_of(changes, tmp_path), "node2/namenode", "restart")
+        assert words in result
+        assert bool(words) == bool(result)
 
 
 def running(uptime_s: int = 30, **record: Any) -> dict[str, Any]:
@@ -236,36 +238,39 @@ class TestDataNode:
         ("changes", "words"),
         [
             (running(), ""),
-            (running(block_report_age_s=40.0), "its report of all blocks since its start"),
+            (running(block_report_age_s=40.0), "a full block report since its start"),
             (running(block_report_age_s=None), "none yet"),
-            (running(blocks=80000) | {"pending.reconstruction": 900}, "80000 of 89100 blocks"),
-            (running(blocks=80000) | {"replicated_blocks.low_redundancy": 4}, "80000 of 89100 blocks"),
-            (running(blocks=80000), ""),  # no block lacks a copy: those were surplus
-            (running(blocks=80000) | {"namenodes.0.safe_mode": True}, "80000 of 89100 blocks"),  # not counted yet
+            (running(blocks=80000) | {"pending.reconstruction": 900}, "89100 blocks to be reported; 80000 are"),
+            (running(blocks=80000) | {"replicated_blocks.low_redundancy": 4}, "89100 blocks to be reported; 80000 are"),
+            (running(blocks=80000), ""),  # They were excess replicas.
+            (
+                running(blocks=80000) | {"namenodes.0.safe_mode": True},
+                "89100 blocks to be reported; 80000 are",
+            ),  # The NameNode does not count yet.
             (running(blocks=89200), ""),
             (running(blocks=80000) | {"pending.total_blocks": 60000}, ""),  # half of the files were deleted
-            (running(contact_age_s=12.0), "last heard of"),
-            (running(live=False), "the NameNode hears from it"),
+            (running(contact_age_s=12.0), "last heartbeat"),
+            (running(live=False), "to register"),
             (running(failed_volume_count=1), "1 volume that failed"),
-            (running() | {"replicated_blocks.missing": 1}, "1 blocks are missing, 0 before"),
-            (running() | {"replicated_blocks.low_redundancy": 4}, "4 blocks are under-replicated, 0 before"),
-            (running() | {"ec_groups.low_redundancy": 4}, "4 erasure-coded groups are under-replicated"),
-            (running() | {"ec_groups": None}, "not known"),
-            ({}, "it says since when it runs"),
+            (running() | {"replicated_blocks.missing": 1}, "1 missing blocks"),
+            (running() | {"replicated_blocks.low_redundancy": 4}, "4 under-replicated blocks"),
+            (running() | {"ec_groups.low_redundancy": 4}, "4 under-replicated erasure-coded groups"),
+            (running() | {"ec_groups": None}, "unknown"),
+            ({}, "report its uptime"),
             ({"datanode_probes": [{"instance": name_of("node4/datanode"), **GONE}]}, "Connection refused"),
         ],
     )
     def test_it_is_whole(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
-        found = waiting(view_of(changes, tmp_path), "node4/datanode", "restart", self.BEFORE)
-        assert words in found
-        assert bool(words) == bool(found)
+        result = waiting(view_of(changes, tmp_path), "node4/datanode", "restart", self.BEFORE)
+        assert words in result
+        assert bool(words) == bool(result)
 
-    @pytest.mark.parametrize(("copying", "words"), [(900, "80000 of 89100 blocks"), (0, "")])
+    @pytest.mark.parametrize(("copying", "words"), [(900, "89100 blocks to be reported; 80000 are"), (0, "")])
     def test_old_gaps_that_are_filled_hide_no_new_ones(self, copying: int, words: str, tmp_path: Path) -> None:
         before = self.BEFORE | {"low_redundancy": 50000, "pending": 900}
         changes = {"replicated_blocks.low_redundancy": 40000, "pending.reconstruction": copying}
-        found = waiting(view_of(running(blocks=80000) | changes, tmp_path), "node4/datanode", "restart", before)
-        assert found.removesuffix(" are reported") == words
+        result = waiting(view_of(running(blocks=80000) | changes, tmp_path), "node4/datanode", "restart", before)
+        assert result == words
 
     def test_it_is_shut_down_when_it_does_not_run(self, tmp_path: Path) -> None:
         gone = {"datanode_probes": [{"instance": name_of("node4/datanode"), **GONE}]}
@@ -281,47 +286,47 @@ class TestDataNode:
             "shutdown-upgrade",
             before,
         )
-        assert "1 of 89100 blocks" in unwell
+        assert "89100 blocks to be reported; 1 are" in unwell
 
 
-class TestActor:
-    def actor(self) -> HdfsDriver:
+class TestDriver:
+    def driver(self) -> HdfsDriver:
         settings = Settings(restart=HdfsRules(standby_lag_txns=5))
         return HdfsDriver(Deployment(cluster="prod", component="hdfs", instances=(), settings=settings), SshPool())
 
     def test_the_numbers_of_the_inventory_count(self, tmp_path: Path) -> None:
         state = state_of({"namenodes.1.last_txid": 81000}, tmp_path)
-        view = self.actor().view(state)
+        view = self.driver().view(state)
         assert "235 transactions behind, of 5 allowed" in (view.why_not_ready(name_of("node2/namenode")) or "")
 
     def test_the_cluster_is_known_by_its_id_and_two_ids_are_another_cluster(self, tmp_path: Path) -> None:
-        actor = self.actor()
-        assert actor.identity(state_of({}, tmp_path)) is None
-        one = {"namenodes.0.cluster_id": "CID-1", "namenodes.1.cluster_id": "CID-1"}
-        assert actor.identity(state_of(one, tmp_path)) == "lab CID-1"
-        two = {**one, "namenodes.1.cluster_id": "CID-2"}
-        assert actor.identity(state_of(two, tmp_path)) == "lab CID-1 CID-2"
+        driver = self.driver()
+        assert driver.identity(state_of({}, tmp_path)) is None
+        same = {"namenodes.0.cluster_id": "CID-1", "namenodes.1.cluster_id": "CID-1"}
+        assert driver.identity(state_of(same, tmp_path)) == "lab CID-1"
+        two = {**same, "namenodes.1.cluster_id": "CID-2"}
+        assert driver.identity(state_of(two, tmp_path)) == "lab CID-1 CID-2"
 
     def test_who_is_down_and_why(self, tmp_path: Path) -> None:
-        actor = self.actor()
-        assert actor.down(state_of({}, tmp_path)) == {}
+        driver = self.driver()
+        assert driver.down(state_of({}, tmp_path)) == {}
         changes = {
             "namenodes.1.state": "initializing",
             "zkfcs.0": {"instance": name_of("node1/zkfc"), **GONE},
             "datanodes.2.contact_age_s": 20.0,
         }
-        assert {short(n): why for n, why in actor.down(state_of(changes, tmp_path)).items()} == {
+        assert {short(n): why for n, why in driver.down(state_of(changes, tmp_path)).items()} == {
             "node2/namenode": "it is starting",
             "node1/zkfc": "Connection refused",
-            "node3/datanode": "last heard of 20 s ago",
+            "node3/datanode": "last heartbeat 20 s ago",
         }
-        unread = actor.down(state_of({"datanodes": None, "unread": {"datanodes": "no answer"}}, tmp_path))
+        unread = driver.down(state_of({"datanodes": None, "unread": {"datanodes": "no answer"}}, tmp_path))
         assert {short(n) for n in unread} == {f"node{n}/datanode" for n in (1, 2, 3, 4)}
 
     def test_what_is_measured_before_is_plain_data(self, tmp_path: Path) -> None:
         import json
 
-        found = self.actor().baseline(state_of(running(), tmp_path))
-        assert json.loads(json.dumps(found)) == found
-        assert found["blocks"][name_of("node1/datanode")] == 90000
-        assert found["last_txid"] == 81235
+        result = self.driver().baseline(state_of(running(), tmp_path))
+        assert json.loads(json.dumps(result)) == result
+        assert result["blocks"][name_of("node1/datanode")] == 90000
+        assert result["last_txid"] == 81235

@@ -22,7 +22,7 @@ from bdops.transport.hadoop import rpc
 from bdops.transport.hadoop.proto import ipc_pb2 as ipc
 from bdops.transport.hadoop.rpc import Connection, Protocol, RemoteError
 from bdops.transport.hadoop.wire import frame, take
-from tests.support.hdfs.servers import error, exact, hadoop, read_frame
+from tests.support.hdfs.servers import error, exact, hadoop, read_frame, status
 from tests.support.sampling import examples
 from tests.support.servers import answers, serving, silent
 
@@ -39,10 +39,6 @@ def ask(port: int, timeout_s: float = 5.0) -> pb.GetServiceStatusResponseProto:
         return one.call(
             PROTOCOL, "getServiceStatus", pb.GetServiceStatusRequestProto(), pb.GetServiceStatusResponseProto
         )
-
-
-def status(state: int) -> pb.GetServiceStatusResponseProto:
-    return pb.GetServiceStatusResponseProto(state=state)  # type: ignore[arg-type]
 
 
 class TestCalls:
@@ -100,7 +96,7 @@ class TestErrors:
     def test_a_server_that_wants_kerberos_is_refused_in_clear_words(self) -> None:
         text = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
         fatal = error("org.apache.hadoop.security.AccessControlException", text, fatal=True)
-        refused = pytest.raises(NotAuthorised, match=r"demands \[TOKEN, KERBEROS\].*says `security: simple`")
+        refused = pytest.raises(NotAuthorised, match=r"requires \[TOKEN, KERBEROS\].*has `security: simple`")
         with serving(hadoop(lambda *_: fatal)) as port, refused as raised:
             ask(port)
         assert raised.value.code == "HADOOP_KERBEROS"
@@ -114,7 +110,7 @@ class TestErrors:
             peer.sendall(frame(header, ipc.RpcSaslProto(state=ipc.RpcSaslProto.NEGOTIATE, auths=auths)))
             silent(peer)
 
-        with serving(negotiate) as port, pytest.raises(NotAuthorised, match="says `security: simple`"):
+        with serving(negotiate) as port, pytest.raises(NotAuthorised, match="has `security: simple`"):
             ask(port)
 
     def test_a_refusal_is_read_though_the_server_has_closed_before_all_was_sent(self) -> None:
@@ -131,7 +127,7 @@ class TestErrors:
                 time.sleep(0.3)
                 super()._send(*call)
 
-        refused = pytest.raises(NotAuthorised, match="says `security: simple`")
+        refused = pytest.raises(NotAuthorised, match="has `security: simple`")
         with serving(refuse) as port, refused, Slow("127.0.0.1", port, user="tester", timeout_s=5) as one:
             one.versions(PROTOCOL)
 
@@ -160,7 +156,7 @@ class TestNotHadoop:
 
     def test_a_half_open_port_costs_no_more_than_the_deadline(self) -> None:
         started = time.monotonic()
-        with serving(silent) as port, pytest.raises(Unreachable, match="no answer to getServiceStatus within 300 ms"):
+        with serving(silent) as port, pytest.raises(Unreachable, match="no response to getServiceStatus within 300 ms"):
             ask(port, timeout_s=0.3)
         assert time.monotonic() - started < 2
 

@@ -83,11 +83,11 @@ PRIVACY = challenge(b"*\x04\0\xff\xff")
     [
         ((GARBAGE,), "garbage"),
         ((OFFER, GARBAGE), "garbage"),
-        ((OFFER, challenge(b"*")), "no protection"),
-        ((OFFER, challenge(b"*\0\0\0\0")), "no protection"),
-        ((OFFER, challenge(b"*\x04\0\0\0"), SUCCESS), "too few"),
+        ((OFFER, challenge(b"*")), "no known protection"),
+        ((OFFER, challenge(b"*\0\0\0\0")), "no known protection"),
+        ((OFFER, challenge(b"*\x04\0\0\0"), SUCCESS), "too small"),
         ((OFFER, PRIVACY, SUCCESS, GARBAGE), "garbage"),
-        ((OFFER, PRIVACY, SUCCESS, Message(state=Message.WRAP, token=b"unsealed")), "not sealed"),
+        ((OFFER, PRIVACY, SUCCESS, Message(state=Message.WRAP, token=b"unsealed")), "not protected"),
     ],
 )
 def test_garbage_in_the_middle_is_an_error_in_words(messages: tuple[Any, ...], why: str) -> None:
@@ -144,7 +144,7 @@ def test_a_journalnode_that_takes_no_login_is_not_well() -> None:
     with serving(says(frame(refusal))) as port, serving(page("200 OK", bean)) as web:
         one = instance(rpc_port=port, http_port=web)
         state = read_journalnode(Server(one, "journalnode", 5, time.monotonic() + 5), "ns")
-    assert "refuses the Kerberos login" in (state.error or "")
+    assert "rejected the Kerberos login" in (state.error or "")
 
 
 def test_a_router_is_asked_with_a_ticket(monkeypatch: pytest.MonkeyPatch) -> None:

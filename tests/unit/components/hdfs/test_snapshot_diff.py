@@ -115,15 +115,15 @@ def test_sizes_are_those_of_the_files_whatever_the_pages(names: list[str], page_
     entries = {n.encode(): file(i) for i, n in enumerate(names)}
     sizes = Tree({"/r": entries}, page_size).sizes()
     for name in data.draw(st.lists(st.sampled_from(names), max_size=40)):
-        assert sizes.of(Change(kind="added", path=name)).size_bytes == entries[name.encode()].size_bytes
-    assert sizes.of(Change(kind="added", path="nowhere")).size_bytes is None
+        assert sizes.add_size(Change(kind="added", path=name)).size_bytes == entries[name.encode()].size_bytes
+    assert sizes.add_size(Change(kind="added", path="nowhere")).size_bytes is None
 
 
 def test_a_thousand_files_in_order_take_few_calls() -> None:
     entries = {f"part-{n:05}".encode(): file(n) for n in range(1000)}
     tree = Tree({"/r": entries}, 100)
     sizes = tree.sizes()
-    found = [sizes.of(Change(kind="added", path=f"part-{n:05}")).size_bytes for n in range(1000)]
+    found = [sizes.add_size(Change(kind="added", path=f"part-{n:05}")).size_bytes for n in range(1000)]
     assert found == list(range(1000))
     assert tree.calls < 30
 
@@ -131,11 +131,11 @@ def test_a_thousand_files_in_order_take_few_calls() -> None:
 def test_what_was_removed_is_looked_up_in_the_older_state_and_a_directory_with_all_in_it() -> None:
     directory = Entry(kind="dir", inode=1, size_bytes=0, modified_ms=0, block_bytes=0, replication=0)
     sizes = Tree({"/r/.snapshot/a": {b"x": file(7)}, "/r": {b"x": file(9), b"folder": directory}}, 10).sizes()
-    assert sizes.of(Change(kind="removed", path="x")).size_bytes == 7
-    assert sizes.of(Change(kind="modified", path="x")).size_bytes == 9
-    inside = sizes.of(Change(kind="added", path="folder"))
+    assert sizes.add_size(Change(kind="removed", path="x")).size_bytes == 7
+    assert sizes.add_size(Change(kind="modified", path="x")).size_bytes == 9
+    inside = sizes.add_size(Change(kind="added", path="folder"))
     assert (inside.what, inside.size_bytes, inside.files) == ("dir", 1000, 3)
-    assert sizes.of(Change(kind="modified", path="folder")).size_bytes is None
+    assert sizes.add_size(Change(kind="modified", path="folder")).size_bytes is None
 
 
 def test_totals_by_kind() -> None:

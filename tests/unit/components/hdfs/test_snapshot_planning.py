@@ -40,9 +40,9 @@ def test_a_path_comes_beside_unless_it_is_told_where(wish: RestoreRequest, targe
 @pytest.mark.parametrize(
     ("options", "why"),
     [
-        ({"to": "/x", "in_place": True}, "either --to or --in-place"),
-        ({"overwrite": ["a"]}, "--overwrite is for --in-place"),
-        ({"to": "x"}, "no full path"),
+        ({"to": "/x", "in_place": True}, "exclude each other"),
+        ({"overwrite": ["a"]}, "--overwrite needs --in-place"),
+        ({"to": "x"}, "not an absolute"),
     ],
 )
 def test_options_that_contradict_each_other_are_refused(options: dict[str, Any], why: str) -> None:
@@ -57,7 +57,7 @@ def test_names_and_directories_are_as_hdfs_takes_them() -> None:
     for name in ("", "a/b", "a:b", ".snapshot"):
         with pytest.raises(UsageError):
             validate_snapshot_name(name)
-    with pytest.raises(UsageError, match="no full path"):
+    with pytest.raises(UsageError, match="not an absolute"):
         validate_directory("data")
 
 

@@ -50,7 +50,7 @@ class TestRecords:
         there, gone = build_records(ROOT, [snapshot("b", 4)], notes)
         assert there.good
         assert (gone.id, gone.good, gone.hold, gone.taken_at) == ("b#3", False, None, NOON)
-        assert "gone" in (gone.error or "")
+        assert "deleted outside bdops" in (gone.error or "")
 
     def test_a_note_that_is_taken_back_is_none(self) -> None:
         (one,) = build_records(
@@ -151,7 +151,7 @@ class TestImage:
 
     @pytest.mark.parametrize("body", [b"", b"HDFS", b"x" * 60, body[:-4] + struct.pack(">i", 1000), body[:-6]])
     def test_what_has_not_the_form_of_an_image_is_refused(self, body: bytes) -> None:
-        with pytest.raises(OperationFailed, match="no image"):
+        with pytest.raises(OperationFailed, match="not a complete"):
             self.fetched(body, hashlib.md5(body).hexdigest())
 
     def test_an_offer_is_as_old_as_its_checkpoint(self) -> None:
@@ -310,7 +310,7 @@ class TestRestored:
         tree = [(p, a_file(5)) for p in answers]
         found = verify.compare(tree, tree, restore_test.Sample("", 100, 0), checksums, Nobody())
         assert (found.different, found.checksums, found.incomparable) == (1, 2, 1)
-        assert found.named == ["a: another checksum"]
+        assert found.named == ["a: different checksum"]
 
     def test_without_a_sample_every_checksum_is_compared(self) -> None:
         asked: list[str] = []
@@ -322,4 +322,4 @@ class TestRestored:
         tree = [(p, a_file(5)) for p in "abc"]
         found = verify.compare(tree, tree, None, checksums, Nobody())
         assert asked == ["a", "b", "c"]
-        assert found.named == ["b: another checksum"]
+        assert found.named == ["b: different checksum"]

@@ -1,8 +1,7 @@
-"""The HDFS checks on hand-written states: each case of data/cases.json is healthy.json with something changed."""
+"""The HDFS checks and lists on hand-written states. Each case of cases.json changes the healthy state."""
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
@@ -15,43 +14,17 @@ from bdops.components.hdfs.state import HdfsState
 from bdops.components.hdfs.views import lists
 from bdops.errors import ConfigError, StateUnknown
 from tests.support.answers import checks_of
-
-DATA = Path(__file__).parent / "data"
-CASES = json.loads((DATA / "cases.json").read_text())
-
-
-def changed(data: Any, changes: dict[str, Any]) -> Any:
-    """The data with values put at dotted paths; the word "remove" takes an entry of a list away."""
-    for path, value in changes.items():
-        *parents, last = path.split(".")
-        place = data
-        for part in parents:
-            place = place[int(part)] if isinstance(place, list) else place[part]
-        if value == "remove":
-            del place[int(last)]
-        elif isinstance(place, list):
-            place[int(last)] = value
-        else:
-            place[last] = value
-    return data
-
-
-def state_of(changes: dict[str, Any], folder: Path) -> HdfsState:
-    file = folder / "state.json"
-    file.write_text(json.dumps(changed(json.loads((DATA / "healthy.json").read_text()), changes)))
-    state = load_state(file, {"hdfs": HdfsState})
-    assert isinstance(state, HdfsState)
-    return state
+from tests.support.hdfs.states import CASES, state_of
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda c: c["name"])
 def test_a_state_is_judged_as_it_should_be(case: dict[str, Any], tmp_path: Path) -> None:
-    found = checks_of(state_of(case["set"], tmp_path))
-    assert {code: r.severity.value for code, r in found.items() if r.severity.value != "ok"} == case["expect"]
+    results = checks_of(state_of(case["set"], tmp_path))
+    assert {code: r.severity.value for code, r in results.items() if r.severity.value != "ok"} == case["expect"]
     for code, objects in case.get("objects", {}).items():
-        assert [f.object for f in found[code].objects] == objects
+        assert [f.object for f in results[code].objects] == objects
     for code, blames in case.get("blames", {}).items():
-        assert {b for f in found[code].objects for b in f.blames} == set(blames)
+        assert {b for f in results[code].objects for b in f.blames} == set(blames)
 
 
 def test_every_check_is_shown_non_ok_by_some_case() -> None:
@@ -62,8 +35,8 @@ def test_every_check_is_shown_non_ok_by_some_case() -> None:
 def test_a_state_with_nothing_in_it_is_unknown_throughout(tmp_path: Path) -> None:
     file = tmp_path / "bare.json"
     file.write_text('{"component": "hdfs", "cluster": "prod", "taken_at": "2026-11-23T12:00:00Z"}')
-    found = checks_of(load_state(file, {"hdfs": HdfsState}))
-    assert {r.severity.value for r in found.values()} == {"unknown"}
+    results = checks_of(load_state(file, {"hdfs": HdfsState}))
+    assert {r.severity.value for r in results.values()} == {"unknown"}
 
 
 def test_a_misspelt_reading_is_an_error(tmp_path: Path) -> None:
@@ -123,8 +96,7 @@ class TestLists:
             saved_blocks(state_of({"degraded_blocks": None}, tmp_path), "/")
 
 
-def test_a_figure_that_a_namenode_leaves_out_is_blamed_on_neither_a_file_nor_the_connection(tmp_path: Path) -> None:
-    found = checks_of(state_of({"namenodes.0.heap_used_bytes": None}, tmp_path))
-    (heap,) = (result for result in found.values() if result.severity.value == "unknown")
-    assert "does not tell it" in heap.objects[0].detail
-    assert str(heap.hint).startswith("this server cannot tell")
+def test_a_metric_that_is_not_reported_is_not_blamed_on_the_connection(tmp_path: Path) -> None:
+    results = checks_of(state_of({"namenodes.0.heap_used_bytes": None}, tmp_path))
+    (heap,) = (result for result in results.values() if result.severity.value == "unknown")
+    assert (heap.code, heap.cause) == ("HDFS_NAMENODE_HEAP", "check.not_reported")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import subprocess
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -13,9 +12,6 @@ import pytest
 from bdops.components.hdfs.snapshots import distcp
 from bdops.components.hdfs.snapshots.calls import Snapshot
 from bdops.components.hdfs.snapshots.hadoop_command import quota_hint
-from bdops.components.yarn.checks.app_failures import advice_for
-from bdops.components.yarn.checks.app_running import noticed
-from tests.support.yarn.builders import HEALTHY
 
 NAME = "a$(touch X); <b> `touch X`*"
 PATTERN = NAME.replace("*", r"\*")
@@ -57,9 +53,3 @@ def test_a_target_with_content_is_saved_before_a_first_copy(empty: bool) -> None
 def test_the_quota_hint(tmp_path: Path) -> None:
     hint = quota_hint(["DSQuotaExceededException"], f"/{NAME}")
     assert arguments(first_command(hint), tmp_path)[-1] == f"/{PATTERN}"
-
-
-def test_the_hints_about_an_application(tmp_path: Path) -> None:
-    app = replace((HEALTHY.apps or ())[0], id=NAME, name=NAME, user="etl", diagnostics="", left_s=60)
-    for hint in (advice_for(app), next(noticed(app))[1]):
-        assert NAME in arguments(first_command(hint), tmp_path)
