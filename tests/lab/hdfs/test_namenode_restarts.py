@@ -30,9 +30,15 @@ def standby_host(lab: Lab) -> str:
 
 
 def restart(lab: Lab, host: str) -> None:
+    """Restart a NameNode, and wait until both NameNodes serve. DataNodes may be out of service."""
     lab.stop("namenode", host)
     lab.start("namenode", host)
-    lab.wait("HDFS to serve", lambda: not hdfs.unhealthy(lab), 240)
+    lab.wait("both NameNodes to serve", lambda: hdfs.serves(lab), 240)
+
+
+def restart_to_health(lab: Lab, host: str) -> None:
+    restart(lab, host)
+    lab.wait("HDFS to be healthy", lambda: not hdfs.unhealthy(lab), 240)
 
 
 def check(lab: Lab, code: str) -> Any:
@@ -75,11 +81,11 @@ def second_name_directory(lab: Lab, host: str) -> Iterator[Any]:
     directory.mkdir()
     site.write_text(before.replace(f"{first}<", f"{first},{directory.as_uri()}<"))
     try:
-        restart(lab, host)
+        restart_to_health(lab, host)
         yield directory
     finally:
         site.write_text(before)
-        restart(lab, host)
+        restart_to_health(lab, host)
         shutil.rmtree(directory)
 
 
