@@ -78,14 +78,14 @@ def write_job_page(session: Session, job: Job, status: str) -> None:
 
 def _of_plan(plan: Plan) -> dict[str, Any]:
     from bdops.core.loss import LOSS_RULES
-    from bdops.jobs.saved import review_of
+    from bdops.jobs.saved import get_review
     from bdops.registry import COMPONENTS, component
     from bdops.render.html.plans import plan_view
 
     rules = LOSS_RULES | {
         r: text for c in plan.components if c in COMPONENTS for r, text in component(c).gate_rules.items()
     }
-    return plan_view(plan, review_of(plan), rules)
+    return plan_view(plan, get_review(plan), rules)
 
 
 def kept(session: Session, report: Report) -> Report:

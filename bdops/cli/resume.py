@@ -12,7 +12,7 @@ from bdops.errors import ExitCode
 from bdops.jobs.executor import Limits
 from bdops.jobs.forecast import measured
 from bdops.jobs.launch import Site
-from bdops.jobs.unfinished import same_work, unfinished_jobs, why_anew
+from bdops.jobs.unfinished import reason_to_replan, same_work, unfinished_jobs
 from bdops.render.jobs import plan_report
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ def resume_if_paused(
     found = same_work(unfinished_jobs(store(), site.cluster.name), command, instances)
     if found is None:
         return False
-    if why := why_anew(found, site):
+    if why := reason_to_replan(found, site):
         session.say(f"job {found.job.id} is not gone on with: {why}")
         return False
     session.say(f"this goes on with job {found.words}; to begin anew: bdops jobs abort {quote(found.job.id)}")

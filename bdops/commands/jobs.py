@@ -124,7 +124,7 @@ def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
     ]
     loans = [
         {"object": x.override.object, "key": x.override.key, "previous": x.override.previous, "restored": x.restored}
-        for x in state.loans.values()
+        for x in state.ledger.values()
     ]
     columns = (
         Column("wave"), Column("name"), Column("acts"), Column("status"), Column("verified", wide=True),
@@ -194,20 +194,20 @@ def start(
     from bdops.errors import UsageError
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Planned
-    from bdops.jobs.saved import UNCHECKED, require_own_risks, review_of, startable, still_holding, taken_over
+    from bdops.jobs.saved import UNCHECKED, assign_to_caller, get_review, load_startable, require_own_risks, revalidate
 
     session = get_session(ctx)
     risks = set(accept_risk or ())
     require_own_risks(risks)
     if session.plan_path:
         raise UsageError("this plan is saved already", hint="leave --plan-out out")
-    saved = startable(file, digest, store(), risks, datetime.now(UTC))
+    saved = load_startable(file, digest, store(), risks, datetime.now(UTC))
     limits = Limits(stop_after=stop_after, within_s=rolling.window_seconds(session, within, between))
     with playbook_site(session, _with_inventory_of(session, saved)) as site:
-        plan = still_holding(saved, site, unchecked=UNCHECKED in risks)
+        plan = revalidate(saved, site, unchecked=UNCHECKED in risks)
         session.say(f"the plan of {saved.made_at} by {saved.by} still holds; its digest: {saved.digest}")
-        plan = taken_over(plan, saved, reason=session.reason, inventory=str(session.inventory().source))
-        review = review_of(saved)
+        plan = assign_to_caller(plan, saved, reason=session.reason, inventory=str(session.inventory().source))
+        review = get_review(saved)
         ask = (lambda: confirm_by_name(session, str(review.loss), "cluster", plan.cluster)) if review.loss else None
         run_planned(session, Planned(plan=plan, waits=review.waits, accepted=review.accepted), site, limits, ask=ask)
 
@@ -276,7 +276,7 @@ def throttle(
     ]
     if not moving:
         raise UsageError(f"job {found.id} moves nothing that could be throttled")
-    moving[0].leave_wish("throttle", rate)
+    moving[0].send_request("throttle", rate)
     get_session(ctx).show(Report(summary=f"asked for: {rate}", facts={"job": found.id}))
 
 

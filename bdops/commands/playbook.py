@@ -24,7 +24,7 @@ from bdops.core.redaction import redact, redact_config, redact_data
 from bdops.errors import BdopsError, ExitCode, OperationFailed
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned
-from bdops.jobs.playbook import Found, PlaybookDriver
+from bdops.jobs.playbook import OperationResult, PlaybookDriver
 from bdops.playbooks.planning import readable, ready
 from bdops.render.jobs import Indented, JobProgress
 from bdops.storage.atomic import atomic_replace
@@ -59,19 +59,23 @@ class Commands:
     def ready(self, args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArguments | None:
         return ready(args, results)
 
-    def call(self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None] | None) -> Found:
+    def call(
+        self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None] | None
+    ) -> OperationResult:
         operation = operations.require_operation(args.do or "")
         component, _, verb = operation.name.rpartition(" ")
         if verb == "check":
             result = operations.surveyed(self._session, component or None, args.given.get("selector") or None)
             severity, data = operations.check_data(result)
-            return Found(exit_code=severity.exit_code, data=redact_data(data), summary=operations.told_checks(data))
+            return OperationResult(
+                exit_code=severity.exit_code, data=redact_data(data), summary=operations.told_checks(data)
+            )
         self._session.reason = self._session.reason or reason
         session = operations.call(self._session, operation, args.given, take, operations.stderr_line)
         summary, data = operations.data_of(session)
         if failed := [h for h in data.get("hosts", ()) if isinstance(h, dict) and h.get("outcome") != "ok"]:
             summary += "; " + "; ".join(_of_host(h) for h in failed[:3])
-        return Found(exit_code=int(session.exit_code), data=redact_data(data), summary=redact(summary))
+        return OperationResult(exit_code=int(session.exit_code), data=redact_data(data), summary=redact(summary))
 
     def site(self, plan: Plan) -> AbstractContextManager[Site]:
         return open_site(self._session, plan.cluster, plan.components)

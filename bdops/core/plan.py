@@ -1,8 +1,8 @@
-"""Plans: the contract of a job. Ordered waves of steps, made once, printed, serialised, digested, then carried out.
+"""Plans: the ordered waves of steps that a job runs.
 
-A step is what happens to one instance (or, without one, to the cluster): a sequence of acts by name. Three
-acts are the service manager's and every component's: `restart`, `stop` and `start`. The others are the
-component's own (`move-leaders`, `failover`, `allocation-off`), carried out by its Actor.
+A step is a sequence of named actions on one instance, or on the whole cluster. The engine implements `restart`, `stop`
+and `start` through the service manager. The component's driver implements the others, such as `move-leaders`. The field
+names of Step and Plan are keys in stored plans, which is why actions are called `acts`.
 """
 
 from __future__ import annotations
@@ -23,45 +23,50 @@ PLAN_VERSION = 2
 """Version 2 added `losses`."""
 
 SERVICE_ACTIONS = frozenset({"restart", "stop", "start"})
-"""The acts that go through the service manager, the same for all components."""
+"""The actions that the service manager performs, for all components."""
 
 Phase = Literal["", "failure", "end"]
-"""When a step is carried out: in the job's course, after a step of that has failed, or in the end in any case."""
+"""When a step runs: normally (""), only after a failure, or always at the end."""
 
 GATE = "gate"
-"""The act that only asks: may all of the step's `together` go down together? Nothing is changed by it."""
+"""An action that changes nothing. It only checks that the instances in `Step.together` may stop together."""
 
 EMPTY = "empty"
-"""A component's act before the stop of an instance that is drained: it ends when no data is left there. The gate is
-asked after it and not before, and the plan asks about `Actor.emptied`: both would refuse for data that is moved."""
+"""The action that drains an instance before its stop.
+
+The gate runs after it, and the planner evaluates `Driver.emptied`, because both would otherwise refuse on account of
+the data that is about to move.
+"""
 
 TAKEN_DOWN = "taken_down"
-"""The argument of a step without an instance that names the instances which may go down: an act of its own takes them
-down, or takes everything off them."""
+"""The argument of a cluster-wide step that lists the instances which its own actions stop or drain."""
 
 PAUSES = "pauses"
-"""The argument of a step that can pause at any moment (`ActContext.pause_if_due`), and so fits into any window."""
+"""The argument of a step that can pause at any time (`ActionContext.pause_if_due`), and so fits any window."""
 
 INDEPENDENT = "independent"
-"""The argument of a step that no other step needs, and that takes no server down: the job goes on after its failure.
-Its value names a group of steps that may well fail together, as those of one table."""
+"""The argument of a step that stops no server and that no other step needs.
+
+The job continues if it fails. Its value names a group of steps that are likely to fail together, such as those of one
+table.
+"""
 
 STOP_TAKES_S = "stop_takes_s"
-"""The argument of a step whose server may need so many seconds to end after SIGTERM, as it finishes its work first.
-Its service manager must wait as long, and the job does."""
+"""The argument that gives the seconds a server may need to finish its work after SIGTERM. The service manager and the
+job must wait that long.
+"""
 
 TAKES_DOWN = frozenset({"restart", "stop"})
-"""The service acts that take an instance down. Acts before the last of these are gated, those after it are not."""
+"""The service actions that stop an instance. The gate runs before each action up to the last of these."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """What a component wants done to one instance, in which order. Lower ranks go first.
+    """The actions that a component requests for one instance. Lower ranks go first.
 
-    `acts` are carried out in their order. `leader_last`: while the instance leads when its turn comes, it is
-    put behind the others of its `role` and rank. `instance` is None for an act on the cluster as a whole;
-    `name` must be unique in a plan all the same. `args` are for the component's own acts: JSON values, made by
-    `bdops.core.step_arguments`. `phase`: see Phase.
+    `instance` is None for a cluster-wide target, and `name` is unique in a plan. With `leader_last`, an instance that
+    is the leader at its turn moves behind the others of its role and rank. `args` are JSON values for the component's
+    own actions, made by `bdops.core.step_arguments`.
     """
 
     name: str
@@ -78,7 +83,7 @@ class Target:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Step:
-    """One target in its place in a plan. `id` is unique in the plan and fit for a file's name."""
+    """A target at its position in a plan. `id` is unique in the plan and safe to use as a file name."""
 
     id: str
     component: str
@@ -93,13 +98,13 @@ class Step:
 
     @property
     def last_gated(self) -> int:
-        """The index of the last act before which the gate is asked; -1 when no act takes the instance down."""
-        down = [i for i, act in enumerate(self.acts) if act in TAKES_DOWN]
+        """The index of the last action that is gated, or -1 if no action stops the instance."""
+        down = [i for i, action in enumerate(self.acts) if action in TAKES_DOWN]
         return down[-1] if down else -1
 
     @property
     def together(self) -> tuple[str, ...]:
-        """The instances that its GATE asks about, in a step that has none of its own."""
+        """The instances that the GATE action of a cluster-wide step checks."""
         return tuple(self.args.get("instances") or ())
 
     @property
@@ -114,28 +119,28 @@ class Step:
 
     @property
     def group(self) -> str | None:
-        """See INDEPENDENT; None for any other step."""
+        """The group of an INDEPENDENT step, or None for any other step."""
         return self.args.get(INDEPENDENT)
 
     @property
     def operation(self) -> str | None:
-        """What a step of a playbook does; None for any other step."""
+        """The operation of a playbook step, or None for any other step."""
         return str(do) if (do := self.args.get("do")) else None
 
     @property
     def stop_takes_s(self) -> float:
-        """See STOP_TAKES_S; 0 where the step has none, or takes nothing down."""
+        """The STOP_TAKES_S argument, or 0 if it is absent or the step stops nothing."""
         return float(self.args.get(STOP_TAKES_S) or 0) if self.last_gated >= 0 else 0.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """What a job will do.
+    """The steps of a job, and the facts that they were planned from.
 
-    `identities` are the clusters' own ids by component: a plan is never carried out on another cluster.
-    `inventory` has what the plan relies on of each instance, to tell a stale plan by; `processes` the identity
-    of each instance's process when the plan was made (None: it did not run): one that is another has been
-    restarted. `baseline` are each component's measurements before, `down` the instances that did not serve.
+    `identities` has the cluster IDs by component, so that a plan never runs on another cluster. `inventory` has each
+    instance's fingerprint, to detect a stale plan. `processes` has each instance's process at planning time (None if it
+    was stopped), to detect a restart. `baseline` has each component's measurements, and `down` the instances that were
+    down.
     """
 
     version: int = PLAN_VERSION
@@ -168,8 +173,8 @@ class Plan:
 
     @property
     def digest(self) -> str:
-        """SHA-256 of the canonical JSON: what the journal says which plan it is of."""
-        # Written and read first: keys that are numbers come back as texts, which sort otherwise.
+        """The SHA-256 of the canonical JSON. The journal uses it to identify its plan."""
+        # Round-trip first: numeric keys come back as strings, which sort differently.
         as_read = json.loads(json.dumps(asdict(self)))
         if self.version == 1:
             del as_read["losses"]
@@ -177,16 +182,18 @@ class Plan:
 
 
 def dump_plan(plan: Plan) -> str:
-    """The plan as JSON text."""
+    """Serialize a plan as JSON."""
     return json.dumps(asdict(plan), indent=1, sort_keys=False)
 
 
 def load_plan(text: str) -> Plan:
-    """The plan of `dump_plan`. Raises ValueError when the text is not one, or of another version."""
+    """Parse the output of `dump_plan`. Raises ValueError for other text or an unsupported version."""
     try:
         data = json.loads(text)
         if data["version"] not in range(1, PLAN_VERSION + 1):
-            raise ValueError(f"a plan of version {data['version']}; this bdops reads versions up to {PLAN_VERSION}")
+            raise ValueError(
+                f"the plan has version {data['version']}, and this bdops reads versions up to {PLAN_VERSION}"
+            )
         waves = tuple(tuple(Step(**{**s, "acts": tuple(s["acts"])}) for s in wave) for wave in data["waves"])
         lists = {f: tuple(data[f]) for f in ("down", "accepted", "consequences")}
         known = {f.name: data[f.name] for f in fields(Plan) if f.name in data}
@@ -212,9 +219,9 @@ def steps_in_waves(
     accepted: Collection[str] = (),
     first_number: int = 1,
 ) -> tuple[tuple[Step, ...], ...]:
-    """The targets as steps, in waves that the facts prove safe together. Ids are numbered in order."""
+    """Turn targets into numbered steps, in waves that the facts show to be safe."""
     by_name = {t.name: t for t in targets}
-    # Facts know instances by their names; a target without an instance is unknown to them, and goes alone.
+    # The facts are keyed by instance name. A cluster-wide target is not in them, so it gets its own wave.
     label = {t.instance or t.name: t.name for t in targets}
     candidates = [Candidate(name=t.instance or t.name, rank=t.rank, rack=t.rack) for t in targets]
     waves = plan_waves(candidates, facts, mode=mode, max_parallel=max_parallel, canary=canary, accepted=accepted)
@@ -244,6 +251,6 @@ def steps_in_waves(
 
 
 def not_undone(names: Collection[str], why: str) -> tuple[Target, ...]:
-    """For `Actor.reversal`: a target without acts, which only tells what an undo leaves as it is."""
+    """Return a target without actions for `Driver.reversal`, which reports what an undo leaves unchanged."""
     every = sorted(names)
     return (Target(name=format_list(every, 6), acts=(), role="note", note=why, args={"names": every}),) if names else ()

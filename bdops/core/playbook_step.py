@@ -1,4 +1,4 @@
-"""What the job of a playbook is told of each step: all that carrying it out needs, without the playbook's file."""
+"""The arguments of a playbook step. They let the job run the step without the playbook file."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wait:
-    """Ask checks again and again, until none is worse than `at_most`, or one as bad as `at_least`.
+    """A condition to poll for: no check is worse than `at_most`, or one is at least as bad as `at_least`.
 
-    `codes` are patterns; none: all checks.
+    `codes` are patterns that select the checks. Without them, all checks count.
     """
 
     selector: str | None = None
@@ -24,12 +24,12 @@ class Wait:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookArguments:
-    """One of `do`, `wait`, `approve`, `say` and `archive` says what the step is.
+    """A playbook step as stored in a plan. One of `do`, `wait`, `approve`, `say` and `archive` is set.
 
-    `do` is an operation, `given` its options; `reads`: it changes nothing. `left` are the fields whose templates are
-    filled in from the results when the step is reached, and `context` the other values that they may name. `late`: why
-    it is not planned before. `key`: for what the step was gone through. `exit_codes`: what an operation that reads may
-    end with; `go_on`: a failure is noted, and no more. `where` is file:line.
+    `do` is an operation with the options `given`, and `reads` means that it changes nothing. `left` lists the fields
+    whose templates are rendered when the step is reached, from earlier results and `context`. `late` is the reason why
+    the step cannot be planned in advance. `key` is the loop item. `exit_codes` are the accepted results of a read-only
+    operation. With `go_on`, a failure is recorded and the playbook continues. `where` is file:line.
     """
 
     do: str | None = None

@@ -1,4 +1,4 @@
-"""What a person was told of a plan beside its steps. It is kept in the plan, so the plan's digest covers it."""
+"""What the operator saw with a plan besides its steps. It is stored in the plan, so the digest covers it."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from bdops.core.report import Column
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SavedTable:
-    """A table that is kept: its first rows as JSON values, and how many `more` there were.
+    """The first rows of a table as JSON values, and the number of `more` rows.
 
-    Two columns `X_before` and `X_after` are drawn as bars.
+    A pair of columns `X_before` and `X_after` is drawn as bars.
     """
 
     title: str
@@ -25,7 +25,7 @@ class SavedTable:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SavedReport:
-    """A report that is kept, such as a planner's. `facts` are in words. `expected_s`: None where it tells no time."""
+    """A stored report, such as a planner's, with its `facts` as text. `expected_s` is its time estimate."""
 
     summary: str = ""
     facts: Mapping[str, str] = field(default_factory=dict)
@@ -35,11 +35,11 @@ class SavedReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Review:
-    """`waits` and `accepted` are what the gates said when the plan was made (see jobs.planning.Planned).
+    """The information shown with a plan.
 
-    `consequences` come beside the plan's own. `measured_s`: how long it takes by earlier jobs; None: never measured.
-    `way_back` says what `jobs undo` does. `loss` is the warning before which a name is typed.
-    `saved_digest` and `saved_by` are those of the saved plan that a job was started from.
+    `waits` and `accepted` are the gate results at planning time. `consequences` add to the plan's own. `measured_s` is
+    the duration estimated from earlier jobs. `way_back` describes what `jobs undo` does. `loss` is the warning that was
+    confirmed by typing a name. `saved_digest` and `saved_by` identify the saved plan that the job came from.
     """
 
     figures: SavedReport | None = None

@@ -1,6 +1,6 @@
-"""The arguments of a step: a frozen dataclass for who plans it and for who acts, JSON in the plan between them.
+"""Converts step arguments between frozen dataclasses and the JSON in a plan.
 
-A job may be resumed by a later bdops. So a field keeps its name, and a new one has a default.
+A later release may resume a job, so a field must keep its name, and a new field needs a default.
 """
 
 from __future__ import annotations
@@ -18,35 +18,35 @@ A = TypeVar("A")
 
 
 def as_json(arguments: Any) -> dict[str, Any]:
-    """What a plan keeps of a dataclass of arguments."""
+    """Convert an arguments dataclass to JSON values."""
     data: dict[str, Any] = _adapter(arguments.__class__).dump_python(arguments, mode="json")
     return data
 
 
 def from_json(data: Any, kind: type[A]) -> A:
-    """The dataclass that `as_json` made this of. Raises ValueError when it is not one."""
-    found: A = _adapter(kind).validate_python(data)  # type: ignore[arg-type]  # python/mypy#11470
-    return found
+    """Convert the output of `as_json` back. Raises ValueError if it does not fit `kind`."""
+    arguments: A = _adapter(kind).validate_python(data)  # type: ignore[arg-type]  # python/mypy#11470
+    return arguments
 
 
 def step_arguments(step: Step | Target, kind: type[A]) -> A:
-    """The arguments of a step as this dataclass. What other acts of the step are told is left out.
+    """Return a step's arguments as `kind`, ignoring those of its other actions.
 
-    Raises ConfigError (PLAN_VERSION) when the plan does not have them: another version of bdops has made it.
+    Raises ConfigError (PLAN_VERSION) if they do not fit, because another release made the plan.
     """
     from pydantic import ValidationError
 
     try:
-        found: A = _adapter(kind).validate_python(dict(step.args))  # type: ignore[arg-type]  # python/mypy#11470
+        arguments: A = _adapter(kind).validate_python(dict(step.args))  # type: ignore[arg-type]  # python/mypy#11470
     except ValidationError as e:
-        wrong = "; ".join(f"{'.'.join(map(str, x['loc']))}: {x['msg']}" for x in e.errors(include_url=False)[:3])
+        problems = "; ".join(f"{'.'.join(map(str, x['loc']))}: {x['msg']}" for x in e.errors(include_url=False)[:3])
         raise ConfigError(
-            f"the plan of this step is of another version of bdops: {wrong}",
+            f"another version of bdops planned this step: {problems}",
             where=step.name,
-            hint="resume or abort the job with the bdops that made it",
+            hint="Resume or abort the job with the release that created it.",
             code="PLAN_VERSION",
         ) from None
-    return found
+    return arguments
 
 
 @cache

@@ -1,1 +1,1 @@
-"""Carrying plans out: executor, journal, ledger, lease, resume."""
+"""The job engine: planner, executor, journal, ledger of temporary settings, lease and resume."""

@@ -1,4 +1,4 @@
-"""What a person at the terminal, or cron's `kill`, may ask of a running job: pause after this step, or leave now."""
+"""Signal handling for a running job: pause after the current step, or exit immediately."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from typing import Any
 from bdops.errors import BdopsError, ExitCode
 
 
-class LeaveNow(Exception):
-    """The second ^C (or SIGTERM): stop waiting for anything. What runs detached on the hosts goes on there."""
+class ExitRequested(Exception):
+    """A second Ctrl-C or SIGTERM arrived, so all waits end. Detached commands keep running on the hosts."""
 
 
 class Paused(BdopsError):
-    """The job pauses as it was told to: nothing has failed."""
+    """The job paused on request. Nothing has failed."""
 
     exit_code = ExitCode.PAUSED
 
 
 class Control:
-    """Shared by the threads of a job. `pause` is set by the first signal, `leave` by the second.
+    """The stop requests that a job's threads share. The first signal sets `pause`, and the second sets `leave`.
 
-    `window`: the time that this run has, where it was given one.
+    `window` is this run's time window, if it has one.
     """
 
     def __init__(self) -> None:
@@ -38,28 +38,28 @@ class Control:
         self.window: Deadline | None = None
 
     def ask_to_pause(self, why: str) -> None:
-        """Begin no further step. The first reason given is kept."""
+        """Start no further step. The first reason is kept."""
         self.why = self.why or why
         self.pause.set()
 
     def on_request(self) -> Paused:
-        """The pause that was asked for."""
-        why = self.why or "of the job that this one is a step of"
+        """Return the error that reports the requested pause."""
+        why = self.why or "from the parent job"
         return Paused(f"paused on request ({why})", code="PAUSED_ON_REQUEST")
 
     def wait(self, seconds: float) -> None:
-        """Sleep. Raises LeaveNow as soon as that is asked for."""
+        """Sleep, but raise LeaveNow as soon as an exit is requested."""
         if self.leave.wait(max(0.0, seconds)):
-            raise LeaveNow
+            raise ExitRequested
 
     def check(self) -> None:
-        """Raises LeaveNow when that was asked for."""
+        """Raise LeaveNow if an exit was requested."""
         if self.leave.is_set():
-            raise LeaveNow
+            raise ExitRequested
 
     @contextmanager
     def signals(self, say: Callable[[str], None]) -> Iterator[None]:
-        """Take SIGINT, SIGTERM and SIGHUP for the time of a job. Only in the main thread."""
+        """Handle SIGINT, SIGTERM and SIGHUP while the job runs. This works only in the main thread."""
 
         def handle(number: int, frame: FrameType | None) -> None:
             self.signal = number
@@ -67,22 +67,22 @@ class Control:
             self.signals_seen += 1
             if self.signals_seen > 1:
                 self.leave.set()
-                say(f"{name} again: leaving now; what runs on the hosts goes on there")
+                say(f"{name} again: exiting now. Commands on the hosts keep running.")
             else:
                 self.ask_to_pause(name)
-                say(f"{name}: finishing the step in hand, then pausing; once more leaves at once")
+                say(f"{name}: pausing after the current step. Repeat to exit now.")
 
-        asked = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-        before: dict[signal.Signals, Any] = {number: signal.signal(number, handle) for number in asked}
+        handled = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+        previous: dict[signal.Signals, Any] = {number: signal.signal(number, handle) for number in handled}
         try:
             yield
         finally:
-            for number, handler in before.items():
+            for number, handler in previous.items():
                 signal.signal(number, handler)
 
 
-class ControlWithin(Control):
-    """Of a job that is a step of another: it pauses and leaves with that one, while its failure is its own."""
+class ChildControl(Control):
+    """The control of a child job. It pauses and exits with its parent, but its failure does not pause the parent."""
 
     def __init__(self, parent: Control) -> None:
         super().__init__()
@@ -91,7 +91,7 @@ class ControlWithin(Control):
 
 
 class _EitherEvent(threading.Event):
-    """Set by itself, or when something else is so."""
+    """An event that also counts as set while another condition holds."""
 
     def __init__(self, other: Callable[[], bool]) -> None:
         super().__init__()
@@ -102,7 +102,7 @@ class _EitherEvent(threading.Event):
 
 
 class Deadline:
-    """A moment until which something is waited for; time.monotonic()."""
+    """A timeout on the monotonic clock."""
 
     def __init__(self, timeout_s: float) -> None:
         self.timeout_s = timeout_s

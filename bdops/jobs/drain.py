@@ -1,4 +1,4 @@
-"""Drains: work leaves a server that was told to take no more (containers, queries, tasks). It may take an hour."""
+"""Waits for running work, such as containers, queries or tasks, to leave a server that accepts no new work."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from bdops.plugin.driver import ActionContext
 
 DRAIN_DEADLINE, STOP_TIMEOUT = "DRAIN_DEADLINE", "STOP_TIMEOUT"
 RULES = {
-    DRAIN_DEADLINE: "work is still on the server when the time for its drain is over; a stop would kill it",
+    DRAIN_DEADLINE: "the drain timed out, and a stop would kill the remaining work",
     STOP_TIMEOUT: "the service manager would kill the server before it has finished its work",
 }
-"""A component that drains has these among its `gate_rules`."""
+"""The gate rules of a drain. A component that drains includes them in its `gate_rules`."""
 
 
 @dataclass(frozen=True, slots=True)
 class RemainingWork:
-    """What is still on a server: how many (0: it is empty), and in words. None: not known, and `words` say why."""
+    """The work left on a server, as a count and a description. If `count` is None, `words` gives the reason."""
 
     count: int | None
     words: str = ""
@@ -35,44 +35,48 @@ def wait_until_drained(
     interval_s: float = 2.0,
     pauses: bool = True,
 ) -> bool:
-    """Wait until nothing is left on `name`. False: something is, and the operator has accepted DRAIN_DEADLINE.
+    """Wait until `name` has no work left. Return False if work remains and DRAIN_DEADLINE is accepted.
 
-    `left` reads afresh; a BdopsError of it is "not known". The time counts from the act's first beginning, also over a
-    bdops that was killed. A job that is resumed after the deadline waits as long again, unless the risk is accepted.
-    `pauses`: ^C and the end of a window end the wait; not for a drain that cannot be taken back.
+    `left` polls the server, and its BdopsError counts as unknown. The timeout runs from the action's first attempt,
+    even across a killed run. A job that is resumed after the deadline waits for another timeout, unless the risk is
+    accepted. With `pauses`, Ctrl-C or the end of the window pauses the wait. Turn it off for a drain that cannot be
+    canceled.
 
     Raises OperationFailed (DRAIN_DEADLINE) at the deadline.
     """
     accepted = context.accepts(DRAIN_DEADLINE)
     deadline_s = timeout_s if accepted or context.since_s < timeout_s else context.since_s + timeout_s
-    pace = Rate(stalled_s=timeout_s)
+    rate = Rate(stalled_s=timeout_s)
     while True:
         try:
-            now = left()
+            remaining = left()
         except BdopsError as e:
-            now = RemainingWork(None, e.message)
-        if now.count == 0:
+            remaining = RemainingWork(None, e.message)
+        if remaining.count == 0:
             return True
-        if now.count is None:
-            what = f"it is not known what is left on {name} ({now.words})"
+        if remaining.count is None:
+            status = f"the remaining work on {name} is unknown ({remaining.words})"
         else:
-            pace.is_stalled(now.count)
-            what = f"{name} still has {now.words or now.count}"
+            rate.is_stalled(remaining.count)
+            status = f"{name} still has {remaining.words or remaining.count}"
         passed_s = context.since_s
         if passed_s >= deadline_s:
             break
-        forecast = "" if now.count is None else pace.words
-        context.waiting(f"the drain: {what}{forecast}; deadline in {format_duration(deadline_s - passed_s)}")
+        forecast = "" if remaining.count is None else rate.words
+        context.waiting(
+            f"the drain to finish: {status}{forecast}; deadline in {format_duration(deadline_s - passed_s)}"
+        )
         if pauses:
             context.pause_if_due()
         context.wait(min(interval_s, deadline_s - passed_s))
     if accepted:
-        context.say(f"after {format_duration(passed_s)} {what}: going on, as {DRAIN_DEADLINE} is accepted")
+        context.say(f"after {format_duration(passed_s)} {status}: continuing, because {DRAIN_DEADLINE} is accepted")
         return False
     raise OperationFailed(
-        f"the drain is not over after {format_duration(passed_s)}: {what}. It was not stopped",
+        f"the drain timed out after {format_duration(passed_s)}: {status}. The server was not stopped",
         where=name,
-        hint="a resume waits as long again; with --accept-risk DRAIN_DEADLINE it goes on, and that work is lost. "
-        "A write can stay half done: look before it is run again",
+        hint="Resume to wait as long again. With --accept-risk DRAIN_DEADLINE that work is lost, and writes may "
+        "be left "
+        "incomplete: inspect them before you rerun it.",
         code="DRAIN_DEADLINE",
     )

@@ -1,4 +1,4 @@
-"""How far jobs are and how long the rest of them takes: what somebody who looks on wants to know."""
+"""The progress and remaining time of jobs, for observers such as `bdops watch`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bdops.jobs.store import Job, JobStore
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobEstimate:
-    """`wave` of `waves` is in hand (from 1), with the steps `in_hand`. `left_s` is None before a step was measured."""
+    """A job's progress. `wave` counts from 1, and `left_s` is None until a step has been measured."""
 
     job: str
     command: str
@@ -30,9 +30,9 @@ class JobEstimate:
 
 
 def estimate_job(job: str, plan: Plan, state: JobState, status: str) -> JobEstimate:
-    """Pure. `status` is the job's as it is told: one that says it runs and holds no lock was interrupted.
+    """Estimate a job's remaining time from its own finished steps.
 
-    The rest is forecast from this job's own steps.
+    `status` is the displayed status, which is `interrupted` for a running job that holds no lock.
     """
     waves = [steps for wave in plan.waves if (steps := state.counted(wave))]
     counted = state.counted(plan.steps)
@@ -58,11 +58,11 @@ def estimate_job(job: str, plan: Plan, state: JobState, status: str) -> JobEstim
 
 
 Stamp = tuple[int, int] | None
-"""Of a journal: when it was last written, and its size; None: there is none yet."""
+"""A journal's modification time and size, or None if it does not exist yet."""
 
 
 class OpenJobs:
-    """The jobs that are not over, for somebody who asks every second: a journal is read again when it has changed."""
+    """The unfinished jobs, for frequent polling. A journal is reread only after it has changed."""
 
     def __init__(self, store: JobStore) -> None:
         self._store = store
@@ -70,7 +70,7 @@ class OpenJobs:
         self._open: dict[str, tuple[Stamp, Plan, JobState]] = {}
 
     def newest(self) -> Iterator[JobEstimate | tuple[Job, BdopsError]]:
-        """The newest first. One whose journal or plan cannot be read is told too: nobody knows what it left."""
+        """Yield the newest job first. An unreadable job is included, because it may have left changes behind."""
         for job in self._store.jobs():
             stamp = _stamp(job)
             if job.id in self._over and self._over[job.id] == stamp:
@@ -96,7 +96,7 @@ class OpenJobs:
 
 def _stamp(job: Job) -> Stamp:
     try:
-        found = job.journal_path.stat()
+        status = job.journal_path.stat()
     except OSError:
         return None
-    return found.st_mtime_ns, found.st_size
+    return status.st_mtime_ns, status.st_size

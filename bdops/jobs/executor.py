@@ -1,4 +1,4 @@
-"""The one loop: wave after wave, each step by `steps`, until all is done, a gate refuses, or a pause is asked for."""
+"""Runs a plan wave by wave, until it is done, a gate refuses, or a pause is requested."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
 from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillRunning
 from bdops.jobs import forecast
-from bdops.jobs.control import Deadline, LeaveNow, Paused
+from bdops.jobs.control import Deadline, ExitRequested, Paused
 from bdops.jobs.independent import Streak, first_failure
 from bdops.jobs.run import Run
-from bdops.jobs.steps import GateRefused, LossRefused, abandon, carry_out_step
+from bdops.jobs.steps import GateRefused, LossRefused, abandon, run_step
 from bdops.plugin.driver import Override
 
 RESTORE_TIMEOUT_S = 30.0
-STOPPED = frozenset({"PAUSED_ON_REQUEST", "NOT_APPROVED", "LEASE_LOST", "JOURNAL_UNWRITABLE"})
-"""Errors after which nothing more is done, not what is for a failure either: it was asked for, or it may not be."""
-LEAVE_TIMEOUT_S = 10.0
-"""How long a job that leaves at once waits for acts in hand: what they set must not be set after it was put back."""
+HALTING_CODES = frozenset({"PAUSED_ON_REQUEST", "NOT_APPROVED", "LEASE_LOST", "JOURNAL_UNWRITABLE"})
+"""The error codes after which no further step runs, not even a failure handler."""
+EXIT_TIMEOUT_S = 10.0
+"""How long an exiting job waits for running actions, so that none changes a setting after it is restored."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """How a run ended. `error` is why it did not finish; `left` are settings that could not be put back, and why."""
+    """The result of a run. `error` is why it did not finish, and `left` has the overrides that were not restored."""
 
     exit_code: ExitCode
     error: BdopsError | None = None
@@ -39,10 +39,10 @@ class Outcome:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Limits:
-    """When to pause by ourselves: after so many more steps, or when the next wave would not end in the window.
+    """The limits at which a run pauses: a number of steps, or a time window that the next wave would exceed.
 
-    `accepted` are rules that are overridden in this run, beside the plan's.
-    `within_s` counts from `set_at`, a Unix time: a slow plan or a late yes must not move the end of the window.
+    `accepted` has the risks accepted for this run in addition to the plan's. `within_s` counts from the Unix time
+    `set_at`, so that slow planning or a late confirmation does not extend the window.
     """
 
     stop_after: int | None = None
@@ -52,40 +52,40 @@ class Limits:
 
     @property
     def left_s(self) -> float | None:
-        """What is left of the window; None without one."""
+        """The seconds left in the window, or None without a window."""
         return None if self.within_s is None else max(0.0, self.set_at + self.within_s - time.time())
 
 
-def execute(run: Run, limits: Limits, before: Mapping[forecast.Kind, list[float]]) -> Outcome:
-    """Carry out what is left of the plan. The lease is held; it and the ledger are given back here in any case.
+def execute(run: Run, limits: Limits, history: Mapping[forecast.Kind, list[float]]) -> Outcome:
+    """Run the rest of the plan. The caller holds the lease. This always restores the overrides and drops the lease.
 
-    `before` are measurements of earlier jobs, for the window's forecast.
+    `before` has the step durations of earlier jobs, to forecast what fits the window.
     """
     left: list[tuple[Override, BdopsError]] = []
     try:
         try:
-            error = _all_phases(run, limits, before)
-        except LeaveNow:
-            error = BdopsError("told to leave at once", code="INTERRUPTED")
+            error = _run_phases(run, limits, history)
+        except ExitRequested:
+            error = BdopsError("exited immediately on request", code="INTERRUPTED")
             error.exit_code = ExitCode.TERMINATED if run.control.signal == 15 else ExitCode.INTERRUPTED
         except BdopsError as e:
             error = e
-        left = _give_everything_back(run)
+        left = _restore_overrides(run)
     finally:
         run.lease.drop()
-    # Last of all: whoever reads that the job is over finds nothing of it left on the hosts.
-    return _conclude(run, error, left)
+    # Journal the end last, so that a job that reads as finished has left nothing on the hosts.
+    return _record_outcome(run, error, left)
 
 
-def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Override, BdopsError]]) -> Outcome:
+def _record_outcome(run: Run, error: BdopsError | None, left: list[tuple[Override, BdopsError]]) -> Outcome:
     if error is None and not left:
         run.note("done")
         return Outcome(exit_code=ExitCode.OK)
     if error is None:
-        what, why = left[0]
+        override, cause = left[0]
         error = OperationFailed(
-            f"{plural(len(left), 'setting')} could not be put back: {what.object} {what.key}: {why.message}",
-            hint=f"bdops jobs resume {quote(run.job_id)} tries again",
+            f"{plural(len(left), 'setting')} could not be restored: {override.object} {override.key}: {cause.message}",
+            hint=f"Try again with `bdops jobs resume {quote(run.job_id)}`.",
             code="NOT_RESTORED",
         )
     if isinstance(error, GateRefused) and not isinstance(error, LossRefused) and not run.state.has_acted:
@@ -97,54 +97,54 @@ def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Override, Bdo
     try:
         run.note("paused", why=error.message, code=error.code, hint=error.hint, where=error.where)
     except BdopsError as e:
-        # Without a journal there is no pause to be noted: the journal says enough to resume from all the same.
+        # The pause cannot be journaled, but the existing journal is enough for a resume.
         error = e
     signalled = error.exit_code in (ExitCode.INTERRUPTED, ExitCode.TERMINATED)
     return Outcome(exit_code=error.exit_code if signalled else ExitCode.PAUSED, error=error, left=tuple(left))
 
 
-def _give_everything_back(run: Run) -> list[tuple[Override, BdopsError]]:
-    """Put back what is borrowed, within a bound: a server that hangs must not keep us."""
-    done: list[tuple[Override, BdopsError]] = []
-    # A step that is a job of its own gives back what that one borrowed, and has as long for it as any job.
-    within = any(run.state.step(step).child for step in list(run.acting))
-    run.await_acts(LEAVE_TIMEOUT_S + (LEAVE_TIMEOUT_S + RESTORE_TIMEOUT_S if within else 0))
+def _restore_overrides(run: Run) -> list[tuple[Override, BdopsError]]:
+    """Restore all overrides, with a timeout in case a server hangs. Return those that failed."""
+    failed: list[tuple[Override, BdopsError]] = []
+    # A child job restores its own overrides, and needs as much time for that as any job.
+    has_child = any(run.state.step(step).child for step in list(run.acting))
+    run.wait_for_actions(EXIT_TIMEOUT_S + (EXIT_TIMEOUT_S + RESTORE_TIMEOUT_S if has_child else 0))
     if not run.state.open_loans:
-        return done
-    worker = threading.Thread(target=lambda: done.extend(run.restore_all()), name="restore", daemon=True)
+        return failed
+    worker = threading.Thread(target=lambda: failed.extend(run.restore_all()), name="restore", daemon=True)
     worker.start()
     worker.join(RESTORE_TIMEOUT_S)
     if worker.is_alive():
-        late = OperationFailed(f"no answer within {format_duration(RESTORE_TIMEOUT_S)}", code="NOT_RESTORED")
-        return [(loan.override, late) for loan in run.state.open_loans]
-    return done
+        timeout = OperationFailed(f"no response within {format_duration(RESTORE_TIMEOUT_S)}", code="NOT_RESTORED")
+        return [(entry.override, timeout) for entry in run.state.open_loans]
+    return failed
 
 
-def _all_phases(run: Run, limits: Limits, before: Mapping[forecast.Kind, list[float]]) -> BdopsError | None:
-    """The job's course, what is for its failure, and what is for its end. As `_waves`.
+def _run_phases(run: Run, limits: Limits, history: Mapping[forecast.Kind, list[float]]) -> BdopsError | None:
+    """Run the normal steps, the failure handlers if needed, and the final steps. Returns like `_run_waves`.
 
-    A pause that was asked for is neither a failure nor an end. What fails of the steps for a failure is in the
-    journal, and hides neither the failure nor the steps that come after.
+    A requested pause runs neither the handlers nor the final steps. A handler's own failure is journaled, and neither
+    hides the original error nor skips the later handlers.
     """
     _reopen(run)
     try:
-        paused = _waves(run, _of_phase(run, ""), limits, before)
+        paused = _run_waves(run, _phase_waves(run, ""), limits, history)
     except BdopsError as e:
-        if run.control.signals_seen or e.code in STOPPED or isinstance(e, Paused):
+        if run.control.signals_seen or e.code in HALTING_CODES or isinstance(e, Paused):
             raise
-        for wave in (*_of_phase(run, "failure"), *_of_phase(run, "end")):
+        for wave in (*_phase_waves(run, "failure"), *_phase_waves(run, "end")):
             with suppress(BdopsError):
-                _waves(run, [wave], Limits(), before)
+                _run_waves(run, [wave], Limits(), history)
         raise
-    return paused or _waves(run, _of_phase(run, "end"), limits, before)
+    return paused or _run_waves(run, _phase_waves(run, "end"), limits, history)
 
 
-def _of_phase(run: Run, phase: Phase) -> list[list[Step]]:
+def _phase_waves(run: Run, phase: Phase) -> list[list[Step]]:
     return [list(wave) for wave in run.plan.waves if wave[0].phase == phase]
 
 
 def _reopen(run: Run) -> None:
-    """What was for an earlier run's failure is closed where it was begun, and carried out again at the next one."""
+    """Reset the handlers that an earlier failure started, so that they run again after the next failure."""
     if all(run.state.step(s.id).done for s in run.plan.steps if not s.phase):
         return
     for step in run.plan.steps:
@@ -154,16 +154,19 @@ def _reopen(run: Run) -> None:
             run.note("reopened", step=step.id)
 
 
-def _waves(
-    run: Run, waves: list[list[Step]], limits: Limits, before: Mapping[forecast.Kind, list[float]]
+def _run_waves(
+    run: Run, waves: list[list[Step]], limits: Limits, history: Mapping[forecast.Kind, list[float]]
 ) -> BdopsError | None:
-    """Returns why it paused; None when all is done. Raises a step's error, an independent step's in the end."""
+    """Run waves and return the reason for a pause, or None if all are done.
+
+    Raises a step's error. The error of an independent step is raised at the end.
+    """
     if all(step.group for wave in waves for step in wave):
-        # What has failed before comes last, or no resume would get past it.
+        # Steps that failed before go last, or a resume would never get past them.
         waves.sort(key=lambda wave: any(run.state.step(step.id).failure for step in wave))
     failed: dict[str, BdopsError] = {}
     try:
-        paused = _each_wave(run, waves, limits, before, failed)
+        paused = _run_each_wave(run, waves, limits, history, failed)
     except Paused as e:
         if not failed:
             raise
@@ -173,14 +176,14 @@ def _waves(
     raise first_failure(run.plan.steps, run.state, failed, paused)
 
 
-def _each_wave(
+def _run_each_wave(
     run: Run,
     waves: list[list[Step]],
     limits: Limits,
-    before: Mapping[forecast.Kind, list[float]],
+    history: Mapping[forecast.Kind, list[float]],
     failed: dict[str, BdopsError],
 ) -> BdopsError | None:
-    """As `_waves`, but the errors of independent steps go into `failed`."""
+    """Run waves like `_run_waves`, and collect the errors of independent steps in `failed`."""
     window = run.control.window = None if (left_s := limits.left_s) is None else Deadline(left_s)
     allowed = limits.stop_after
     deferred: set[str] = set()
@@ -189,16 +192,16 @@ def _each_wave(
         wave = [step for step in waves.pop(0) if not (run.state.step(step.id).done or streak.rules_out(step))]
         wave, later = _put_leaders_last(run, wave, waves, deferred)
         if later:
-            waves.insert(_after_their_kind(later, waves), later)
+            waves.insert(_position_after_peers(later, waves), later)
         if not wave:
             continue
         now, rest = _narrow(run, wave if allowed is None else wave[:allowed])
-        if reason := _reason_to_pause(run, now, allowed, window, before):
+        if reason := _reason_to_pause(run, now, allowed, window, history):
             return reason
         behind = [step for step in wave if step not in now]
         if rest or behind:
             waves.insert(0, behind)
-        failed |= _one_wave(run, now)
+        failed |= _run_wave(run, now)
         for step in now:
             streak.add(step, worked=step.id not in failed)
         if allowed is not None:
@@ -206,10 +209,10 @@ def _each_wave(
     return None
 
 
-def _holds_up_others(step: Step, error: BdopsError) -> bool:
-    """A server that does not answer holds up independent steps too: this step may have brought it down."""
-    is_its_own = isinstance(error, (OperationFailed, GateRefused)) and not isinstance(error, StillRunning)
-    return not (step.group and is_its_own) or error.code in STOPPED
+def _stops_job(step: Step, error: BdopsError) -> bool:
+    """Return whether an error stops the job. An unreachable server always does, since the step may be the cause."""
+    is_local = isinstance(error, (OperationFailed, GateRefused)) and not isinstance(error, StillRunning)
+    return not (step.group and is_local) or error.code in HALTING_CODES
 
 
 def _reason_to_pause(
@@ -217,18 +220,18 @@ def _reason_to_pause(
     wave: Sequence[Step],
     allowed: int | None,
     window: Deadline | None,
-    before: Mapping[forecast.Kind, list[float]],
+    history: Mapping[forecast.Kind, list[float]],
 ) -> BdopsError | None:
     error: BdopsError | None = None
-    # A step that failed asks the others of its wave to stop; what comes for its failure is not one of them.
+    # A failed step pauses its wave, but not the steps that handle the failure.
     if run.control.pause.is_set() and not (wave[0].phase and not run.control.signals_seen):
         error = run.control.on_request()
     elif allowed is not None and allowed <= 0:
-        error = BdopsError("paused after as many instances as were asked for (--stop-after)", code="STOP_AFTER")
+        error = BdopsError("paused at the limit of --stop-after", code="STOP_AFTER")
     elif window is not None and window.is_over:
         error = BdopsError("paused at the end of the window", code="WINDOW_ENDS")
     elif window is not None:
-        needed_s = forecast.needed_s(wave, forecast.measured(run.plan.steps, run.state), before)
+        needed_s = forecast.needed_s(wave, forecast.measured(run.plan.steps, run.state), history)
         if needed_s > window.left_s:
             error = BdopsError(
                 f"the next wave is expected to take {format_duration(needed_s)}, and the window ends in "
@@ -244,15 +247,16 @@ def _reason_to_pause(
 def _put_leaders_last(
     run: Run, wave: list[Step], waves: Sequence[Sequence[Step]], deferred: set[str]
 ) -> tuple[list[Step], list[Step]]:
-    """Those of the wave that lead now while others of their kind are still to go down are put behind them.
+    """Split a wave into the steps to run now, and current leaders that must wait for their peers.
 
-    Once each: leadership that wanders must not keep a job busy. What only comes up again keeps its place.
+    Each step is deferred at most once, so that moving leadership cannot stall the job. A step that only starts an
+    instance keeps its place.
     """
     now: list[Step] = []
     later: list[Step] = []
     for step in wave:
         fresh = step.leader_last and step.last_gated >= 0 and not run.state.step(step.id).started
-        if fresh and step.instance and step.id not in deferred and _others_to_go(run, step, (wave, *waves)):
+        if fresh and step.instance and step.id not in deferred and _has_pending_peers(run, step, (wave, *waves)):
             state = run.feeds[step.component].read()
             if run.drivers[step.component].leads(state, step.instance):
                 later.append(step)
@@ -260,11 +264,11 @@ def _put_leaders_last(
         now.append(step)
     for step in later:
         deferred.add(step.id)
-        run.note("deferred", step=step.id, name=step.name, why="it leads now")
+        run.note("deferred", step=step.id, name=step.name, why="it is the leader")
     return now, later
 
 
-def _others_to_go(run: Run, step: Step, waves: Sequence[Sequence[Step]]) -> bool:
+def _has_pending_peers(run: Run, step: Step, waves: Sequence[Sequence[Step]]) -> bool:
     return any(
         _kind(s) == _kind(step) and s.instance != step.instance and not run.state.step(s.id).done
         for wave in waves
@@ -276,20 +280,20 @@ def _kind(step: Step) -> tuple[str, str, bool]:
     return step.component, step.role, step.leader_last and step.last_gated >= 0
 
 
-def _after_their_kind(steps: Sequence[Step], waves: Sequence[Sequence[Step]]) -> int:
+def _position_after_peers(steps: Sequence[Step], waves: Sequence[Sequence[Step]]) -> int:
     kinds = {_kind(s) for s in steps}
     return max((i + 1 for i, wave in enumerate(waves) if any(_kind(s) in kinds for s in wave)), default=0)
 
 
 def _narrow(run: Run, wave: Sequence[Step]) -> tuple[list[Step], list[Step]]:
-    """As many of a wave as may go down together by what is true now, and the rest of it.
+    """Split a wave into the steps that may stop together according to a fresh state, and the rest.
 
-    What is half done goes on in any case: its gate is asked again with the others.
+    Half-done steps always continue. Their gate runs again, together with the others.
     """
-    begun = [s for s in wave if run.state.step(s.id).started]
-    fresh = [s for s in wave if s not in begun]
-    if begun or len(fresh) < 2:
-        return (begun, fresh) if begun else (fresh, [])
+    started = [s for s in wave if run.state.step(s.id).started]
+    fresh = [s for s in wave if s not in started]
+    if started or len(fresh) < 2:
+        return (started, fresh) if started else (fresh, [])
     component = fresh[0].component
     run.drivers[component].focus([s.instance for s in fresh if s.instance and s.last_gated >= 0])
     state = run.feeds[component].read()
@@ -301,10 +305,10 @@ def _narrow(run: Run, wave: Sequence[Step]) -> tuple[list[Step], list[Step]]:
     return [names[n] for n in first], [s for n, s in names.items() if n not in first]
 
 
-def _one_wave(run: Run, wave: Sequence[Step]) -> dict[str, BdopsError]:
-    """All steps of a wave at once. Returns the errors that hold up no other step, by a step's id.
+def _run_wave(run: Run, wave: Sequence[Step]) -> dict[str, BdopsError]:
+    """Run the steps of a wave in parallel. Return the errors of independent steps by step ID.
 
-    Raises the first other error, after all steps have come to their own ends.
+    Raises the first other error, after all steps have ended.
     """
     failed: dict[str, BdopsError] = {}
     errors: list[BaseException] = []
@@ -312,7 +316,7 @@ def _one_wave(run: Run, wave: Sequence[Step]) -> dict[str, BdopsError]:
         run.in_flight.update({s.id: s for s in wave})
 
     def fail(step: Step, error: BdopsError) -> None:
-        if _holds_up_others(step, error):
+        if _stops_job(step, error):
             errors.append(error)
             run.control.ask_to_pause(error.message)
         else:
@@ -321,14 +325,14 @@ def _one_wave(run: Run, wave: Sequence[Step]) -> dict[str, BdopsError]:
 
     def work(step: Step) -> None:
         try:
-            carry_out_step(run, step)
-        except (LeaveNow, Paused) as e:
+            run_step(run, step)
+        except (ExitRequested, Paused) as e:
             errors.append(e)
         except BdopsError as e:
             fail(step, e)
         except Exception as e:
-            # A bug must not leave a thread without a word, nor the job without a pause.
-            fail(step, BdopsError(f"a bug of bdops: {type(e).__name__}: {e}", code="BUG", where=step.name))
+            # A bug must be reported and pause the job, not end the thread silently.
+            fail(step, BdopsError(f"internal error: {type(e).__name__}: {e}", code="BUG", where=step.name))
         finally:
             with run.lock:
                 run.in_flight.pop(step.id, None)
@@ -338,17 +342,17 @@ def _one_wave(run: Run, wave: Sequence[Step]) -> dict[str, BdopsError]:
     for thread in threads:
         thread.start()
     for thread in threads:
-        # In slices, so that signals are handled meanwhile.
+        # Join in slices, so that signal handlers can run.
         while thread.is_alive():
             thread.join(0.2)
             if run.control.leave.is_set():
-                raise LeaveNow
+                raise ExitRequested
     if errors:
-        raise next((e for e in errors if isinstance(e, LeaveNow)), errors[0])
+        raise next((e for e in errors if isinstance(e, ExitRequested)), errors[0])
     return failed
 
 
 def _note_failure(run: Run, step: Step, error: BdopsError) -> None:
-    # A journal that cannot be written is an error of its own, and is what is reported then.
+    # If the journal cannot be written, the next write reports that.
     with suppress(BdopsError):
         run.note("step_failed", step=step.id, name=step.name, code=error.code, message=error.message, hint=error.hint)

@@ -13,26 +13,26 @@ from bdops.jobs.state import JobState
 from bdops.jobs.store import Job, JobStore
 
 NO_END = datetime.max.replace(tzinfo=UTC)
-"""A job may move data for days, and needs what it has borrowed as long as it runs."""
+"""A job may move data for days, and needs its overrides for as long as it runs."""
 
-PATIENCE = timedelta(minutes=15)
-"""From the last act on a server: an act may take 3 minutes and its proof 10, by the engine's own rules."""
+ACTION_GRACE = timedelta(minutes=15)
+"""The time from the last action on a server. By default an action may take 3 minutes, and its verification 10."""
 
 REMOVAL_GRACE = timedelta(hours=24)
 """The operator has this long to delete a drained and stopped server from the inventory."""
 
 
 def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None:
-    """Pure. The instances that steps have taken down and not yet brought back, and the open loans."""
+    """Return the instances that a job has stopped and not yet started, and its active overrides."""
     down = {
         step.instance: datetime.fromisoformat(state.step(step.id).announced_at)
         for step in plan.steps
         if step.instance and not state.step(step.id).done and TAKES_DOWN & state.step(step.id).attempts.keys()
     }
-    settings = {loan.override.key.rpartition("/")[2] for loan in state.open_loans}
+    settings = {entry.override.key.rpartition("/")[2] for entry in state.open_loans}
     if not down and not settings:
         return None
-    until = max(down.values()) + PATIENCE if down else NO_END
+    until = max(down.values()) + ACTION_GRACE if down else NO_END
     return PlannedWork(
         job=job, by=state.by or plan.by, until=until, instances=frozenset(down), settings=frozenset(settings)
     )
@@ -40,14 +40,14 @@ def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None
 
 def running_jobs(store: JobStore) -> tuple[PlannedWork, ...]:
     """Return what running jobs and recent removals explain. A job that cannot be read explains nothing."""
-    found = []
+    work = []
     for job in store.unended():
-        for each in _running(job):
+        for member in _running(job):
             try:
-                found.append(expected_alerts(each.id, each.plan(), each.state()))
+                work.append(expected_alerts(member.id, member.plan(), member.state()))
             except BdopsError:
                 continue
-    return (*filter(None, found), *_recent_removals(store, datetime.now(UTC)))
+    return (*filter(None, work), *_recent_removals(store, datetime.now(UTC)))
 
 
 def _recent_removals(store: JobStore, now: datetime) -> tuple[PlannedWork, ...]:
@@ -57,7 +57,7 @@ def _recent_removals(store: JobStore, now: datetime) -> tuple[PlannedWork, ...]:
         with suppress(BdopsError, OSError):
             # A drain can take days, so the time in the job's name does not show when it ended.
             if now - datetime.fromtimestamp(job.journal_path.stat().st_mtime, UTC) < REMOVAL_GRACE:
-                jobs += [(each.id, each.plan(), each.state()) for each in (job, *reversed(job.children()))]
+                jobs += [(member.id, member.plan(), member.state()) for member in (job, *reversed(job.children()))]
     return removals(jobs)
 
 
@@ -78,7 +78,7 @@ def removals(jobs: Iterable[tuple[str, Plan, JobState]]) -> tuple[PlannedWork, .
 
 
 def _running(job: Job) -> list[Job]:
-    """The job, and those of a playbook's steps, while its lock is held."""
+    """Return the job and its unfinished child jobs, if its lock is held."""
     if job.is_over() or not job.is_running():
         return []
     return [job, *(child for child in job.children() if not child.is_over())]

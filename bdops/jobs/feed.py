@@ -1,4 +1,4 @@
-"""States for a job's threads: one reading at a time per component, shared by all who asked before it began."""
+"""Shares cluster states between a job's threads, with one read at a time per component."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ READ_TIMEOUT_S = 15.0
 
 
 class Feed:
-    """Fresh states of one deployment. Safe to use from several threads."""
+    """A thread-safe source of fresh states for one deployment."""
 
     def __init__(self, driver: Driver[Any]) -> None:
         self.driver = driver
@@ -23,16 +23,16 @@ class Feed:
         self._state: Any = None
 
     def read(self, since: float | None = None) -> Any:
-        """A state whose reading began at or after `since` (time.monotonic(); default: now).
+        """Return a state whose read began at or after `since`, a monotonic time that defaults to now.
 
-        Raises NotAuthorised when servers are silent because our own ticket has ended: they are not down.
+        Raises NotAuthorised if servers only appear to be down because our ticket has expired.
         """
         wanted = time.monotonic() if since is None else since
         with self._lock:
             if self._state is None or self._began < wanted:
                 began = time.monotonic()
                 state = self.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
-                # Kept only then: another step that waits here would take it for what is true.
+                # Check before caching, or another waiting step would trust this state.
                 if state.unread or self.driver.down(state):
                     self._require_ticket()
                 self._state, self._began = state, began
@@ -41,4 +41,4 @@ class Feed:
     def _require_ticket(self) -> None:
         ticket = self.driver.ticket()
         if ticket and ticket.left_s <= 0:
-            raise NotAuthorised(f"{ticket.what} has ended", hint=ticket.remedy, code="TICKET_ENDED")
+            raise NotAuthorised(f"{ticket.what} has expired", hint=ticket.remedy, code="TICKET_ENDED")

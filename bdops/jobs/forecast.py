@@ -1,4 +1,4 @@
-"""How long the rest of a job will take, from what was measured: this job's steps first, else those of earlier jobs."""
+"""Forecasts a job's remaining time from its own finished steps, or else from earlier jobs."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from bdops.core.plan import Plan, Step
 from bdops.jobs.state import JobState
 
 UNMEASURED_S = 120.0
-"""For a step of a kind that was never carried out."""
+"""The assumed duration of a kind of step that has never run."""
 
 MARGIN = 1.3
-"""A wave is begun only when this many times its forecast fits into the window."""
+"""A wave starts only if its forecast times this factor fits the window."""
 
 Kind = tuple[str, str]
-"""Component and role; of what is about no instance what it does: a restore takes longer than a snapshot."""
+"""The component and role of a step. A cluster-wide step has its actions in place of the role."""
 
 
 def kind(step: Step) -> Kind:
@@ -25,47 +25,49 @@ def kind(step: Step) -> Kind:
 
 
 def measured(steps: Sequence[Step], state: JobState) -> dict[Kind, list[float]]:
-    """The seconds that each kind's finished steps took."""
-    found: dict[Kind, list[float]] = {}
+    """Return the durations of the finished steps by kind."""
+    durations: dict[Kind, list[float]] = {}
     for step in steps:
         seconds = state.step(step.id).seconds
         if seconds is not None:
-            found.setdefault(kind(step), []).append(seconds)
-    return found
+            durations.setdefault(kind(step), []).append(seconds)
+    return durations
 
 
-def wave_s(wave: Sequence[Step], here: Mapping[Kind, list[float]], before: Mapping[Kind, list[float]]) -> float:
-    """A wave takes as long as its slowest step."""
-    return max((_step_s(step, here, before) for step in wave), default=0.0)
+def wave_s(wave: Sequence[Step], current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]) -> float:
+    """Return a wave's duration, which is that of its slowest step."""
+    return max((_step_s(step, current, history) for step in wave), default=0.0)
 
 
-def needed_s(wave: Sequence[Step], here: Mapping[Kind, list[float]], before: Mapping[Kind, list[float]]) -> float:
-    """How much of a window must be left for a wave to be begun: nothing for steps that can pause at any moment."""
-    return wave_s([step for step in wave if not step.pauses], here, before) * MARGIN
+def needed_s(wave: Sequence[Step], current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]) -> float:
+    """Return the time that must be left in the window to start a wave. Steps that can pause need none."""
+    return wave_s([step for step in wave if not step.pauses], current, history) * MARGIN
 
 
-def fitting(plan: Plan, before: Mapping[Kind, list[float]], window_s: float) -> int:
-    """How many of the plan's waves will be begun in a window, by the rule that pauses the job at its end."""
+def fitting(plan: Plan, history: Mapping[Kind, list[float]], window_s: float) -> int:
+    """Return how many of the plan's waves will start within a window."""
     for number, wave in enumerate(plan.waves):
-        if needed_s(wave, {}, before) > window_s:
+        if needed_s(wave, {}, history) > window_s:
             return number
-        window_s -= wave_s(wave, {}, before)
+        window_s -= wave_s(wave, {}, history)
     return len(plan.waves)
 
 
-def rest_s(plan: Plan, state: JobState, before: Mapping[Kind, list[float]]) -> float:
-    """What is left of a plan, one wave after the other; each takes as long as the slowest kind of step left in it."""
-    here = measured(plan.steps, state)
+def rest_s(plan: Plan, state: JobState, history: Mapping[Kind, list[float]]) -> float:
+    """Return the expected duration of the plan's remaining steps."""
+    current = measured(plan.steps, state)
     waves = ([s for s in state.counted(wave) if not state.step(s.id).done] for wave in plan.waves)
-    return sum(wave_s(steps, here, before) for steps in waves)
+    return sum(wave_s(steps, current, history) for steps in waves)
 
 
-def measured_s(of: Kind, here: Mapping[Kind, list[float]], before: Mapping[Kind, list[float]]) -> float | None:
-    """What a step of this kind usually takes; None when none was measured."""
-    seconds = here.get(of) or before.get(of)
+def measured_s(
+    step_kind: Kind, current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]
+) -> float | None:
+    """Return the median duration of a kind of step, or None if it was never measured."""
+    seconds = current.get(step_kind) or history.get(step_kind)
     return median(seconds) if seconds else None
 
 
-def _step_s(step: Step, here: Mapping[Kind, list[float]], before: Mapping[Kind, list[float]]) -> float:
-    seconds = measured_s(kind(step), here, before)
+def _step_s(step: Step, current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]) -> float:
+    seconds = measured_s(kind(step), current, history)
     return UNMEASURED_S if seconds is None else seconds

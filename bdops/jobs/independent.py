@@ -1,4 +1,4 @@
-"""Steps that do not need each other: one broken table must not hold up all others. See core.plan.INDEPENDENT."""
+"""Steps that do not depend on each other, so that one broken table does not block the rest. See INDEPENDENT."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from bdops.errors import BdopsError
 from bdops.jobs.state import JobState
 from bdops.plugin.driver import Driver
 
-MOST_OF_GROUP = 3
-"""After so many failures in a row, the rest of a group is not tried in this run."""
-MOST_GROUPS = 10
-"""So many groups that fail in a row have a common cause, and nothing more is tried."""
+MAX_FAILURES_PER_GROUP = 3
+"""After this many consecutive failures, the rest of a group is skipped in this run."""
+MAX_FAILED_GROUPS = 10
+"""This many consecutive failing groups suggest a common cause, so nothing more is tried."""
 
 
 @dataclass(slots=True)
 class Streak:
-    """The failures since the last step that worked, by group."""
+    """The number of failures since the last successful step, by group."""
 
     failed: Counter[str | None] = field(default_factory=Counter)
 
@@ -32,33 +32,33 @@ class Streak:
             self.failed[step.group] += 1
 
     def rules_out(self, step: Step) -> bool:
-        return self.failed[step.group] >= MOST_OF_GROUP or len(self.failed) >= MOST_GROUPS
+        return self.failed[step.group] >= MAX_FAILURES_PER_GROUP or len(self.failed) >= MAX_FAILED_GROUPS
 
 
-def first_answers(
+def initial_gate_results(
     driver: Driver[Any], component: str, steps: Sequence[Step], accepted: Collection[str]
 ) -> tuple[list[tuple[Step, GateResult]], list[tuple[Step, GateResult]]]:
-    """The gate's answers that decide on a plan, and its refusals that the job will pass over.
+    """Return the gate results that decide whether a plan is made, and the refusals that the job will skip.
 
-    Of the steps about no instance only the first is asked: what speaks against later ones may pass with it.
-    Independent steps are asked until one may begin. Raises what `Actor.obstacles` raises.
+    Only the first cluster-wide step is checked, because it may remove the obstacles to later ones. Independent steps
+    are checked until one may start. Raises the errors of `Driver.obstacles`.
     """
-    mine = [s for s in steps if s.component == component and not (s.instance or s.together)]
+    cluster_wide = [s for s in steps if s.component == component and not (s.instance or s.together)]
     refused: list[tuple[Step, GateResult]] = []
     streak = Streak()
-    for step in (s for s in mine if GATE in s.acts and not streak.rules_out(s)):
-        found = gate_result((step.name,), driver.obstacles(step, steps), accepted)
-        if not step.group or all(reason.verdict is Permission.WAIT for reason in found.reasons):
-            return [(step, found)], refused
-        refused.append((step, found))
+    for step in (s for s in cluster_wide if GATE in s.acts and not streak.rules_out(s)):
+        result = gate_result((step.name,), driver.obstacles(step, steps), accepted)
+        if not step.group or all(reason.verdict is Permission.WAIT for reason in result.reasons):
+            return [(step, result)], refused
+        refused.append((step, result))
         streak.add(step, worked=False)
-    return ([], refused) if any(s.group and GATE not in s.acts for s in mine) else (refused, [])
+    return ([], refused) if any(s.group and GATE not in s.acts for s in cluster_wide) else (refused, [])
 
 
 def first_failure(
     steps: Sequence[Step], state: JobState, failed: Mapping[str, BdopsError], paused: BdopsError | None
 ) -> BdopsError:
-    """The error of a run, with how its other steps went. `failed` is by a step's id. A pause must not hide it."""
+    """Return the first error in `failed`, extended with the counts of the other steps. A pause must not hide it."""
     first = next(step for step in steps if step.id in failed)
     error = failed[first.id]
     if len(steps) > 1:

@@ -1,6 +1,6 @@
-"""The journal of a job: append-only JSON lines, on the disk before the act that they announce.
+"""A job's journal: append-only JSON lines, each synced to disk before the action that it announces.
 
-Format: docs/journal.md. A line that was cut off by a crash is the last one, and is dropped when it is read.
+The format is in docs/journal.md. A crash can only truncate the last line, which is ignored on reading.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from bdops.core.redaction import redact_data
 from bdops.errors import ConfigError, OperationFailed
 
 Event = Mapping[str, Any]
-"""`n` counts from 1, `at` is UTC in ISO 8601, `event` is its kind; the rest depends on the kind."""
+"""A journal entry. `n` counts from 1, `at` is UTC in ISO 8601, and the other keys depend on the kind in `event`."""
 
 JOURNAL_VERSION = 1
 """Each `started` event has it; an event without `version` is of version 1. A new kind of event needs a new version."""
@@ -28,11 +28,11 @@ EVENT_KINDS = frozenset({
 })  # fmt: skip
 
 _MESSAGES = frozenset({"text", "lines", "message", "hint", "why", "where", "command"})
-"""The fields that are redacted. Names and former settings stay exact, because a resume needs them."""
+"""The fields that are redacted. Names and previous settings stay exact, because a resume needs them."""
 
 
 class Journal:
-    """One job's journal, open for appending: by one process at a time (the job's lock), from any of its threads."""
+    """A journal that is open for appending. It is thread-safe, and the job's lock excludes other processes."""
 
     def __init__(self, path: Path, on_event: Callable[[Event], None] = lambda event: None) -> None:
         """Raises OperationFailed (JOURNAL_UNWRITABLE) when the file cannot be written."""
@@ -48,10 +48,10 @@ class Journal:
             raise self._unwritable(e) from None
 
     def append(self, event: str, **fields: Any) -> Event:
-        """Write one event and wait until it is on the disk.
+        """Write one event and sync it to disk.
 
-        Raises OperationFailed (JOURNAL_UNWRITABLE) when that fails; nothing of the event is left in the file
-        then, and what it announces must not be done.
+        Raises OperationFailed (JOURNAL_UNWRITABLE) on failure. The file then has no part of the event, and the action
+        that it announces must not run.
         """
         with self._lock:
             entry = {"n": len(self.events) + 1, "at": datetime.now(UTC).isoformat(timespec="milliseconds")}
@@ -77,17 +77,17 @@ class Journal:
 
     def _unwritable(self, error: OSError) -> OperationFailed:
         return OperationFailed(
-            f"the journal cannot be written: {error.strerror}; without it nothing more is done",
+            f"the journal cannot be written: {error.strerror}, so the job cannot continue",
             where=str(self.path),
-            hint="make room or mend the file system, then `bdops jobs resume`",
+            hint="Free disk space or repair the file system, then run `bdops jobs resume`.",
             code="JOURNAL_UNWRITABLE",
         )
 
 
 def read_journal(path: Path) -> list[Event]:
-    """The events so far; none when there is no file.
+    """Return a journal's events, or none if the file does not exist.
 
-    Raises ConfigError for a line that is no event (JOURNAL_DAMAGED), or is of a later release (JOURNAL_VERSION).
+    Raises ConfigError for an invalid line (JOURNAL_DAMAGED) or one from a later release (JOURNAL_VERSION).
     """
     try:
         raw = path.read_bytes()
@@ -103,9 +103,9 @@ def read_journal(path: Path) -> list[Event]:
                 raise ValueError
         except (ValueError, TypeError, KeyError):
             raise ConfigError(
-                "the journal is damaged: this line is no event of it",
+                "the journal is damaged: this line is not a valid event",
                 where=f"{path}:{number}",
-                hint="`bdops doctor` shows what the job may have left on the cluster",
+                hint="Find what the job left on the cluster with `bdops doctor`.",
                 code="JOURNAL_DAMAGED",
             ) from None
         _require_supported(event, f"{path}:{number}")
@@ -125,7 +125,7 @@ def _require_supported(event: Event, where: str) -> None:
 
 
 def last_kind(path: Path | str) -> str | None:
-    """The kind of the last event, without reading the others. None where the file's end does not tell it."""
+    """Return the kind of the last event by reading only the end of the file, or None if that fails."""
     try:
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123 (quicker)
             file.seek(max(0, file.seek(0, os.SEEK_END) - 4096))
@@ -135,5 +135,5 @@ def last_kind(path: Path | str) -> str | None:
 
 
 def _whole_lines(path: Path) -> int:
-    """The size of the file without a last line that was cut off."""
+    """Return the file's size without a truncated last line."""
     return path.read_bytes().rfind(b"\n") + 1

@@ -1,4 +1,4 @@
-"""Starting, resuming, aborting and undoing jobs: the lock, the lease, the journal, then the executor."""
+"""Starts, resumes and aborts jobs: takes the lock and the lease, opens the journal, and calls the executor."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
 from bdops.jobs import forecast
-from bdops.jobs.control import Control, ControlWithin
+from bdops.jobs.control import ChildControl, Control
 from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import JOURNAL_VERSION, Event, Journal
-from bdops.jobs.lease import Lease, LentLease, NoLease, by_this_process
+from bdops.jobs.lease import InheritedLease, Lease, NoLease, format_owner
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.run import Run
 from bdops.jobs.state import JobState, replay
@@ -32,14 +32,14 @@ from bdops.transport.ssh.pool import SshPool
 
 
 class StalePlan(Refused):
-    """The inventory, or the cluster behind it, is not the one that the plan was made for."""
+    """The inventory or the cluster differs from the one that the plan was made for."""
 
     default_code = "PLAN_STALE"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listener:
-    """Who is told how a job goes: `event` each entry of the journal, `waiting` what a step waits for, `say` a line."""
+    """The callbacks for a job's progress: each journal `event`, what a step is `waiting` for, and other lines."""
 
     event: Callable[[Event], None]
     waiting: Callable[[Step, str], None]
@@ -48,32 +48,32 @@ class Listener:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Site:
-    """Where a plan is carried out: the cluster as the inventory has it, its deployments' actors, the connections."""
+    """The cluster that a plan runs on, with its drivers and SSH connections."""
 
     cluster: Cluster
     drivers: Mapping[str, Driver[Any]]
     pool: SshPool
     alone: bool = False
-    """The operator knows that nobody else works on the cluster."""
+    """Whether the operator has asserted that no other job is running on the cluster."""
     keepers: tuple[Driver[Any], ...] = ()
-    """Whose boards keep the lease of a job that may be about any component, as a playbook's; none: `actors`."""
+    """The drivers whose markers hold the lease of a job that may touch any component. Defaults to `drivers`."""
 
     def lease(self, owner: LeaseOwner, components: Collection[str]) -> Lease:
-        """The lease of a job that is about these components."""
-        boards = self.boards(components)
+        """Return the lease for a job on these components."""
+        markers = self.boards(components)
         return Lease(
             self.pool,
             self.cluster.name,
             self.cluster.hosts,
             owner,
-            [board for board in boards if board],
-            systems=len(boards),
+            [marker for marker in markers if marker],
+            systems=len(markers),
             alone=self.alone,
         )
 
     def boards(self, components: Collection[str]) -> list[JobMarker | None]:
-        """The board of each system that a job on these components may be about."""
-        return [actor.job_marker() for actor in self.keepers or [self.drivers[name] for name in components]]
+        """Return the marker of each system that a job on these components may touch."""
+        return [driver.job_marker() for driver in self.keepers or [self.drivers[name] for name in components]]
 
     @property
     def deployments(self) -> tuple[Deployment, ...]:
@@ -85,53 +85,50 @@ class Site:
 
 
 def process_identity() -> str:
-    """`ops@admin1 (pid 4711)`: this process, for people."""
-    return by_this_process(getpass.getuser(), socket.gethostname(), os.getpid())
+    """Describe this process, as in `ops@admin1 (pid 4711)`."""
+    return format_owner(getpass.getuser(), socket.gethostname(), os.getpid())
 
 
 def run_job(job: Job, site: Site, listener: Listener, limits: Limits, store: JobStore) -> Outcome:
-    """Carry out a job, or what is left of it.
+    """Run a job, or resume it.
 
-    Raises JobRunning, LeaseHeld, StalePlan, StateUnknown, or OperationFailed when the journal cannot be
-    written: in all of these nothing was changed by this run.
+    Raises JobRunning, LeaseHeld, StalePlan, StateUnknown, or OperationFailed if the journal cannot be written. In all
+    these cases this run has changed nothing.
     """
     plan = job.plan()
     plan = replace(plan, accepted=tuple(dict.fromkeys((*plan.accepted, *limits.accepted))))
     control = Control()
     with job.locked(), control.signals(listener.say):
         require_fresh(plan, site)
-        with opened(job, plan, site, listener, control) as run:
+        with open_run(job, plan, site, listener, control) as run:
             return execute(run, limits, earlier_measurements(store, plan))
 
 
-def run_within(job: Job, site: Site, listener: Listener, parent: Run) -> Outcome:
-    """Carry out a job, or what is left of it, that is a step of another one: in its lease, and with its signals.
-
-    Raises what `run_job` does.
-    """
+def run_child_job(job: Job, site: Site, listener: Listener, parent: Run) -> Outcome:
+    """Run or resume a child job under its parent's lease and signal handlers. Raises like `run_job`."""
     plan = job.plan()
     plan = replace(plan, accepted=tuple(dict.fromkeys((*plan.accepted, *parent.plan.accepted))))
-    control = ControlWithin(parent.control)
+    control = ChildControl(parent.control)
     with job.locked():
         require_fresh(plan, site)
-        with opened(job, plan, site, listener, control, LentLease(parent.lease)) as run:
+        with open_run(job, plan, site, listener, control, InheritedLease(parent.lease)) as run:
             return execute(run, Limits(), {})
 
 
-def abort_within(job: Job, site: Site, listener: Listener, parent: Run) -> Outcome:
-    """As `abort_job`, of a job that is a step of another one."""
-    control = ControlWithin(parent.control)
-    with job.locked(), opened(job, job.plan(), site, listener, control, LentLease(parent.lease)) as run:
+def abort_child_job(job: Job, site: Site, listener: Listener, parent: Run) -> Outcome:
+    """Abort a child job, like `abort_job`."""
+    control = ChildControl(parent.control)
+    with job.locked(), open_run(job, job.plan(), site, listener, control, InheritedLease(parent.lease)) as run:
         return _close(run)
 
 
 @contextmanager
-def opened(
+def open_run(
     job: Job, plan: Plan, site: Site, listener: Listener, control: Control, lease: Lease | None = None
 ) -> Iterator[Run]:
-    """A run of the job with its journal open and the lease taken; whoever uses it gives the lease back.
+    """Open the journal and take the lease. The caller must drop the lease.
 
-    Raises as `require_same_clusters` does.
+    Raises the errors of `require_same_clusters`.
     """
     require_same_clusters(plan, site)
     by = process_identity()
@@ -165,32 +162,32 @@ def opened(
 
 
 def require_fresh(plan: Plan, site: Site) -> None:
-    """Raises StalePlan with every difference of the inventory. To close a job none of them matters."""
+    """Raise StalePlan if the inventory has changed since planning. Aborting a job does not need this."""
     if differences := stale_differences(plan, site.deployments):
         raise StalePlan(
-            f"the inventory is not the one that the plan was made for: {'; '.join(differences[:8])}"
+            f"the inventory has changed since the plan was made: {'; '.join(differences[:8])}"
             + (f"; and {len(differences) - 8} more" if len(differences) > 8 else ""),
-            hint="`bdops jobs abort` it and plan anew, or give back the inventory that it was made with: -i FILE",
+            hint="Pass the original inventory with -i FILE, or run `bdops jobs abort` and plan again.",
         )
 
 
 def require_same_clusters(plan: Plan, site: Site) -> None:
-    """Raises StalePlan when a cluster is another than the plan's, StateUnknown when its id cannot be read."""
+    """Raise StalePlan if a cluster ID differs from the plan's, or StateUnknown if it cannot be read."""
     for component, planned in plan.identities.items():
         if planned is None:
-            continue  # the plan is for what has lost its data, and maybe its id
-        actor = site.drivers[component]
-        found = actor.identity(actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S)))
-        if found is None:
-            raise StateUnknown(f"the id of the {component} cluster cannot be read", code="CLUSTER_ID_UNKNOWN")
-        if found != planned:
-            raise StalePlan(f"the {component} cluster is {found}, and the plan was made for {planned}")
+            continue  # The plan is for a cluster that has lost its data, and possibly its ID.
+        driver = site.drivers[component]
+        actual = driver.identity(driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S)))
+        if actual is None:
+            raise StateUnknown(f"the ID of the {component} cluster cannot be read", code="CLUSTER_ID_UNKNOWN")
+        if actual != planned:
+            raise StalePlan(f"the {component} cluster is {actual}, and the plan was made for {planned}")
 
 
 def earlier_measurements(store: JobStore, plan: Plan) -> dict[forecast.Kind, list[float]]:
-    """What steps of the kinds of this plan took in the last jobs on the same cluster."""
+    """Return the durations of this plan's kinds of steps in recent jobs on the same cluster."""
     wanted = {forecast.kind(s) for s in plan.steps}
-    found: dict[forecast.Kind, list[float]] = {}
+    durations: dict[forecast.Kind, list[float]] = {}
     for job in store.jobs()[:20]:
         try:
             other = job.plan()
@@ -198,65 +195,69 @@ def earlier_measurements(store: JobStore, plan: Plan) -> dict[forecast.Kind, lis
                 continue
             for kind, seconds in forecast.measured(other.steps, job.state()).items():
                 if kind in wanted:
-                    found.setdefault(kind, []).extend(seconds)
+                    durations.setdefault(kind, []).extend(seconds)
         except BdopsError:
-            continue  # a damaged job tells nothing
-    return found
+            continue  # A damaged job has no usable measurements.
+    return durations
 
 
 def expiring_tickets(site: Site, plan: Plan, state: JobState, store: JobStore) -> list[str]:
-    """Of each ticket that is likely to end before the rest of a job does, when it does, and what helps."""
-    tickets = {ticket for actor in site.drivers.values() if (ticket := actor.ticket())}
+    """Return a warning for each ticket that is likely to expire before the job ends."""
+    tickets = {ticket for driver in site.drivers.values() if (ticket := driver.ticket())}
     if not tickets:
         return []
     needed_s = forecast.rest_s(plan, state, earlier_measurements(store, plan))
     return [
-        f"{t.what} ends in {format_duration(t.left_s)}, and this may take {format_duration(needed_s)}: {t.remedy}. "
-        "A job pauses there, and can be resumed"
+        f"{t.what} expires in {format_duration(t.left_s)}, and this may take {format_duration(needed_s)}: {t.remedy}. "
+        "The job then pauses, and can be resumed"
         for t in tickets
         if t.left_s < needed_s
     ]
 
 
 def abort_job(job: Job, site: Site, listener: Listener) -> Outcome:
-    """Give back what the job borrowed, and close it. Instances stay as they are. Raises what `run_job` does."""
+    """Restore the job's overrides and close it, leaving instances as they are. Raises like `run_job`."""
     plan = job.plan()
     control = Control()
-    with job.locked(), control.signals(listener.say), opened(job, plan, site, listener, control) as run:
+    with job.locked(), control.signals(listener.say), open_run(job, plan, site, listener, control) as run:
         try:
             return _close(run)
         finally:
             run.lease.drop()
 
 
-def _settle_acts(run: Run, step: Step) -> None:
-    """See what a step did on its host to an end, if the host is there: one that is gone for good keeps no job open."""
+def _settle_actions(run: Run, step: Step) -> None:
+    """Wait for a step's commands on its host. An unreachable host must not keep the job open."""
     try:
         if step.instance and step.instance not in run.instances:
-            raise Unreachable(f"{step.instance} is not in the inventory any more")
-        for act in step.acts:
-            settle(run, step, act)
+            raise Unreachable(f"{step.instance} is no longer in the inventory")
+        for action in step.acts:
+            settle(run, step, action)
     except Unreachable as e:
-        text = f"what it did on its host is left as it is: {e.message}; `bdops doctor` finds it when the host is back"
+        text = f"could not clean up the host: {e.message}. Run `bdops doctor` when the host is back"
         run.note("said", step=step.id, text=text)
 
 
 def _close(run: Run) -> Outcome:
     for step in run.plan.steps:
         if run.state.step(step.id).attempts and not run.state.step(step.id).done:
-            _settle_acts(run, step)
+            _settle_actions(run, step)
             abandon(run, step)
     left = run.restore_all(closing=True)
     if left:
-        what, why = left[0]
+        override, cause = left[0]
         error = OperationFailed(
-            f"{what.object} {what.key} could not be put back: {why.message}", hint=why.hint, code="NOT_RESTORED"
+            f"{override.object} {override.key} could not be restored: {cause.message}",
+            hint=cause.hint,
+            code="NOT_RESTORED",
         )
         run.note("paused", why=error.message, code=error.code)
         return Outcome(exit_code=ExitCode.FAILED, error=error, left=tuple(left))
-    for loan in run.state.kept:
-        stays = f"{loan.override.object} {loan.override.key}"
-        text = f"this step is done, so its change of {stays} stays; `bdops jobs undo {quote(run.job_id)}` takes it back"
-        run.note("said", step=loan.kept_by, text=text)
+    for entry in run.state.kept:
+        setting = f"{entry.override.object} {entry.override.key}"
+        text = (
+            f"this step is done, so its change of {setting} stays. Revert it with `bdops jobs undo {quote(run.job_id)}`"
+        )
+        run.note("said", step=entry.kept_by, text=text)
     run.note("aborted")
     return Outcome(exit_code=ExitCode.OK)

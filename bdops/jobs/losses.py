@@ -49,7 +49,7 @@ def judge_plan(
     ]
 
 
-def judge_action(plan: Plan, step: Step, action: str, losses: Sequence[Loss]) -> GateResult:
+def evaluate_action(plan: Plan, step: Step, action: str, losses: Sequence[Loss]) -> GateResult:
     """Return the verdict on an action that is about to run, given its losses as they are now."""
     reasons = unrequested(plan.command, losses)
     # Plans of version 1 list no losses, so there is no amount to compare with.

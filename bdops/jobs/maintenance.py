@@ -1,4 +1,4 @@
-"""What a maintenance of one host consists of: all gates are asked, all stops, a command runs, all starts."""
+"""Plans the maintenance of one host: check all gates, stop everything, run a command, start everything."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from bdops.plugin.driver import Driver
 
 
 def on_host(cluster: Cluster, host: str, depends_on: Callable[[str], Collection[str]]) -> list[Deployment]:
-    """The deployments with an instance on the host, in the order in which they are stopped: what others need, last.
+    """Return the deployments on a host in stop order, with dependencies last.
 
-    `stands_on` gives the components that one needs.
+    `depends_on` returns the components that a component needs.
     """
-    there = {d.component: d for d in cluster.deployments if any(i.host.name == host for i in d.instances)}
-    # What is on other hosts counts too: who needs HDFS needs its ZooKeeper.
-    names = list(there)
+    local = {d.component: d for d in cluster.deployments if any(i.host.name == host for i in d.instances)}
+    # Follow dependencies through other hosts too: a component that needs HDFS also needs its ZooKeeper.
+    names = list(local)
     for name in names:
         names += [needed for needed in depends_on(name) if needed not in names]
     order = TopologicalSorter({name: depends_on(name) for name in names}).static_order()
-    return [there[name] for name in reversed([*order]) if name in there]
+    return [local[name] for name in reversed([*order]) if name in local]
 
 
 def maintenance(
     drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str, argv: Sequence[str]
 ) -> list[Part]:
-    """The parts of the plan. `deployments` are in the order of `on_host`; without `argv` nothing runs in between."""
+    """Return the parts of the plan. `deployments` are in stop order, and an empty `argv` runs no command."""
     parts = stops(drivers, deployments, host)
     if argv:
         parts.append(
@@ -45,14 +45,14 @@ def maintenance(
 
 
 def stops(drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
-    """The gates of all, then the stops of all. An engine's stop begins with its drain."""
-    gates = [_part(drivers, d, host, _gate(d.name)) for d in deployments]
-    return gates + [_part(drivers, d, host, _acted_on("stop"), "stop") for d in deployments]
+    """Return the gates of all deployments, followed by their stops. An engine's stop begins with its drain."""
+    gates = [_part(drivers, d, host, _gate_targets(d.name)) for d in deployments]
+    return gates + [_part(drivers, d, host, _service_targets("stop"), "stop") for d in deployments]
 
 
 def starts(drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
-    """The starts of all, in the reverse order of their stops."""
-    return [_part(drivers, d, host, _acted_on("start"), "start") for d in reversed(deployments)]
+    """Return the starts of all deployments, in reverse stop order."""
+    return [_part(drivers, d, host, _service_targets("start"), "start") for d in reversed(deployments)]
 
 
 def _part(
@@ -69,12 +69,12 @@ def _part(
     )
 
 
-def _gate(deployment: str) -> Targets:
+def _gate_targets(deployment: str) -> Targets:
     def targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
         return [Target(name=f"gate of {deployment}", acts=(GATE,), role="gate", args={"instances": sorted(names)})]
 
     return targets
 
 
-def _acted_on(verb: str) -> Targets:
+def _service_targets(verb: str) -> Targets:
     return lambda driver, state, names: driver.targets(state, names, verb)

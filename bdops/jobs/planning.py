@@ -1,6 +1,6 @@
-"""Making plans: read the cluster, let the component order its instances, pack them into waves, refuse early.
+"""Builds plans: read the cluster, let each component order its instances, pack them into waves, and check the gates.
 
-What is refused here is refused before anything is changed; the gates are asked again before each act.
+A refusal here comes before any change. The executor checks the gates again before each action.
 """
 
 from __future__ import annotations
@@ -20,9 +20,15 @@ from bdops.core.units import format_list, plural
 from bdops.core.waves import WaveMode
 from bdops.errors import BdopsError, Refused, StateUnknown
 from bdops.jobs.control import Deadline
-from bdops.jobs.independent import first_answers
+from bdops.jobs.independent import initial_gate_results
 from bdops.jobs.losses import judge_plan, measure_plan
-from bdops.jobs.stop_checks import running_answer, start_answer, start_words, stop_answer, untold_words
+from bdops.jobs.stop_checks import (
+    check_next_start,
+    check_stop_timeout,
+    refuse_running,
+    startup_warnings,
+    unknown_timeout_warning,
+)
 from bdops.plugin.driver import Driver, StartupCheck
 from bdops.transport.processes import ProcessIdentity, ServiceProcess
 from bdops.transport.services.actions import process_to_data, read_all_processes, service_of
@@ -30,16 +36,16 @@ from bdops.transport.services.stop_timeouts import stop_timeout
 from bdops.transport.ssh.pool import SshPool
 
 READ_TIMEOUT_S = 30.0
-MORE_READINGS, MORE_READINGS_WITHIN_S = 2, 20.0
-"""Where a gate cannot tell, a plan is not refused at the first reading. A slow reading is not made again."""
+EXTRA_READS, EXTRA_READS_WITHIN_S = 2, 20.0
+"""How often a read is repeated while a gate is unknown, and within how many seconds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
-    """How a plan is to be made and carried out. `accepted` are the rules of `--accept-risk`.
+    """The options of a plan. `accepted` has the rules of `--accept-risk`.
 
-    `beside`: the job takes no lease, and may run beside another. Only for what takes no server down and borrows
-    nothing, such as to kill the query that a drain waits for.
+    With `beside`, the job takes no lease and may run alongside another job. Use it only for jobs that stop no server
+    and override no setting, such as killing a query that blocks a drain.
     """
 
     mode: WaveMode = "auto"
@@ -53,16 +59,16 @@ class Options:
 
 
 Targets = Callable[[Driver[Any], Any, Collection[str]], Sequence[Target]]
-"""Makes the targets of some instances: `lambda actor, state, names: actor.targets(state, names, "restart")`."""
+"""A function that builds targets from a driver, a state and instance names."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """One component's part of a plan: which of its instances, and what is to be done to them.
+    """One component's part of a plan.
 
-    `instances` are all of the deployment's, `names` those that are acted on. `verb` is what `consequences` is
-    asked about (restart, stop, start; "" for another thing). `together`: the gate judges all of `names` as one.
-    `nameless`: its data is lost, perhaps no server answers, and no id of it is asked for.
+    `instances` are all instances of the deployment, and `names` the selected ones. `verb` is restart, stop, start or
+    empty, and is passed to `Driver.consequences`. With `together`, the gate evaluates all of `names` at once. With
+    `nameless`, no cluster ID is required, because the cluster has lost its data.
     """
 
     component: str
@@ -77,7 +83,7 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Planned:
-    """A plan, and what the gates say of it now: `waits` may pass by themselves, `accepted` were overridden."""
+    """A plan with its gate results: the reasons that the job `waits` for, and the `accepted` risks."""
 
     plan: Plan
     waits: tuple[Reason, ...] = ()
@@ -85,33 +91,84 @@ class Planned:
 
 
 def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, options: Options) -> Planned:
-    """Read, order, pack. The parts' waves come one after the other, in the order given; a component may have several.
+    """Build a plan from the parts, in the given order. A component may have several parts.
 
-    Instances that are emptied before their stop are judged together, by the state that their drain will leave.
-
-    Raises StateUnknown when a cluster's own id is not known, Refused with every reason when a gate refuses or
-    does not know, ConfigError for an instance without a service, and what the hosts raise.
+    Raises StateUnknown if a cluster ID is unknown, Refused if a gate refuses or is unknown, ConfigError for an instance
+    without a service, and the errors of the hosts.
     """
-    # First of all: what cannot be restarted from here needs no reading, and no gate that says what to mend.
+    _require_ssh(parts)
+    draft = _Draft(parts, options)
+    for part in parts:
+        draft.add(part)
+    for name in _touched(draft.steps):
+        service_of(draft.instances[name])
+    waits, accepted = _decide(_cluster_results(draft, pool), draft.down)
+    processes = _processes(pool, draft.instances, draft.steps)
+    accepted += _decide(_host_results(draft, processes), draft.down)[1]
+    losses = measure_plan(draft.drivers, draft.steps, options.accepted)
+    deciding, skipped = _split_independent(judge_plan(command, draft.steps, losses, options.accepted), draft.steps)
+    draft.note_skipped(skipped)
+    accepted += _decide(deciding, {})[1]
+    plan = Plan(
+        command=command,
+        cluster=cluster,
+        waves=tuple(draft.waves),
+        made_at=datetime.now(UTC).isoformat(timespec="seconds"),
+        by=options.by,
+        reason=options.reason and redact(options.reason),
+        identities={component: reading.identity for component, reading in draft.readings.items()},
+        inventory={name: fingerprint(instance) for name, instance in draft.instances.items()},
+        processes=processes,
+        baseline={component: reading.baseline for component, reading in draft.readings.items()},
+        down=tuple(sorted(draft.down)),
+        accepted=options.accepted,
+        consequences=tuple(map(redact, draft.consequences)),
+        losses=losses,
+        options={"inventory": options.inventory, "mode": options.mode, **({"beside": True} if options.beside else {})},
+    )
+    return Planned(plan=plan, waits=waits, accepted=accepted)
+
+
+def _require_ssh(parts: Sequence[Part]) -> None:
+    """Fail before any read or gate if a selected instance cannot be managed, because its host has no SSH."""
     for instance in (i for part in parts if part.verb for i in part.instances if i.name in part.names):
         if instance.host.ssh.none:
             service_of(instance)
-    waves: list[tuple[Step, ...]] = []
-    readings: dict[str, _Reading] = {}
-    consequences: list[str] = []
-    together = {part.component: part.names for part in parts if part.together}
-    for part in parts:
-        if part.component not in readings:
-            readings[part.component] = _settled_reading(part, _stopping(parts, part.component), options.accepted)
-        reading = readings[part.component]
+
+
+class _Draft:
+    """A plan under construction."""
+
+    def __init__(self, parts: Sequence[Part], options: Options) -> None:
+        self.parts = parts
+        self.options = options
+        self.instances = {instance.name: instance for part in parts for instance in part.instances}
+        self.drivers = {part.component: part.driver for part in parts}
+        self.together = {part.component: part.names for part in parts if part.together}
+        self.readings: dict[str, _Reading] = {}
+        self.waves: list[tuple[Step, ...]] = []
+        self.steps: list[Step] = []
+        self.consequences: list[str] = []
+
+    @property
+    def down(self) -> dict[str, str]:
+        return {name: reason for reading in self.readings.values() for name, reason in reading.down.items()}
+
+    def add(self, part: Part) -> None:
+        """Append a part's waves. Instances that are drained first are evaluated together, in their drained state."""
+        options = self.options
+        if part.component not in self.readings:
+            stopping = _stopping(self.parts, part.component)
+            self.readings[part.component] = _settled_reading(part, stopping, options.accepted)
+        reading = self.readings[part.component]
         targets = part.targets(part.driver, reading.state, part.names)
         verb, names = part.verb, part.names
         if emptied := tuple(t.instance for t in targets if t.instance and EMPTY in t.acts):
-            verb, names = "stop", together.setdefault(part.component, emptied)
+            verb, names = "stop", self.together.setdefault(part.component, emptied)
             state = part.driver.emptied(reading.state, emptied)
             reading = replace(reading, state=state, facts=part.driver.gate(state, reading.baseline))
-            readings[part.component] = reading
-        waves += steps_in_waves(
+            self.readings[part.component] = reading
+        waves = steps_in_waves(
             part.component,
             targets,
             reading.facts,
@@ -119,75 +176,60 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
             max_parallel=options.max_parallel,
             canary=options.canary,
             accepted=options.accepted,
-            first_number=sum(len(w) for w in waves) + 1,
+            first_number=len(self.steps) + 1,
         )
+        self.waves += waves
+        self.steps += (step for wave in waves for step in wave)
         if verb and targets:
-            consequences += part.driver.consequences(reading.state, names, verb)
-    steps = [step for wave in waves for step in wave]
-    instances = {i.name: i for part in parts for i in part.instances}
-    for name in _touched(steps):
-        service_of(instances[name])
-    down = {name: why for reading in readings.values() for name, why in reading.down.items()}
-    facts = {component: reading.facts for component, reading in readings.items()}
-    slow = [(s, stop_timeout(pool, instances[s.instance])) for s in steps if s.instance and s.stop_takes_s]
-    consequences += [untold_words(step, timeout) for step, timeout in slow if timeout.seconds is None]
-    actors = {part.component: part.driver for part in parts}
-    answers = [
-        *((step, stop_answer(step, timeout, options.accepted)) for step, timeout in slow),
-        *_about_instances(steps, facts, together, options.accepted),
+            self.consequences += part.driver.consequences(reading.state, names, verb)
+
+    def note_skipped(self, results: Sequence[tuple[Step, GateResult]]) -> None:
+        self.consequences += (f"a step will be refused: {describe(result.reasons[0])}" for _, result in results)
+
+
+def _cluster_results(draft: _Draft, pool: SshPool) -> list[tuple[Step, GateResult]]:
+    """Evaluate the stop timeouts and the components' gates, and add their notes to the draft."""
+    accepted, steps = draft.options.accepted, draft.steps
+    slow = [(s, stop_timeout(pool, draft.instances[s.instance])) for s in steps if s.instance and s.stop_takes_s]
+    draft.consequences += [unknown_timeout_warning(step, timeout) for step, timeout in slow if timeout.seconds is None]
+    facts = {component: reading.facts for component, reading in draft.readings.items()}
+    results = [(step, check_stop_timeout(step, timeout, accepted)) for step, timeout in slow]
+    results += _instance_results(steps, facts, draft.together, accepted)
+    for component, driver in draft.drivers.items():
+        deciding, skipped = initial_gate_results(driver, component, steps, accepted)
+        results += deciding
+        draft.note_skipped(skipped)
+    return results
+
+
+def _host_results(draft: _Draft, processes: Mapping[str, Any]) -> list[tuple[Step, GateResult]]:
+    """Evaluate the hosts' processes and configuration files, and add their notes to the draft."""
+    accepted, steps, down = draft.options.accepted, draft.steps, draft.down
+    presumed_down = {
+        name for part in draft.parts for name in part.driver.presumed_down(draft.readings[part.component].state)
+    }
+    running = [s for s in steps if s.instance in presumed_down and s.last_gated >= 0 and processes.get(s.instance)]
+    starts = _startup_checks(steps, draft.drivers)
+    draft.consequences += startup_warnings(starts, down)
+    return [
+        *((step, refuse_running(step, accepted)) for step in running),
+        *((step, check_next_start(step, starts, down, accepted)) for step in steps),
     ]
-    for component, actor in actors.items():
-        deciding, passed_over = first_answers(actor, component, steps, options.accepted)
-        answers += deciding
-        consequences += (f"a step will be refused: {describe(found.reasons[0])}" for _, found in passed_over)
-    waits, accepted = _judge(answers, down)
-    processes = _processes(pool, instances, steps)
-    unheard = {name for part in parts for name in part.driver.presumed_down(readings[part.component].state)}
-    running = [s for s in steps if s.instance in unheard and s.last_gated >= 0 and processes.get(s.instance)]
-    starts = _next_starts(steps, actors)
-    consequences += start_words(starts, down)
-    of_hosts = [
-        *((step, running_answer(step, options.accepted)) for step in running),
-        *((step, start_answer(step, starts, down, options.accepted)) for step in steps),
-    ]
-    accepted += _judge(of_hosts, down)[1]
-    losses = measure_plan(actors, steps, options.accepted)
-    deciding, passed_over = _split_independent(judge_plan(command, steps, losses, options.accepted), steps)
-    consequences += (f"a step will be refused: {describe(found.reasons[0])}" for _, found in passed_over)
-    accepted += _judge(deciding, {})[1]
-    plan = Plan(
-        command=command,
-        cluster=cluster,
-        waves=tuple(waves),
-        made_at=datetime.now(UTC).isoformat(timespec="seconds"),
-        by=options.by,
-        reason=options.reason and redact(options.reason),
-        identities={c: r.identity for c, r in readings.items()},
-        inventory={name: fingerprint(i) for name, i in instances.items()},
-        processes=processes,
-        baseline={c: r.baseline for c, r in readings.items()},
-        down=tuple(sorted(down)),
-        accepted=options.accepted,
-        consequences=tuple(map(redact, consequences)),
-        losses=losses,
-        options={"inventory": options.inventory, "mode": options.mode, **({"beside": True} if options.beside else {})},
-    )
-    return Planned(plan=plan, waits=waits, accepted=accepted)
 
 
 def _split_independent(
-    answers: Sequence[tuple[Step, GateResult]], steps: Sequence[Step]
+    results: Sequence[tuple[Step, GateResult]], steps: Sequence[Step]
 ) -> tuple[list[tuple[Step, GateResult]], list[tuple[Step, GateResult]]]:
-    """Separate the refusals of independent steps, which the job passes over unless nothing else is left to do."""
-    passed_over = [(step, found) for step, found in answers if step.group and found.reasons]
-    if len(passed_over) == len(steps):
-        return passed_over, []
-    return [(step, found) for step, found in answers if not (step.group and found.reasons)], passed_over
+    """Separate the refusals of independent steps, which the job skips unless no other step is left."""
+    skipped = [(step, result) for step, result in results if step.group and result.reasons]
+    if len(skipped) == len(steps):
+        return skipped, []
+    return [(step, result) for step, result in results if not (step.group and result.reasons)], skipped
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Reading:
-    """What a component says of itself when the plan is made."""
+    """A component's state and derived facts at planning time."""
 
     state: Any
     identity: str | None
@@ -201,10 +243,10 @@ def _stopping(parts: Sequence[Part], component: str) -> set[str]:
 
 
 def _settled_reading(part: Part, stopping: Collection[str], accepted: Collection[str]) -> _Reading:
-    """Read again while the gate cannot tell: a server may miss one reading in a pause of its JVM."""
-    deadline = Deadline(MORE_READINGS_WITHIN_S)
+    """Read again while the gate is unknown, because a server may miss one poll in a JVM pause."""
+    deadline = Deadline(EXTRA_READS_WITHIN_S)
     reading = _read(part, stopping)
-    for _ in range(MORE_READINGS if part.verb in ("restart", "stop") else 0):
+    for _ in range(EXTRA_READS if part.verb in ("restart", "stop") else 0):
         unknown = {o.rule for o in reading.facts.obstacles if o.verdict is Permission.UNKNOWN}
         if unknown.issubset(accepted) or deadline.is_over:
             break
@@ -219,9 +261,9 @@ def _read(part: Part, stopping: Collection[str]) -> _Reading:
     if identity is None and not part.nameless:
         why = "; ".join(f"{name}: {reason}" for name, reason in list(state.unread.items())[:4])
         raise StateUnknown(
-            "the id of the cluster that answers is not known" + (f": {why}" if why else ""),
+            "the cluster ID is unknown" + (f": {why}" if why else ""),
             where=part.component,
-            hint=f"bdops {quote(part.component)} status",
+            hint=f"Inspect the cluster with `bdops {quote(part.component)} status`.",
             code="CLUSTER_ID_UNKNOWN",
         )
     baseline = part.driver.baseline(state)
@@ -229,60 +271,60 @@ def _read(part: Part, stopping: Collection[str]) -> _Reading:
     return _Reading(state=state, identity=identity, baseline=baseline, facts=facts, down=part.driver.down(state))
 
 
-def _about_instances(
+def _instance_results(
     steps: Sequence[Step],
     facts: Mapping[str, GateFacts],
     together: Mapping[str, Sequence[str]],
     accepted: Collection[str],
 ) -> Iterator[tuple[Step, GateResult]]:
-    """Every instance that is taken down by itself, or with those that go down with it."""
+    """Yield the gate result for each instance that is stopped, along with those that stop with it."""
     for step in steps:
         if step.instance is not None and step.last_gated >= 0:
             yield step, evaluate(facts[step.component], {step.instance, *together.get(step.component, ())}, accepted)
 
 
-def _judge(
-    answers: Sequence[tuple[Step, GateResult]], down: Mapping[str, str]
+def _decide(
+    results: Sequence[tuple[Step, GateResult]], down: Mapping[str, str]
 ) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
-    """What may pass by itself, and what was overridden. Raises Refused with every reason.
+    """Return the reasons to wait for and the accepted risks. Raises Refused with all other reasons.
 
-    Not where an instance that is down now comes first: what speaks against the others may pass with it.
+    After a step on an instance that is down, a later refusal becomes a wait, because that step may remove its cause.
     """
     refused: dict[Reason, None] = {}
     waits: dict[Reason, None] = {}
     overridden: dict[Reason, None] = {}
-    mending = False
-    for step, found in answers:
-        overridden |= dict.fromkeys(found.accepted)
-        for reason in found.reasons:
-            later = reason.verdict is Permission.WAIT or (mending and not reason.acceptable)
+    repairs_first = False
+    for step, result in results:
+        overridden |= dict.fromkeys(result.accepted)
+        for reason in result.reasons:
+            later = reason.verdict is Permission.WAIT or (repairs_first and not reason.acceptable)
             (waits if later else refused)[reason] = None
-        mending = mending or step.instance in down
+        repairs_first = repairs_first or step.instance in down
     if refused:
         raise refusal(_merged(refused))
     return tuple(_merged(waits)), tuple(_merged(overridden))
 
 
 def _merged(reasons: Collection[Reason]) -> list[Reason]:
-    """The same reason of several instances, once, with all of them."""
-    found: dict[tuple[str, tuple[str, ...], str], Reason] = {}
+    """Merge identical reasons, combining their instances."""
+    merged: dict[tuple[str, tuple[str, ...], str], Reason] = {}
     for reason in reasons:
         key = (reason.rule, reason.objects, reason.harm)
-        known = found.get(key, reason)
-        found[key] = replace(reason, instances=tuple(sorted({*known.instances, *reason.instances})))
-    return list(found.values())
+        known = merged.get(key, reason)
+        merged[key] = replace(reason, instances=tuple(sorted({*known.instances, *reason.instances})))
+    return list(merged.values())
 
 
 def refusal(reasons: list[Reason]) -> Refused:
-    """The error of a plan that gates speak against."""
+    """Return the error for a plan that the gates refuse."""
     overrides = sorted({r.override for r in reasons if r.override})
     hard = [r for r in reasons if not r.override]
     shown = "; ".join(describe(r) + (f" [{format_list(r.instances, 4)}]" if r.instances else "") for r in reasons[:6])
-    hint = "Fix these problems, then run the command again"
+    hint = "Fix these problems, then run the command again."
     if not hard:
-        hint = f"if that is acceptable: {' '.join(overrides)}"
+        hint = f"To accept this risk, add {' '.join(overrides)}"
     elif any(r.instances for r in hard):
-        hint = "repair that first: `bdops check` and `can-stop` name all of it"
+        hint = "Fix these problems first. List them with `bdops check`."
     error = Refused(
         f"refused, nothing was changed: {shown}"
         + (f"; and {plural(len(reasons) - 6, 'reason')} more" if len(reasons) > 6 else ""),
@@ -294,30 +336,32 @@ def refusal(reasons: list[Reason]) -> Refused:
 
 
 def _touched(steps: Sequence[Step]) -> list[str]:
-    """The instances whose service is acted on."""
+    """Return the instances that the steps restart, stop or start."""
     return list(dict.fromkeys(s.instance for s in steps if s.instance and SERVICE_ACTIONS.intersection(s.acts)))
 
 
-def _next_starts(steps: Sequence[Step], drivers: Mapping[str, Driver[Any]]) -> dict[str, StartupCheck]:
-    found: dict[str, StartupCheck] = {}
-    for component, actor in drivers.items():
-        found |= actor.check_startup(_touched([step for step in steps if step.component == component]))
-    return found
+def _startup_checks(steps: Sequence[Step], drivers: Mapping[str, Driver[Any]]) -> dict[str, StartupCheck]:
+    checks: dict[str, StartupCheck] = {}
+    for component, driver in drivers.items():
+        checks |= driver.check_startup(_touched([step for step in steps if step.component == component]))
+    return checks
 
 
 def _processes(
     pool: SshPool, instances: Mapping[str, Instance], steps: Sequence[Step]
 ) -> dict[str, Mapping[str, Any] | None]:
-    """The present process of every instance whose service is acted on. Raises what the first host raises."""
+    """Return the current process of each instance in `_touched`. Raises the first host's error."""
     read = read_all_processes(pool, [instances[name] for name in _touched(steps)])
-    for found in read.values():
-        if isinstance(found, BdopsError):
-            raise found
-    return {name: process_to_data(found.process) for name, found in read.items() if isinstance(found, ServiceProcess)}
+    for result in read.values():
+        if isinstance(result, BdopsError):
+            raise result
+    return {
+        name: process_to_data(result.process) for name, result in read.items() if isinstance(result, ServiceProcess)
+    }
 
 
 def fingerprint(instance: Instance) -> dict[str, Any]:
-    """What a plan relies on of an instance: where it is, how it is reached and restarted, which ports it has."""
+    """Return the inventory facts that a plan depends on: an instance's address, SSH login, service and ports."""
     ssh = instance.host.ssh
     settings = instance.settings
     plain = {
@@ -343,40 +387,40 @@ def _json(value: Any) -> Any:
 
 
 def stale_differences(plan: Plan, deployments: Sequence[Deployment]) -> list[str]:
-    """How the inventory differs from what it was when the plan was made; nothing for a plan that is fresh.
+    """Describe how the inventory has changed since the plan was made.
 
-    A setting that the plan does not know came with a newer bdops: the plan cannot rely on it.
+    A setting that the plan lacks came with a newer release, and is ignored.
     """
     now = {i.name: fingerprint(i) for d in deployments for i in d.instances}
-    found = [f"{name} is not in the inventory any more" for name in plan.inventory if name not in now]
-    found += [f"{name} is new in the inventory" for name in now if name not in plan.inventory]
+    differences = [f"{name} is no longer in the inventory" for name in plan.inventory if name not in now]
+    differences += [f"{name} is new in the inventory" for name in now if name not in plan.inventory]
     for name, then in plan.inventory.items():
         before, after = _flat(then), _flat(now.get(name, then))
-        found += [
+        differences += [
             f"{name}: {key} was {before[key]}, and is {after[key]}"
             for key in before.keys() & after.keys()
             if before[key] != after[key]
         ]
-    return sorted(found)
+    return sorted(differences)
 
 
 def _flat(facts: Mapping[str, Any]) -> dict[str, Any]:
-    """`settings` and `service` key by key, so that the difference is told and nothing else."""
+    """Flatten `settings` and `service`, so that a difference names a single key."""
     flat: dict[str, Any] = {}
     for key, value in facts.items():
         nested = isinstance(value, Mapping)
-        # That there is one at all is a fact as well.
+        # The presence of the section is compared too.
         flat |= {key: "given", **{f"{key}.{k}": v for k, v in value.items()}} if nested else {key: value}
     return flat
 
 
 def older_than(processes: Mapping[str, ServiceProcess | BdopsError], moment: datetime) -> list[str]:
-    """The instances whose process is older than a moment, by its host's clock, and those that have none."""
+    """Return the instances whose process started before `moment` by its host's clock, or is not running."""
     old = []
-    for name, found in processes.items():
-        if isinstance(found, BdopsError):
-            raise found
-        process: ProcessIdentity | None = found.process
+    for name, result in processes.items():
+        if isinstance(result, BdopsError):
+            raise result
+        process: ProcessIdentity | None = result.process
         if process is None or process.started_at < moment:
             old.append(name)
     return old

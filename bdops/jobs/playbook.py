@@ -1,8 +1,7 @@
-"""A playbook's side of a job: its steps are operations, each with a plan of its own, and a job within this one's lease.
+"""Runs the steps of a playbook. Each operation becomes a child job under the playbook's lease.
 
-The job of a step is a folder in the playbook's own (`JOB/jobs/CHILD`), written and noted in the journal (`child`)
-before it begins. So a resume finds it: done, it is not done again; half done, it is resumed from its own journal.
-What an operation found is kept beside it (`JOB/results/STEP.json`, redacted), for later steps and for a resume.
+A child job is stored in `JOB/jobs/CHILD` and journaled before it starts, so a resume skips it if it is done and
+continues it otherwise. Each step's redacted result is stored in `JOB/results/STEP.json` for later steps.
 """
 
 from __future__ import annotations
@@ -23,8 +22,8 @@ from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.jobs.control import Deadline
-from bdops.jobs.executor import STOPPED
-from bdops.jobs.launch import Listener, Site, abort_within, expiring_tickets, run_within
+from bdops.jobs.executor import HALTING_CODES
+from bdops.jobs.launch import Listener, Site, abort_child_job, expiring_tickets, run_child_job
 from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Planned
 from bdops.jobs.run import Run
@@ -34,9 +33,9 @@ from bdops.storage.atomic import atomic_replace
 
 ACT_TIMEOUT_S = 30 * 86400.0
 SIGNAL_SLICE_S = 0.3
-"""How soon a wait between two checks sees that it is to pause."""
+"""How often a wait between two checks looks for a pause request."""
 MAX_RESULT_BYTES = 8 << 20
-"""Of one operation; what is more is told, and left out."""
+"""The size limit of a step's result. Beyond it, large values are dropped and listed under `left_out`."""
 
 EFFECTS: Mapping[str, Effect] = {
     "operation": NoLoss("The operation runs as a job of its own, which measures its losses."),
@@ -46,8 +45,8 @@ EFFECTS: Mapping[str, Effect] = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
-    """What an operation that reads has found: JSON values, and the exit code that it would have ended with."""
+class OperationResult:
+    """The result of a read-only operation: its exit code and its data as JSON values."""
 
     exit_code: int
     data: Mapping[str, Any]
@@ -55,39 +54,41 @@ class Found:
 
 
 class Operations(Protocol):
-    """What the commands of bdops do, as the playbook's job needs it; in `bdops.cli`, whose functions they are."""
+    """The bdops commands as the playbook driver uses them. `bdops.commands.playbook` implements this."""
 
     def ready(self, args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArguments | None:
-        """A step's arguments with its templates filled in; None: its condition does not hold. Raises ConfigError."""
+        """Render a step's templates. Return None if its condition is false. Raises ConfigError."""
         ...
 
-    def call(self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None]) -> Found:
-        """Call an operation. The plan of one that changes something is given to `take`, with the site open."""
+    def call(
+        self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None]
+    ) -> OperationResult:
+        """Call an operation. One that makes changes passes its plan and its open site to `take`."""
         ...
 
     def site(self, plan: Plan) -> AbstractContextManager[Site]:
-        """Open what a plan needs to be carried out."""
+        """Open the site that a plan runs on."""
         ...
 
     def listener(self, plan: Plan, waiting: Callable[[str], None]) -> Listener:
-        """Who is told how the job of a step goes."""
+        """Return the progress callbacks for a child job."""
         ...
 
     def check(self, wait: Wait) -> tuple[str | None, Mapping[str, Any]]:
-        """Ask the checks of a wait once: what is still worse than it allows (None: nothing), and what they say."""
+        """Run a wait's checks once. Return the unmet condition (None if it is met) and the check results."""
         ...
 
-    def approve(self, question: str, told_to_stop: Callable[[], bool]) -> str:
-        """Who has said yes. Raises BdopsError (NOT_APPROVED) for a no, a stop, and when nobody is there to ask."""
+    def approve(self, question: str, stop_requested: Callable[[], bool]) -> str:
+        """Return who approved. Raises BdopsError (NOT_APPROVED) on a refusal, on a signal, or without a terminal."""
         ...
 
     def archive(self, path: str, name: str, results: Mapping[str, Any]) -> str:
-        """Write all results to one file of this name in a folder; a line about it. Raises BdopsError."""
+        """Write all results to one file in the directory `path`, and return a summary. Raises BdopsError."""
         ...
 
 
 class PlaybookDriver(StatelessDriver):
-    """Carries out the steps of one playbook."""
+    """Runs the steps of one playbook."""
 
     component = "playbook"
     rules = RestartRules(act_timeout_s=ACT_TIMEOUT_S, stable_reads=1)
@@ -100,68 +101,66 @@ class PlaybookDriver(StatelessDriver):
     def joined(self, run: Run) -> None:
         self._run = run
 
-    # -- the steps -----------------------------------------------------------------------------------------
-
     def actions(self, step: Step) -> ActionTable:
-        """Only a step's own end tells: `perform` finds out what a former run has done of it."""
-        return {name: partial(Action, partial(self._carry_out_step, name), abandon=self._close_job) for name in EFFECTS}
+        """Return actions without a progress probe. `perform` itself detects what an earlier run has done."""
+        return {name: partial(Action, partial(self._run_step, name), abandon=self._close_job) for name in EFFECTS}
 
     def effects(self) -> Mapping[str, Effect]:
         return EFFECTS
 
-    def _carry_out_step(self, act: str, step: Step, context: ActionContext) -> None:
-        """Carry out a step, or what is left of it. Raises BdopsError when it fails, LeaveNow when told to leave."""
+    def _run_step(self, action: str, step: Step, context: ActionContext) -> None:
+        """Run or resume a step. Raises BdopsError on failure."""
         try:
-            self._perform(step, act, context)
+            self._perform(step, action, context)
         except BdopsError as e:
-            if e.code not in STOPPED:
-                # For the steps that come after a failure.
-                self._keep(step, {"failed": True, "error": e.message, "code": e.code})
+            if e.code not in HALTING_CODES:
+                # The failure handlers read this result.
+                self._store_result(step, {"failed": True, "error": e.message, "code": e.code})
             raise
 
-    def _perform(self, step: Step, act: str, context: ActionContext) -> None:
-        told = step_arguments(step, PlaybookArguments)
-        args = self.operations.ready(told, self.results())
-        if args is None or act == "skip":
+    def _perform(self, step: Step, action: str, context: ActionContext) -> None:
+        planned = step_arguments(step, PlaybookArguments)
+        args = self.operations.ready(planned, self.results())
+        if args is None or action == "skip":
             if args is None:
-                context.say(f"skipped: not ({told.when})")
-            self._keep(step, {"skipped": True, "failed": False})
-        elif act == "operation":
+                context.say(f"skipped: not ({planned.when})")
+            self._store_result(step, {"skipped": True, "failed": False})
+        elif action == "operation":
             self._operation(step, args, context)
-        elif act == "wait-for":
+        elif action == "wait-for":
             assert args.wait is not None
             self._wait_for(step, args.wait, context)
-        elif act == "approve":
+        elif action == "approve":
             who = self.operations.approve(args.approve or "", lambda: self._joined.control.signals_seen > 0)
             context.say(f"approved by {who}")
-            self._keep(step, {"approved_by": who, "failed": False})
-        elif act == "say":
+            self._store_result(step, {"approved_by": who, "failed": False})
+        elif action == "say":
             context.say(args.say or "")
-            self._keep(step, {"failed": False})
+            self._store_result(step, {"failed": False})
         else:
             context.say(
                 self.operations.archive(args.archive or "", self._joined.job_id, self.results(registered=False))
             )
-            self._keep(step, {"failed": False})
+            self._store_result(step, {"failed": False})
 
     def _close_job(self, step: Step) -> str | None:
-        """Close the step's own job, if it has one that is open."""
+        """Abort the step's child job if it is unfinished."""
         child = self._child(step)
         if child is None or child.is_over() or child.discard_unstarted():
             return None
         plan = child.plan()
         with self.operations.site(plan) as site:
-            outcome = abort_within(child, site, self.operations.listener(plan, lambda text: None), self._joined)
+            outcome = abort_child_job(child, site, self.operations.listener(plan, lambda text: None), self._joined)
         if outcome.error:
             raise outcome.error
         return f"its job {child.id} is closed"
 
     def results(self, *, registered: bool = True) -> dict[str, Any]:
-        """What the steps have found, by the names that they register it under, or (all of it) by the steps' own.
+        """Return the step results by `register` name, or all of them by step name.
 
-        Of a step that was gone through, by what it was gone through for.
+        The registered results of a loop are keyed by item.
         """
-        found: dict[str, Any] = {}
+        results: dict[str, Any] = {}
         for step in self._joined.plan.steps:
             path = self._result_path(step)
             if not path.exists():
@@ -172,10 +171,10 @@ class PlaybookDriver(StatelessDriver):
                 continue
             value = json.loads(path.read_text())
             if registered and args.key is not None:
-                found.setdefault(name, {})[args.key] = value
+                results.setdefault(name, {})[args.key] = value
             else:
-                found[name] = value
-        return found
+                results[name] = value
+        return results
 
     @property
     def _joined(self) -> Run:
@@ -187,14 +186,14 @@ class PlaybookDriver(StatelessDriver):
         if child and not child.is_over() and not child.discard_unstarted():
             plan = child.plan()
             with self.operations.site(plan) as site:
-                self._carry_out(child, site, context)
-            self._keep(step, self._of_job(child))
+                self._run_child(child, site, context)
+            self._store_result(step, self._job_result(child))
             return
         if child and child.state().status == "done" and not self._has_left_out(step, child):
-            context.say(f"its job {child.id} is done already")
-            self._keep(step, self._of_job(child))
+            context.say(f"its job {child.id} is already done")
+            self._store_result(step, self._job_result(child))
             return
-        made: list[Job] = []
+        created: list[Job] = []
 
         def take(planned: Planned, site: Site) -> None:
             if planned.plan.steps:
@@ -202,39 +201,39 @@ class PlaybookDriver(StatelessDriver):
                     context.say(f"{entry.loss.object}: {describe_loss(entry.loss)}")
                 previewed = (entry.loss for entry in self._joined.plan.losses if entry.step == step.id)
                 late = step_arguments(step, PlaybookArguments).late
-                made.append(self._store.create(planned.plan if late else limit_to_preview(planned.plan, previewed)))
-                self._joined.note("child", step=step.id, job=made[-1].id, command=planned.plan.command)
-                self._carry_out(made[-1], site, context)
+                created.append(self._store.create(planned.plan if late else limit_to_preview(planned.plan, previewed)))
+                self._joined.note("child", step=step.id, job=created[-1].id, command=planned.plan.command)
+                self._run_child(created[-1], site, context)
 
         try:
-            finding = self.operations.call(args, self._joined.plan.reason, take)
+            outcome = self.operations.call(args, self._joined.plan.reason, take)
         except BdopsError as e:
             if not args.go_on:
                 raise
-            context.say(f"failed, and the playbook goes on: {e.message}")
-            self._keep(step, {"failed": True, "exit_code": int(e.exit_code), "error": e.message})
+            context.say(f"failed, and the playbook continues: {e.message}")
+            self._store_result(step, {"failed": True, "exit_code": int(e.exit_code), "error": e.message})
             return
-        failed = finding.exit_code not in args.exit_codes
-        found = {"failed": failed, "exit_code": finding.exit_code, "summary": finding.summary, **finding.data}
-        self._keep(step, {**found, **self._of_job(made[-1]), "failed": failed} if made else found)
+        failed = outcome.exit_code not in args.exit_codes
+        result = {"failed": failed, "exit_code": outcome.exit_code, "summary": outcome.summary, **outcome.data}
+        self._store_result(step, {**result, **self._job_result(created[-1]), "failed": failed} if created else result)
         if failed and not args.go_on:
             raise OperationFailed(
-                f"`{args.do}` ends with {finding.exit_code}: {finding.summary or 'no words'}",
+                f"`{args.do}` exited with {outcome.exit_code}: {outcome.summary or 'no output'}",
                 where=args.where,
                 code="STEP_FAILED",
             )
-        if finding.summary:
-            context.say(finding.summary)
+        if outcome.summary:
+            context.say(outcome.summary)
 
-    def _carry_out(self, child: Job, site: Site, context: ActionContext) -> None:
+    def _run_child(self, child: Job, site: Site, context: ActionContext) -> None:
         parent = self._joined
         for text in expiring_tickets(site, child.plan(), child.state(), self._store):
             context.say(text)
         listener = self.operations.listener(child.plan(), context.waiting)
-        outcome = run_within(child, site, listener, parent)
+        outcome = run_child_job(child, site, listener, parent)
         if error := outcome.error:
             if error.hint:
-                # What is resumed is the playbook: its steps' jobs are not in the list.
+                # The operator resumes the playbook, not its child job.
                 error.hint = error.hint.replace(child.id, parent.job_id)
             raise error
 
@@ -242,27 +241,25 @@ class PlaybookDriver(StatelessDriver):
         deadline = Deadline(wait.timeout_s)
         while True:
             try:
-                missing, found = self.operations.check(wait)
+                missing, result = self.operations.check(wait)
             except BdopsError as e:
-                missing, found = e.message, {}
+                missing, result = e.message, {}
             if missing is None:
-                self._keep(step, {"failed": False, **found})
+                self._store_result(step, {"failed": False, **result})
                 return
             if deadline.is_over:
                 raise OperationFailed(
-                    f"not within {format_duration(wait.timeout_s)}: {missing}",
+                    f"timed out after {format_duration(wait.timeout_s)}: {missing}",
                     where=step_arguments(step, PlaybookArguments).where,
-                    hint="bdops check",
+                    hint="See the details with `bdops check`.",
                     code="WAITED_IN_VAIN",
                 )
             if self._joined.control.signals_seen:
-                raise BdopsError(f"told to pause while waiting: {missing}", code="PAUSED_ON_REQUEST")
-            context.waiting(missing)
+                raise BdopsError(f"paused on request while waiting: {missing}", code="PAUSED_ON_REQUEST")
+            context.waiting(f"the checks: {missing}")
             pause = Deadline(min(wait.interval_s, deadline.left_s))
             while not (pause.is_over or self._joined.control.signals_seen):
                 context.wait(min(SIGNAL_SLICE_S, pause.left_s))
-
-    # -- folders -------------------------------------------------------------------------------------------
 
     @property
     def _folder(self) -> Path:
@@ -277,14 +274,14 @@ class PlaybookDriver(StatelessDriver):
         return Job(self._store.folder / id) if id else None
 
     def _has_left_out(self, step: Step, child: Job) -> bool:
-        """Whether the step failed though its job is done. Only a job of independent steps is then planned anew."""
+        """Return whether the step failed although its job is done. Only independent steps are then replanned."""
         try:
             code = json.loads(self._result_path(step).read_text()).get("code")
         except (OSError, ValueError):
             return False
         return code == "STEP_FAILED" and all(step.group for step in child.plan().steps)
 
-    def _of_job(self, job: Job) -> dict[str, Any]:
+    def _job_result(self, job: Job) -> dict[str, Any]:
         state, steps = job.state(), job.plan().steps
         done = [s.name for s in steps if state.step(s.id).done]
         summary = f"{plural(len(done), 'step')} done"
@@ -293,8 +290,8 @@ class PlaybookDriver(StatelessDriver):
     def _result_path(self, step: Step) -> Path:
         return self._folder / "results" / f"{step.id}.json"
 
-    def _keep(self, step: Step, value: Mapping[str, Any]) -> None:
-        """Write a result down, whole or not at all. Raises OperationFailed (JOURNAL_UNWRITABLE)."""
+    def _store_result(self, step: Step, value: Mapping[str, Any]) -> None:
+        """Store a step's result atomically. Raises OperationFailed (JOURNAL_UNWRITABLE)."""
         value = redact_data(value)
         text = json.dumps(value, ensure_ascii=False)
         if len(text.encode()) > MAX_RESULT_BYTES:
@@ -307,8 +304,8 @@ class PlaybookDriver(StatelessDriver):
                 file.write(text.encode())
         except OSError as e:
             raise OperationFailed(
-                f"what a step found cannot be written down: {e.strerror}",
+                f"the step's result cannot be written: {e.strerror}",
                 where=str(path),
-                hint="make room, then `bdops jobs resume`",
+                hint="Free disk space, then run `bdops jobs resume`.",
                 code="JOURNAL_UNWRITABLE",
             ) from None

@@ -1,4 +1,4 @@
-"""A step that cannot read how far its work is waits for a while, and not for ever."""
+"""Limits how long a step waits while it cannot read its progress."""
 
 from __future__ import annotations
 
@@ -9,26 +9,26 @@ from bdops.core.units import format_duration
 from bdops.errors import StateUnknown
 
 PROGRESS_TIMEOUT_S = 600.0
-"""Long enough for the election of a master, or a failover, on a large cluster."""
+"""This is long enough for a master election or a failover on a large cluster."""
 
 
 @dataclass
 class ProgressTimeout:
-    """Whether a step can still read `what` it waits for. No answer is no standstill, but the wait needs an end."""
+    """Tracks for how long the progress of `what` has been unreadable."""
 
     what: str
     limit_s: float = field(default_factory=lambda: PROGRESS_TIMEOUT_S)
     _lost_at: float | None = field(default=None, init=False)
 
-    def require(self, unread: str | None) -> None:
-        """Take down a reading: why it failed, or None. Raises StateUnknown once they have all failed for `blind_s`."""
-        if unread is None:
+    def require(self, error: str | None) -> None:
+        """Record a poll's error, or None for a success. Raises StateUnknown once polls have failed for `limit_s`."""
+        if error is None:
             self._lost_at = None
         elif self._lost_at is None:
             self._lost_at = time.monotonic()
         elif (lost_s := time.monotonic() - self._lost_at) > self.limit_s:
             raise StateUnknown(
-                f"{self.what} could not be read for {format_duration(lost_s)}: {unread}",
-                hint="the servers may go on with the work. Find the cause by `bdops why`",
+                f"{self.what} could not be read for {format_duration(lost_s)}: {error}",
+                hint="The work may still be running on the servers. Find the cause with `bdops why`.",
                 code="PROGRESS_UNKNOWN",
             )

@@ -1,4 +1,4 @@
-"""What all parts of a running job share: plan, journal, state, lease, feeds, and what it borrowed."""
+"""The shared context of a running job: plan, journal, state, lease, feeds and the ledger of overrides."""
 
 from __future__ import annotations
 
@@ -21,19 +21,19 @@ from bdops.plugin.driver import Driver, Override
 from bdops.transport.ssh.pool import SshPool
 
 Waiting = Callable[[Step, str], None]
-"""Told what a step is waiting for, again and again; nothing of it is in the journal."""
+"""A callback that repeatedly receives what a step is waiting for. The text is not journaled."""
 
 
 @runtime_checkable
 class RunsJobs(Protocol):
-    """An actor whose acts are jobs of their own, in the lease of this one: it is told of the run."""
+    """A driver whose actions are child jobs. It receives the run, so that they can share its lease."""
 
     def joined(self, run: Run) -> None: ...
 
 
 @dataclass(slots=True, kw_only=True)
 class Run:
-    """One process' carrying out of a job. `in_flight` are the steps that are being worked on."""
+    """One process's execution of a job. `in_flight` has the steps that are running."""
 
     job_id: str
     plan: Plan
@@ -48,25 +48,25 @@ class Run:
     feeds: dict[str, Feed] = field(default_factory=dict)
     in_flight: dict[str, Step] = field(default_factory=dict)
     seen_down: dict[str, int] = field(default_factory=dict)
-    """How many readings in a row each instance that should serve did not."""
+    """The number of consecutive polls in which each instance was unexpectedly down."""
     log_before: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """By step, the tail of its instance's log just before the start."""
+    """The tail of each step's server log just before the start."""
     lock: threading.RLock = field(default_factory=threading.RLock)
     acting: set[str] = field(default_factory=set)
-    """The steps whose component is changing something right now."""
-    act_ended: threading.Condition = field(default_factory=threading.Condition)
+    """The steps that are running a component action right now."""
+    action_ended: threading.Condition = field(default_factory=threading.Condition)
     begun_before: Mapping[str, Step] = field(init=False)
-    """Each act that a former run has begun, with the last step that did."""
+    """The last step in which an earlier run began each action."""
 
     def __post_init__(self) -> None:
-        self.begun_before = {act: step for step in self.plan.steps for act in self.state.step(step.id).attempts}
-        self.feeds = {name: Feed(actor) for name, actor in self.drivers.items()}
-        for actor in self.drivers.values():
-            if isinstance(actor, RunsJobs):
-                actor.joined(self)
+        self.begun_before = {action: step for step in self.plan.steps for action in self.state.step(step.id).attempts}
+        self.feeds = {name: Feed(driver) for name, driver in self.drivers.items()}
+        for driver in self.drivers.values():
+            if isinstance(driver, RunsJobs):
+                driver.joined(self)
 
     def note(self, event: str, **fields: Any) -> Event:
-        """Into the journal, and into the state. Raises OperationFailed (JOURNAL_UNWRITABLE)."""
+        """Append an event to the journal and apply it to the state. Raises OperationFailed (JOURNAL_UNWRITABLE)."""
         with self.lock:
             entry = self.journal.append(event, **fields)
             self.state.apply(entry)
@@ -76,34 +76,32 @@ class Run:
         return self.plan.baseline.get(component, {})
 
     @contextmanager
-    def component_acts(self, step: Step) -> Iterator[None]:
-        """Around an act of a component. Raises LeaveNow instead of beginning one when told to leave."""
-        with self.act_ended:
+    def running_action(self, step: Step) -> Iterator[None]:
+        """Mark a component action as running. Raises ExitRequested instead if the job must exit."""
+        with self.action_ended:
             self.acting.add(step.id)
         try:
             self.control.check()
             yield
         finally:
-            with self.act_ended:
+            with self.action_ended:
                 self.acting.discard(step.id)
-                self.act_ended.notify_all()
+                self.action_ended.notify_all()
 
-    def await_acts(self, timeout_s: float) -> None:
-        """Let the components' acts come to an end, or not: some wait for a server."""
-        with self.act_ended:
-            self.act_ended.wait_for(lambda: not self.acting, timeout_s)
+    def wait_for_actions(self, timeout_s: float) -> None:
+        """Wait for the running component actions, but no longer than the timeout."""
+        with self.action_ended:
+            self.action_ended.wait_for(lambda: not self.acting, timeout_s)
 
-    # -- the ledger ----------------------------------------------------------------------------------------
-
-    def loan(self, component: str, object: str, key: str) -> OverrideEntry | None:
-        found = self.state.loans.get((component, object, key))
-        return found if found and not found.restored else None
+    def active_entry(self, component: str, object: str, key: str) -> OverrideEntry | None:
+        entry = self.state.ledger.get((component, object, key))
+        return entry if entry and not entry.restored else None
 
     def record_override(self, step: Step, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        """Into the journal before the setting is changed. A second borrower keeps the first one's `previous`."""
+        """Journal an override before the setting changes. A second step keeps the first step's `previous`."""
         with self.lock:
-            loan = self.loan(step.component, object, key)
-            if loan and step.id in loan.holders:
+            entry = self.active_entry(step.component, object, key)
+            if entry and step.id in entry.holders:
                 return
             self.note(
                 "borrowed",
@@ -111,55 +109,61 @@ class Run:
                 component=step.component,
                 object=object,
                 key=key,
-                previous=loan.override.previous if loan else previous,
-                value=loan.override.value if loan else value,
+                previous=entry.override.previous if entry else previous,
+                value=entry.override.value if entry else value,
             )
 
     def release_override(self, step: Step, object: str, key: str) -> None:
-        """The step needs it no more; restored when no other step does."""
+        """Release a step's hold on an override, and restore the setting if no other step holds it."""
         with self.lock:
-            loan = self.loan(step.component, object, key)
-            if loan is None:
+            entry = self.active_entry(step.component, object, key)
+            if entry is None:
                 return
-            if step.id in loan.holders:
+            if step.id in entry.holders:
                 self.note("given_back", step=step.id, component=step.component, object=object, key=key)
-            if not loan.holders:
-                self.restore(loan)
+            if not entry.holders:
+                self.restore(entry)
 
     def keep(self, step: Step, object: str, key: str) -> None:
-        """The setting stays as the step has set it, and is in the ledger no more."""
+        """Make an override permanent."""
         with self.lock:
-            if self.loan(step.component, object, key):
+            if self.active_entry(step.component, object, key):
                 self.note("kept", step=step.id, component=step.component, object=object, key=key)
 
-    def restore(self, loan: OverrideEntry) -> None:
-        """Put a setting back and note it, or why it is gone. Raises BdopsError when the server will not have it."""
-        b = loan.override
-        gone = self.drivers[b.component].restore(b)
-        self.note("restored", component=b.component, object=b.object, key=b.key, **({"gone": gone} if gone else {}))
+    def restore(self, entry: OverrideEntry) -> None:
+        """Restore a setting and journal the result. Raises BdopsError if the server rejects it."""
+        override = entry.override
+        gone = self.drivers[override.component].restore(override)
+        self.note(
+            "restored",
+            component=override.component,
+            object=override.object,
+            key=override.key,
+            **({"gone": gone} if gone else {}),
+        )
 
     def restore_all(self, *, closing: bool = False) -> list[tuple[Override, BdopsError]]:
-        """Put back everything that is still borrowed; what could not be put back, and why.
+        """Restore all active overrides. Return those that failed, each with its error.
 
-        What an act may be about to change stays in the ledger: put back before that, it would be set after.
-        `closing`: the job will not go on, so what a half done step meant to keep is put back too.
+        An override whose action is still running stays in the ledger, because the action could set it again afterwards.
+        With `closing`, the job will not resume, so settings that a half-done step kept are restored too.
         """
         failed: list[tuple[Override, BdopsError]] = []
         with self.lock:
             half_done = [x for x in self.state.kept if closing and not self.state.step(x.kept_by or "").done]
-            for loan in (*self.state.open_loans, *half_done):
+            for entry in (*self.state.open_loans, *half_done):
                 try:
-                    if loan.holders & self.acting:
-                        raise OperationFailed("its step is changing it at this moment", code="NOT_RESTORED")
-                    self.restore(loan)
+                    if entry.holders & self.acting:
+                        raise OperationFailed("its step is still changing it", code="NOT_RESTORED")
+                    self.restore(entry)
                 except BdopsError as e:
-                    failed.append((loan.override, e))
+                    failed.append((entry.override, e))
         return failed
 
 
 @dataclass(slots=True)
 class Context:
-    """What an act of a component may ask of the engine: core.actor.ActContext."""
+    """The engine's implementation of `ActionContext`."""
 
     run: Run
     step: Step
@@ -180,8 +184,8 @@ class Context:
     def accepts(self, rule: str) -> bool:
         return rule in self.run.plan.accepted
 
-    def previous_step(self, act: str) -> Step | None:
-        return self.run.begun_before.get(act)
+    def previous_step(self, action: str) -> Step | None:
+        return self.run.begun_before.get(action)
 
     def wait(self, seconds: float) -> None:
         self.run.control.wait(seconds)
@@ -211,12 +215,12 @@ class Context:
         self.run.record_override(self.step, object, key, previous=previous, value=value)
 
     def override(self, object: str, key: str) -> Override | None:
-        loan = self.run.loan(self.step.component, object, key)
-        return loan.override if loan else None
+        entry = self.run.active_entry(self.step.component, object, key)
+        return entry.override if entry else None
 
     def has_override(self, object: str, key: str) -> bool:
-        loan = self.run.state.loans.get((self.step.component, object, key))
-        return loan is not None and (not loan.restored or loan.kept_by is not None)
+        entry = self.run.state.ledger.get((self.step.component, object, key))
+        return entry is not None and (not entry.restored or entry.kept_by is not None)
 
     def keep(self, object: str, key: str) -> None:
         self.run.keep(self.step, object, key)

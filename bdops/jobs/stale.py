@@ -1,4 +1,4 @@
-"""What jobs, or anyone, left behind on a cluster: settings, leases, acts on hosts, and jobs that were never ended."""
+"""Finds what was left behind on a cluster: settings, leases, action directories and unfinished jobs."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bdops.errors import BdopsError
 from bdops.jobs.launch import Site
 from bdops.jobs.lease import TTL_S, Held, lease_hosts, read_leases
 from bdops.jobs.store import Job, JobStore
-from bdops.plugin.driver import StaleSetting
+from bdops.plugin.driver import Override, StaleSetting
 from bdops.storage.atomic import write_output_file
 from bdops.transport.detached import forget_detached, read_detached
 from bdops.transport.ssh.pool import SshPool
@@ -28,7 +28,7 @@ FOREIGN_SETTING = "FOREIGN_SETTING"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionDirectory:
-    """A folder of a detached act on a host. `running`: its command is alive."""
+    """The directory of a detached action on a host. `running` means that its command is alive."""
 
     host: str
     id: str
@@ -43,9 +43,10 @@ class ActionDirectory:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StaleState:
-    """All that was found. `lent` has, by (component, object, key), the job whose ledger says that it borrowed it.
+    """Everything that was left behind.
 
-    `kept` has in the same way the newest job that has given it its present value for good. `tunings` are no findings.
+    `lent` maps (component, object, key) to the job that still overrides that setting. `kept` maps it to the newest job
+    that set its current value permanently. `tunings` are informational. `unread` has the errors by source.
     """
 
     stale_settings: tuple[StaleSetting, ...]
@@ -65,12 +66,12 @@ class StaleState:
 
     @property
     def found(self) -> bool:
-        """Whether anything was left behind. A lease that has run out harms nobody."""
+        """Whether anything was left behind. An expired lease is harmless and does not count."""
         return bool(self.stale_settings or self.acts or self.open_jobs or self.live_lease)
 
     @property
     def fixable(self) -> list[StaleSetting]:
-        """The settings that nothing seems to use. A job restores its own, so somebody else has set all of these."""
+        """The settings that appear unused. A job restores its own, so all of these were set by others."""
         return [x for x in self.stale_settings if x.fixable and (x.component, x.object, x.key) not in self.lent]
 
     @property
@@ -85,111 +86,139 @@ class StaleState:
 
 
 def find_stale_state(site: Site, store: JobStore) -> StaleState:
-    """Look everywhere. What cannot be read is in `unread` with the reason."""
-    unread: dict[str, str] = {}
-    leftovers: list[StaleSetting] = []
-    for name, actor in site.drivers.items():
-        state = actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
-        unread |= {f"{name}: {what}": why for what, why in state.unread.items()}
-        leftovers += actor.stale_settings(state)
+    """Inspect the servers, the hosts and this user's jobs. Errors are collected in `unread`."""
+    errors: dict[str, str] = {}
+    settings = _read_settings(site, errors)
     leases = read_leases(site.pool, site.cluster.name, site.cluster.hosts)
-    unread |= {f"lease ({e.where})": e.message for e in leases if isinstance(e, BdopsError)}
-    found_leases = [h for h in leases if isinstance(h, Held)] or _on_boards(site, unread)
-    acts: list[ActionDirectory] = []
-    hosts = [h for h in site.cluster.hosts if not h.ssh.none]
-    with ThreadPoolExecutor(min(32, max(1, len(hosts)))) as threads:
-        for host, found in zip(hosts, threads.map(lambda h: _acts_on(site.pool, h), hosts), strict=True):
-            if isinstance(found, BdopsError):
-                unread[f"acts on {host.name}"] = found.message
-            else:
-                acts += found
-    open_jobs: list[Job] = []
-    lent: dict[tuple[str, str, str], str] = {}
-    values = {(x.component, x.object, x.key): x.value for x in leftovers}
-    kept: dict[tuple[str, str, str], str] = {}
-    for job in store.jobs():
-        try:
-            state = job.state()
-            for b in (loan.override for loan in state.kept):
-                key = b.component, b.object, b.key
-                if b.value and values.get(key) == b.value and _has_set_it(job, site):
-                    kept.setdefault(key, job.id)
-            if state.is_over or job.plan().cluster != site.cluster.name:
-                continue
-        except BdopsError as e:
-            unread[f"job {job.id}"] = e.message
-            continue
-        open_jobs.append(job)
-        loans = [*state.open_loans]
-        for child in job.children():
-            try:
-                loans += child.state().open_loans
-            except BdopsError as e:
-                unread[f"job {child.id} of {job.id}"] = e.message
-        lent |= {(x.override.component, x.override.object, x.override.key): job.id for x in loans}
+    errors |= {f"lease ({e.where})": e.message for e in leases if isinstance(e, BdopsError)}
+    held = [lease for lease in leases if isinstance(lease, Held)] or _read_markers(site, errors)
+    directories = _read_directories(site, errors)
+    open_jobs, overridden, kept = _read_jobs(site, store, {_key(s): s.value for s in settings}, errors)
+    parents = store.jobs() if directories else []
     return StaleState(
-        stale_settings=tuple(x for x in leftovers if not x.tuning),
-        lent=lent,
+        stale_settings=tuple(s for s in settings if not s.tuning),
+        lent=overridden,
         kept=kept,
-        tunings=tuple(x for x in leftovers if x.tuning and (x.component, x.object, x.key) in kept),
-        leases=tuple(found_leases),
-        acts=tuple(acts),
+        tunings=tuple(s for s in settings if s.tuning and _key(s) in kept),
+        leases=tuple(held),
+        acts=tuple(directories),
         open_jobs=tuple(open_jobs),
-        is_over={job.id: parent.is_over() for parent in store.jobs() if acts for job in (parent, *parent.children())},
-        unread=unread,
+        is_over={job.id: parent.is_over() for parent in parents for job in (parent, *parent.children())},
+        unread=errors,
     )
 
 
-def _has_set_it(job: Job, site: Site) -> bool:
-    """Whether what a job has kept is its own doing here: an undo only puts back what somebody else had set."""
+SettingKey = tuple[str, str, str]
+
+
+def _key(setting: StaleSetting | Override) -> SettingKey:
+    return setting.component, setting.object, setting.key
+
+
+def _read_settings(site: Site, errors: dict[str, str]) -> list[StaleSetting]:
+    settings: list[StaleSetting] = []
+    for name, driver in site.drivers.items():
+        state = driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
+        errors |= {f"{name}: {source}": reason for source, reason in state.unread.items()}
+        settings += driver.stale_settings(state)
+    return settings
+
+
+def _read_directories(site: Site, errors: dict[str, str]) -> list[ActionDirectory]:
+    directories: list[ActionDirectory] = []
+    hosts = [host for host in site.cluster.hosts if not host.ssh.none]
+    with ThreadPoolExecutor(min(32, max(1, len(hosts)))) as threads:
+        for host, result in zip(
+            hosts, threads.map(lambda host: _list_directories(site.pool, host), hosts), strict=True
+        ):
+            if isinstance(result, BdopsError):
+                errors[f"actions on {host.name}"] = result.message
+            else:
+                directories += result
+    return directories
+
+
+def _read_jobs(
+    site: Site, store: JobStore, values: Mapping[SettingKey, str], errors: dict[str, str]
+) -> tuple[list[Job], dict[SettingKey, str], dict[SettingKey, str]]:
+    """Return the unfinished jobs, the settings that they override, and the current `values` that jobs have kept."""
+    open_jobs: list[Job] = []
+    overridden: dict[SettingKey, str] = {}
+    kept: dict[SettingKey, str] = {}
+    for job in store.jobs():
+        try:
+            state = job.state()
+            for override in (entry.override for entry in state.kept):
+                if override.value and values.get(_key(override)) == override.value and _is_author(job, site):
+                    kept.setdefault(_key(override), job.id)
+            if state.is_over or job.plan().cluster != site.cluster.name:
+                continue
+        except BdopsError as e:
+            errors[f"job {job.id}"] = e.message
+            continue
+        open_jobs.append(job)
+        entries = [*state.open_loans]
+        for child in job.children():
+            try:
+                entries += child.state().open_loans
+            except BdopsError as e:
+                errors[f"job {child.id} of {job.id}"] = e.message
+        overridden |= {_key(entry.override): job.id for entry in entries}
+    return open_jobs, overridden, kept
+
+
+def _is_author(job: Job, site: Site) -> bool:
+    """Return whether the job chose its kept values on this cluster. An undo only restores earlier values."""
     plan = job.plan()
     return plan.cluster == site.cluster.name and not plan.command.startswith("undo ")
 
 
-def _on_boards(site: Site, unread: dict[str, str]) -> list[Held]:
-    """Who has the cluster in hand by its systems' own word: hosts that take no logins keep no lease."""
+def _read_markers(site: Site, errors: dict[str, str]) -> list[Held]:
+    """Return the owners recorded in the job markers, for a cluster whose hosts have no SSH and so no lease files."""
     if lease_hosts(site.cluster.hosts):
         return []
-    found = []
-    for name, actor in site.drivers.items():
-        board = actor.job_marker()
+    held = []
+    for name, driver in site.drivers.items():
+        marker = driver.job_marker()
         try:
-            owner = board.holder() if board else None
+            owner = marker.holder() if marker else None
         except BdopsError as e:
-            unread[f"lease ({name})"] = e.message
+            errors[f"lease ({name})"] = e.message
             continue
         if owner:
-            found.append(Held(host=name, owner=owner, left_s=TTL_S))
-    return found
+            held.append(Held(host=name, owner=owner, left_s=TTL_S))
+    return held
 
 
 def save_settings(folder: Path, cluster: str, settings: Sequence[StaleSetting]) -> Path:
     """Write settings that are about to be removed to a new file, and return its path. Raises OperationFailed."""
     path = folder / f"{datetime.now(UTC):%Y%m%d-%H%M%S-%f}.json"
     values = [{"component": x.component, "object": x.object, "key": x.key, "value": x.value} for x in settings]
-    with write_output_file(path, "the former settings") as file:
+    with write_output_file(path, "the previous settings") as file:
         file.write(json.dumps({"version": 1, "cluster": cluster, "settings": values}, indent=1).encode())
     return path
 
 
-def remove(site: Site, acts: Sequence[ActionDirectory], chosen: Sequence[StaleSetting]) -> list[tuple[str, BdopsError]]:
-    """Clear leftovers, and the folders of acts that have ended. Returns what could not be removed, and why."""
+def remove(
+    site: Site, directories: Sequence[ActionDirectory], chosen: Sequence[StaleSetting]
+) -> list[tuple[str, BdopsError]]:
+    """Clear stale settings and the directories of ended actions. Return the failures."""
     failed: list[tuple[str, BdopsError]] = []
-    for leftover in chosen:
+    for setting in chosen:
         try:
-            site.drivers[leftover.component].clear(leftover)
+            site.drivers[setting.component].clear(setting)
         except BdopsError as e:
-            failed.append((f"{leftover.object} {leftover.key}", e))
+            failed.append((f"{setting.object} {setting.key}", e))
     hosts = {h.name: h for h in site.cluster.hosts}
-    for act in acts:
+    for directory in directories:
         try:
-            forget_detached(site.pool, hosts[act.host], act.id, timeout_s=READ_TIMEOUT_S)
+            forget_detached(site.pool, hosts[directory.host], directory.id, timeout_s=READ_TIMEOUT_S)
         except BdopsError as e:
-            failed.append((f"{act.host}: {act.id}", e))
+            failed.append((f"{directory.host}: {directory.id}", e))
     return failed
 
 
-def _acts_on(pool: SshPool, host: Host) -> list[ActionDirectory] | BdopsError:
+def _list_directories(pool: SshPool, host: Host) -> list[ActionDirectory] | BdopsError:
     listing = ("sh", "-c", 'echo acts $(cd "$1/acts" 2>/dev/null && ls)', "sh", host.work_dir)
     try:
         names = pool.run(host, listing, timeout_s=READ_TIMEOUT_S).last_line.split()[1:]

@@ -1,4 +1,4 @@
-"""The state of a job: the fold of its journal's events. Pure."""
+"""A job's state, computed by replaying its journal."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from bdops.core.plan import TAKES_DOWN, Step
 from bdops.plugin.driver import Override
 
 JobStatus = Literal["created", "running", "paused", "done", "aborted"]
-"""A job that says `running` and whose lock is free was killed: it is interrupted, and can be resumed."""
+"""A job that is `running` while its lock is free was killed. It is shown as interrupted, and can be resumed."""
 
 
 @dataclass(slots=True)
 class StepState:
-    """How far a step has got. `attempts` counts the announcements of each act; `verified` are the acts done.
+    """A step's progress. `attempts` counts each action's announcements, and `verified` has the finished actions.
 
-    `begun_at` is when each act was first announced; a setting of it that is put back undoes that.
-    `child` is the job that the step is, where it is one (a playbook's): the newest, by its id.
+    `begun_at` is each action's first announcement, and is reset when its override is restored. `child` is the ID of a
+    playbook step's newest child job.
     """
 
     attempts: dict[str, int] = field(default_factory=dict)
@@ -35,9 +35,9 @@ class StepState:
 
 @dataclass(slots=True)
 class OverrideEntry:
-    """A borrowed setting, and the steps that still need it. It is open until it is restored, or is to stay.
+    """An override in the ledger, with the steps that hold it. It is active until it is restored or kept.
 
-    `acts` are the acts, by step, that borrowed it. `kept_by` is the step that has said that it is to stay.
+    `acts` has the action that recorded it in each step. `kept_by` is the step that made it permanent.
     """
 
     override: Override
@@ -49,7 +49,7 @@ class OverrideEntry:
 
 @dataclass(slots=True)
 class JobState:
-    """Everything that the events say. `runs` counts how often the job was started or resumed."""
+    """The result of replaying a journal. `runs` counts the starts and resumes."""
 
     status: JobStatus = "created"
     runs: int = 0
@@ -59,25 +59,25 @@ class JobState:
     ended_at: str | None = None
     by: str | None = None
     stopped: set[str] = field(default_factory=set)
-    """Instances that this job has taken down and left so, on purpose."""
+    """The instances that this job has deliberately left stopped."""
     steps: dict[str, StepState] = field(default_factory=dict)
-    loans: dict[tuple[str, str, str], OverrideEntry] = field(default_factory=dict)
+    ledger: dict[tuple[str, str, str], OverrideEntry] = field(default_factory=dict)
 
     def step(self, step_id: str) -> StepState:
         return self.steps.setdefault(step_id, StepState())
 
     def counted(self, steps: Iterable[Step]) -> list[Step]:
-        """Those of these steps that count for how far the job is: what is for a failure does when it comes to that."""
+        """Return the steps that count toward progress. A failure handler counts only once it has started."""
         return [s for s in steps if s.phase != "failure" or self.step(s.id).started]
 
     @property
     def open_loans(self) -> list[OverrideEntry]:
-        return [loan for loan in self.loans.values() if not loan.restored]
+        return [entry for entry in self.ledger.values() if not entry.restored]
 
     @property
     def kept(self) -> list[OverrideEntry]:
-        """The settings that the job has changed for good."""
-        return [loan for loan in self.loans.values() if loan.kept_by]
+        """The settings that the job has changed permanently."""
+        return [entry for entry in self.ledger.values() if entry.kept_by]
 
     @property
     def is_over(self) -> bool:
@@ -85,11 +85,11 @@ class JobState:
 
     @property
     def has_acted(self) -> bool:
-        """Whether anything was announced, and so may have been changed."""
-        return any(step.attempts for step in self.steps.values()) or bool(self.loans)
+        """Whether any action was announced, so that something may have changed."""
+        return any(step.attempts for step in self.steps.values()) or bool(self.ledger)
 
     def apply(self, event: Mapping[str, Any]) -> None:
-        """Take in one event. Kinds that say nothing of the state are passed over."""
+        """Apply one event. Kinds that do not affect the state are ignored."""
         kind = event["event"]
         if "step" in event:
             self._apply_to_step(kind, event)
@@ -105,14 +105,14 @@ class JobState:
             self.code = event.get("code")
             self.ended_at = event["at"]
         elif kind == "borrowed":
-            self._borrow(event)
+            self._record_override(event)
         elif kind == "given_back":
-            self.loans[_key(event)].holders.discard(event["step"])
+            self.ledger[_key(event)].holders.discard(event["step"])
         elif kind == "kept":
-            loan = self.loans[_key(event)]
-            loan.restored, loan.kept_by = True, event["step"]
+            entry = self.ledger[_key(event)]
+            entry.restored, entry.kept_by = True, event["step"]
         elif kind == "restored":
-            self._restore(self.loans[_key(event)])
+            self._restore(self.ledger[_key(event)])
 
     def _apply_to_step(self, kind: str, event: Mapping[str, Any]) -> None:
         step = self.step(event["step"])
@@ -128,7 +128,7 @@ class JobState:
                 step.begun_at.pop(event["act"], None)
             step.begun_at.setdefault(event["act"], step.announced_at)
         elif kind == "verified":
-            # A second ^C may put its setting back before the step's thread gets to say so.
+            # After a second Ctrl-C, the setting may be restored before the step's thread journals this event.
             if event.get("already") or event["act"] in step.begun_at or event["act"] not in step.attempts:
                 step.verified.add(event["act"])
         elif kind == "step_done":
@@ -145,35 +145,35 @@ class JobState:
         elif kind == "reopened":
             self.steps[event["step"]] = StepState()
 
-    def _borrow(self, event: Mapping[str, Any]) -> None:
+    def _record_override(self, event: Mapping[str, Any]) -> None:
         key = _key(event)
-        loan = self.loans.get(key)
-        act = self.step(event["step"]).last_announced
-        if loan and not loan.restored:
-            loan.holders.add(event["step"])
-            loan.acts[event["step"]] = act
+        entry = self.ledger.get(key)
+        action = self.step(event["step"]).last_announced
+        if entry and not entry.restored:
+            entry.holders.add(event["step"])
+            entry.acts[event["step"]] = action
             return
-        borrowed = Override(
+        override = Override(
             component=event["component"],
             object=event["object"],
             key=event["key"],
             previous=event["previous"],
             value=event["value"],
         )
-        self.loans[key] = OverrideEntry(borrowed, {event["step"]}, {event["step"]: act})
+        self.ledger[key] = OverrideEntry(override, {event["step"]}, {event["step"]: action})
 
-    def _restore(self, loan: OverrideEntry) -> None:
-        """A pause puts back what a step in hand still needs: until its server was taken down, it must borrow again."""
-        loan.restored, loan.kept_by = True, None
-        for holder in loan.holders:
+    def _restore(self, entry: OverrideEntry) -> None:
+        """Mark an override as restored. A step that has not stopped its server yet must set it again on resume."""
+        entry.restored, entry.kept_by = True, None
+        for holder in entry.holders:
             step = self.step(holder)
             if not TAKES_DOWN & step.attempts.keys():
-                step.verified.discard(loan.acts.get(holder, ""))
-                step.begun_at.pop(loan.acts.get(holder, ""), None)
+                step.verified.discard(entry.acts.get(holder, ""))
+                step.begun_at.pop(entry.acts.get(holder, ""), None)
 
 
 def replay(events: Iterable[Mapping[str, Any]]) -> JobState:
-    """The state after these events."""
+    """Return the state after these events."""
     state = JobState()
     for event in events:
         state.apply(event)

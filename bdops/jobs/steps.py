@@ -1,10 +1,10 @@
-"""One step: for each act probe, gate, announce, act, verify. All that a resume needs to know is in the journal."""
+"""Runs one step. For each action it probes, checks the gate, journals, performs and verifies."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 from bdops.core import gate
@@ -18,27 +18,27 @@ from bdops.jobs import losses
 from bdops.jobs.control import Deadline
 from bdops.jobs.run import Context, Run
 from bdops.jobs.start_failure import cause_of_failure, lines_since
-from bdops.jobs.stop_checks import start_answer, start_words, stop_answer
+from bdops.jobs.stop_checks import check_next_start, check_stop_timeout, startup_warnings
 from bdops.plugin.driver import DONE, Progress, RestartRules, pending
 from bdops.transport.processes import ProcessIdentity
 from bdops.transport.services import actions as services
 from bdops.transport.services.stop_timeouts import stop_timeout
 
-DOWN_READINGS = 2
-"""An instance that should serve is taken for down after so many readings in a row; one alone may be a hiccup."""
+DOWN_POLLS = 2
+"""An instance counts as down after this many consecutive polls. A single failure may be transient."""
 UNKNOWN_FOR_S = 5.0
-"""A gate that cannot tell is asked again for so long, and at least once: a reading can fail in a server's pause."""
+"""An unknown gate is retried for this long, and at least once, because a poll can fail in a JVM pause."""
 FRESH_FOR_S = 3.0
-"""A gate is asked once more if the host then took so long to show its files."""
+"""The gate runs again if checking the host's files took longer than this."""
 ENDED_FOR_S = 15.0
-"""A process that is gone so long, by its service manager, does not come back by itself."""
+"""A process that the service manager reports as ended for this long will not be restarted automatically."""
 LOG_LINES, SHOWN_LOG_LINES = 400, 20
 
 
 class GateRefused(Refused):
-    """The gate before an act said no, or did not say yes in time.
+    """The gate refused an action, or did not allow it in time.
 
-    `answer` has the reasons, `overrides` the options that accept them.
+    `answer` has the reasons, and `overrides` the options that accept them.
     """
 
     default_code = "GATE_REFUSED"
@@ -46,12 +46,12 @@ class GateRefused(Refused):
     def __init__(self, step: Step, answer: GateResult, waited_s: float) -> None:
         first = answer.reasons[0]
         self.overrides = sorted({r.override for r in answer.reasons if r.override})
-        waited = f" for {format_duration(waited_s)}" if waited_s >= 1 else ""
-        what = f"to take {step.name} down" if step.instance or step.together else f"to begin {step.name}"
+        waited = f" after waiting {format_duration(waited_s)}" if waited_s >= 1 else ""
+        verb = "stop" if step.instance or step.together else "begin"
         super().__init__(
-            f"the gate refuses{waited} {what}: {describe(first)}"
+            f"a safety check refused to {verb} {step.name}{waited}: {describe(first)}"
             + (f", and {len(answer.reasons) - 1} more" if len(answer.reasons) > 1 else ""),
-            hint=f"if that is acceptable: {' '.join(self.overrides)}" if self.overrides else None,
+            hint=f"To accept this risk, add {' '.join(self.overrides)}" if self.overrides else None,
             where=step.name,
             code=first.rule,
         )
@@ -68,38 +68,44 @@ class LossRefused(GateRefused):
 
 
 class Disturbed(BdopsError):
-    """An instance that is no part of the steps in hand went down: nothing more is taken down."""
+    """An instance outside the current steps went down, so the job stops no further instances."""
 
     exit_code = ExitCode.PAUSED
     default_code = "DISTURBED"
 
 
-def carry_out_step(run: Run, step: Step) -> None:
-    """Do what is left of a step. Raises BdopsError when it cannot be finished; LeaveNow when told to leave."""
+def run_step(run: Run, step: Step) -> None:
+    """Run or resume a step. Raises BdopsError on failure, and ExitRequested if the job must exit."""
     began = time.monotonic()
-    actor = run.drivers[step.component]
+    driver = run.drivers[step.component]
     run.note("step_started", step=step.id, name=step.name, instance=step.instance)
-    for index, act in enumerate(step.acts):
-        if act == GATE:
-            pass_gate(run, step, act, actor.rules)
+    for index, action in enumerate(step.acts):
+        if action == GATE:
+            pass_gate(run, step, action, driver.rules)
             continue
-        if act in run.state.step(step.id).verified and act not in SERVICE_ACTIONS and not _empty_again(run, step, act):
+        if (
+            action in run.state.step(step.id).verified
+            and action not in SERVICE_ACTIONS
+            and not _needs_new_drain(run, step, action)
+        ):
             continue
-        already = _is_done(run, step, act)
+        already = _is_done(run, step, action)
         if already:
-            settle(run, step, act)
+            settle(run, step, action)
         else:
-            if index <= step.last_gated and act != EMPTY:
-                _pass_gate_and_files(run, step, act)
-            if act in TAKES_DOWN and step.stop_takes_s:
-                _require_patient_manager(run, step)
-            if act in TAKES_DOWN:
-                _repeat_what_is_undone(run, step, step.acts[:index])
-            _perform(run, step, act, anew=act in run.state.step(step.id).attempts and _is_undone(run, step, act))
-        # A new process says that the act was done, not that the server is whole again.
-        if not already or act in SERVICE_ACTIONS:
-            _wait_until_done(run, step, act, actor.rules)
-        run.note("verified", step=step.id, act=act, already=already)
+            if index <= step.last_gated and action != EMPTY:
+                _pass_gate_and_files(run, step, action)
+            if action in TAKES_DOWN and step.stop_takes_s:
+                _require_stop_timeout(run, step)
+            if action in TAKES_DOWN:
+                _repeat_undone_actions(run, step, step.acts[:index])
+            _perform(
+                run, step, action, restart=action in run.state.step(step.id).attempts and _is_undone(run, step, action)
+            )
+        # A new process shows that the action ran, but not that the server is healthy.
+        if not already or action in SERVICE_ACTIONS:
+            _wait_until_done(run, step, action, driver.rules)
+        run.note("verified", step=step.id, act=action, already=already)
     run.note(
         "step_done",
         step=step.id,
@@ -109,11 +115,13 @@ def carry_out_step(run: Run, step: Step) -> None:
     )
 
 
-def _require_confirmed_losses(run: Run, step: Step, act: str) -> None:
+def _require_confirmed_losses(run: Run, step: Step, action: str) -> None:
     """Measure the action's losses again. Raises LossRefused unless the confirmed plan covers them."""
-    query = LossQuery(step, run.plan.steps, begun=act in run.state.step(step.id).attempts, accepted=run.plan.accepted)
-    measured = losses.measure(run.drivers[step.component], act, query)
-    answer = losses.judge_action(run.plan, step, act, measured)
+    query = LossQuery(
+        step, run.plan.steps, begun=action in run.state.step(step.id).attempts, accepted=run.plan.accepted
+    )
+    measured = losses.measure(run.drivers[step.component], action, query)
+    answer = losses.evaluate_action(run.plan, step, action, measured)
     if answer.reasons:
         raise LossRefused(step, answer)
     for reason in answer.accepted:
@@ -121,79 +129,81 @@ def _require_confirmed_losses(run: Run, step: Step, act: str) -> None:
             run.note("said", step=step.id, text=f"accepted {describe(reason)}")
 
 
-def _empty_again(run: Run, step: Step, act: str) -> bool:
-    """Whether EMPTY is due once more: a former run did not get to the end of the stop, so data may have come back."""
-    if act != EMPTY or "stop" not in step.acts:
+def _needs_new_drain(run: Run, step: Step, action: str) -> bool:
+    """Return whether to drain again. If an earlier run did not finish the stop, data may have returned."""
+    if action != EMPTY or "stop" not in step.acts:
         return False
     settle(run, step, "stop")
     return not _is_done(run, step, "stop")
 
 
-def _is_undone(run: Run, step: Step, act: str) -> bool:
-    undone = None if act == GATE or act in SERVICE_ACTIONS else run.drivers[step.component].act(step, act).undone
+def _is_undone(run: Run, step: Step, action: str) -> bool:
+    undone = (
+        None if action == GATE or action in SERVICE_ACTIONS else run.drivers[step.component].act(step, action).undone
+    )
     return undone is not None and undone(step)
 
 
-def _repeat_what_is_undone(run: Run, step: Step, acts: Sequence[str]) -> None:
-    """No gate comes after it: while that waits, a service manager could start the server once more."""
-    for act in (act for act in acts if _is_undone(run, step, act)):
-        run.note("said", step=step.id, text=f"{step.name} takes work again: its {act} is repeated")
-        _perform(run, step, act, anew=True)
-        run.note("verified", step=step.id, act=act, already=False)
+def _repeat_undone_actions(run: Run, step: Step, actions: Sequence[str]) -> None:
+    """Repeat actions whose effect was lost. No gate follows, since the server could restart during its wait."""
+    for action in (action for action in actions if _is_undone(run, step, action)):
+        run.note("said", step=step.id, text=f"{step.name} is accepting work again, so its {action} is repeated")
+        _perform(run, step, action, restart=True)
+        run.note("verified", step=step.id, act=action, already=False)
 
 
-def _require_patient_manager(run: Run, step: Step) -> None:
-    """Raises GateRefused. The plan has asked too, but that may be days ago."""
+def _require_stop_timeout(run: Run, step: Step) -> None:
+    """Raise GateRefused if the stop timeout is too short. The planner's check may be days old."""
     assert step.instance is not None
-    answer = stop_answer(step, stop_timeout(run.pool, run.instances[step.instance]), run.plan.accepted)
+    answer = check_stop_timeout(step, stop_timeout(run.pool, run.instances[step.instance]), run.plan.accepted)
     if answer.reasons:
         raise GateRefused(step, answer, 0)
 
 
-def _pass_gate_and_files(run: Run, step: Step, act: str) -> None:
-    """Raises as `pass_gate`. A file may have been broken since the plan, or while the gate waited."""
-    actor = run.drivers[step.component]
-    state = pass_gate(run, step, act, actor.rules)
+def _pass_gate_and_files(run: Run, step: Step, action: str) -> None:
+    """Pass the gate, then check the server's files, which may have been broken since planning."""
+    driver = run.drivers[step.component]
+    state = pass_gate(run, step, action, driver.rules)
     fresh = Deadline(FRESH_FOR_S)
-    if step.instance and step.instance not in (down := actor.down(state)):
-        starts = actor.check_startup([step.instance])
-        answer = start_answer(step, starts, down, run.plan.accepted)
+    if step.instance and step.instance not in (down := driver.down(state)):
+        starts = driver.check_startup([step.instance])
+        answer = check_next_start(step, starts, down, run.plan.accepted)
         if answer.reasons:
             raise GateRefused(step, answer, 0)
-        if act in TAKES_DOWN and EMPTY not in step.acts:
-            for text in start_words(starts, down):
+        if action in TAKES_DOWN and EMPTY not in step.acts:
+            for text in startup_warnings(starts, down):
                 run.note("said", step=step.id, text=text)
         if fresh.is_over:
-            pass_gate(run, step, act, actor.rules)
+            pass_gate(run, step, action, driver.rules)
 
 
-def pass_gate(run: Run, step: Step, act: str, rules: RestartRules) -> Any:
-    """Ask the gate, until it says ok, or refuses, or has said `wait` for too long. Raises GateRefused, Disturbed.
+def pass_gate(run: Run, step: Step, action: str, rules: RestartRules) -> Any:
+    """Poll the gate until it allows the action, and return that state.
 
-    Returns the state that it said ok to.
+    Raises GateRefused if it refuses or waits too long, and Disturbed if another instance goes down.
     """
     deadline = Deadline(rules.gate_timeout_s)
     unknown: Deadline | None = None
     while True:
         run.drivers[step.component].focus((step.instance,) if step.instance else step.together)
         state = run.feeds[step.component].read()
-        look_for_disturbance(run, step.component, state)
-        answer = answer_for(run, step, state)
+        require_undisturbed(run, step.component, state)
+        answer = evaluate_step(run, step, state)
         if answer.verdict is Permission.OK:
-            run.note("gate_passed", step=step.id, act=act, accepted=[r.rule for r in answer.accepted])
+            run.note("gate_passed", step=step.id, act=action, accepted=[r.rule for r in answer.accepted])
             return state
         unknown = (unknown or Deadline(UNKNOWN_FOR_S)) if answer.verdict is Permission.UNKNOWN else None
-        patient = answer.verdict is Permission.WAIT or (unknown is not None and not unknown.is_over)
-        if not patient or deadline.is_over:
+        may_wait = answer.verdict is Permission.WAIT or (unknown is not None and not unknown.is_over)
+        if not may_wait or deadline.is_over:
             raise GateRefused(step, answer, deadline.passed_s)
-        run.waiting(step, f"the gate: {describe(answer.reasons[0])}")
+        run.waiting(step, f"a safety check: {describe(answer.reasons[0])}")
         run.control.wait(rules.interval_s)
 
 
-def answer_for(run: Run, step: Step, state: Any) -> GateResult:
-    """May this step's instance go down now, with those others of its component that are being worked on?"""
-    asked = {step.instance} if step.instance else set(step.together)
-    if not asked:
+def evaluate_step(run: Run, step: Step, state: Any) -> GateResult:
+    """Evaluate whether the step's instance may stop now, together with the component's other running steps."""
+    own = {step.instance} if step.instance else set(step.together)
+    if not own:
         reasons = run.drivers[step.component].obstacles(step, run.plan.steps)
         return gate.gate_result((step.name,), reasons, run.plan.accepted)
     facts = run.drivers[step.component].gate(state, run.baseline(step.component))
@@ -201,177 +211,209 @@ def answer_for(run: Run, step: Step, state: Any) -> GateResult:
         others = {
             s.instance for s in run.in_flight.values() if s.component == step.component and s.instance is not None
         }
-    answer = evaluate(facts, asked | others, run.plan.accepted, in_flight=others - asked)
-    # What is said of the others alone their own gates see. One that is down already must not wait for them.
-    return replace(answer, reasons=tuple(r for r in answer.reasons if asked.intersection(r.instances)))
+    answer = evaluate(facts, own | others, run.plan.accepted, in_flight=others - own)
+    # The other instances' reasons belong to their own gates. An instance that is already down must not wait for them.
+    return replace(answer, reasons=tuple(r for r in answer.reasons if own.intersection(r.instances)))
 
 
-def look_for_disturbance(run: Run, component: str, state: Any) -> None:
-    """Raises Disturbed when an instance is down that is not down on purpose and was not down before."""
+def require_undisturbed(run: Run, component: str, state: Any) -> None:
+    """Raise Disturbed if an instance is down that was up at planning time and that the job did not stop."""
     down = run.drivers[component].down(state)
     with run.lock:
-        mine = {s.instance for s in run.in_flight.values()} | run.state.stopped | set(run.plan.down)
-        mine |= {name for s in run.plan.steps for name in s.taken_down}
+        expected = {s.instance for s in run.in_flight.values()} | run.state.stopped | set(run.plan.down)
+        expected |= {name for s in run.plan.steps for name in s.taken_down}
         for name in list(run.seen_down):
             if name not in down:
                 del run.seen_down[name]
-        news: dict[str, str] = {}
-        for name, why in down.items():
-            if name not in mine:
+        unexpected: dict[str, str] = {}
+        for name, reason in down.items():
+            if name not in expected:
                 run.seen_down[name] = run.seen_down.get(name, 0) + 1
-                if run.seen_down[name] >= DOWN_READINGS:
-                    news[name] = why
-    if news:
-        named = "; ".join(f"{name}: {why}" for name, why in sorted(news.items()))
+                if run.seen_down[name] >= DOWN_POLLS:
+                    unexpected[name] = reason
+    if unexpected:
+        named = "; ".join(f"{name}: {reason}" for name, reason in sorted(unexpected.items()))
         raise Disturbed(
-            f"{', '.join(sorted(news))} went down meanwhile, and is no part of what is being restarted: {named}",
-            where=", ".join(sorted(news)),
-            hint=f"repair it, then `bdops jobs resume {quote(run.job_id)}`",
+            f"{', '.join(sorted(unexpected))} went down unexpectedly during the job: {named}",
+            where=", ".join(sorted(unexpected)),
+            hint=f"Fix the server, then run `bdops jobs resume {quote(run.job_id)}`.",
         )
 
 
-def settle(run: Run, step: Step, act: str) -> None:
-    """See an act that a former run announced to its end on the host, and remove what it left there."""
-    if act in SERVICE_ACTIONS and act in run.state.step(step.id).attempts and step.instance:
-        timeout_s = _act_timeout_s(run, step, act)
+def settle(run: Run, step: Step, action: str) -> None:
+    """Wait for a service action that an earlier run left on the host, and clean up after it."""
+    if action in SERVICE_ACTIONS and action in run.state.step(step.id).attempts and step.instance:
+        timeout_s = _action_timeout_s(run, step, action)
         services.settle_service_action(
-            run.pool, run.instances[step.instance], _act_id(run, step, act), timeout_s=timeout_s
+            run.pool, run.instances[step.instance], _action_id(run, step, action), timeout_s=timeout_s
         )
 
 
-def _act_timeout_s(run: Run, step: Step, act: str) -> float:
-    return run.drivers[step.component].rules.act_timeout_s + (step.stop_takes_s if act in TAKES_DOWN else 0)
+def _action_timeout_s(run: Run, step: Step, action: str) -> float:
+    return run.drivers[step.component].rules.act_timeout_s + (step.stop_takes_s if action in TAKES_DOWN else 0)
 
 
-def _act_id(run: Run, step: Step, act: str) -> str:
-    return f"{run.job_id}.{step.id}.{act}"
+def _action_id(run: Run, step: Step, action: str) -> str:
+    return f"{run.job_id}.{step.id}.{action}"
 
 
-def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
-    """Announce, then act. A service act that a former run left on the host is adopted there: it has the same id."""
-    actor = run.drivers[step.component]
-    _require_confirmed_losses(run, step, act)
+def _perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
+    """Journal an action, then perform it. A service action that is still on the host is adopted by its ID."""
+    driver = run.drivers[step.component]
+    _require_confirmed_losses(run, step, action)
     run.lease.check()
     run.control.check()
-    attempt = run.state.step(step.id).attempts.get(act, 0) + 1
-    run.note("act_announced", step=step.id, act=act, attempt=attempt, **({"anew": True} if anew else {}))
-    timeout_s = _act_timeout_s(run, step, act)
-    act_id = _act_id(run, step, act)
-    if act in SERVICE_ACTIONS:
+    attempt = run.state.step(step.id).attempts.get(action, 0) + 1
+    run.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if restart else {}))
+    timeout_s = _action_timeout_s(run, step, action)
+    action_id = _action_id(run, step, action)
+    if action in SERVICE_ACTIONS:
         assert step.instance is not None
-        if act != "stop":
+        if action != "stop":
             run.log_before[step.id] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES)
         services.run_service_action(
             run.pool,
             run.instances[step.instance],
-            act,
-            act_id,
+            action,
+            action_id,
             timeout_s=timeout_s,
             say=lambda text: run.waiting(step, text),
         )
     else:
-        with run.component_acts(step):
-            actor.act(step, act).perform(step, Context(run, step, act_id, Deadline(timeout_s), attempt))
-    run.note("act_ended", step=step.id, act=act)
+        with run.running_action(step):
+            driver.act(step, action).perform(step, Context(run, step, action_id, Deadline(timeout_s), attempt))
+    run.note("act_ended", step=step.id, act=action)
 
 
-def _is_done(run: Run, step: Step, act: str) -> bool:
-    """The probe: whether the act need not be done (again). Of a service act the process alone tells."""
-    if act in SERVICE_ACTIONS:
-        return _process_progress(run, step, act)[0].done
-    own = run.drivers[step.component].act(step, act)
-    if own.once_per_run or own.progress is None:
+def _is_done(run: Run, step: Step, action: str) -> bool:
+    """Return whether an action can be skipped. For a service action, only the process counts."""
+    if action in SERVICE_ACTIONS:
+        return _process_progress(run, step, action)[0].done
+    definition = run.drivers[step.component].act(step, action)
+    if definition.once_per_run or definition.progress is None:
         return False
-    return _server_progress(run, step, act)[0].done
+    return _server_progress(run, step, action)[0].done
 
 
-def _server_progress(run: Run, step: Step, act: str) -> tuple[Progress, Any]:
-    """By a fresh reading of the server's own API. An act that nothing shows is done once it was carried out."""
-    state, baseline, actor = run.feeds[step.component].read(), run.baseline(step.component), run.drivers[step.component]
-    if act in SERVICE_ACTIONS:
-        return actor.verify_started(state, step, act, baseline), state
-    progress = actor.act(step, act).progress
+def _server_progress(run: Run, step: Step, action: str) -> tuple[Progress, Any]:
+    """Poll the server's API. An action without a progress probe is done once it has been performed."""
+    state, baseline, driver = (
+        run.feeds[step.component].read(),
+        run.baseline(step.component),
+        run.drivers[step.component],
+    )
+    if action in SERVICE_ACTIONS:
+        return driver.verify_started(state, step, action, baseline), state
+    progress = driver.act(step, action).progress
     return progress(state, step, baseline) if progress else DONE, state
 
 
 def abandon(run: Run, step: Step) -> None:
-    """Cancel what is still going on of a step that is half done, and note what stands of it. Raises BdopsError."""
+    """Cancel the remaining work of a half-done step, and journal what remains. Raises BdopsError."""
     for name in step.acts:
         if name == GATE or name in SERVICE_ACTIONS:
             continue
         cancel = run.drivers[step.component].act(step, name).abandon
-        if cancel and (stands := cancel(step)):
-            run.note("said", step=step.id, text=stands)
+        if cancel and (remains := cancel(step)):
+            run.note("said", step=step.id, text=remains)
 
 
 class _Ended(Progress):
-    """The service manager says that the process has ended, and does not start it again."""
+    """The service manager reports that the process has exited and will not be restarted."""
 
 
-def _process_progress(run: Run, step: Step, act: str) -> tuple[Progress, ProcessIdentity | None]:
-    """Whether the process is the one that it should be after the act (or gone), and then which it is."""
+def _process_progress(run: Run, step: Step, action: str) -> tuple[Progress, ProcessIdentity | None]:
+    """Return whether the process is as expected after a service action, and if so its identity."""
     assert step.instance is not None
     instance = run.instances[step.instance]
     planned: Mapping[str, Any] | None = run.plan.processes.get(step.instance)
-    # Cheap, where to ask the service manager means to start a program of it.
-    if act == "restart" and planned and services.planned_runs(run.pool, instance, planned):
-        return pending(f"a new process: {planned['pid']} is the old one"), None
-    found = services.read_process(run.pool, instance)
-    if act == "stop":
-        if found.process is None and found.status.state in ("stopped", "failed"):
+    # Checking the PID is cheaper than querying the service manager.
+    if action == "restart" and planned and services.planned_runs(run.pool, instance, planned):
+        return pending(f"a new process: the old PID {planned['pid']} is still running"), None
+    current = services.read_process(run.pool, instance)
+    if action == "stop":
+        if current.process is None and current.status.state in ("stopped", "failed"):
             return DONE, None
-        return pending(f"its process ends ({found.status.detail})"), None
-    if found.process is None and found.status.state in ("stopped", "failed"):
-        return _Ended(done=False, waiting_for=f"a process; it has ended: {found.status.detail}"), None
-    if found.process is None:
-        return pending(f"its process starts ({found.status.detail})"), None
-    if act == "restart" and not services.is_new_process(found.process, planned):
-        return pending(f"a new process: {found.process.pid} is the old one"), None
-    return DONE, found.process
+        return pending(f"the process to exit ({current.status.detail})"), None
+    if current.process is None and current.status.state in ("stopped", "failed"):
+        return _Ended(done=False, waiting_for=f"the process, which has exited: {current.status.detail}"), None
+    if current.process is None:
+        return pending(f"the process to start ({current.status.detail})"), None
+    if action == "restart" and not services.is_new_process(current.process, planned):
+        return pending(f"a new process: the old PID {current.process.pid} is still running"), None
+    return DONE, current.process
 
 
-def _wait_until_done(run: Run, step: Step, act: str, rules: RestartRules) -> None:
-    """Verify. Raises OperationFailed (NOT_BACK) at the deadline, Disturbed when another instance goes down.
+def _wait_until_done(run: Run, step: Step, action: str, rules: RestartRules) -> None:
+    """Poll until an action has taken effect.
 
-    Of a service act the process is looked at first, until it is the one that it should be, and again at the end:
-    a server that comes and goes is not back. What prepares for a service act is seen once: a gate reads anew after it.
+    Raises OperationFailed (NOT_BACK) at the deadline, and Disturbed if another instance goes down.
     """
     deadline = Deadline(rules.verify_timeout_s)
-    prepares = any(later in SERVICE_ACTIONS for later in step.acts[step.acts.index(act) + 1 :])
-    readings = rules.stable_reads if step.instance and not prepares else 1
-    process: ProcessIdentity | None = None
-    in_a_row = 0
+    # An action that prepares a service action needs only one good poll, because a gate follows it.
+    prepares = any(later in SERVICE_ACTIONS for later in step.acts[step.acts.index(action) + 1 :])
+    verification = _Verification(run, step, action, rules.stable_reads if step.instance and not prepares else 1)
     ended_at: float | None = None
     while True:
         began = time.monotonic()
-        state = None
-        try:
-            progress = DONE
-            if act in SERVICE_ACTIONS and process is None:
-                progress, process = _process_progress(run, step, act)
-                if act == "stop" and progress.done:
-                    return
-            if progress.done:
-                progress, state = _server_progress(run, step, act)
-            in_a_row = in_a_row + 1 if progress.done else 0
-            if in_a_row >= readings:
-                if process is None or _still_runs(run, step, process):
-                    return
-                process, in_a_row = None, 0
-        except BdopsError as e:
-            progress, in_a_row = pending(f"it cannot be seen: {e.message}"), 0
-        if process is not None and not progress.done and not _still_runs(run, step, process):
-            process = None
+        if verification.poll():
+            return
+        progress = verification.progress
         ended_at = (ended_at or began) if isinstance(progress, _Ended) else None
         if ended_at and time.monotonic() - ended_at >= ENDED_FOR_S:
-            raise not_back(run, step, act, progress, deadline)
-        if act != "stop":
-            look_for_disturbance(run, step.component, state or run.feeds[step.component].read())
+            raise _verification_failure(run, step, action, progress, deadline)
+        if action != "stop":
+            require_undisturbed(run, step.component, verification.state or run.feeds[step.component].read())
         if deadline.is_over:
-            raise not_back(run, step, act, progress, deadline)
+            raise _verification_failure(run, step, action, progress, deadline)
         if not progress.done:
             run.waiting(step, progress.waiting_for)
         run.control.wait(_pause_s(deadline, rules, took_s=time.monotonic() - began))
+
+
+@dataclass(slots=True)
+class _Verification:
+    """The polls that verify one action. `progress` and `state` are those of the last poll.
+
+    A service action first needs the expected process. That process must still run at the end, so that a server in a
+    crash loop does not pass.
+    """
+
+    run: Run
+    step: Step
+    action: str
+    required_polls: int
+    progress: Progress = DONE
+    state: Any = None
+    process: ProcessIdentity | None = None
+    good_polls: int = 0
+
+    def poll(self) -> bool:
+        """Poll once, and return whether the action is verified."""
+        self.state, self.progress = None, DONE
+        try:
+            if self._is_verified():
+                return True
+        except BdopsError as e:
+            self.progress, self.good_polls = pending(f"a readable state: {e.message}"), 0
+        if self.process is not None and not self.progress.done and not _still_runs(self.run, self.step, self.process):
+            self.process = None
+        return False
+
+    def _is_verified(self) -> bool:
+        if self.action in SERVICE_ACTIONS and self.process is None:
+            self.progress, self.process = _process_progress(self.run, self.step, self.action)
+            if self.action == "stop" and self.progress.done:
+                return True
+        if self.progress.done:
+            self.progress, self.state = _server_progress(self.run, self.step, self.action)
+        self.good_polls = self.good_polls + 1 if self.progress.done else 0
+        if self.good_polls < self.required_polls:
+            return False
+        if self.process is None or _still_runs(self.run, self.step, self.process):
+            return True
+        self.process, self.good_polls = None, 0
+        return False
 
 
 def _still_runs(run: Run, step: Step, process: ProcessIdentity) -> bool:
@@ -380,19 +422,20 @@ def _still_runs(run: Run, step: Step, process: ProcessIdentity) -> bool:
 
 
 def _pause_s(deadline: Deadline, rules: RestartRules, *, took_s: float) -> float:
-    """Short at first and where a reading is cheap, for servers that are quick; `interval_s` at the most."""
+    """Return the time to the next poll. It is short at first and after cheap polls, and at most `interval_s`."""
     return min(rules.interval_s, max(0.2, 0.05 * deadline.passed_s, 2 * took_s))
 
 
-def not_back(run: Run, step: Step, act: str, progress: Progress, deadline: Deadline) -> OperationFailed:
-    """The error of a verify that did not come true, with the last lines of the instance's log."""
+def _verification_failure(run: Run, step: Step, action: str, progress: Progress, deadline: Deadline) -> OperationFailed:
+    """Return the error for a failed verification, and journal the last lines of the server's log."""
     log: Sequence[str] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES) if step.instance else ()
     log = lines_since(run.log_before.get(step.id, ()), log)
     error = OperationFailed(
-        f"{step.name} is not back {format_duration(deadline.passed_s)} after its {act}; "
-        f"still waiting for: {progress.waiting_for}",
+        f"{step.name} is not back {format_duration(deadline.passed_s)} after its {action}; "
+        f"still waiting for {progress.waiting_for}",
         where=step.name,
-        hint=f"repair it, then `bdops jobs resume {quote(run.job_id)}`; its log says: {cause_of_failure(log)}",
+        hint=f"Fix the server, then run `bdops jobs resume {quote(run.job_id)}`. Its log shows: "
+        f"{cause_of_failure(log)}",
         code="NOT_BACK",
     )
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))

@@ -1,4 +1,4 @@
-"""What a host knows against a stop: the server would be killed too early or not start again, or a "dead" one runs."""
+"""Host checks before a stop: the stop timeout, the configuration files, and processes of servers that seem down."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from bdops.plugin.driver import StartupCheck
 from bdops.transport.services.stop_timeouts import StopTimeout
 
 
-def stop_answer(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> GateResult:
-    """Refuses where the manager is known to kill the step's server before it has ended."""
+def check_stop_timeout(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> GateResult:
+    """Refuse a stop if the service manager would kill the server before it has finished its work."""
     if timeout.seconds is None or timeout.seconds >= step.stop_takes_s:
         return gate_result((step.name,), (), accepted)
     reason = Reason(
@@ -29,31 +29,31 @@ def stop_answer(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> 
     return gate_result((step.name,), (reason,), accepted)
 
 
-def untold_words(step: Step, timeout: StopTimeout) -> str:
-    """For the plan, where the manager's timeout is not known."""
+def unknown_timeout_warning(step: Step, timeout: StopTimeout) -> str:
+    """Return the plan's warning for an unknown stop timeout."""
     return (
-        f"{step.name} may need {format_duration(step.stop_takes_s)} to end after SIGTERM. How long its service manager "
-        f"waits is not told ({timeout.source}): if that is less, its work is killed"
+        f"{step.name} may need {format_duration(step.stop_takes_s)} to exit after SIGTERM. Its service manager's stop"
+        f" timeout is unknown ({timeout.source}). If it is shorter, running work is killed"
     )
 
 
-def running_answer(step: Step, accepted: Collection[str]) -> GateResult:
-    """Refuses a server that the gate takes for down, and whose process runs."""
+def refuse_running(step: Step, accepted: Collection[str]) -> GateResult:
+    """Refuse to stop a server that the gate presumes down although its process is running."""
     reason = Reason(
         rule=SERVER_RUNS,
         verdict=Permission.REFUSE,
         objects=("the server",),
-        harm="it does not answer, but its process runs and may be at work. Check its port in the inventory",
+        harm="it does not respond, but its process is running and may be in use. Check its port in the inventory",
         instances=(step.instance or step.name,),
         acceptable=True,
     )
     return gate_result((step.name,), (reason,), accepted)
 
 
-def start_answer(
+def check_next_start(
     step: Step, starts: Mapping[str, StartupCheck], down: Collection[str], accepted: Collection[str]
 ) -> GateResult:
-    """Refuses to take down a server that serves, and would not start again. One that is emptied is not missed."""
+    """Refuse to stop a running server that would not start again. A drained server is exempt."""
     name = step.instance or step.name
     fault = starts.get(name, StartupCheck()).fault
     if not fault or name in down or EMPTY in step.acts or TAKES_DOWN.isdisjoint(step.acts):
@@ -69,9 +69,9 @@ def start_answer(
     return gate_result((step.name,), (reason,), accepted)
 
 
-def start_words(starts: Mapping[str, StartupCheck], down: Collection[str]) -> Iterator[str]:
-    """For the plan: what `start_answer` lets pass."""
+def startup_warnings(starts: Mapping[str, StartupCheck], down: Collection[str]) -> Iterator[str]:
+    """Yield the plan's warnings about startup problems that do not cause a refusal."""
     if broken := [name for name, start in starts.items() if start.fault and name in down]:
         yield f"{format_list(broken, 3)} would not start: {starts[broken[0]].fault}"
-    if unseen := [name for name, start in starts.items() if start.unchecked]:
-        yield f"the configuration of {format_list(unseen, 3)} is not checked: {starts[unseen[0]].unchecked}"
+    if unchecked := [name for name, start in starts.items() if start.unchecked]:
+        yield f"the configuration of {format_list(unchecked, 3)} is not checked: {starts[unchecked[0]].unchecked}"

@@ -1,4 +1,4 @@
-"""What takes a job back: start what it has stopped, then what each component says of the steps that it began."""
+"""Plans the undo of a job: start the instances that it stopped, then let each component reverse its steps."""
 
 from __future__ import annotations
 
@@ -13,26 +13,27 @@ from bdops.plugin.driver import Driver
 
 
 def steps_to_undo(plan: Plan, state: JobState) -> list[Step]:
-    """Those that have acted, but not a restart that has ended. What a step found done was another's work.
+    """Return the steps that performed an action, except finished restarts.
 
-    A stop counts all the same: a drained server may end by itself.
+    A step that found its work already done is skipped. A stop still counts, because a drained server may exit on its
+    own.
     """
-    acted = (step for step in plan.steps if state.step(step.id).attempts or step.instance in state.stopped)
-    return [step for step in acted if not ("restart" in step.acts and state.step(step.id).done)]
+    performed = (step for step in plan.steps if state.step(step.id).attempts or step.instance in state.stopped)
+    return [step for step in performed if not ("restart" in step.acts and state.step(step.id).done)]
 
 
 def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Target], None]) -> list[Part]:
-    """The parts of the plan that undoes this one, as far as it got. `leaves` is told what stays; its note says why."""
+    """Return the parts of the plan that undoes a job. `leaves` receives each target that is not undone."""
     begun = steps_to_undo(plan, state)
 
     def reversal(driver: Driver[Any], now: Any, _: object) -> tuple[Target, ...]:
         targets = driver.reversal(now, begun)
-        for one in (target for target in targets if not target.acts):
-            leaves(one)
+        for unchanged in (target for target in targets if not target.acts):
+            leaves(unchanged)
         return tuple(target for target in targets if target.acts)
 
-    # A step that was cut off after its stop has left its instance down as well.
-    cut_off = {s.instance for s in begun if "stop" in state.step(s.id).attempts and not state.step(s.id).done}
+    # A step that was interrupted after its stop also left its instance down.
+    interrupted = {s.instance for s in begun if "stop" in state.step(s.id).attempts and not state.step(s.id).done}
     starts = [
         Part(
             component=d.component,
@@ -43,7 +44,7 @@ def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Tar
             verb="start",
         )
         for d in site.deployments
-        if (names := tuple(i.name for i in d.instances if i.name in state.stopped | cut_off))
+        if (names := tuple(i.name for i in d.instances if i.name in state.stopped | interrupted))
     ]
     reversals = [
         Part(

@@ -1,4 +1,4 @@
-"""Jobs that paused, or were killed, and were neither resumed nor aborted since: what a new plan has to know of them."""
+"""Paused and killed jobs that were neither resumed nor aborted, and how they relate to a new plan."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bdops.transport.services.actions import read_all_stale
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unfinished:
-    """A job that nobody carries out now, and that is not over."""
+    """A job that is neither running nor over."""
 
     job: Job
     plan: Plan
@@ -26,7 +26,7 @@ class Unfinished:
 
     @property
     def instances(self) -> frozenset[str]:
-        """Those that it acts on, done or not."""
+        """The instances of all steps, finished or not."""
         return frozenset(s.instance for s in self.plan.steps if s.instance)
 
     @property
@@ -41,7 +41,7 @@ class Unfinished:
 
     @property
     def words(self) -> str:
-        """`20261201-180000-kafka-restart-1a2b3c: 1 of 4 steps done, interrupted`."""
+        """A summary such as `20261201-180000-kafka-restart-1a2b3c: 1 of 4 steps done, interrupted`."""
         steps = self.state.counted(self.plan.steps)
         count = sum(self.state.step(s.id).done for s in steps)
         why = self.state.why or ("paused" if self.state.status == "paused" else "interrupted")
@@ -49,8 +49,8 @@ class Unfinished:
 
 
 def unfinished_jobs(store: JobStore, cluster: str) -> tuple[Unfinished, ...]:
-    """Those of a cluster, the newest first. `bdops doctor` tells of damaged ones."""
-    found = []
+    """Return a cluster's unfinished jobs, newest first. Damaged jobs are left to `bdops doctor`."""
+    jobs = []
     for job in store.jobs():
         try:
             state = job.state()
@@ -58,46 +58,48 @@ def unfinished_jobs(store: JobStore, cluster: str) -> tuple[Unfinished, ...]:
                 continue
         except BdopsError:
             continue
-        found.append(Unfinished(job=job, plan=plan, state=state))
-    return tuple(found)
+        jobs.append(Unfinished(job=job, plan=plan, state=state))
+    return tuple(jobs)
 
 
-def same_work(found: Sequence[Unfinished], command: str, instances: Collection[str]) -> Unfinished | None:
-    """The newest job that does the same to the same instances."""
-    return next((u for u in found if u.plan.command == command and u.instances == frozenset(instances)), None)
+def same_work(jobs: Sequence[Unfinished], command: str, instances: Collection[str]) -> Unfinished | None:
+    """Return the newest job with the same command and instances."""
+    return next((u for u in jobs if u.plan.command == command and u.instances == frozenset(instances)), None)
 
 
-def replaced_by(found: Sequence[Unfinished], plan: Plan) -> list[Unfinished]:
-    """The jobs that have only independent steps left, all of which are in this new plan too. Pure."""
+def replaced_by(jobs: Sequence[Unfinished], plan: Plan) -> list[Unfinished]:
+    """Return the jobs whose remaining steps are all independent and also in the new plan."""
     planned = {s.name: (s.acts, s.args) for s in plan.steps}
     return [
-        one
-        for one in found
-        if (one.plan.command, one.plan.inventory) == (plan.command, plan.inventory)
-        and one.rest.steps
-        and not one.state.open_loans
-        and all(s.group and planned.get(s.name) == (s.acts, s.args) for s in one.rest.steps)
+        job
+        for job in jobs
+        if (job.plan.command, job.plan.inventory) == (plan.command, plan.inventory)
+        and job.rest.steps
+        and not job.state.open_loans
+        and all(s.group and planned.get(s.name) == (s.acts, s.args) for s in job.rest.steps)
     ]
 
 
 def close_replaced(job: Job) -> None:
-    """Close a job that `replaced_by` has named, or cron leaves one more each night. One that runs by now stays."""
+    """Abort a replaced job unless it is running, so that a nightly cron job does not accumulate them."""
     with suppress(BdopsError), job.locked(), closing(Journal(job.journal_path)) as journal:
         if not job.is_over():
             journal.append("aborted", why="a newer job took over its remaining steps")
 
 
-def why_anew(found: Unfinished, site: Site) -> str | None:
-    """Why a job is not to be gone on with, but its work begun anew; None when it may. Raises what a host raises.
+def reason_to_replan(unfinished: Unfinished, site: Site) -> str | None:
+    """Return why the job must be replanned instead of resumed, or None. Raises the errors of the hosts.
 
-    A configuration that changed since is what the new restart is for: what is done has not read it.
+    If a configuration file has changed since, the instances that were already restarted have not loaded it.
     """
     try:
-        require_fresh(found.plan, site)
-        require_same_clusters(found.plan, site)
+        require_fresh(unfinished.plan, site)
+        require_same_clusters(unfinished.plan, site)
     except StalePlan as e:
         return e.message
-    done = [i for d in site.deployments for i in d.instances if i.name in found.done and i.service and i.service.files]
+    done = [
+        i for d in site.deployments for i in d.instances if i.name in unfinished.done and i.service and i.service.files
+    ]
     if stale := sorted(name for name, files in read_all_stale(site.pool, done).items() if files):
-        return f"files of {format_list(stale, 4)} changed after it had restarted that"
+        return f"files of {format_list(stale, 4)} changed after their restart"
     return None

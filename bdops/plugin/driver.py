@@ -1,7 +1,7 @@
-"""What a component brings to a job: how it reads, judges, acts and verifies. Types alone.
+"""The interface between the job engine and a component.
 
-The engine (`bdops.jobs`) owns the loop, the journal, the ledger, deadlines and the service manager; a
-component owns what is particular to it. Everything but `read`, its acts and `restore` is pure.
+The engine (`bdops.jobs`) owns the loop, the journal, the ledger of temporary settings, the deadlines and the service
+manager. A driver supplies what is specific to its system. Methods that take a state do no I/O unless they say so.
 """
 
 from __future__ import annotations
@@ -23,25 +23,25 @@ S = TypeVar("S")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RestartRules:
-    """How patient a job is with one component; every one is a setting (`restart:`) of the inventory."""
+    """The timeouts of a job for one component. Each is a key under `restart:` in the inventory."""
 
     __pydantic_config__ = {"extra": "forbid"}  # noqa: RUF012 - read by pydantic from the class
 
     gate_timeout_s: float = 60.0
-    """How long a gate that says `wait` is asked again before it counts as a refusal."""
+    """How long a safety check may answer `wait` before that counts as a refusal."""
     interval_s: float = 1.0
-    """Between two readings while something is waited for."""
+    """The time between two polls."""
     verify_timeout_s: float = 600.0
-    """For an instance to be whole again after its act."""
+    """How long an instance may take to become healthy after an action."""
     act_timeout_s: float = 180.0
-    """For an act itself: a stop, a start."""
+    """How long an action, such as a stop or a start, may take."""
     stable_reads: int = 2
-    """So many readings in a row must say that an instance is whole again."""
+    """How many consecutive polls must find an instance healthy."""
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """Whether an act has had its effect, by a fresh reading. `waiting_for` says in words what is missing yet."""
+    """Whether an action has taken effect. If not, `waiting_for` completes the phrase "waiting for ..."."""
 
     done: bool
     waiting_for: str = ""
@@ -51,15 +51,15 @@ DONE = Progress(True)
 
 
 def pending(what: str) -> Progress:
-    """Not done; `what` is waited for: `12 of 40 partitions are back in sync`."""
+    """Return unfinished progress. `what` is a noun phrase, such as `28 of 40 partitions to rejoin the ISR`."""
     return Progress(False, what)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Override:
-    """A setting that a job has changed and will put back. `previous` None: it was not set.
+    """A setting that a job has changed temporarily. `previous` is None if it was not set.
 
-    `object` and `key` are the component's (`cluster`, `persistent/cluster.routing.allocation.enable`).
+    The component chooses `object` and `key`, such as `cluster` and `persistent/cluster.routing.allocation.enable`.
     """
 
     component: str
@@ -71,10 +71,10 @@ class Override:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StaleSetting:
-    """A temporary setting that somebody left behind, for `bdops doctor`. `harm`: what it does while it is there.
+    """A temporary setting that was left behind, as `bdops doctor` reports it. `harm` describes its effect.
 
-    `fixable`: `clear` can remove it without hurting anything. `tuning`: people set it for good too, so it is no
-    finding, and is told only where a job has set it.
+    `fixable` means that `Driver.clear` can remove it safely. `tuning` means that operators also set it permanently, so
+    it is reported only if a job has set it.
     """
 
     component: str
@@ -88,7 +88,7 @@ class StaleSetting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccessFile:
-    """A file by which a server lets others in or shuts them out. Without `path` it has not told: `error` says why."""
+    """A server's include or exclude file. If the server did not report the `path`, `error` gives the reason."""
 
     server: Instance
     path: str | None = None
@@ -97,9 +97,9 @@ class AccessFile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ticket:
-    """What proves to the servers who we are for a while: `what` is good for another `left_s`, 0 when it is over.
+    """A credential that expires, such as a Kerberos ticket.
 
-    `remedy`: how to get a new one, and one that lasts.
+    `what` names it, `left_s` is 0 once it has expired, and `remedy` explains how to renew it.
     """
 
     what: str
@@ -108,197 +108,205 @@ class Ticket:
 
 
 class ActionContext(Protocol):
-    """What an act may ask of the engine."""
+    """The services that the engine provides to a running action."""
 
     @property
     def timeout_s(self) -> float:
-        """How much time the act has left."""
+        """The time that the action has left."""
         ...
 
     @property
     def action_id(self) -> str:
-        """The act's name on its host, the same in a resume that adopts it."""
+        """The action's name on its host. A resumed job uses the same name to adopt the action."""
         ...
 
     @property
     def since_s(self) -> float:
-        """How long ago the act was first begun, also by a run that was killed. Anew once its loans were put back."""
+        """The time since the first attempt, even in a killed run. It restarts when its overrides are restored."""
         ...
 
     def accepts(self, rule: str) -> bool:
-        """Whether the operator has said `--accept-risk RULE`, to the plan or to this run."""
+        """Return whether the operator passed `--accept-risk RULE` to the plan or to this run."""
         ...
 
     @property
     def attempt(self) -> int:
-        """1 when the act is begun for the first time. With more, a former run may have done it, or a part of it."""
+        """The attempt number. Above 1, an earlier run may have done all or part of the action."""
         ...
 
     def previous_step(self, act: str) -> Step | None:
-        """The job's step that a former run began this act in. What it saw or saved may be days old."""
+        """Return the step in which an earlier run began this action. What it saved may be days old."""
         ...
 
     def wait(self, seconds: float) -> None:
-        """Sleep. Raises when the job is told to leave at once: let it pass."""
+        """Sleep. Do not catch the exception that is raised when the job must exit immediately."""
         ...
 
     def pause_if_due(self) -> None:
-        """For an act that takes hours and loses nothing by a pause. Raises after ^C, and at the end of the window."""
+        """Raise after Ctrl-C or at the end of the time window. Long actions call this where a pause is safe."""
         ...
 
     def waiting(self, text: str) -> None:
-        """Tell the operator what is being waited for; nothing of it goes to the journal."""
+        """Show what the action is waiting for, as a noun phrase. The text is not journaled."""
         ...
 
     def get_request(self, name: str) -> str | None:
-        """What the operator has asked of the running job since (`bdops jobs throttle`), by its name."""
+        """Return a value that the operator sent to the running job, as with `bdops jobs throttle`."""
         ...
 
     def say(self, text: str) -> None:
-        """Tell the operator and the journal."""
+        """Print a line and write it to the journal."""
         ...
 
     def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        """Write down that a setting is about to change, before it does. Of several steps that borrow the same the
-        first one's `previous` is kept, and it is given back when the last of them gives it back."""
+        """Journal a temporary setting. Call this before changing the setting.
+
+        If several steps override one setting, the first `previous` is kept, and is restored when the last step releases
+        it.
+        """
         ...
 
     def override(self, object: str, key: str) -> Override | None:
-        """This job's open entry of a setting."""
+        """Return this job's active override of a setting."""
         ...
 
     def has_override(self, object: str, key: str) -> bool:
-        """Whether this job has changed a setting and not put it back, also where it is to stay."""
+        """Return whether this job has changed a setting and not restored it. This includes kept settings."""
         ...
 
     def keep(self, object: str, key: str) -> None:
-        """The setting is what was asked for, and stays: nobody puts it back any more."""
+        """Make an override permanent, so that it is never restored."""
         ...
 
     def release_override(self, object: str, key: str) -> None:
-        """This step needs it no more. When no other does either, the engine calls `restore` and notes it."""
+        """Release this step's hold on an override. The engine restores it once no step holds it."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """One of a component's own acts, beside those of the service manager."""
+    """A component-specific action. The engine itself implements `restart`, `stop` and `start`."""
 
     perform: Callable[[Step, ActionContext], None]
-    """Carries it out. It must be safe to do again: a killed job repeats it. Raises BdopsError; the job then pauses."""
+    """Runs the action. It must be idempotent, because a killed job repeats it. A BdopsError pauses the job."""
     progress: Callable[[Any, Step, Mapping[str, Any]], Progress] | None = None
-    """Whether it has had its effect, by a fresh state and the baseline. It is asked before the act too: what is done
-    already is not done again. None: nothing shows it."""
+    """Reports from a fresh state and the baseline whether the action has taken effect.
+
+    The engine also calls it beforehand, and skips an action that is already done. It is None if the effect cannot be
+    observed.
+    """
     once_per_run: bool = False
-    """A state alone does not tell: each run of a job does it once, and only then asks `progress`. Always so without."""
+    """Whether each run performs the action before it consults `progress`. This is implied if `progress` is None."""
     abandon: Callable[[Step], str | None] | None = None
-    """The job is closed with the step half done: cancels what is still going on of it. Returns what stands of it, where
-    that is to be known. Raises BdopsError."""
+    """Cancels the remaining work when a half-done step is aborted, and may return a note on what remains."""
     undone: Callable[[Step], bool] | None = None
-    """Whether nothing is left of it, as of the drain of a server that was started again since. It is then begun anew,
-    with its whole time. Asked when it is repeated, and last thing before its step takes the server down."""
+    """Reports whether the effect was lost, as when a drained server restarts.
+
+    The action then starts over with its full timeout. The engine checks this on a retry, and just before the step stops
+    the server.
+    """
 
 
 ActionTable = Mapping[str, Callable[[], Action]]
-"""How each act of a step is made, by its name. Only the one that is asked for is: making it may open a connection."""
+"""The action factories by name. Only the requested one is called, because it may open a connection."""
 
 GateTable = Mapping[str, Callable[[], tuple[Reason, ...]]]
-"""How the gate of a step without an instance is asked, by the name of the act that it guards."""
+"""The gates of cluster-wide steps, by the name of the action that each one guards."""
 
 
 def find_gate(step: Step, gates: GateTable) -> Callable[[], tuple[Reason, ...]] | None:
-    """The first gate of the table that guards an act of this step."""
-    return next((gate for act, gate in gates.items() if act in step.acts), None)
+    """Return the first gate in the table that guards an action of this step."""
+    return next((gate for action, gate in gates.items() if action in step.acts), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartupCheck:
-    """What a server's files show: the `fault` that its next start would fail on, or why they are `unchecked`."""
+    """The `fault` in a server's files that would prevent its next start, or why the files are `unchecked`."""
 
     fault: str | None = None
     unchecked: str | None = None
 
 
 class Driver(Protocol[S]):
-    """One deployment's side of a job. Made by the component's `actor(deployment, pool)`; used from several threads."""
+    """One deployment's part in a job. `Component.driver` creates it, and several threads use it."""
 
     component: str
     rules: RestartRules
     way_back: Mapping[str, str]
-    """Of its own acts, a sentence on what `reversal` does about each, or on why nothing is to be done."""
+    """One sentence for each action on how `reversal` undoes it, or why it does not."""
     neighbours: Sequence[Deployment]
-    """The cluster's other deployments. The site sets them."""
+    """The cluster's other deployments, set by `open_site`."""
 
     def set_access_file_reader(self, kept_files: Callable[[float], Sequence[AccessFile]]) -> None:
-        """Before all else: how to ask, within so many seconds, for the files of the cluster's other systems."""
+        """Receive, before any other call, a function that fetches the other systems' access files within a timeout."""
         ...
 
     def read(self, *, timeout_s: float) -> S:
-        """A fresh state with all that the methods below look at. Never raises for servers that do not answer."""
+        """Collect a fresh state with everything that the other methods need. Unreachable servers do not raise."""
         ...
 
     def limit_reads(self, acts: Collection[str]) -> None:
-        """From now on `read` may leave out what a job of only these acts does not need.
+        """Allow later reads to omit what a job with only these actions does not need.
 
-        A saved plan is held against a reading of the same extent as the one that it was made from.
+        A saved plan is compared with a state of the same extent as the one that it was made from.
         """
         ...
 
     def focus(self, instances: Collection[str]) -> None:
         """Announce that the next `read` serves a gate about stopping these instances.
 
-        An actor for which that is expensive may read only what concerns them. Its gate must then not pass the others.
+        A driver may then read only what concerns them. In that case its gate must not pass other instances.
         """
         ...
 
     def identity(self, state: S) -> str | None:
-        """The cluster's own id (cluster id, UUID, nameservice and cluster id); None when it is not known."""
+        """Return the ID that the cluster reports, or None if it is unknown."""
         ...
 
     def baseline(self, state: S) -> Mapping[str, Any]:
-        """Measurements (JSON values) that gates and verifications compare with, taken when the plan is made."""
+        """Return the JSON measurements that are stored in the plan, for gates and verification to compare with."""
         ...
 
     def gate(self, state: S, baseline: Mapping[str, Any]) -> GateFacts:
-        """What may go down now. Unknown readings become obstacles with the verdict UNKNOWN."""
+        """Return the facts that decide which instances may stop. Missing data becomes an UNKNOWN obstacle."""
         ...
 
     def emptied(self, state: S, instances: Collection[str]) -> S:
-        """The state as a drain of these instances will leave it. It tells what else speaks against their stop."""
+        """Return the state as it will be once these instances are drained, to find other obstacles to their stop."""
         ...
 
     def down(self, state: S) -> Mapping[str, str]:
-        """The instances of the inventory that do not serve, or of which that is not known, each with why."""
+        """Return the inventory's instances that are down or in an unknown state, each with the reason."""
         ...
 
     def presumed_down(self, state: S) -> Collection[str]:
-        """The instances that the gate lets go only because their port does not answer.
+        """Return the instances that pass the gate only because their port does not respond.
 
-        The plan refuses those whose process runs: the port in the inventory may be wrong. A system with an id of its
-        own needs none, as no plan is made without that id.
+        The planner refuses those whose process is running, because the inventory may have the wrong port. A system with
+        a cluster ID does not need this, since no plan is made without that ID.
         """
         ...
 
     def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
-        """By a fresh look at their hosts. For systems with too many hosts to have their files in each state."""
+        """Inspect the instances' files on their hosts. This is for systems too large to include them in each state."""
         ...
 
     def leads(self, state: S, instance: str) -> bool | None:
-        """Whether it is the leader of its kind now; None when that is not known."""
+        """Return whether the instance is currently the leader of its role, or None if that is unknown."""
         ...
 
     def targets(self, state: S, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        """The targets of `restart`, `stop` or `start` of these instances, by the component's rules of order."""
+        """Return the targets for a `restart`, `stop` or `start` of these instances, in the component's order."""
         ...
 
     def consequences(self, state: S, instances: Collection[str], verb: str) -> tuple[str, ...]:
-        """What clients will notice, in words with numbers: elections, failovers, what goes without redundancy."""
+        """Describe what clients will notice, with numbers: elections, failovers, loss of redundancy."""
         ...
 
     def verify_started(self, state: S, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
-        """Whether the step's instance is whole again after its `restart` or `start`.
+        """Report whether the step's instance is healthy after its `restart` or `start`.
 
-        The engine itself sees that its process is a new one.
+        The engine verifies separately that the process is new.
         """
         ...
 
@@ -307,7 +315,7 @@ class Driver(Protocol[S]):
         ...
 
     def act(self, step: Step, name: str) -> Action:
-        """One of `actions`."""
+        """Build one action from `actions`."""
         ...
 
     def effects(self) -> Mapping[str, Effect]:
@@ -315,55 +323,55 @@ class Driver(Protocol[S]):
         ...
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        """The gate of a step that is about no instance: why it must not go on now, by a fresh reading.
+        """Read the cluster and return the reasons why a cluster-wide step must not run now.
 
-        `job` are all steps of its plan: what they have in hand, or will mend, is no obstacle.
+        `job` has all steps of the plan. A problem that they cause or will fix is not an obstacle.
         """
         ...
 
     def reversal(self, state: S, steps: Sequence[Step]) -> tuple[Target, ...]:
-        """Targets that take back what these steps did, beside starting what they stopped. See `plan.left_out`."""
+        """Return the targets that undo these steps, apart from starting stopped instances. See `plan.not_undone`."""
         ...
 
     def outdated(self, state: S, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
-        """Before a saved plan is begun: by a step's id, what is not as its plan found it, in words; () for nothing.
+        """Describe, by step ID, what has changed since a saved plan was made. An empty list means no change.
 
-        A step that it cannot tell of is left out. Unless that has an instance or a gate, the operator must accept it.
+        Omit a step that cannot be checked. The operator must then accept it, unless it has an instance or a gate.
         """
         ...
 
     def restore(self, override: Override) -> str | None:
-        """Put a borrowed setting back to its previous value; when it is that already, do nothing. Raises BdopsError.
+        """Restore an overridden setting, unless it already has its previous value. Raises BdopsError.
 
-        Returns why there is nothing to put back any more, where what the setting was of is gone for good.
+        If the setting's object no longer exists, return the explanation.
         """
         ...
 
     def stale_settings(self, state: S) -> tuple[StaleSetting, ...]:
-        """Settings of the kind that jobs borrow which are in force now, whoever set them."""
+        """Return the active settings of the kinds that jobs override, regardless of who set them."""
         ...
 
     def clear(self, leftover: StaleSetting) -> None:
-        """Remove a leftover: the setting goes back to its default. Raises BdopsError."""
+        """Reset a stale setting to its default. Raises BdopsError."""
         ...
 
     def job_marker(self) -> JobMarker | None:
-        """Where the system itself tells who has the cluster in hand; None where it has no place for that."""
+        """Return the place in the system that records the running job, or None if the system has no such place."""
         ...
 
     def ticket(self) -> Ticket | None:
-        """What ends by itself of that which proves who we are; None where nothing does, or it is got anew by itself."""
+        """Return the credential that will expire, or None if there is none or it is renewed automatically."""
         ...
 
     def close(self) -> None:
-        """Let go of connections."""
+        """Close all connections."""
         ...
 
 
 class BaseDriver:
-    """The defaults of an actor. What can only be restarted writes `read`, `gate`, `down` and `back`.
+    """The defaults of a driver: no actions of its own, no leader, no baseline and no overrides.
 
-    It has no act beside the service manager's, no leader, no baseline; it borrows nothing and leaves nothing behind.
+    A component that only needs restarts implements `read`, `gate`, `down` and `verify_started`.
     """
 
     component: str
@@ -381,7 +389,7 @@ class BaseDriver:
         return None
 
     def identity(self, state: Any) -> str | None:
-        """The name that the inventory gives the cluster, for systems that have no id of their own."""
+        """Return the cluster's name in the inventory, for systems that have no cluster ID."""
         return str(state.cluster)
 
     def baseline(self, state: Any) -> Mapping[str, Any]:
@@ -400,7 +408,7 @@ class BaseDriver:
         return False
 
     def targets(self, state: Any, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        """One for each instance, in the order of their names."""
+        """Return one target per instance, sorted by name."""
         return tuple(Target(name=name, acts=(verb,), instance=name) for name in sorted(instances))
 
     def consequences(self, state: Any, instances: Collection[str], verb: str) -> tuple[str, ...]:
@@ -425,13 +433,13 @@ class BaseDriver:
         return {}
 
     def restore(self, override: Override) -> str | None:
-        raise AssertionError(f"{self.component} lends nothing, and {override.key} is no setting of it")
+        raise AssertionError(f"{self.component} has no overrides, so it cannot restore {override.key}")
 
     def stale_settings(self, state: Any) -> tuple[StaleSetting, ...]:
         return ()
 
     def clear(self, leftover: StaleSetting) -> None:
-        raise AssertionError(f"{self.component} leaves nothing, and {leftover.key} is no setting of it")
+        raise AssertionError(f"{self.component} has no stale settings, so it cannot clear {leftover.key}")
 
     def job_marker(self) -> JobMarker | None:
         return None
@@ -440,12 +448,12 @@ class BaseDriver:
         return None
 
     def close(self) -> None:
-        """Nothing is kept open."""
+        """Do nothing, because no connection is open."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EmptyState:
-    """What an actor reads whose steps look at nothing of the cluster, at a moment (UTC)."""
+    """The state of a driver that reads nothing from the cluster."""
 
     cluster: str
     taken_at: datetime
@@ -453,7 +461,7 @@ class EmptyState:
 
 
 class StatelessDriver(BaseDriver):
-    """For steps that look at nothing of the cluster: a command on a host, a playbook."""
+    """A driver for steps that need no cluster state, such as host commands and playbook steps."""
 
     def __init__(self, cluster: str) -> None:
         self.cluster_name = cluster

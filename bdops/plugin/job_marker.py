@@ -1,4 +1,4 @@
-"""Where a system itself tells who has its cluster in hand, for those who cannot reach its hosts by SSH. Types alone."""
+"""A record of the running job that is kept in the managed system, for clusters without SSH access."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Protocol
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeaseOwner:
-    """Who holds a lease: the job, what it does, and the person, machine and process that carries it out."""
+    """The holder of a lease: the job ID, its command, and the user, machine and process that run it."""
 
     job: str
     command: str
@@ -20,25 +20,25 @@ class LeaseOwner:
 
     @classmethod
     def parse(cls, text: str) -> LeaseOwner:
-        """Raises ValueError or TypeError for what is no owner."""
+        """Parse the output of `dumped`. Raises ValueError or TypeError for other text."""
         return cls(**json.loads(text))
 
 
 class JobMarker(Protocol):
-    """One cluster's board. What is posted goes by itself within a minute when the process that posted it has died."""
+    """One cluster's marker. An entry expires within a minute after its process has died."""
 
     def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
-        """Post this owner, or renew it. Returns who is there instead; None when it is this one.
+        """Record or renew this owner. Return the other owner if there is one. Raises BdopsError.
 
-        The same job may take its own place again at once. `must`: the lease depends on it; otherwise it is for
-        others to see, and is not tried long. Raises BdopsError when the board could not be read or written.
+        The same job may replace its own entry immediately. `must` means that the lease depends on the marker. Otherwise
+        the entry is only informational, and is tried briefly.
         """
         ...
 
     def holder(self) -> LeaseOwner | None:
-        """Who is on the board. Changes nothing. Raises BdopsError."""
+        """Return the current owner without changing anything. Raises BdopsError."""
         ...
 
     def clear(self) -> None:
-        """Take down what this object has posted. Raises BdopsError."""
+        """Remove the entry that this object has posted. Raises BdopsError."""
         ...

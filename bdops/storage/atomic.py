@@ -1,7 +1,7 @@
-"""Files that are there whole or not at all: written beside their place, synced to the disk, then put into it.
+"""Atomic file writes: write a temporary file next to the target, sync it, then move it into place.
 
-The one way for files that somebody else may read meanwhile, or that must outlast a crash. Whoever is killed leaves the
-file beside: `partial_of` knows it by its name.
+Use these for every file that may be read concurrently or must survive a crash. A killed writer leaves its temporary
+file behind, which `partial_file_target` recognizes.
 """
 
 from __future__ import annotations
@@ -17,29 +17,28 @@ from bdops.errors import OperationFailed
 
 PRIVATE = 0o600
 PARTIAL, RANDOM_BYTES = ".partial", 6
-"""Of the name of a file that is being written: `.NAME.RANDOM.partial`."""
+"""A file that is being written is named `.NAME.RANDOM.partial`."""
 NAME_BYTES = 230
-"""Of NAME, so that all of it is no longer than file systems take (255)."""
+"""The limit for NAME, which keeps the whole name within the usual 255 bytes."""
 
 
 def atomic_replace(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
-    """A new file to write, which takes the path's place at the end. On any error nothing has changed.
+    """Open a new file that replaces `path` on success. After an error, `path` is unchanged.
 
-    `mode` are its permission bits, whatever was there. A link there is replaced, and not followed; what is neither a
-    file nor leads to one, such as a device, stays, as does a link into /proc, such as /dev/stdout: FileExistsError.
-    The folder must be there. Raises OSError.
+    The file gets the permissions `mode`. A symbolic link is replaced, not followed. A device or a link into /proc, such
+    as /dev/stdout, raises FileExistsError. The directory must exist. Raises OSError.
     """
     return _written(path, mode, Path.replace)
 
 
 def atomic_create(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
-    """As `replacing`, of a file that is new: raises FileExistsError when it is there, even if only since the start."""
+    """Open a new file like `atomic_replace`, but raise FileExistsError if `path` exists at the end."""
     return _written(path, mode, _link)
 
 
 @contextmanager
 def write_output_file(path: Path, what: str) -> Iterator[BinaryIO]:
-    """`replacing`, for a file that the user has named. Raises OperationFailed: `what` cannot be written, where, why."""
+    """Replace a file that the user named. Raises OperationFailed with a message about `what`."""
     try:
         with atomic_replace(path) as file:
             yield file
@@ -48,19 +47,19 @@ def write_output_file(path: Path, what: str) -> Iterator[BinaryIO]:
 
 
 def partial_file_target(name: str) -> str | None:
-    """The name of the file that a file of this name is to become, or was when somebody was killed; None: none. Pure."""
+    """Return the target name of a temporary file, or None if `name` is not such a file."""
     stem, _, random = name.removesuffix(PARTIAL).rpartition(".")
-    is_one = name.startswith(".") and name.endswith(PARTIAL) and len(random) == 2 * RANDOM_BYTES
-    return stem[1:] if is_one and len(stem) > 1 else None
+    is_partial = name.startswith(".") and name.endswith(PARTIAL) and len(random) == 2 * RANDOM_BYTES
+    return stem[1:] if is_partial and len(stem) > 1 else None
 
 
 def sync_folder(folder: Path) -> None:
-    """Have names that were put into a folder, or taken out of it, on the disk. Raises OSError."""
+    """Flush a directory's entries to disk. Raises OSError."""
     descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
     try:
         os.fsync(descriptor)
     except OSError as e:
-        # Some file systems (of a network, as a rule) sync no folders.
+        # Some file systems, mostly network ones, cannot sync a directory.
         if e.errno != errno.EINVAL:
             raise
     finally:
@@ -68,7 +67,7 @@ def sync_folder(folder: Path) -> None:
 
 
 @contextmanager
-def _written(path: Path, mode: int, put: Callable[[Path, Path], object]) -> Iterator[BinaryIO]:
+def _written(path: Path, mode: int, move: Callable[[Path, Path], object]) -> Iterator[BinaryIO]:
     _refuse_streams(path)
     name = os.fsencode(path.name)[:NAME_BYTES].decode(errors="ignore")
     temporary = path.with_name(f".{name}.{os.urandom(RANDOM_BYTES).hex()}{PARTIAL}")
@@ -81,7 +80,7 @@ def _written(path: Path, mode: int, put: Callable[[Path, Path], object]) -> Iter
             if mode != PRIVATE:
                 os.fchmod(descriptor, mode)
             os.fsync(descriptor)
-        put(temporary, path)
+        move(temporary, path)
         sync_folder(path.parent)
     except BaseException:
         temporary.unlink(missing_ok=True)
@@ -89,14 +88,14 @@ def _written(path: Path, mode: int, put: Callable[[Path, Path], object]) -> Iter
 
 
 def _refuse_streams(path: Path) -> None:
-    """/dev/stdout is a link into /proc, to a file where output goes to one: replaced, it is gone for everybody."""
-    no_file = path.exists() and not path.is_file() and not path.is_dir()  # of a folder the system says it better
-    ways = [path.parent.resolve(), *([path.parent / path.readlink()] if path.is_symlink() else [])]
-    if no_file or any(way.is_relative_to("/proc") for way in ways):
-        raise FileExistsError(errno.EEXIST, "it is there, and is no file", str(path))
+    """Refuse special files. Replacing /dev/stdout, a link into /proc, would remove it for all users."""
+    is_special = path.exists() and not path.is_file() and not path.is_dir()  # the OS reports a directory itself
+    locations = [path.parent.resolve(), *([path.parent / path.readlink()] if path.is_symlink() else [])]
+    if is_special or any(location.is_relative_to("/proc") for location in locations):
+        raise FileExistsError(errno.EEXIST, "it exists and is not a regular file", str(path))
 
 
 def _link(temporary: Path, path: Path) -> None:
-    """Unlike a rename, a second name never takes another file's place."""
+    """Move a file without replacing an existing one, which a rename would do."""
     os.link(temporary, path)
     temporary.unlink()

@@ -1,4 +1,4 @@
-"""Where labs keep their state, their jars and their sockets."""
+"""The directories for bdops' state, its cache and the labs' sockets."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ from bdops.errors import ConfigError
 
 
 def state_dir() -> Path:
-    """The folder of everything that bdops remembers: `BDOPS_STATE_DIR`, else the user's state folder."""
-    given = os.environ.get("BDOPS_STATE_DIR")
-    if given:
-        return Path(given).expanduser().absolute()
+    """Return `BDOPS_STATE_DIR`, or the user's state directory."""
+    configured = os.environ.get("BDOPS_STATE_DIR")
+    if configured:
+        return Path(configured).expanduser().absolute()
     from platformdirs import user_state_path
 
     return user_state_path("bdops")
 
 
 def cache_dir() -> Path:
-    """The folder of what can be fetched again (jars): `BDOPS_CACHE_DIR`, else the user's cache folder."""
-    given = os.environ.get("BDOPS_CACHE_DIR")
-    if given:
-        return Path(given).expanduser().absolute()
+    """Return `BDOPS_CACHE_DIR`, or the user's cache directory. It holds downloads such as jars."""
+    configured = os.environ.get("BDOPS_CACHE_DIR")
+    if configured:
+        return Path(configured).expanduser().absolute()
     from platformdirs import user_cache_path
 
     return user_cache_path("bdops")
@@ -36,24 +36,24 @@ def labs_dir() -> Path:
 
 
 def runtime_dir(lab_folder: Path) -> Path:
-    """The short folder of a lab's sockets and pid files: a socket's path may have 107 characters at the most."""
+    """Return a short directory for a lab's sockets and PID files. A socket path is limited to 107 characters."""
     key = hashlib.sha256(str(lab_folder).encode()).hexdigest()[:10]
     return Path(f"/tmp/bdops-{os.getuid()}-{key}")
 
 
 def private_folder(path: Path) -> Path:
-    """Create a folder that only its owner may enter.
+    """Create a directory that only its owner can access.
 
-    Raises ConfigError when it is there and somebody else's: in /tmp anybody can be first.
+    Raises ConfigError if another user owns it, since anyone can create it first in /tmp.
     """
     path.mkdir(mode=0o700, parents=True, exist_ok=True)
-    found = path.lstat()
-    if not stat.S_ISDIR(found.st_mode) or found.st_uid != os.getuid():
+    status = path.lstat()
+    if not stat.S_ISDIR(status.st_mode) or status.st_uid != os.getuid():
         raise ConfigError(
-            f"{path} is not a folder of this user",
-            hint=f"remove it: sudo rm -r {quote(str(path))}",
+            f"{path} is not a directory owned by this user",
+            hint=f"Remove it with `sudo rm -r {quote(str(path))}`.",
             code="LAB_FOLDER_FOREIGN",
         )
-    if stat.S_IMODE(found.st_mode) != 0o700:
+    if stat.S_IMODE(status.st_mode) != 0o700:
         path.chmod(0o700)
     return path

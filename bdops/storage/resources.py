@@ -1,32 +1,32 @@
-"""The files that come with bdops: playbooks, pages of the documentation, examples."""
+"""Locates the files that ship with bdops: playbooks, manual pages and examples."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 EXAMPLES = ("examples", "inventory", "monitoring", "playbooks")
-"""The folders of files that people copy and change."""
+"""The directories with files for users to copy and edit."""
 
 
 def shipped_playbooks() -> dict[str, Path]:
-    """The playbooks by their names."""
+    """Return the shipped playbooks by name."""
     return {file.stem: file for file in sorted(_folder("playbooks").glob("*.yaml"))}
 
 
 def shipped_pages() -> dict[str, Path]:
-    """The Markdown pages of the documentation by their names: `recipes`."""
+    """Return the manual's Markdown pages by name, such as `recipes`."""
     return {file.stem: file for file in sorted(_folder("docs").glob("*.md"))}
 
 
 def shipped_examples() -> dict[str, Path]:
-    """The files of EXAMPLES, and the schemas of saved states, by folder and name: `monitoring/nagios.cfg`."""
+    """Return the example files and state schemas by relative path, such as `monitoring/nagios.cfg`."""
     files = [file for name in EXAMPLES for file in sorted(_folder(name).glob("*.*"))]
     files += sorted(_folder("docs").glob("*.schema.json"))
     return {f"{file.parent.name}/{file.name}": file for file in files}
 
 
 def _folder(name: str) -> Path:
-    """A wheel has the folders inside the package (pyproject.toml); the sources have them beside it."""
+    """Return a data directory. A wheel has it inside the package, and a source tree next to the package."""
     package = Path(__file__).parents[1]
     installed = package / "shipped_files"
     return (installed if installed.is_dir() else package.parent) / name

@@ -94,9 +94,9 @@ def test_the_gate_counts_the_others_that_are_going_down(tmp_path: Path) -> None:
     with closing(Journal(tmp_path / "j")) as journal:
         run = run_of(world, plan, journal)
         run.in_flight = {second.id: second}
-        assert steps.answer_for(run, first, run.feeds["sim"].read()).verdict is Permission.OK
+        assert steps.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.OK
         world.more_needed = 1
-        assert steps.answer_for(run, first, run.feeds["sim"].read()).verdict is Permission.REFUSE
+        assert steps.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.REFUSE
 
 
 def test_a_gate_that_cannot_tell_stays_shut(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -122,7 +122,7 @@ def test_one_failed_reading_ends_no_long_wait(tmp_path: Path, monkeypatch: pytes
         said = [Reason(rule="SIM_SILENT", verdict=verdicts.pop(), objects=("b",), harm="silent")] if verdicts else []
         return gate_result(THREE[:1], said, ())
 
-    monkeypatch.setattr(steps, "answer_for", answer_for)
+    monkeypatch.setattr(steps, "evaluate_step", answer_for)
     monkeypatch.setattr(steps, "UNKNOWN_FOR_S", 0.05)
     with closing(Journal(tmp_path / "j")) as journal:
         rules = replace(SimActor.rules, gate_timeout_s=60)
@@ -307,7 +307,7 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     leave_timeout_s: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """What was put back before it was set would be set after it: an act in hand is waited for, or its loan kept."""
-    monkeypatch.setattr(executor, "LEAVE_TIMEOUT_S", leave_timeout_s)
+    monkeypatch.setattr(executor, "EXIT_TIMEOUT_S", leave_timeout_s)
     world = World(THREE, setting="all")
     plan = plan_of(world)
     control = Control()

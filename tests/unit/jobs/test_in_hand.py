@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.planned_work import mute_planned_work
 from bdops.core.plan import EMPTY, Plan, Step
-from bdops.jobs.expected_alerts import PATIENCE, REMOVAL_GRACE, expected_alerts, removals
+from bdops.jobs.expected_alerts import ACTION_GRACE, REMOVAL_GRACE, expected_alerts, removals
 from bdops.jobs.state import JobState, replay
 
 NOW = datetime(2026, 3, 1, 3, tzinfo=UTC)
@@ -44,7 +44,7 @@ def test_the_broker_that_is_being_restarted_is_no_alarm_and_another_one_is() -> 
 def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
     found = expected_alerts("job1", PLAN, replay(BEGUN))
     assert found is not None
-    late = NOW + PATIENCE + timedelta(seconds=1)
+    late = NOW + ACTION_GRACE + timedelta(seconds=1)
     assert mute_planned_work([under_replicated((NODE3,))], [found], late)[0].severity is Severity.CRITICAL
 
 

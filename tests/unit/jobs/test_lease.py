@@ -111,8 +111,8 @@ def test_the_same_job_takes_its_own_again_and_another_one_that_has_run_out(hosts
 def test_who_was_stopped_for_too_long_looks_again_before_the_next_act(
     hosts: Hosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert lease.GOOD_FOR_S + lease.CALL_TIMEOUT_S / 2 < TTL_S, "the owner gives up before others may take it"
-    monkeypatch.setattr(lease, "GOOD_FOR_S", 0.0)
+    assert lease.VALID_FOR_S + lease.CALL_TIMEOUT_S / 2 < TTL_S, "the owner gives up before others may take it"
+    monkeypatch.setattr(lease, "VALID_FOR_S", 0.0)
     stopped, other = hosts.lease(ANN), hosts.lease(BOB)
     stopped.take()
     stopped.check()
@@ -223,7 +223,7 @@ def test_a_host_that_is_late_with_a_renewal_does_not_give_the_lease_again(
         late.append((host, argv))
         raise Unreachable("too late")
 
-    monkeypatch.setattr(lease, "GOOD_FOR_S", 0.0)
+    monkeypatch.setattr(lease, "VALID_FOR_S", 0.0)
     ours = hosts.lease(ANN)
     ours.take()
     monkeypatch.setattr(hosts, "run", without_an_answer)

@@ -16,9 +16,9 @@ from bdops.core.plan import EMPTY, GATE, STOP_TAKES_S, Plan, Step, Target
 from bdops.errors import ConfigError, Refused, StateUnknown
 from bdops.jobs import planning
 from bdops.jobs.control import Control
-from bdops.jobs.launch import Listener, Site, StalePlan, opened, require_same_clusters
+from bdops.jobs.launch import Listener, Site, StalePlan, open_run, require_same_clusters
 from bdops.jobs.planning import Options, Part, Planned, fingerprint, make_plan, stale_differences
-from bdops.jobs.stop_checks import start_answer
+from bdops.jobs.stop_checks import check_next_start
 from bdops.jobs.store import JobStore
 from bdops.plugin.driver import StartupCheck
 from bdops.transport.processes import ServiceProcess
@@ -217,7 +217,7 @@ def test_a_job_beside_others_asks_for_no_lease(tmp_path: Path, monkeypatch: pyte
     made = make(actor, beside=True).plan
     site = Site(cluster=Cluster(name="sim", hosts=(), deployments=()), drivers={"sim": actor}, pool=NO_HOSTS)
     listener = Listener(event=lambda event: None, waiting=lambda step, what: None, say=print)
-    with opened(JobStore(tmp_path).create(made), made, site, listener, Control()) as run:
+    with open_run(JobStore(tmp_path).create(made), made, site, listener, Control()) as run:
         run.lease.check()
 
 
@@ -248,8 +248,8 @@ def test_a_broken_file_does_not_hold_a_server_that_is_emptied(monkeypatch: pytes
     monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {})
     step = make(SimActor(World(THREE)), THREE[0]).plan.steps[0]
     starts = {THREE[0]: StartupCheck(fault="not valid XML")}
-    assert start_answer(step, starts, (), ()).reasons
-    assert not start_answer(replace(step, acts=(EMPTY, *step.acts)), starts, (), ()).reasons
+    assert check_next_start(step, starts, (), ()).reasons
+    assert not check_next_start(replace(step, acts=(EMPTY, *step.acts)), starts, (), ()).reasons
 
 
 def test_a_broken_file_holds_only_a_server_that_serves(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -22,7 +22,7 @@ from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import Event, Journal, read_journal
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned, fingerprint
-from bdops.jobs.playbook import Found, PlaybookDriver
+from bdops.jobs.playbook import OperationResult, PlaybookDriver
 from bdops.jobs.run import Run
 from bdops.jobs.state import JobState, replay
 from bdops.jobs.store import JobStore
@@ -59,7 +59,9 @@ class SimOperations:
     def ready(self, args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArguments | None:
         return args if args.when is None or not results[args.when]["failed"] else None
 
-    def call(self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None]) -> Found:
+    def call(
+        self, args: PlaybookArguments, reason: str | None, take: Callable[[Planned, Site], None]
+    ) -> OperationResult:
         self.script.world.require_life()
         word = args.do or ""
         if word == "sim restart":
@@ -67,11 +69,11 @@ class SimOperations:
             facts = {i.name: fingerprint(i) for i in cluster_of(self.script.world).deployments[0].instances}
             with self.site(plan) as site:
                 take(Planned(plan=replace(plan, inventory=facts)), site)
-            return Found(exit_code=0, data={})
+            return OperationResult(exit_code=0, data={})
         self.script.seen.append(word)
         if word in self.script.fails:
             raise OperationFailed(f"{word} fails")
-        return Found(exit_code=0, data={"word": word})
+        return OperationResult(exit_code=0, data={"word": word})
 
     @contextmanager
     def site(self, plan: Plan) -> Iterator[Site]:
@@ -313,13 +315,15 @@ def test_a_signal_ends_a_wait_soon(tmp_path: Path) -> None:
 def test_a_job_that_left_something_out_is_no_success(
     go_on: bool, calls: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def call(self: SimOperations, args: PlaybookArguments, _: object, take: Callable[[Planned, Site], None]) -> Found:
+    def call(
+        self: SimOperations, args: PlaybookArguments, _: object, take: Callable[[Planned, Site], None]
+    ) -> OperationResult:
         self.script.seen.append(args.do or "")
         only = Step(id="1", component="sim", name="a", acts=("on",), args={INDEPENDENT: "a"})
         with self.site(plan := plan_of(self.script.world)) as site:
             facts = {name: fingerprint(one) for name, one in site.instances.items()}
             take(Planned(plan=replace(plan, waves=((only,),), inventory=facts)), site)
-        return Found(exit_code=1, data={})
+        return OperationResult(exit_code=1, data={})
 
     monkeypatch.setattr(SimOperations, "call", call)
     script = Script(World(THREE))

@@ -20,7 +20,7 @@ from bdops.errors import BdopsError, Refused, UsageError
 from bdops.jobs import saved
 from bdops.jobs.launch import Site, StalePlan
 from bdops.jobs.planning import fingerprint
-from bdops.jobs.saved import new_reasons, require_unused, save_plan, saved_plan, still_holding, with_review
+from bdops.jobs.saved import new_reasons, require_unused, revalidate, save_plan, saved_plan, with_review
 from bdops.jobs.store import JobStore
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
@@ -95,37 +95,37 @@ def test_a_plan_is_begun_once_unless_a_gate_refused_it_at_once(plan: Plan, tmp_p
 
 
 def test_a_plan_holds_with_the_measurements_of_now(world: World, plan: Plan) -> None:
-    assert still_holding(plan, site_of(world)) == replace(plan, baseline={"sim": {}})
+    assert revalidate(plan, site_of(world)) == replace(plan, baseline={"sim": {}})
 
 
 def test_a_server_that_was_restarted_or_is_down_makes_a_plan_stale(world: World, plan: Plan) -> None:
     world.processes[NAMES[0]] = 1
     world.stop(NAMES[1])
     with pytest.raises(StalePlan, match=r"n1 was restarted; .*n2 was stopped; .*n2 is down now"):
-        still_holding(plan, site_of(world))
+        revalidate(plan, site_of(world))
 
 
 def test_a_wave_that_is_no_longer_safe_together_makes_a_plan_stale(world: World, plan: Plan) -> None:
     assert max(map(len, plan.waves)) == 2
     world.more_needed = 1
     with pytest.raises(StalePlan, match="SIM_QUORUM"):
-        still_holding(plan, site_of(world))
+        revalidate(plan, site_of(world))
 
 
 def test_another_inventory_or_cluster_makes_a_plan_stale(world: World, plan: Plan) -> None:
     with pytest.raises(StalePlan, match="n5 is not in the inventory"):
-        still_holding(plan, site_of(world, NAMES[:4]))
+        revalidate(plan, site_of(world, NAMES[:4]))
     with pytest.raises(StalePlan, match="was made for other"):
-        still_holding(replace(plan, identities={"sim": "other"}), site_of(world))
+        revalidate(replace(plan, identities={"sim": "other"}), site_of(world))
 
 
 def test_a_step_that_nothing_can_check_must_be_accepted(world: World, plan: Plan) -> None:
     blind = replace(plan, waves=((Step(id="1", component="sim", name="old snapshot", acts=("delete",)),),))
     with pytest.raises(Refused, match=r"cannot tell .* old snapshot \(delete\)"):
-        still_holding(blind, site_of(world))
-    assert still_holding(blind, site_of(world), unchecked=True).waves == blind.waves
+        revalidate(blind, site_of(world))
+    assert revalidate(blind, site_of(world), unchecked=True).waves == blind.waves
     with pytest.raises(UsageError):
-        still_holding(plan, site_of(world), unchecked=True)
+        revalidate(plan, site_of(world), unchecked=True)
 
 
 def test_an_accepted_risk_covers_only_the_objects_that_were_reviewed() -> None:
