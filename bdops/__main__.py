@@ -1,4 +1,4 @@
-"""The entry point: the only place that turns an error into an exit code."""
+"""The entry point, and the only place that turns an error into an exit code."""
 
 from __future__ import annotations
 
@@ -16,8 +16,7 @@ if TYPE_CHECKING:
     from bdops.cli.session import Session
 
 
-WAYS_IN = "`bdops doctor connect` tries every way into the servers, and says what to change"
-"""The next step after whatever could not be reached, where there is an inventory."""
+CONNECT_HINT = "Test the connections with `bdops doctor connect`."
 
 
 def main() -> None:
@@ -27,9 +26,9 @@ def main() -> None:
 
         sys.stdout.write(answer(shell, sys.argv[1:]))
         return
-    # Imports make many objects and no garbage: looking through them took a fifth of a check's time.
+    # Imports create many objects and no garbage. Scanning them would take a fifth of a check's time.
     gc.set_threshold(500_000)
-    # Neither pydantic's search of all packages for plugins nor numpy's threads are of use here, and both cost time.
+    # bdops needs neither pydantic's plugin search nor numpy's thread pool, and both slow down start-up.
     os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "1")
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     sys.stderr = sys.stderr or StringIO()  # closed, as by 2>&-
@@ -41,7 +40,7 @@ def main() -> None:
 
 
 def _status_line(argv: list[str]) -> AbstractContextManager[None]:
-    """On a terminal, a command shows at once that it is at work. Not those that hand the terminal to a program."""
+    """Show a status line on a terminal, except for commands that hand the terminal to another program."""
     is_terminal = sys.stdout and sys.stderr.isatty() and os.environ.get("TERM") != "dumb"
     if not is_terminal or _words(argv)[:1] in (["ssh"], ["docs"]):
         return nullcontext()
@@ -51,12 +50,12 @@ def _status_line(argv: list[str]) -> AbstractContextManager[None]:
 
 
 def run(argv: list[str]) -> int:
-    """Run one command and return its exit code; every error becomes words on stderr (and JSON on stdout if asked)."""
+    """Run one command and return its exit code. Errors go to stderr, and to stdout too for JSON and YAML output."""
     streams = sys.stdout, sys.stderr
     try:
         return _run(argv)
     finally:
-        sys.stdout, sys.stderr = streams  # A command replaces them by streams that redact.
+        sys.stdout, sys.stderr = streams  # A command replaces them with redacting streams.
 
 
 def _run(argv: list[str]) -> int:
@@ -78,42 +77,42 @@ def _run(argv: list[str]) -> int:
         context = getattr(e, "ctx", None)
         where = context.command_path if context else "bdops"
         error = BdopsError(e.format_message(), code="USAGE", hint=f"See `{where} --help`.")
-        show_error(error, _asked_output(argv) or session.output, session.command)
-        return _code(session, argv, ExitCode.USAGE)
+        show_error(error, _requested_output(argv) or session.output, session.command)
+        return _exit_code(session, argv, ExitCode.USAGE)
     except BdopsError as e:
         if e.exit_code == ExitCode.UNREACHABLE and session.loaded and e.code != "SSH_NONE":
-            e.hint = f"{e.hint}; {WAYS_IN}" if e.hint else WAYS_IN
+            e.add_next_step(CONNECT_HINT, unless="bdops doctor connect")
         show_error(e, session.output, session.command)
         session.finish(e)
-        return _code(session, argv, e.exit_code)
+        return _exit_code(session, argv, e.exit_code)
     except (KeyboardInterrupt, Abort):
         show_error(BdopsError("interrupted", code="INTERRUPTED"), session.output, session.command)
-        return _code(session, argv, ExitCode.INTERRUPTED)
+        return _exit_code(session, argv, ExitCode.INTERRUPTED)
     except Terminated:
-        return _code(session, argv, ExitCode.TERMINATED)
+        return _exit_code(session, argv, ExitCode.TERMINATED)
     except (OutputClosed, BrokenPipeError):
-        # Keep the interpreter from flushing again at its end.
+        # Keep the interpreter from flushing the closed pipe again at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return int(session.exit_code)
     except MemoryError:
         hint = "Allow the process more memory. See `bdops docs limits`."
         error = ConfigError("bdops ran out of memory", code="OUT_OF_MEMORY", hint=hint)
         show_error(error, session.output, session.command)
-        return _code(session, argv, error.exit_code)
+        return _exit_code(session, argv, error.exit_code)
     except Exception as e:
         if session.verbose >= 2:
             show_traceback(e)
         bug = BdopsError(
-            f"a bug of bdops: {type(e).__name__}: {e}",
+            f"internal error: {type(e).__name__}: {e}",
             code="BUG",
-            hint="run it again with -vv and report what it prints",
+            hint="This is a bug. Run the command again with -vv, and report the output.",
         )
         show_error(bug, session.output, session.command)
-        return _code(session, argv, ExitCode.BUG)
+        return _exit_code(session, argv, ExitCode.BUG)
 
 
-def _asked_output(argv: list[str]) -> str | None:
-    """The `-o` of a line that could not be parsed: whoever asked for JSON gets its errors as JSON too."""
+def _requested_output(argv: list[str]) -> str | None:
+    """Return the `-o` of a command line that failed to parse, so that the error is reported in that format."""
     for i, word in enumerate(argv):
         if word in ("-o", "--output") and i + 1 < len(argv):
             return argv[i + 1]
@@ -122,15 +121,15 @@ def _asked_output(argv: list[str]) -> str | None:
     return None
 
 
-def _code(session: Session, argv: list[str], code: ExitCode) -> int:
-    """`check` is a monitoring plugin: whatever stops it is UNKNOWN (3) there, a usage error above all."""
+def _exit_code(session: Session, argv: list[str], code: ExitCode) -> int:
+    """Return the exit code. `check` is a monitoring plugin, so any error in it is UNKNOWN (3)."""
     words = _words(argv)
     monitoring = session.monitoring or words[:1] == ["check"] or (words[1:2] == ["check"] and words[0] in COMPONENTS)
     return 3 if monitoring else int(code)
 
 
 def _words(argv: list[str]) -> list[str]:
-    """The command's words without the common options and their values, of a line that may not have been parsed."""
+    """Return the command's positional words without parsing the line."""
     takes_value = {"-i", "--inventory", "-c", "--cluster", "-o", "--output", "--columns", "--timeout", "--reason"}
     takes_value |= {"--html", "--plan-out"}
     return [

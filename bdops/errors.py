@@ -1,7 +1,7 @@
-"""Every error that a person, a server or the network can cause, and the exit code each one ends in.
+"""The errors that users, servers and the network can cause, and their exit codes.
 
-An error is raised where the fact is known, with what happened, where, and the next command to run; it is
-turned into an exit code in one place, `bdops.__main__`. The codes are documented in docs/exit-codes.md.
+Raise an error where the fact is known, with what happened, where, and the next command. `bdops.__main__` turns it into
+an exit code.
 """
 
 from __future__ import annotations
@@ -12,9 +12,9 @@ from typing import Any
 
 
 class ExitCode(IntEnum):
-    """The exit codes of every command but `check`, which is a monitoring plugin and uses 0 to 3 alone.
+    """The exit codes of all commands except `check`, which is a monitoring plugin and uses only 0 to 3.
 
-    The text below each is what docs/exit-codes.md and the manual page say of it.
+    The docstrings of the members are the source of docs/exit-codes.md and the manual page.
     """
 
     OK = 0
@@ -22,33 +22,33 @@ class ExitCode(IntEnum):
     FAILED = 1
     """an operation failed part way; the command that resumes it is printed"""
     USAGE = 2
-    """usage: the words of the command line do not fit together"""
+    """invalid command-line arguments"""
     CONFIG = 3
-    """the inventory, a config file, a state file or a secret is missing or invalid, or the state is not known"""
+    """the inventory, a config file, a state file or a secret is missing or invalid, or the state is unknown"""
     UNREACHABLE = 4
-    """a server or host is unreachable, or refused the login"""
+    """a server or host is unreachable, or rejected the credentials"""
     REFUSED = 5
-    """refused by a gate; nothing was changed"""
+    """refused by a safety check; nothing was changed"""
     CHANGES_PENDING = 6
     """changes are pending (with `--detailed-exitcode`)"""
     PAUSED = 7
     """paused, and can be resumed"""
     BUG = 70
-    """a bug of bdops"""
+    """a bug in bdops"""
     LEASE_HELD = 75
     """another job holds the cluster's lease"""
     INTERRUPTED = 130
-    """interrupted (^C)"""
+    """interrupted (Ctrl-C)"""
     TERMINATED = 143
     """terminated (SIGTERM)"""
 
 
 class BdopsError(Exception):
-    """Base of all errors that bdops raises on purpose.
+    """The base class of all expected errors.
 
-    `message` says what happened to which object; `where` is a file:line, an address or an instance;
-    `hint` is the next command or edit. `code` is stable and machine-readable, e.g. `INVENTORY_INVALID`.
-    `data` goes into the envelope beside the error: a job's id, a gate's reasons.
+    `message` states what happened to which object. `where` is a file:line, an address or an instance. `hint` is the
+    next command or edit. `code` is stable and machine-readable, such as `INVENTORY_INVALID`. `data` is added to the
+    JSON output, for example a job ID or a gate's reasons.
     """
 
     exit_code: ExitCode = ExitCode.FAILED
@@ -64,21 +64,28 @@ class BdopsError(Exception):
         self.code = code or self.default_code
         self.data: Mapping[str, Any] = {}
 
+    def add_next_step(self, sentence: str, *, unless: str) -> None:
+        """Append a sentence to the hint, unless the hint already has the command `unless`."""
+        if not self.hint:
+            self.hint = sentence
+        elif unless not in self.hint:
+            self.hint += f"{'' if self.hint.endswith(('.', '?')) else '.'} {sentence}"
+
 
 class OperationFailed(BdopsError):
     """An operation failed part way."""
 
 
 class StillRunning(OperationFailed):
-    """bdops has stopped waiting for work that the server may still do. A job begins no more beside it."""
+    """bdops stopped waiting for work that the server may still be doing. The job starts no further step."""
 
 
 class FailedCleanly(OperationFailed):
-    """An action failed and has removed all that its step made. The job ends, as there is nothing to resume."""
+    """An action failed and removed everything that its step created. The job ends, with nothing to resume."""
 
 
 class UsageError(BdopsError):
-    """The words of the command line do not fit together."""
+    """Invalid command-line arguments."""
 
     exit_code = ExitCode.USAGE
     default_code = "USAGE"
@@ -92,28 +99,28 @@ class ConfigError(BdopsError):
 
 
 class StateUnknown(BdopsError):
-    """What the command needs to know could not be found out."""
+    """The state that the command needs could not be determined."""
 
     exit_code = ExitCode.CONFIG
     default_code = "STATE_UNKNOWN"
 
 
 class Unreachable(BdopsError):
-    """A server or host does not answer: refused, timed out, TLS or protocol mismatch, or garbage."""
+    """A server or host is unreachable: connection refused, timeout, protocol mismatch, or an invalid response."""
 
     exit_code = ExitCode.UNREACHABLE
     default_code = "UNREACHABLE"
 
 
 class NotAuthorised(BdopsError):
-    """A server or host answered and refused the login: wrong password, key, host key or privilege."""
+    """A server or host rejected the login: wrong password, key, host key or privilege."""
 
     exit_code = ExitCode.UNREACHABLE
     default_code = "NOT_AUTHORISED"
 
 
 class Refused(BdopsError):
-    """A gate refused; nothing was changed."""
+    """A safety check refused the change, and nothing was changed."""
 
     exit_code = ExitCode.REFUSED
     default_code = "REFUSED"
@@ -129,8 +136,8 @@ class ConfigErrors(ConfigError):
 
 
 class Terminated(BaseException):
-    """SIGTERM, where there is something to put right before the end. Not ^C: Typer makes 130 of that by itself."""
+    """SIGTERM arrived in code that must clean up before the process exits."""
 
 
 class OutputClosed(Exception):
-    """Whoever read our standard output has gone away (`| head`): nothing to tell, and nobody to tell it to."""
+    """The reader of standard output has exited, as with `| head`. This is not an error."""

@@ -1,6 +1,6 @@
-"""The components that bdops knows. Adding one is a folder and one line here: docs/adding-a-component.md.
+"""The list of components. To add one, see docs/adding-a-component.md.
 
-Nothing of a component is imported before it is asked for: `--help` and completion only need the names.
+A component is imported only on demand, because `--help` and completion need only the names.
 """
 
 from __future__ import annotations
@@ -28,14 +28,11 @@ COMPONENTS: dict[str, str] = {
 }
 
 READ_ONLY: frozenset[str] = frozenset({"doris"})
-"""Those that bdops only looks at: they have no actor, and no command that changes anything.
-
-It stands here because `bdops --help` says it, and imports no component.
-"""
+"""The components that have no driver and no command that changes anything."""
 
 
 class OnDemand(Mapping[str, T]):
-    """Something of each of these components, got when it is looked up: one that nobody has is never imported."""
+    """A mapping by component name that computes a value on lookup, so that unused components are never imported."""
 
     def __init__(self, get: Callable[[str], T], names: Collection[str] = COMPONENTS) -> None:
         self._get, self._names = get, names
@@ -53,22 +50,22 @@ class OnDemand(Mapping[str, T]):
 
 
 def component(name: str) -> Component[Any]:
-    """The description of one component: its state, checks and reader. `name` is a key of COMPONENTS or "host"."""
+    """Return a component's description. `name` is a key of COMPONENTS, or "host"."""
     return cast("Component[Any]", import_module(f"bdops.components.{name}.component").COMPONENT)
 
 
 def settings(name: str) -> ComponentSettings:
-    """What the inventory may say of one component: settings type, roles and ports."""
+    """Return a component's inventory schema: its settings type, roles and ports."""
     return cast("ComponentSettings", import_module(f"bdops.components.{name}.settings").SETTINGS)
 
 
 def commands(name: str) -> Any:
-    """The module with the commands of one component or "host": `app`, and OPERATIONS that playbooks may call too."""
+    """Return a component's command module, with its `app` and the OPERATIONS that playbooks may call."""
     return import_module(f"bdops.components.{name}.commands.main")
 
 
 def causation(subjects: Collection[str] | None = None) -> Causation:
-    """What can explain what, over the components of these subjects (`prod/kafka`); None: over all, and the hosts."""
+    """Return the cause rules for the components of these subjects (`prod/kafka`), or for all components."""
     from bdops.diagnosis.causes import merge_causation
 
     names = (n for n in (*COMPONENTS, "host") if subjects is None or any(s.endswith(f"/{n}") for s in subjects))

@@ -1,1 +1,1 @@
-"""Typer alone: parse, call one function, hand the result to render. One module a component."""
+"""The foundation of all commands: the session, shared options, and the verbs that all systems have."""

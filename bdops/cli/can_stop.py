@@ -1,4 +1,4 @@
-"""`bdops COMPONENT can-stop`: a gate, asked by a person, a script or a monitoring system."""
+"""`bdops COMPONENT can-stop`: evaluates a component's gate for an operator, a script or a monitoring system."""
 
 from __future__ import annotations
 
@@ -31,42 +31,48 @@ def answer_can_stop(
     accepted: Collection[str],
     file: Path | None,
 ) -> None:
-    """Judge the named instances, or find the largest safe set of them; sets the exit code to the verdict's."""
+    """Evaluate the named instances, or find their largest safe subset. The verdict sets the exit code."""
     from bdops.registry import component as component_of
 
     known = component_of(component)
     if known.gate is None:
-        raise UsageError(f"{component} has no gate", hint="give its COMPONENT a `gate`: docs/adding-a-component.md")
+        raise UsageError(
+            f"{component} has no gate", hint="Give its COMPONENT a `gate`. See `bdops docs adding-a-component`."
+        )
     selector = ",".join(words) or None
-    whole = None if file else session.deployment(component, selector).name
+    deployment = None if file else session.deployment(component, selector).name
     readings = known.gate_readings
     if known.candidate_readings and not file:
         readings |= known.candidate_readings(_selected(session, component, selector) if words or largest else ())
-    state = session.state(component, whole, file, readings)
+    state = session.state(component, deployment, file, readings)
     facts: GateFacts = known.gate(state)
     if file and not facts.names:
         raise UsageError(
-            f"{file} does not tell which instances there are",
-            hint=f"save a state that does: bdops {component} state save FILE",
+            f"{file} does not list the instances",
+            hint=f"Save a complete state with `bdops {component} state save FILE`.",
         )
-    names = _named_in(facts, words) if file else _selected(session, component, selector)
+    names = _resolve_names(facts, words) if file else _selected(session, component, selector)
     if not words and not largest:
         raise UsageError(
-            "which instances?", hint=f"bdops {component} can-stop node3, or --max for the largest safe set"
+            "no instance was named",
+            hint=f"Name the instances, or find the largest safe set with `bdops {component} can-stop --max`.",
         )
     if largest:
-        found = largest_safe_set(names, facts, accepted)
-        answer = evaluate(facts, found.names, accepted)
-        how = "no larger one exists" if found.proved else "the best found, not proved"
-        summary = f"{len(found.names)} of {len(names)} may go down together ({how}): {', '.join(found.names) or 'none'}"
-        extra: dict[str, Any] = {"largest": list(found.names), "proved": found.proved}
-        if not found.names:
+        safe_set = largest_safe_set(names, facts, accepted)
+        answer = evaluate(facts, safe_set.names, accepted)
+        quality = "no larger one exists" if safe_set.proved else "the best found, not proven optimal"
+        summary = (
+            f"{len(safe_set.names)} of {len(names)} may go down together ({quality}): "
+            f"{', '.join(safe_set.names) or 'none'}"
+        )
+        extra: dict[str, Any] = {"largest": list(safe_set.names), "proved": safe_set.proved}
+        if not safe_set.names:
             answer = _merged(evaluate(facts, names, accepted))
     else:
         answer = evaluate(facts, names, accepted)
         summary = f"{answer.verdict.value.upper()}: {', '.join(answer.candidates)}"
         extra = {}
-    session.show(report(answer, summary, extra, notes_of(facts, answer)))
+    session.show(report(answer, summary, extra, stop_notes(facts, answer)))
     session.exit_code = answer.verdict.exit_code
 
 
@@ -87,8 +93,8 @@ def _merged(answer: GateResult) -> GateResult:
     return replace(answer, reasons=merge(answer.reasons), accepted=merge(answer.accepted))
 
 
-def notes_of(facts: GateFacts, answer: GateResult) -> list[str]:
-    """What whoever stops them by hand must know of a yes. Each note comes once, after the instances that it is for."""
+def stop_notes(facts: GateFacts, answer: GateResult) -> list[str]:
+    """Return the warnings for stopping the instances by hand. Each appears once, with its instances."""
     about: dict[str, list[str]] = {}
     for name in answer.candidates if answer.verdict is Permission.OK else ():
         if note := facts.notes.get(name):
@@ -97,7 +103,7 @@ def notes_of(facts: GateFacts, answer: GateResult) -> list[str]:
 
 
 def report(answer: GateResult, summary: str, extra: dict[str, Any], notes: Sequence[str] = ()) -> Report:
-    """One row per rule that speaks against it, with all the objects in JSON."""
+    """Return one row per reason. The JSON output lists all objects."""
     rows = [
         {
             "rule": r.rule,
@@ -117,7 +123,7 @@ def report(answer: GateResult, summary: str, extra: dict[str, Any], notes: Seque
         Column("rule"), Column("verdict"), Column("count"), Column("first", "objects"), Column("harm"),
         Column("instances"), Column("override"), Column("accepted", wide=True),
     )  # fmt: skip
-    empty = "no rule forbids the stop, but heed the note" if notes else "nothing speaks against it"
+    empty = "no rule forbids the stop, but read the note" if notes else "no rule forbids the stop"
     return Report(
         status=_STATUS[answer.verdict.value],  # type: ignore[arg-type]
         summary=summary,
@@ -135,15 +141,17 @@ def _selected(session: Session, component: str, selector: str | None) -> list[st
     return list(session.selection(component, selector).names)
 
 
-def _named_in(facts: GateFacts, words: Sequence[str]) -> list[str]:
-    """The instances that words mean where there is no inventory: a whole name, or the end of one."""
+def _resolve_names(facts: GateFacts, words: Sequence[str]) -> list[str]:
+    """Resolve instance names without an inventory. A word may be a full name or a part of one."""
     known = sorted(facts.names)
     if not words:
         return known
-    found: dict[str, None] = {}
-    for word in (w for each in words for w in each.split(",")):
-        mine = [n for n in known if n == word or n.endswith(f"/{word}") or f"/{word}/" in n]
-        if not mine:
-            raise UsageError(f"the state has no instance {word!r}", hint=f"it has {', '.join(known[:6])}")
-        found |= dict.fromkeys(mine)
-    return list(found)
+    names: dict[str, None] = {}
+    for word in (w for argument in words for w in argument.split(",")):
+        matches = [n for n in known if n == word or n.endswith(f"/{word}") or f"/{word}/" in n]
+        if not matches:
+            raise UsageError(
+                f"the state has no instance {word!r}", hint=f"Its instances include {', '.join(known[:6])}."
+            )
+        names |= dict.fromkeys(matches)
+    return list(names)

@@ -1,7 +1,7 @@
-"""What TAB offers: words of the command tree, and names that earlier commands have seen. Fast, so without Typer.
+"""Shell completion. It must be fast, so it does not import Typer.
 
-The tree is generated (`completion_tree.json`, tools/generate.py). Names of clusters, hosts, instances and topics come
-from a small cache that every command writes which has read an inventory or a cluster: a TAB loads none, asks no server.
+Commands and options come from the generated `completion_tree.json`. Cluster, host, instance and topic names come from a
+cache that other commands write. Completion never loads an inventory or queries a server.
 """
 
 from __future__ import annotations
@@ -17,38 +17,38 @@ from typing import Any
 
 TREE = Path(__file__).with_name("completion_tree.json")
 FORMATS = ("table", "json", "yaml", "name", "nagios", "prometheus")
-MOST = 500
-"""Candidates that are offered: more are no help, and slow the shell down."""
-MOST_TOPICS = 5000
+MAX_OFFERS = 500
+"""The maximum number of candidates. More would only slow down the shell."""
+MAX_TOPICS = 5000
 FILES = "files"
 FOLDER = "completion"
-"""Of the state folder: the names that are known."""
+"""The subdirectory of the state directory that holds the cached names."""
 
 Offer = tuple[str, str]
-"""A word and what it is."""
+"""A candidate word and its description."""
 
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """Where the cursor is: in which command, the kind of value that is wanted there, and which subcommands may be."""
+    """The cursor's context: the command, the kind of value that is expected, and the possible subcommands."""
 
     node: Mapping[str, Any]
     kind: str | None
     commands: Mapping[str, Any] = field(default_factory=dict)
     is_of_option: bool = False
     path: tuple[str, ...] = ()
-    """The words of the command."""
+    """The command's name, word by word."""
 
 
 def complete(tree: Mapping[str, Any], words: Sequence[str], incomplete: str, names: Names) -> tuple[str, list[Offer]]:
-    """What may stand in place of `incomplete` after `words` (without `bdops`): what kind it is, and the offers.
+    """Return the kind and the candidates for `incomplete`, given the preceding `words` without `bdops`.
 
-    The kind `files` leaves it to the shell, which knows folders, tildes and quoting better.
+    The kind `files` delegates to the shell, which handles directories, tildes and quoting.
     """
     option, equals, value = incomplete.partition("=")
     if equals and option.startswith("--"):
-        kind, found = complete(tree, [*words, option], value, names)
-        return kind, [(f"{option}={word}", what) for word, what in found]
+        kind, candidates = complete(tree, [*words, option], value, names)
+        return kind, [(f"{option}={word}", description) for word, description in candidates]
     position = locate(tree, words)
     if position is None:
         return "words", []
@@ -60,20 +60,20 @@ def complete(tree: Mapping[str, Any], words: Sequence[str], incomplete: str, nam
     if position.kind is not None:
         if position.kind == FILES:
             return FILES, []
-        own = _own_words(tree["words"], position, incomplete)
+        own = _builtin_words(tree["words"], position, incomplete)
         return "words", _matching(chain(commands, names.of(position, words, incomplete), own), incomplete)
     return "words", _matching(commands, incomplete)
 
 
-def _own_words(known: Mapping[str, Sequence[str]], position: Position, incomplete: str) -> Iterator[Offer]:
-    """What bdops itself names: choices, faults, codes. Of a target, codes come with its first letter: they are many."""
+def _builtin_words(known: Mapping[str, Sequence[str]], position: Position, incomplete: str) -> Iterator[Offer]:
+    """Yield built-in names such as choices, faults and codes. There are many codes, so they need a first letter."""
     kind = "code" if position.kind == "target" and incomplete else position.kind or ""
-    found = known.get(" ".join((*position.path[:1], kind)), known.get(kind, ()))
-    return ((word, "") for word in (kind.split("|") if "|" in kind else found))
+    candidates = known.get(" ".join((*position.path[:1], kind)), known.get(kind, ()))
+    return ((word, "") for word in (kind.split("|") if "|" in kind else candidates))
 
 
 def locate(tree: Mapping[str, Any], words: Sequence[str]) -> Position | None:
-    """Follow the words from the root. None where nothing can be told: an unknown command, words of another program."""
+    """Follow the words down the command tree. Return None for an unknown command or another program's arguments."""
     node: Mapping[str, Any] = tree
     options: dict[str, Any] = dict(tree["common"])
     wanted: str | None = None
@@ -108,13 +108,13 @@ def locate(tree: Mapping[str, Any], words: Sequence[str]) -> Position | None:
 
 
 class Names:
-    """The names that are known without looking at an inventory or a server, in the state folder."""
+    """The names that are available in the state directory, without an inventory or a server."""
 
     def __init__(self, state: Callable[[], Path]) -> None:
         self._state = state
 
     def of(self, position: Position, words: Sequence[str], incomplete: str) -> Iterator[Offer]:
-        """The names that are wanted there. `words` are those before, which may name an inventory and a cluster."""
+        """Yield the names for a position. The preceding `words` may select an inventory and a cluster."""
         kind, component = position.kind or "", "".join(position.path[:1])
         sources: dict[str, Callable[[], Iterator[Offer]]] = {
             "format": lambda: ((name, "") for name in FORMATS),
@@ -124,63 +124,58 @@ class Names:
             "column": lambda: _next_in_list(self._seen(words, " ".join(("columns", *position.path))), incomplete),
             "playbook": _playbooks,
             "page": _pages,
+            "cluster": lambda: ((name, "cluster") for name in self._clusters(words)),
+            "host": lambda: _members(self._clusters(words), "host"),
+            "topic": lambda: _members(self._clusters(words), "topic"),
+            "selector": lambda: _selectors(self._clusters(words), incomplete),
+            "target": lambda: _selectors(self._clusters(words), incomplete),
+            "instance": lambda: _instances(self._clusters(words)),
         }
         if kind in sources:
             yield from sources[kind]()
-            return
-        clusters = self._clusters(words)
-        if kind == "cluster":
-            yield from ((name, "cluster") for name in clusters)
-        elif kind == "host":
-            yield from ((host, f"host of {name}") for name, c in clusters.items() for host in c["hosts"])
-        elif kind == "topic":
-            yield from ((topic, f"topic of {name}") for name, c in clusters.items() for topic in c.get("topics", ()))
-        elif kind in ("selector", "target"):
-            yield from _selectors(clusters, incomplete)
-        elif kind == "instance":
-            for cluster in clusters.values():
-                yield from ((f"{c}/{i}", "instance") for c, names in cluster["components"].items() for i in names)
         elif kind.startswith("server"):
-            yield from _servers(clusters, component, kind.partition(" ")[2])
+            yield from _servers(self._clusters(words), component, kind.partition(" ")[2])
         else:
             yield from ((name, kind) for name in self._seen(words, f"{component} {kind.removeprefix('seen ')}"))
             if kind == "partition":
-                yield from ((f"{topic}-0", kind) for c in clusters.values() for topic in c.get("topics", ()))
+                yield from ((f"{topic}-0", kind) for topic, _ in _members(self._clusters(words), "topic"))
 
     def _seen(self, words: Sequence[str], key: str) -> list[str]:
         from bdops.cli.completion_cache import seen_names
 
-        return seen_names(_of_seen(self._file(words)), key)
+        return seen_names(_seen_path(self._file(words)), key)
 
     def _file(self, words: Sequence[str]) -> Path:
-        named = _value_of(words, "-i", "--inventory") or os.environ.get("BDOPS_INVENTORY")
+        named = _option_value(words, "-i", "--inventory") or os.environ.get("BDOPS_INVENTORY")
         return self._state() / FOLDER / file_name(named)
 
     def _clusters(self, words: Sequence[str]) -> Mapping[str, Any]:
         clusters = _read(self._file(words))
-        only = _value_of(words, "-c", "--cluster")
+        only = _option_value(words, "-c", "--cluster")
         return {only: clusters[only]} if only and only in clusters else clusters
 
-    def _folders(self, of: str) -> Iterator[Offer]:
+    def _folders(self, directory: str) -> Iterator[Offer]:
         try:
-            found = sorted((entry.name for entry in os.scandir(self._state() / of) if entry.is_dir()), reverse=True)
+            names = sorted(
+                (entry.name for entry in os.scandir(self._state() / directory) if entry.is_dir()), reverse=True
+            )
         except OSError:
             return
-        yield from ((name, "") for name in found)
+        yield from ((name, "") for name in names)
 
 
 def file_name(inventory: str | Path | None) -> str:
-    """The cache's file for an inventory; that of the one which is found without being named is `default.json`."""
+    """Return the cache file's name for an inventory. The implicit inventory uses `default.json`."""
     if inventory is None:
         return "default.json"
     from hashlib import sha1
 
-    path = os.path.abspath(os.path.expanduser(inventory))  # noqa: PTH100, PTH111 - not following links, as it was named
+    path = os.path.abspath(os.path.expanduser(inventory))  # noqa: PTH100, PTH111 - links must not be resolved
     return f"{sha1(path.encode(), usedforsecurity=False).hexdigest()}.json"
 
 
 def remember_inventory(inventory: str | Path | None, clusters: Mapping[str, Any]) -> None:
-    """Keep the names of an inventory's clusters; topics that are known of them stay."""
+    """Cache the names in an inventory's clusters, and keep their cached topics."""
     file, before = _cached(inventory)
     merged = {
         name: {**({"topics": before[name]["topics"]} if "topics" in before.get(name, {}) else {}), **known}
@@ -191,25 +186,25 @@ def remember_inventory(inventory: str | Path | None, clusters: Mapping[str, Any]
 
 
 def remember_topics(inventory: str | Path | None, cluster: str, topics: Iterable[str]) -> None:
-    """Keep the topics of a cluster whose names are known."""
+    """Cache the topics of a cluster that is already in the cache."""
     file, before = _cached(inventory)
-    found = sorted(islice(topics, MOST_TOPICS))
-    if file and cluster in before and before[cluster].get("topics") != found:
-        _write(file, {**before, cluster: {**before[cluster], "topics": found}})
+    names = sorted(islice(topics, MAX_TOPICS))
+    if file and cluster in before and before[cluster].get("topics") != names:
+        _write(file, {**before, cluster: {**before[cluster], "topics": names}})
 
 
 def seen_file(inventory: str | Path | None) -> Path | None:
-    """Where the names are kept that tables have shown of an inventory; None where they cannot be kept."""
+    """Return the cache file for names that tables have shown, or None if there is no usable directory."""
     file, _ = _cached(inventory)
-    return _of_seen(file) if file else None
+    return _seen_path(file) if file else None
 
 
-def _of_seen(file: Path) -> Path:
+def _seen_path(file: Path) -> Path:
     return file.with_suffix(".seen.json")
 
 
 def _cached(inventory: str | Path | None) -> tuple[Path | None, dict[str, Any]]:
-    """The cache's file and what is in it; no file where there is no folder of this user's own: it is but a help."""
+    """Return the cache file and its content. Without a private directory there is no file, which is harmless."""
     from bdops.errors import BdopsError
     from bdops.storage.directories import private_folder, state_dir
 
@@ -238,11 +233,10 @@ def _write(file: Path, clusters: Mapping[str, Any]) -> None:
 
 
 def answer(shell: str, argv: Sequence[str]) -> str:
-    """The whole reply to a shell's script: the kind on the first line, then an offer a line (word TAB what it is).
+    """Return the reply to a completion script: the kind on the first line, then `word TAB description` lines.
 
-    bash gives the line and where the cursor is in it (COMP_LINE, COMP_POINT), the others the words themselves, the last
-    one being the one to complete. In bash what stands before a `:` or `=` in that word is taken off the offers, for
-    bash replaces only what stands after it.
+    bash passes COMP_LINE and COMP_POINT. The other shells pass the words, ending with the one to complete. bash
+    replaces only the text after a `:` or `=`, so the text before it is removed from its candidates.
     """
     from bdops.storage.directories import state_dir
 
@@ -254,12 +248,15 @@ def answer(shell: str, argv: Sequence[str]) -> str:
     *before, incomplete = words or [""]
     kind, offers = complete(json.loads(TREE.read_text()), before, incomplete, Names(state_dir))
     cut = max(incomplete.rfind(":"), incomplete.rfind("=")) + 1 if shell == "bash" else 0
-    lines = [f"{word[cut:]}\t{what}" if what and shell != "bash" else word[cut:] for word, what in offers]
+    lines = [
+        f"{word[cut:]}\t{description}" if description and shell != "bash" else word[cut:]
+        for word, description in offers
+    ]
     return "\n".join([kind, *lines]) + "\n"
 
 
 def split_line(line: str) -> list[str]:
-    """The words of an unfinished line; the last one is empty after a space."""
+    """Split an unfinished command line. After a trailing space, the last word is empty."""
     words, word, quote, started = [], "", "", False
     characters = iter(line)
     for c in characters:
@@ -279,16 +276,16 @@ def split_line(line: str) -> list[str]:
 
 
 def unquoted(word: str) -> str:
-    """A word as it was typed, without its quotes."""
+    """Remove the quotes from a typed word."""
     return split_line(word)[-1] if word and not word[-1].isspace() else word
 
 
 def _matching(offers: Iterator[Offer], incomplete: str) -> list[Offer]:
-    found = {word: what for word, what in offers if word.startswith(incomplete)}
-    return list(found.items())[:MOST]
+    candidates = {word: description for word, description in offers if word.startswith(incomplete)}
+    return list(candidates.items())[:MAX_OFFERS]
 
 
-def _value_of(words: Sequence[str], *options: str) -> str | None:
+def _option_value(words: Sequence[str], *options: str) -> str | None:
     for before, word in pairwise(words):
         if before in options:
             return word
@@ -296,7 +293,7 @@ def _value_of(words: Sequence[str], *options: str) -> str | None:
 
 
 def _selectors(clusters: Mapping[str, Any], incomplete: str) -> Iterator[Offer]:
-    """The next part of the last term of a selector: `prod/zk,!prod/ka`."""
+    """Complete the next part of a selector's last term, as in `prod/zk,!prod/ka`."""
     start = max(incomplete.rfind(c) for c in ",!&") + 1
     lead, term = incomplete[:start], incomplete[start:]
     depth = term.count("/")
@@ -314,8 +311,20 @@ def _selectors(clusters: Mapping[str, Any], incomplete: str) -> Iterator[Offer]:
             yield from ((f"{lead}{name}/{h}", "host") for h in cluster["hosts"])
 
 
+def _members(clusters: Mapping[str, Any], kind: str) -> Iterator[Offer]:
+    """Yield the hosts or the topics of all clusters."""
+    for name, cluster in clusters.items():
+        yield from ((member, f"{kind} of {name}") for member in cluster.get(f"{kind}s", ()))
+
+
+def _instances(clusters: Mapping[str, Any]) -> Iterator[Offer]:
+    for cluster in clusters.values():
+        for component, names in cluster["components"].items():
+            yield from ((f"{component}/{name}", "instance") for name in names)
+
+
 def _servers(clusters: Mapping[str, Any], component: str, process: str) -> Iterator[Offer]:
-    """The hosts of a component's instances; with `process`, of those alone."""
+    """Yield the hosts of a component's instances, optionally only those of one `process`."""
     for name, cluster in clusters.items():
         for instance in cluster["components"].get(component, ()):
             host, _, runs = instance.partition("/")
@@ -324,7 +333,7 @@ def _servers(clusters: Mapping[str, Any], component: str, process: str) -> Itera
 
 
 def _next_in_list(names: Iterable[str], incomplete: str) -> Iterator[Offer]:
-    """The next name after `a,b,`."""
+    """Complete the next name after `a,b,`."""
     *before, _ = incomplete.split(",")
     return ((",".join((*before, name)), "") for name in names if name not in before)
 

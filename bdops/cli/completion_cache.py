@@ -1,4 +1,4 @@
-"""Names and columns that tables have shown at a terminal, kept so that TAB can offer them without asking a server."""
+"""Caches the names and columns that tables show on a terminal, so that completion can offer them offline."""
 
 from __future__ import annotations
 
@@ -17,40 +17,40 @@ KINDS = (
     "group", "index", "snapshot", "repository", "partition", "application", "query", "queue", "catalog", "job",
     "savepoint",
 )  # fmt: skip
-"""The keys of rows whose values are kept."""
-MOST = 1000
+"""The row keys whose values are cached."""
+MAX_NAMES = 1000
 _SAFE = re.compile(r"[\w.@+][\w.@+:/-]*", re.ASCII)
-"""Anybody may name a group, and bash puts an offer on the line as it is."""
+"""Anyone can choose a group name, and bash inserts a candidate without quoting it."""
 
 
 def seen_names(file: Path, key: str) -> list[str]:
-    """The names kept under `kafka group` or `columns kafka topics`, the last seen first."""
+    """Return the names cached under a key such as `kafka group` or `columns kafka topics`, newest first."""
     return _read(file).get(key, [])
 
 
 @contextmanager
-def noting(report: Report, command: str, file: Path) -> Iterator[Report]:
-    """The report, to be shown. The names in it are noted as its rows pass, and kept in `file` afterwards."""
+def recording_names(report: Report, command: str, file: Path) -> Iterator[Report]:
+    """Wrap a report so that the names in its rows are collected as it is shown, and saved to `file` afterwards."""
     from bdops.storage.atomic import atomic_replace
 
-    found: dict[str, dict[str, None]] = {}
+    seen: dict[str, dict[str, None]] = {}
     component = command.partition(" ")[0]
 
     def passing(rows: Iterable[Mapping[str, Any]]) -> Iterator[Mapping[str, Any]]:
         for row in rows:
             for kind in KINDS:
                 if isinstance(name := row.get(kind), str):
-                    names = found.setdefault(f"{component} {kind}", {})
-                    if len(names) < MOST:
+                    names = seen.setdefault(f"{component} {kind}", {})
+                    if len(names) < MAX_NAMES:
                         names[name] = None
             yield row
 
-    found[f"columns {command}"] = dict.fromkeys(c.key for t in report.tables for c in t.columns)
+    seen[f"columns {command}"] = dict.fromkeys(c.key for t in report.tables for c in t.columns)
     yield replace(report, tables=tuple(replace(t, rows=passing(t.rows)) for t in report.tables))
     before = _read(file)
     after = before | {
-        key: [name for name in dict.fromkeys((*names, *before.get(key, ()))) if _SAFE.fullmatch(name)][:MOST]
-        for key, names in found.items()
+        key: [name for name in dict.fromkeys((*names, *before.get(key, ()))) if _SAFE.fullmatch(name)][:MAX_NAMES]
+        for key, names in seen.items()
     }
     if after != before:
         with suppress(OSError), atomic_replace(file) as out:

@@ -1,4 +1,4 @@
-"""The verbs that all components have: check, state save, restart, stop, start, ..."""
+"""The commands that all components have: check, state save, log, restart, stop, start and can-stop."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ from bdops.cli.session import get_session
 
 
 def component_app(component: str) -> App:
-    """The application of one component, with the verbs that all components have: check, restart, stop, start, ..."""
+    """Return a component's application with the shared commands."""
     from bdops.cli.rolling import add_can_stop, add_verbs
     from bdops.registry import COMPONENTS, READ_ONLY
 
-    app = App(help=f"Look after {COMPONENTS[component]}.")
-    state_app = App(help="Save the state that checks, lists and planners read.")
+    app = App(help=f"Operate {COMPONENTS[component]}.")
+    state_app = App(help="Save the cluster state for offline use.")
 
     @app.command(
         reads=True,
-        help="Run this component's checks; exits 0 ok, 1 warning, 2 critical, 3 unknown."
+        help="Run the health checks.\n\nExits 0 for OK, 1 for warning, 2 for critical and 3 for unknown."
         f"\n\nExample: bdops {component} check prod/{component} -o nagios",
     )
     def check(
@@ -51,33 +51,33 @@ def component_app(component: str) -> App:
 
     @state_app.command(
         reads=True,
-        help="Write all that the checks read to a file, for `--state FILE`."
+        help="Save the cluster state to a file.\n\nChecks, lists and planners read it with `--state FILE`."
         f"\n\nExample: bdops {component} state save now.json",
     )
     def save(
         ctx: typer.Context,
-        file: Annotated[Path, typer.Argument(metavar="FILE", help="Where to write the state (JSON).")],
+        file: Annotated[Path, typer.Argument(metavar="FILE", help="The JSON file to write.")],
         selector: SelectorArgument = None,
     ) -> None:
         from bdops.collect.state_file import save_state
         from bdops.core.report import Report
 
-        current = get_session(ctx)
-        found = current.state(component, selector, None)
-        save_state(found, file)
-        unread = [{"reading": name, "why": why} for name, why in found.unread.items()]
-        current.show(
+        session = get_session(ctx)
+        state = session.state(component, selector, None)
+        save_state(state, file)
+        unread = [{"reading": name, "why": why} for name, why in state.unread.items()]
+        session.show(
             Report(
-                summary=f"saved the state of {found.cluster}/{component} to {file}"
-                + (f"; {len(unread)} readings are missing from it" if unread else ""),
+                summary=f"saved the state of {state.cluster}/{component} to {file}"
+                + (f"; {len(unread)} of its fields could not be collected" if unread else ""),
                 facts={"file": str(file), "_unread": unread},
             )
         )
 
     @app.command(
         reads=True,
-        help="What the messages in a server's log mean, and what to do: for logs that bdops cannot read itself."
-        f"\n\nOf a pod: kubectl logs POD --previous | bdops {component} log"
+        help="Explain the errors in a log file.\n\nUse this for logs that bdops cannot fetch over SSH."
+        f"\n\nFor a pod: kubectl logs POD --previous | bdops {component} log"
         f"\n\nExample: bdops {component} log server.log",
     )
     def log(
@@ -94,7 +94,7 @@ def component_app(component: str) -> App:
         session = get_session(ctx)
         if file.isatty():
             session.doing(None)
-            session.say("paste the log here, then press Ctrl-D; or name its file")
+            session.say("Paste the log and press Ctrl-D, or pass a file name.")
         lines = read_log_lines(file, getattr(file, "name", "standard input"))
         session.show(log_report(lines, component_of(component).messages, lambda other: component_of(other).messages))
 

@@ -1,4 +1,4 @@
-"""The config file: defaults of the common options, for this user. What is on the command line goes before it."""
+"""The user's config file, which has defaults for the common options. The command line takes precedence."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ VERSION = 1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Config:
-    """What the file says; None is nothing. `yes` and the output have no defaults: they take plans from sight."""
+    """The configured defaults. `--yes` and `--output` cannot be configured, because they would hide plans."""
 
     inventory: Path | None = None
     cluster: str | None = None
@@ -23,23 +23,20 @@ class Config:
 
 
 def config_file() -> Path:
-    """Where the file is, if there is one: `bdops/config.yaml` in the user's configuration folder."""
+    """Return the path of `bdops/config.yaml` in the user's configuration directory."""
     from platformdirs import user_config_path
 
     return user_config_path("bdops") / "config.yaml"
 
 
 def read_config() -> Config:
-    """The config file's content; nothing where there is none.
-
-    Raises ConfigError with file and line for what is not YAML, an unknown key, or a value that is none.
-    """
+    """Read the config file if it exists. Raises ConfigError with the file and line of each problem."""
     file = config_file()
     try:
-        there = file.exists()
-    except PermissionError:  # HOME is somebody else's, as under sudo -u
+        exists = file.exists()
+    except PermissionError:  # HOME belongs to another user, as under sudo -u.
         return Config()
-    if not there:
+    if not exists:
         return Config()
     from bdops.inventory.problems import Problems, raise_all
     from bdops.user_files.reading import reject_newer_version
@@ -85,11 +82,11 @@ def _checked(data: dict[str, Any], file: Path, problems: Any) -> Config:
                 problems.add((key,), str(e))
             else:
                 if values["timeout_s"] <= 0:
-                    problems.add((key,), f"{value!r} is no time to wait")
+                    problems.add((key,), f"{value!r} is not a positive duration")
         elif not isinstance(value, str) or not value:
-            problems.add((key,), f"{value!r} is no text")
+            problems.add((key,), f"{value!r} is not a string")
         elif key == "inventory":
-            # As seen from the file: the command may run anywhere.
+            # Resolve relative to the file, because the command may run in any directory.
             values["inventory"] = file.parent / Path(value).expanduser()
         else:
             values[key] = value

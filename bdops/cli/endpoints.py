@@ -1,4 +1,4 @@
-"""Which doors `bdops doctor connect` goes to: SSH of each host, and the ports of each server."""
+"""Selects the endpoints that `bdops doctor connect` tests: SSH on each host, and each server's ports."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from bdops.transport.ssh.pool import SshPool
 
 
-def visits(session: Session, selector: str | None) -> list[ProbeResult]:
-    """What came of each door of the servers that a selector names, and of their hosts. Raises UsageError."""
+def probe_selection(session: Session, selector: str | None) -> list[ProbeResult]:
+    """Probe the endpoints of the selected servers and their hosts. Raises UsageError."""
     from bdops.collect.probes import probe_all
     from bdops.inventory.selectors import select_cluster_hosts
     from bdops.plugin.endpoints import ProbeResult
@@ -23,22 +23,29 @@ def visits(session: Session, selector: str | None) -> list[ProbeResult]:
 
     inventory = session.inventory()
     hosts = select_cluster_hosts(inventory, selector, cluster=session.cluster)
-    closed = [ProbeResult(subject=f"{c}/host", server=h.name, door="SSH", state="none") for c, h in hosts if h.ssh.none]
-    open_ones = [(c, h) for c, h in hosts if not h.ssh.none]
-    waiting_s = queue_time_s(len(open_ones), session.timeout_s)
+    without_ssh = [
+        ProbeResult(subject=f"{c}/host", server=h.name, door="SSH", state="none") for c, h in hosts if h.ssh.none
+    ]
+    with_ssh = [(c, h) for c, h in hosts if not h.ssh.none]
+    waiting_s = queue_time_s(len(with_ssh), session.timeout_s)
     with SshPool(h for c in inventory.clusters for h in c.hosts) as pool:
-        # Those of SSH come last: they take turns, and hold nobody up there.
-        callers = [*_servers(session, selector), *_hosts(open_ones, pool, waiting_s)]
-        found = probe_all(callers, signs(), timeout_s=session.timeout_s, waiting_s=waiting_s)
-    ssh = len(callers) - len(open_ones)
-    return sorted([*closed, *found[ssh:], *found[:ssh]], key=lambda v: v.subject.partition("/")[0])
+        # SSH goes last, because its connections queue and would delay the others.
+        targets = [*_servers(session, selector), *_hosts(with_ssh, pool, waiting_s)]
+        results = probe_all(targets, all_signatures(), timeout_s=session.timeout_s, waiting_s=waiting_s)
+    ssh = len(targets) - len(with_ssh)
+    return sorted([*without_ssh, *results[ssh:], *results[:ssh]], key=lambda v: v.subject.partition("/")[0])
 
 
-def signs() -> list[Signature]:
-    """By which the ports of all systems are known."""
+def all_signatures() -> list[Signature]:
+    """Return the signatures that identify each system's ports."""
     from bdops.registry import COMPONENTS, component
 
-    return [sign for name in COMPONENTS if (doors := component(name).endpoints) for sign in doors.signatures]
+    return [
+        signature
+        for name in COMPONENTS
+        if (endpoints := component(name).endpoints)
+        for signature in endpoints.signatures
+    ]
 
 
 def _hosts(hosts: list[tuple[str, Host]], pool: SshPool, waiting_s: float) -> Iterator[ProbeTarget]:
@@ -49,7 +56,7 @@ def _hosts(hosts: list[tuple[str, Host]], pool: SshPool, waiting_s: float) -> It
 
 
 def _servers(session: Session, selector: str | None) -> Iterator[ProbeTarget]:
-    """The doors of the selected servers; one that they share comes once."""
+    """Yield the selected servers' endpoints. A shared endpoint appears once."""
     from bdops.collect.probes import ProbeTarget
 
     for selection in session.selections(None, selector):
@@ -58,16 +65,16 @@ def _servers(session: Session, selector: str | None) -> Iterator[ProbeTarget]:
             if instance.name not in selection.names:
                 continue
             subject, server = selection.deployment.name, instance.name.split("/", 2)[2]
-            for door in doors_of(instance):
-                if not door.shared:
-                    yield ProbeTarget(subject, server, door)
-                elif (key := (door.name, door.address, door.port, door.login)) not in shared:
+            for endpoint in instance_endpoints(instance):
+                if not endpoint.shared:
+                    yield ProbeTarget(subject, server, endpoint)
+                elif (key := (endpoint.name, endpoint.address, endpoint.port, endpoint.login)) not in shared:
                     shared.add(key)
-                    yield ProbeTarget(subject, "", door)
+                    yield ProbeTarget(subject, "", endpoint)
 
 
-def doors_of(instance: Instance) -> list[Endpoint]:
-    """As the component tells them, else the ports of its roles."""
+def instance_endpoints(instance: Instance) -> list[Endpoint]:
+    """Return an instance's endpoints as its component defines them, or else the ports of its roles."""
     from bdops.collect.probes import port_endpoints
     from bdops.registry import component, settings
 

@@ -1,4 +1,4 @@
-"""What exec, push and pull share: which hosts, how many at a time, and what is shown of them."""
+"""The shared parts of exec, push and pull: host selection, batching and output."""
 
 from __future__ import annotations
 
@@ -22,40 +22,42 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 HOSTS = Annotated[
-    str, typer.Argument(metavar="SELECTOR", help="The hosts, or what runs on them: node[1-3], prod/kafka, rack:r1.")
+    str, typer.Argument(metavar="SELECTOR", help="Hosts, or the servers on them: node[1-3], prod/kafka, rack:r1.")
 ]
 ParallelOption = Annotated[
-    int, typer.Option("--parallel", metavar="N", min=1, max=256, help="How many hosts at a time, at most.")
+    int, typer.Option("--parallel", metavar="N", min=1, max=256, help="Maximum number of hosts at a time.")
 ]
-SerialOption = Annotated[bool, typer.Option("--serial", help="One host after the other; stop at the first failure.")]
+SerialOption = Annotated[
+    bool, typer.Option("--serial", help="Run on one host at a time, and stop at the first failure.")
+]
 BatchOption = Annotated[
     str | None,
     typer.Option(
         "--batch",
         metavar="SIZES",
-        help="Sizes of the batches, the last one repeated: 1,10%,50%. Stop after a batch in which a host failed.",
+        help="Batch sizes, such as 1,10%,50%. The last size repeats. Stop after a batch in which a host failed.",
     ),
 ]
-KeepGoingOption = Annotated[bool, typer.Option("--keep-going", help="Go on after a batch that failed.")]
+KeepGoingOption = Annotated[bool, typer.Option("--keep-going", help="Continue after a failed batch.")]
 
 
-def batches_of(
+def select_batches(
     session: Session, selector: str, *, serial: bool = False, batch: str | None = None
 ) -> list[Sequence[FanOutTarget]]:
-    """The hosts that a selector names, in batches: all at once, one by one, or of the sizes asked for."""
+    """Split the selected hosts into batches: all at once, one by one, or in the requested sizes."""
     from bdops.inventory.selectors import select_cluster_hosts
     from bdops.transport.batches import batch_sizes, split
     from bdops.transport.fanout import FanOutTarget
 
     if serial and batch:
-        raise UsageError("--serial is --batch 1: give one of them")
+        raise UsageError("--serial and --batch cannot be combined")
     chosen = select_cluster_hosts(session.inventory(), selector, cluster=session.cluster)
     several = len({cluster for cluster, _ in chosen}) > 1
     targets = [FanOutTarget(f"{cluster}/{host.name}" if several else host.name, host) for cluster, host in chosen]
     try:
         sizes = batch_sizes("1" if serial else batch or "100%", len(targets))
     except ValueError as e:
-        raise UsageError(f"--batch: {e}", hint="--batch 1,10%,50%") from None
+        raise UsageError(f"--batch: {e}", hint="Example: --batch 1,10%,50%") from None
     return split(targets, sizes)
 
 
@@ -68,7 +70,7 @@ def run_on_hosts(
     keep_going: bool = False,
     failed: Callable[[T], bool] = lambda _: False,
 ) -> list[HostResult[T]]:
-    """Do the work on every host over one connection each. Raises Interrupted; Unreachable when none takes logins."""
+    """Run `work` on every host, with one connection each. Raises Interrupted, or Unreachable if no host has SSH."""
     from bdops.transport.fanout import fan_out
     from bdops.transport.ssh.pool import SshPool
 
@@ -80,7 +82,7 @@ def run_on_hosts(
     progress = _Progress(count)
     with SshPool(hosts) as pool:
 
-        def on_one(target: FanOutTarget) -> T:
+        def on_host(target: FanOutTarget) -> T:
             try:
                 return work(pool, target)
             finally:
@@ -88,31 +90,31 @@ def run_on_hosts(
 
         try:
             return fan_out(
-                batches, on_one, parallel=parallel, failed=failed, keep_going=keep_going, on_result=progress.count
+                batches, on_host, parallel=parallel, failed=failed, keep_going=keep_going, on_result=progress.count
             )
         finally:
             progress.clear()
 
 
 def require_logins(hosts: Collection[Host]) -> None:
-    """Raise Unreachable (SSH_NONE) for hosts of which none takes logins."""
+    """Raise Unreachable (SSH_NONE) if SSH is disabled for all of these hosts."""
     from bdops.transport.ssh.pool import NONE
 
     if hosts and all(host.ssh.none for host in hosts):
         raise Unreachable(
-            "the inventory says that none of these hosts takes logins (`ssh: none`): nothing was done",
-            hint="this needs a login. If there is one, take `ssh: none` out of the inventory",
+            "the inventory disables SSH for these hosts (`ssh: none`). Nothing was done",
+            hint="This command needs SSH. If it is available, remove `ssh: none` from the inventory.",
             code=NONE,
         )
 
 
 def deadline_s(session: Session, own_s: float | None, default_s: float) -> float:
-    """The deadline of one host: the command's own `--timeout`, else the common one where it was given."""
+    """Return the timeout per host: the command's own `--timeout`, else the common one if it was given."""
     return own_s or (session.timeout_s if "timeout_s" in session.given else default_s)
 
 
 def folded(names: Sequence[str]) -> str:
-    """`node[1-3]`; hosts of several clusters by cluster."""
+    """Fold host names into ranges such as `node[1-3]`, per cluster."""
     from bdops.inventory.ranges import fold
 
     by_cluster: dict[str, list[str]] = {}
@@ -123,15 +125,15 @@ def folded(names: Sequence[str]) -> str:
 
 
 def summary(results: Sequence[HostResult[Any]], words: str = "ok") -> str:
-    """`5 hosts: 3 ok, 1 failed, 1 unreachable`."""
+    """Return a line such as `5 hosts: 3 ok, 1 failed, 1 unreachable`."""
     from bdops.transport.fanout import counts
 
-    found = {(words if name == "ok" else name.replace("_", " ")): n for name, n in counts(results).items()}
-    return f"{plural(len(results), 'host')}: " + (", ".join(f"{n} {name}" for name, n in found.items() if n) or "none")
+    totals = {(words if name == "ok" else name.replace("_", " ")): n for name, n in counts(results).items()}
+    return f"{plural(len(results), 'host')}: " + (", ".join(f"{n} {name}" for name, n in totals.items() if n) or "none")
 
 
 def result_row(result: HostResult[Any]) -> dict[str, Any]:
-    """What every command tells of a host in JSON."""
+    """Return the JSON fields that all commands report for a host."""
     error = result.error
     return {
         "host": result.target.name,
@@ -142,22 +144,22 @@ def result_row(result: HostResult[Any]) -> dict[str, Any]:
     }
 
 
-def tell_errors(results: Sequence[HostResult[Any]]) -> None:
-    """Print what went wrong, once for all hosts of which the same is to be said, and the hosts that were not run."""
+def print_errors(results: Sequence[HostResult[Any]]) -> None:
+    """Print each distinct error once with its hosts, followed by the hosts that were skipped."""
     from bdops.core.sanitize import sanitize
     from bdops.render.text import TextWriter
 
     page = TextWriter(sys.stdout)
-    said: dict[tuple[str, str], list[HostResult[Any]]] = {}
+    groups: dict[tuple[str, str], list[HostResult[Any]]] = {}
     for result in results:
         if result.error:
-            said.setdefault((result.outcome, result.error.message), []).append(result)
-    for (outcome, message), same in said.items():
+            groups.setdefault((result.outcome, result.error.message), []).append(result)
+    for (outcome, message), same in groups.items():
         page.line(f"{folded([r.target.name for r in same])} ({outcome}): {sanitize(message, lines=True)}")
         if (error := same[0].error) and error.hint:
             page.hint(error.hint + (f" (for {same[0].target.name})" if len(same) > 1 else ""), 2)
-    if idle := [r.target.name for r in results if r.outcome == "not_run"]:
-        print(f"{folded(idle)} (not run)")
+    if skipped := [r.target.name for r in results if r.outcome == "not_run"]:
+        print(f"{folded(skipped)} (not run)")
 
 
 def copy_lines(results: Sequence[HostResult[Copied]], changed: str) -> list[str]:
@@ -174,12 +176,12 @@ def copy_lines(results: Sequence[HostResult[Copied]], changed: str) -> list[str]
 
 
 def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed: str) -> None:
-    """Show what came of copies, and set the exit code. `changed` is the word for those that were made."""
+    """Show the results of file copies and set the exit code. `changed` labels the files that were copied."""
     from bdops.core.report import Column, Report, Table
     from bdops.transport.fanout import counts, exit_code
 
     done = [r.value for r in results if r.value]
-    new = sum(each.change == "changed" for each in done)
+    new = sum(copied.change == "changed" for copied in done)
     parts = [f"{new} {changed}", f"{len(done) - new} unchanged"]
     parts += [f"{n} {name.replace('_', ' ')}" for name, n in counts(results).items() if n and name != "ok"]
     words = f"{plural(len(results), 'host')}: {', '.join(parts)}"
@@ -198,7 +200,7 @@ def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed
     if session.output == "table":
         for line in copy_lines(results, changed):
             print(line)
-        tell_errors(results)
+        print_errors(results)
         session.say(words)
     else:
         bad = any(result.outcome != "ok" for result in results)
@@ -210,7 +212,7 @@ def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed
 
 
 class _Progress:
-    """On a terminal's status line: how many hosts are done."""
+    """Shows the number of finished hosts on the terminal's status line."""
 
     def __init__(self, total: int) -> None:
         from bdops.render.status import get_status_line
@@ -221,7 +223,7 @@ class _Progress:
         self._started = time.monotonic()
         self._line = get_status_line(sys.stderr)
         if self._line:
-            # Within a playbook the line is its job's.
+            # Within a playbook, the job owns the status line.
             self._line.progress = self._line.progress or self._text
 
     def count(self, result: HostResult[Any]) -> None:

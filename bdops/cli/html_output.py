@@ -1,4 +1,4 @@
-"""`--html FILE`: what each kind of page is made of, and its file. Imported only when one is asked for."""
+"""Writes the pages of `--html FILE`. This module is imported only when that option is given."""
 
 from __future__ import annotations
 
@@ -35,9 +35,9 @@ def write_check_page(
     target: str | None = None,
     logged: Sequence[LogEvidence] = (),
 ) -> None:
-    """The page of a check, or with `explained` of `why`. Raises OperationFailed.
+    """Write the page of `check`, or of `why` if `explained` is given. Raises OperationFailed.
 
-    The subjects in `whole` are held against the last recorded run, or that before `since`.
+    The subjects in `whole` are compared with the last recorded run, or with the last one before `since`.
     """
     from bdops.cli.check_history import compare_with_history
     from bdops.render.html.checks import check_view
@@ -45,26 +45,26 @@ def write_check_page(
     title = "Check" if explained is None else "First look"
     if explained is None:
         explained = survey.graph.explain(survey.graph.symptoms())
-    past, no_past = None, "Only whole components have a history, and some instances were selected."
+    past, no_past = None, "History is kept for whole components, but only some instances were selected."
     try:
         past = compare_with_history(survey, whole, since or survey.taken_at) if whole else None
     except BdopsError as e:
-        no_past = f"Not known: {e.message}."
+        no_past = f"Unknown: {e.message}."
     _write(
         session, "check", kind=title, past=past, no_past=no_past, logged=logged, **check_view(survey, explained, target)
     )
 
 
 def write_plan_page(session: Session, plan: Plan) -> None:
-    """The page of a plan that is not begun. Raises OperationFailed."""
+    """Write the page of a plan that has not started. Raises OperationFailed."""
     from bdops.jobs.saved import LEAST_DIGITS
 
     start = session.start_command(plan.digest[:LEAST_DIGITS]) if "plan" in session.written else None
-    _write(session, "plan", kind="Plan", job=None, start=start, **_of_plan(plan))
+    _write(session, "plan", kind="Plan", job=None, start=start, **_plan_values(plan))
 
 
 def write_job_page(session: Session, job: Job, status: str) -> None:
-    """The page of a job, as far as it has come. Raises OperationFailed, and ConfigError for a damaged job."""
+    """Write the page of a job's progress. Raises OperationFailed, or ConfigError for a damaged job."""
     from bdops.jobs.journal import read_journal
     from bdops.render.html.plans import job_view
 
@@ -72,11 +72,11 @@ def write_job_page(session: Session, job: Job, status: str) -> None:
     view = job_view(plan, read_journal(job.journal_path))
     counted = state.counted(plan.steps)
     done = sum(state.step(step.id).done for step in counted)
-    told = {"id": job.id, "status": status, "state": state, "done": done, "of": len(counted), **view}
-    _write(session, "plan", kind="Job", job=told, start=None, **_of_plan(plan))
+    job_values = {"id": job.id, "status": status, "state": state, "done": done, "of": len(counted), **view}
+    _write(session, "plan", kind="Job", job=job_values, start=None, **_plan_values(plan))
 
 
-def _of_plan(plan: Plan) -> dict[str, Any]:
+def _plan_values(plan: Plan) -> dict[str, Any]:
     from bdops.core.loss import LOSS_RULES
     from bdops.jobs.saved import get_review
     from bdops.registry import COMPONENTS, component
@@ -88,8 +88,8 @@ def _of_plan(plan: Plan) -> dict[str, Any]:
     return plan_view(plan, get_review(plan), rules)
 
 
-def kept(session: Session, report: Report) -> Report:
-    """Keep a report for the page of a command that has none of its own. Returns it, to be shown: no row is used up."""
+def keep_for_page(session: Session, report: Report) -> Report:
+    """Save a report's first rows for the generic page. Return an equivalent report whose rows are not consumed."""
     shown, held, cut = [], [], []
     for table in report.tables:
         rows = iter(table.rows)
@@ -103,9 +103,9 @@ def kept(session: Session, report: Report) -> Report:
 
 
 def write_last_page(session: Session, error: BdopsError | None) -> None:
-    """At the end of a command that wrote no page: what it showed, or its error. An older page must not stand for it.
+    """Write the reports or the error of a command that has no page of its own, replacing any older page.
 
-    Raises OperationFailed, unless there is an error already.
+    Raises OperationFailed, unless the command has already failed.
     """
     if error:
         with suppress(BdopsError):

@@ -1,4 +1,4 @@
-"""What `bdops inventory init` finds out by itself: why a first server does not let us in, and who is not reached."""
+"""Diagnoses for `bdops inventory init`: a rejected first connection, and unreachable servers."""
 
 from __future__ import annotations
 
@@ -13,29 +13,31 @@ if TYPE_CHECKING:
     from bdops.plugin.discovery import Discovery
 
 
-LOOK_S = 10.0
-"""Half of it may be spent on a session of ZooKeeper that does not come."""
+PROBE_TIMEOUT_S = 10.0
+"""The probe timeout. Waiting for a ZooKeeper session may take half of it."""
 
 
-def advice(named: SeedAddress, one: Instance, port_key: str, known: str | None) -> str | None:
-    """What to write on the command line instead, by what listens at the server's port; else what is `known`."""
-    from bdops.cli.endpoints import doors_of, signs
+def connection_hint(seed: SeedAddress, instance: Instance, port_key: str, known: str | None) -> str | None:
+    """Suggest a corrected command line from what listens on the server's port, or else return the `known` hint."""
+    from bdops.cli.endpoints import all_signatures, instance_endpoints
     from bdops.collect.probes import ProbeTarget, probe_all
 
-    door = next(d for d in doors_of(one) if d.port_key == port_key)
-    visit = probe_all([ProbeTarget(named.component, "", door)], signs(), timeout_s=LOOK_S, waiting_s=0)[0]
-    if visit.said.startswith("this is"):
-        return f"{visit.said}: name {door.system}"
-    if visit.change:
-        return f"by what listens there it would be {_words(visit.change, named, port_key)}"
-    return known or (None if visit.listens else visit.hint)
+    endpoint = next(d for d in instance_endpoints(instance) if d.port_key == port_key)
+    result = probe_all(
+        [ProbeTarget(seed.component, "", endpoint)], all_signatures(), timeout_s=PROBE_TIMEOUT_S, waiting_s=0
+    )[0]
+    if result.said.startswith("this is"):
+        return f"{result.said}: name {endpoint.system}"
+    if result.change:
+        return f"Judging by what listens on that port, use {_as_option(result.change, seed, port_key)}"
+    return known or (None if result.listens else result.hint)
 
 
-def _words(change: str, named: SeedAddress, port_key: str) -> str:
-    """A line of the inventory as a word of the command line. Pure."""
+def _as_option(change: str, named: SeedAddress, port_key: str) -> str:
+    """Convert an inventory line to the equivalent command-line option."""
     key, _, value = change.partition(": ")
     if " " in value and not value.startswith("{"):
-        return change  # it has more to say than a value
+        return change  # This is a sentence, not a value.
     if key in (port_key, "address"):
         place = f"{named.host}:{value}" if key == port_key else f"{value}{f':{named.port}' if named.port else ''}"
         return f"--{named.component} {'https://' if named.tls else ''}{place}"
@@ -43,23 +45,26 @@ def _words(change: str, named: SeedAddress, port_key: str) -> str:
     return f"--setting {quote}{named.component}.{key}={value}{quote}"
 
 
-def from_here(named: SeedAddress, found: Discovery, port_key: str) -> Discovery:
-    """With a note of the servers that are not reached at the address that they tell, as behind NAT or in containers.
+def check_reachability(seed: SeedAddress, discovery: Discovery, port_key: str) -> Discovery:
+    """Add a note about servers whose advertised address is unreachable, as behind NAT or in containers.
 
-    One that is alone is at the address at which it was asked.
+    A single server instead gets the address that it was reached at.
     """
     from bdops.collect.probes import unreachable_ports
 
-    lost = unreachable_ports({(s.address, s.settings[port_key]) for s in found.servers if port_key in s.settings})
-    if not lost:
-        return found
-    if len(found.servers) == 1:
-        (one,) = found.servers
-        port = {port_key: named.port} if named.port else {}
-        return replace(found, servers=[replace(one, address=named.host, settings={**one.settings, **port})])
-    first = ":".join(map(str, lost[0]))
-    note = (
-        f"{len(lost)} of {plural(len(found.servers), 'server')} of {named.component} cannot be reached from here at "
-        f"the address that they tell ({first}): write the ones by which they can, or run bdops in their network"
+    unreachable = unreachable_ports(
+        {(s.address, s.settings[port_key]) for s in discovery.servers if port_key in s.settings}
     )
-    return replace(found, notes=(*found.notes, note))
+    if not unreachable:
+        return discovery
+    if len(discovery.servers) == 1:
+        (server,) = discovery.servers
+        port = {port_key: seed.port} if seed.port else {}
+        return replace(discovery, servers=[replace(server, address=seed.host, settings={**server.settings, **port})])
+    first = ":".join(map(str, unreachable[0]))
+    note = (
+        f"{len(unreachable)} of {plural(len(discovery.servers), 'server')} of {seed.component} cannot be "
+        f"reached from here at"
+        f" their advertised address ({first}). Enter reachable addresses, or run bdops in their network"
+    )
+    return replace(discovery, notes=(*discovery.notes, note))

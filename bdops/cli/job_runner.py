@@ -1,4 +1,4 @@
-"""What the commands that change something share: the site, a plan shown and asked for, a job and how it ended."""
+"""The common flow of commands that make changes: show the plan, confirm, run the job, and report the outcome."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ from bdops.jobs.state import JobState
 from bdops.jobs.steps import GateRefused
 from bdops.jobs.store import Job, JobStore
 from bdops.jobs.unfinished import close_replaced, replaced_by, unfinished_jobs
-from bdops.render.jobs import JobProgress, plan_report
+from bdops.render.jobs import JobProgress
+from bdops.render.plans import plan_report
 from bdops.storage.directories import state_dir
 
 if TYPE_CHECKING:
@@ -33,19 +34,19 @@ if TYPE_CHECKING:
 
 
 def store() -> JobStore:
-    """This user's jobs."""
+    """Return this user's job store."""
     return JobStore(state_dir())
 
 
 def paused_jobs(cluster: str) -> list[str]:
-    """This user's jobs of a cluster that wait to be gone on with, in words, for whoever makes a new plan."""
-    return [found.words for found in unfinished_jobs(store(), cluster)]
+    """Describe this user's unfinished jobs on a cluster."""
+    return [job.words for job in unfinished_jobs(store(), cluster)]
 
 
 def build_plan(session: Session, site: Site, command: str, parts: Sequence[Part], given: dict[str, Any]) -> Planned:
-    """Plan, unless another job is at work: what it has in hand would be planned around, or refused without its name.
+    """Build a plan with the options `given`. Raises LeaseHeld, and the errors of `make_plan`.
 
-    `given` are options of the plan. Raises LeaseHeld, and what `make_plan` raises.
+    The lease is checked first. Otherwise another job's changes would distort the plan, or cause a confusing refusal.
     """
     cluster = site.cluster
     session.doing(f"planning {command}")
@@ -56,7 +57,7 @@ def build_plan(session: Session, site: Site, command: str, parts: Sequence[Part]
 
 
 def plan_options(session: Session, given: dict[str, Any]) -> Options:
-    """The plan's options: those of the command, and who asks, why, and by which inventory."""
+    """Combine a command's options with the user, the reason and the inventory."""
     known = {f.name for f in fields(Options)}
     assert set(given) <= known, given
     return Options(**given, reason=session.reason, by=process_identity(), inventory=str(session.inventory().source))
@@ -71,29 +72,30 @@ def run_planned(
     detailed_exitcode: bool = False,
     ask: Callable[[], None] | None = None,
 ) -> None:
-    """Show a plan, ask (unless `--yes`), write it down as a job and carry it out.
+    """Show a plan, confirm it unless `--yes` is given, store it as a job, and run it.
 
-    `ask` asks another question than the usual one.
-    Raises what stopped it, with the exit code that says how: 1, 5, 7, 75, 130.
+    `ask` replaces the usual confirmation. Raises the error that stopped the job, with the exit code 1, 5, 7, 75 or 130.
     """
     if session.take_plan is not None:
         session.take_plan(planned, site)
         return
     if ask:
-        session.loss = session.loss or "It may give up data for good: read the note of each step."
+        session.loss = session.loss or "This may destroy data permanently. Read the note of each step."
     if not planned.plan.review:
         planned = replace(planned, plan=add_review(session, planned, site))
     session.say(f"inventory: {session.inventory().source}; cluster: {planned.plan.cluster}")
     unfinished = unfinished_jobs(store(), planned.plan.cluster)
     replaced = replaced_by(unfinished, planned.plan)
-    for one in replaced:
-        session.say(f"this plan includes the rest of job {one.job.id}. Starting it closes that job")
-    paused = [one.words for one in unfinished if one not in replaced]
-    report = plan_report(planned.plan, waits=planned.waits, accepted=planned.accepted, paused=paused)
+    for other in replaced:
+        session.say(f"this plan includes the rest of job {other.job.id}. Starting it closes that job")
+    paused = [other.words for other in unfinished if other not in replaced]
+    report = plan_report(
+        planned.plan, waits=planned.waits, accepted=planned.accepted, paused=paused, headline=session.output == "table"
+    )
     if session.dry_run or not planned.plan.steps:
         write_plan_files(session, planned.plan)
         if session.plan_path and limits.within_s is not None:
-            session.say("the plan does not keep the window: give --within or --between to `bdops jobs start`")
+            session.say("the saved plan does not include the window: pass --within or --between to `bdops jobs start`")
         session.show(report)
         if detailed_exitcode and planned.plan.steps and not session.exit_code:
             session.exit_code = ExitCode.CHANGES_PENDING
@@ -106,13 +108,13 @@ def run_planned(
     if ask:
         ask()
     else:
-        confirm(session, "Carry this out?")
+        confirm(session, "Run this plan?")
     job = store().create(planned.plan)
-    run_and_report(session, job, site, limits, replaced=[one.job for one in replaced])
+    run_and_report(session, job, site, limits, replaced=[other.job for other in replaced])
 
 
 def warn_expiring_tickets(session: Session, site: Site, plan: Plan, state: JobState | None = None) -> None:
-    """Say whose ticket is likely to end before the job does, or before what is left of it does."""
+    """Warn about tickets that are likely to expire before the rest of the job ends."""
     for text in expiring_tickets(site, plan, state or JobState(), store()):
         session.say(text)
 
@@ -120,9 +122,9 @@ def warn_expiring_tickets(session: Session, site: Site, plan: Plan, state: JobSt
 def report_window_fit(
     session: Session, plan: Plan, window_s: float, own: dict[forecast.Kind, list[float]] | None = None
 ) -> None:
-    """Say how much of a plan the window holds. Raises Refused when it holds nothing.
+    """Report how much of a plan fits the time window. Raises Refused if nothing fits.
 
-    `own`: what the job has measured itself, where the plan is its rest.
+    `own` has the job's own measurements, if the plan is the rest of a paused job.
     """
     waves = len(plan.waves)
     before = earlier_measurements(store(), plan) | (own or {})
@@ -133,7 +135,7 @@ def report_window_fit(
         raise Refused(
             f"nothing fits into the window: {window} are left, and the first wave may take {format_duration(first_s)}; "
             "nothing was done",
-            hint="give it a longer window",
+            hint="Choose a longer window.",
             code="WINDOW_TOO_SHORT",
         )
     if all(step.pauses for step in plan.steps):
@@ -145,18 +147,18 @@ def report_window_fit(
 
 
 def run_and_report(session: Session, job: Job, site: Site, limits: Limits, *, replaced: Sequence[Job] = ()) -> None:
-    """Carry a job out, with its progress on stderr, and say how it ended. Its start closes the `replaced` jobs."""
-    session.say(f"job {job.id}; ^C pauses after the step in hand, twice leaves at once")
+    """Run a job with progress on stderr, and report the outcome. Its start aborts the `replaced` jobs."""
+    session.say(f"job {job.id}. Press Ctrl-C to pause after the current step, or twice to exit now.")
     plan, state = job.plan(), job.state()
     countdown = Countdown(plan, state, earlier_measurements(store(), plan))
     done = {s.id for s in plan.steps if state.step(s.id).done}
-    progress = JobProgress(plan, done, verbose=session.verbose, left_s=countdown.left_s, tells_why=False)
+    progress = JobProgress(plan, done, verbose=session.verbose, left_s=countdown.left_s, show_reason=False)
 
     def event(entry: Event) -> None:
         for old in replaced if entry["event"] == "started" else ():
             close_replaced(old)
         if countdown.event(entry):
-            progress.say("this takes much longer than expected: the time left is measured anew")
+            progress.say("this is taking much longer than expected, so the remaining time was estimated again")
         progress.event(entry)
 
     listener = Listener(event=event, waiting=progress.waiting, say=progress.say)
@@ -173,7 +175,7 @@ def run_and_report(session: Session, job: Job, site: Site, limits: Limits, *, re
 
 
 def report_outcome(session: Session, job: Job, outcome: Outcome, how: str) -> None:
-    """Say how a run of a job ended. Raises its error, if it has one, with the way to go on."""
+    """Report how a run ended. If it failed, raise its error with the command to resume."""
     state = job.state()
     if session.html:
         from bdops.cli.html_output import write_job_page
@@ -181,10 +183,9 @@ def report_outcome(session: Session, job: Job, outcome: Outcome, how: str) -> No
         try:
             write_job_page(session, job, state.status)
         except BdopsError as e:
-            # How the job ended matters more than its page.
+            # The job's outcome matters more than its page.
             session.say(f"{session.html}: {e.message}; `bdops jobs show {quote(job.id)} --html FILE` writes it")
             session.html = None
-    # What is for a failure counts where it came to that.
     steps = state.counted(job.plan().steps)
     done = [s for s in steps if state.step(s.id).done]
     facts = {
@@ -193,7 +194,7 @@ def report_outcome(session: Session, job: Job, outcome: Outcome, how: str) -> No
         "_of": len(steps),
         "_steps": [{"name": s.name, "seconds": state.step(s.id).seconds} for s in done],
         "_failed": [{"name": s.name, "why": why} for s in steps if (why := state.step(s.id).failure)],
-        "settings left behind": [f"{b.object} {b.key}" for b, _ in outcome.left],
+        "settings left behind": [f"{override.object} {override.key}" for override, _ in outcome.left],
     }
     if outcome.error is None:
         session.show(Report(summary=f"{how}: {len(done)} of {len(steps)} steps", facts=facts))
@@ -203,18 +204,22 @@ def report_outcome(session: Session, job: Job, outcome: Outcome, how: str) -> No
     facts = {**session.first.facts, **facts} if session.first else facts
     error.data = {name.lstrip("_"): value for name, value in facts.items()} | dict(error.data)
     if not state.is_over:
-        resume = f"bdops jobs resume {quote(job.id)}"
-        if isinstance(error, GateRefused) and error.overrides:
-            error.hint = f"if that is acceptable: {resume} {' '.join(error.overrides)}"
-        else:
-            error.hint = (
-                resume if not error.hint else error.hint if resume in error.hint else f"{error.hint}; then {resume}"
-            )
+        _add_resume_hint(error, job)
     raise error
 
 
-def _forget_what_was_typed() -> None:
-    """A `y` that was typed before the plan was on the screen is no answer to it."""
+def _add_resume_hint(error: BdopsError, job: Job) -> None:
+    resume = f"bdops jobs resume {quote(job.id)}"
+    if isinstance(error, GateRefused) and error.overrides:
+        error.hint = f"To accept this risk, run `{resume} {' '.join(error.overrides)}`."
+    elif error.hint:
+        error.add_next_step(f"Then run `{resume}`.", unless=resume)
+    else:
+        error.hint = resume
+
+
+def _discard_typeahead() -> None:
+    """Discard pending input, so that a `y` typed before the plan appeared does not confirm it."""
     import termios
 
     with suppress(termios.error):
@@ -222,27 +227,28 @@ def _forget_what_was_typed() -> None:
 
 
 def confirm(session: Session, question: str) -> None:
-    """Ask, unless `--yes`. Raises UsageError when it is not confirmed, or nobody is there to ask."""
+    """Ask for confirmation unless `--yes` is given. Raises UsageError on a refusal, or without a terminal."""
     if not ask_yes_no(session, question):
         raise UsageError("not confirmed: nothing was done", code="NOT_CONFIRMED")
 
 
 def confirm_by_name(session: Session, warning: str, kind: str, name: str) -> None:
-    """Before data is given up: have the name of the `kind` (cluster, index) typed, unless `--yes`. As `confirm`."""
-    if not session.yes and _answer(f"{warning} Type the name of the {kind}: ") != name:
+    """Confirm a data loss by having the user type the name of the cluster or index. Raises like `confirm`."""
+    if not session.yes and _prompt(f"{warning} Type the name of the {kind}: ") != name:
         raise UsageError("not confirmed: nothing was done", code="NOT_CONFIRMED")
 
 
 def ask_yes_no(session: Session, question: str) -> bool:
-    """The answer to a question; yes with `--yes`. Raises UsageError when nobody is there to ask."""
-    return session.yes or _answer(f"{question} [y/N] ").lower() in ("y", "yes")
+    """Return the user's answer, or True with `--yes`. Raises UsageError without a terminal."""
+    return session.yes or _prompt(f"{question} [y/N] ").lower() in ("y", "yes")
 
 
-def _answer(prompt: str) -> str:
+def _prompt(prompt: str) -> str:
     if not sys.stdin.isatty():
         raise UsageError(
-            "this changes something, and nobody is there to ask", hint="--yes; --dry-run shows what it does"
+            "this change needs confirmation, and there is no terminal",
+            hint="Add --yes to confirm, or --dry-run to preview.",
         )
-    _forget_what_was_typed()
+    _discard_typeahead()
     print(prompt, end="", file=sys.stderr, flush=True)
     return sys.stdin.readline().strip()

@@ -1,4 +1,4 @@
-"""The options that several commands have, and those that work anywhere on the line."""
+"""The options that several commands share, and the common options that may appear anywhere on the command line."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ MAX_COUNT, MAX_NUMBER = 2**31 - 1, 2**63 - 1
 
 SelectorArgument = Annotated[
     str | None,
-    typer.Argument(metavar="[SELECTOR]", help="What to look at: prod/kafka/node[2-4], rack:r1, @role, !x, &y."),
+    typer.Argument(metavar="[SELECTOR]", help="Hosts or instances: prod/kafka/node[2-4], rack:r1, @role, !x, &y."),
 ]
 
 
 StateOption = Annotated[
     Path | None,
-    typer.Option("--state", metavar="FILE", help="Answer from a saved state, without the cluster."),
+    typer.Option("--state", metavar="FILE", help="Read a saved state instead of the cluster."),
 ]
 StatesOption = Annotated[
     list[Path] | None,
-    typer.Option("--state", metavar="FILE", help="Answer from saved states, without the clusters. May be repeated."),
+    typer.Option("--state", metavar="FILE", help="Read saved states instead of the clusters. May be repeated."),
 ]
 
 
@@ -38,7 +38,7 @@ TextfileOption = Annotated[
 
 
 RecordOption = Annotated[
-    bool, typer.Option("--record", help="Keep the results, for `--since`: 35 days, 256 MiB at the most.")
+    bool, typer.Option("--record", help="Store the results for `--since` (up to 35 days and 256 MiB).")
 ]
 
 
@@ -47,13 +47,13 @@ SinceOption = Annotated[
     typer.Option(
         "--since",
         metavar="TIME",
-        help="Show changes since this time, what flaps, and trends: yesterday, 14:30, 2d.",
+        help="Show changes, flapping checks and trends since this time: yesterday, 14:30, 2d.",
     ),
 ]
 
 
 OnlyChangesOption = Annotated[
-    bool, typer.Option("--only-changes", help="With --record: print only what is new since the last recorded run.")
+    bool, typer.Option("--only-changes", help="With --record: print only the changes since the last recorded run.")
 ]
 
 
@@ -62,14 +62,14 @@ NotifyOption = Annotated[
     typer.Option(
         "--notify",
         metavar="REF",
-        help="With --record: send what is new to the URL in file:PATH, env:NAME or "
+        help="With --record: send the changes to the URL in file:PATH, env:NAME or "
         "keyring:SERVICE/USER. May be repeated.",
     ),
 ]
 
 
 def parse_option(option: str, text: str, parse: Callable[[str], T], *, hint: str | None = None) -> T:
-    """An option's value as `parse` reads it. Raises UsageError with the ValueError of that."""
+    """Parse an option's value, turning a ValueError into a UsageError."""
     try:
         return parse(text)
     except ValueError as e:
@@ -77,7 +77,7 @@ def parse_option(option: str, text: str, parse: Callable[[str], T], *, hint: str
 
 
 def parse_time(text: str | float, parse: Callable[[str], float] = parse_duration) -> float:
-    """Seconds of an option's value: `90`, `10s`, `1h30m`."""
+    """Parse a duration such as `90`, `10s` or `1h30m` into seconds."""
     if isinstance(text, float):
         return text
     try:
@@ -102,13 +102,13 @@ def require_in_range(ctx: Any, param: Any) -> None:
 
 
 def parse_throttle(text: str | None) -> str | None:
-    """A throttle as jobs keep it: `auto`, `none`, or a rate such as 80MB/s."""
+    """Validate a throttle: `auto`, `none`, or a rate such as 80MB/s."""
     if text is None or text in ("auto", "none"):
         return text
     try:
         parse_rate(text)
     except ValueError:
-        raise typer.BadParameter(f"{text!r} is none of auto, none, or a rate such as 80MB/s") from None
+        raise typer.BadParameter(f"{text!r} is not auto, none, or a rate such as 80MB/s") from None
     return text
 
 
@@ -124,9 +124,9 @@ def _columns(text: str | None) -> tuple[str, ...]:
 
 def _common(
     inventory_path: Annotated[
-        Path | None, typer.Option("--inventory", "-i", metavar="PATH", help="Inventory file or folder.")
+        Path | None, typer.Option("--inventory", "-i", metavar="PATH", help="Inventory file or directory.")
     ] = None,
-    cluster: Annotated[str | None, typer.Option("--cluster", "-c", help="Only this cluster.")] = None,
+    cluster: Annotated[str | None, typer.Option("--cluster", "-c", help="Limit the command to this cluster.")] = None,
     output: Annotated[
         str | None,
         typer.Option(
@@ -134,7 +134,7 @@ def _common(
             "-o",
             metavar="FORMAT",
             callback=_output,
-            help="table, json, yaml or name (only the first column). Checks also take nagios and prometheus.",
+            help="table, json, yaml or name (first column only). Checks also accept nagios and prometheus.",
         ),
     ] = None,
     timeout_s: Annotated[
@@ -145,12 +145,12 @@ def _common(
             parser=_timeout,
             envvar="BDOPS_TIMEOUT",
             show_envvar=True,
-            help="Deadline of each reading (default: 10s).",
+            help="Timeout of each query (default: 10s).",
         ),
     ] = None,
-    verbose: Annotated[int | None, typer.Option("--verbose", "-v", count=True, help="Show more.")] = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show what would be done.")] = False,
+    verbose: Annotated[int | None, typer.Option("--verbose", "-v", count=True, help="Show more detail.")] = None,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show the plan without changing anything.")] = False,
     html: Annotated[
         Path | None, typer.Option("--html", metavar="FILE", help="Also write the result as one HTML file.")
     ] = None,
@@ -158,21 +158,22 @@ def _common(
         Path | None,
         typer.Option("--plan-out", metavar="FILE", help="With --dry-run: save the plan for `bdops jobs start`."),
     ] = None,
-    reason: Annotated[str | None, typer.Option("--reason", metavar="TEXT", help="Why, for the journal.")] = None,
+    reason: Annotated[
+        str | None,
+        typer.Option("--reason", metavar="TEXT", help="The reason for the change, stored in the job's journal."),
+    ] = None,
     alone: Annotated[
         bool,
-        typer.Option(
-            "--alone", help="Go on when bdops cannot see whether another job is at work: you know that there is none."
-        ),
+        typer.Option("--alone", help="Proceed if the lease is unavailable. Use only if no other job is running."),
     ] = False,
     columns: Annotated[
         str | None,
         typer.Option(
-            "--columns", metavar="NAMES", callback=_columns, help="Only these columns of a table, in this order: a,b,c."
+            "--columns", metavar="NAMES", callback=_columns, help="Show only these columns, in this order: a,b,c."
         ),
     ] = None,
 ) -> None:
-    """The options that work before and after a command's name."""
+    """Declare the options that are accepted both before and after a command's name."""
 
 
 @cache

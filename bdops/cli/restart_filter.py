@@ -1,4 +1,4 @@
-"""`--only`: which of the instances that a selector names are restarted."""
+"""The `--only` option, which narrows a restart to some of the selected instances."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from bdops.transport.services.actions import read_all_processes, read_all_stale
 from bdops.transport.ssh.pool import SshPool
 
 
-def narrowed(
+def filter_instances(
     session: Session, names: Sequence[str], deployment: Deployment, only: str | None, pool: SshPool
 ) -> list[str]:
-    """What `--only` leaves of the instances. Raises UsageError for a word that it does not know."""
+    """Return the instances that pass `--only`. Raises UsageError for an invalid filter."""
     if only is None:
         return list(names)
     chosen: list[Instance] = [i for i in deployment.instances if i.name in names]
@@ -38,8 +38,8 @@ def narrowed(
 def _stale(session: Session, instances: Sequence[Instance], pool: SshPool) -> list[str]:
     if not any(i.service and i.service.files for i in instances):
         raise UsageError(
-            "no service of these instances names its files, so none can be stale",
-            hint="add `files: [/etc/kafka/server.properties, ...]` to the service in the inventory",
+            "the inventory lists no configuration files for these instances, so none can be stale",
+            hint="Add `files: [/etc/kafka/server.properties, ...]` to the service in the inventory.",
         )
     stale = read_all_stale(pool, instances)
     for name, files in stale.items():

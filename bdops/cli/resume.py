@@ -1,4 +1,4 @@
-"""A restart that is asked for again goes on where the last one paused."""
+"""Resumes a paused restart when the same restart is requested again."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bdops.jobs.executor import Limits
 from bdops.jobs.forecast import measured
 from bdops.jobs.launch import Site
 from bdops.jobs.unfinished import reason_to_replan, same_work, unfinished_jobs
-from bdops.render.jobs import plan_report
+from bdops.render.plans import plan_report
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -28,30 +28,30 @@ def resume_if_paused(
     *,
     detailed_exitcode: bool = False,
 ) -> bool:
-    """Offer to go on with the job that does the same and paused, and do so. False: there is none, or it is not wanted.
+    """Offer to resume a paused job with the same work, and run it. Return False if there is none or it is declined.
 
-    `--yes` goes on. Raises what carrying out a job raises.
+    `--yes` resumes. Raises the errors of `run_and_report`.
     """
     if session.take_plan is not None:
         return False
-    found = same_work(unfinished_jobs(store(), site.cluster.name), command, instances)
-    if found is None:
+    paused = same_work(unfinished_jobs(store(), site.cluster.name), command, instances)
+    if paused is None:
         return False
-    if why := reason_to_replan(found, site):
-        session.say(f"job {found.job.id} is not gone on with: {why}")
+    if reason := reason_to_replan(paused, site):
+        session.say(f"job {paused.job.id} cannot be resumed: {reason}")
         return False
-    session.say(f"this goes on with job {found.words}; to begin anew: bdops jobs abort {quote(found.job.id)}")
-    report = plan_report(found.rest)
+    session.say(f"this resumes job {paused.words}. To start over, run `bdops jobs abort {quote(paused.job.id)}`")
+    report = plan_report(paused.rest)
     if session.dry_run or session.output == "table":
-        session.show(replace(report, facts={"job": found.job.id, **report.facts}))
+        session.show(replace(report, facts={"job": paused.job.id, **report.facts}))
     if session.dry_run:
         if detailed_exitcode:
             session.exit_code = ExitCode.CHANGES_PENDING
         return True
-    warn_expiring_tickets(session, site, found.rest)
-    if limits.left_s is not None and found.rest.waves:
-        report_window_fit(session, found.rest, limits.left_s, measured(found.plan.steps, found.state))
-    if not ask_yes_no(session, "Go on with it?"):
+    warn_expiring_tickets(session, site, paused.rest)
+    if limits.left_s is not None and paused.rest.waves:
+        report_window_fit(session, paused.rest, limits.left_s, measured(paused.plan.steps, paused.state))
+    if not ask_yes_no(session, "Resume this job?"):
         return False
-    run_and_report(session, found.job, site, limits)
+    run_and_report(session, paused.job, site, limits)
     return True

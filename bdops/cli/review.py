@@ -1,4 +1,4 @@
-"""What a plan is reviewed by: a planner's figures, the way back, and the files of `--html` and `--plan-out`."""
+"""Presents a plan for review: the planner's report, how to undo it, and the files of `--html` and `--plan-out`."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from bdops.jobs.launch import Site
     from bdops.jobs.planning import Planned
 
-_SERVICES = {
-    "stop": "What the job stopped is started again.",
-    "restart": "A restart cannot be taken back. An instance that the job left down is started again.",
-    "start": "What the job started stays up.",
+_SERVICE_UNDO_NOTES = {
+    "stop": "Instances that the job stopped are started again.",
+    "restart": "A restart cannot be undone. An instance that the job left down is started again.",
+    "start": "Instances that the job started keep running.",
 }
 
 
@@ -33,15 +33,15 @@ def present_plan(
     pending: bool = False,
     whole: bool = False,
 ) -> None:
-    """Show what a planner has found, then carry it out, unless this is a dry run.
+    """Show a planner's report, then call `carry_out` unless this is a dry run.
 
-    `carry_out` is None where nothing is to be done, or a saved state was planned from. `consequences`: what clients
-    will notice. `pending`: exit with 6 where it is not carried out. `whole`: the job has more steps than the
-    planner's, so a dry run shows them too, and what their gates say. Raises what `carry_out` raises.
+    `carry_out` is None if there is nothing to do, or if the plan came from a saved state. `consequences` describe what
+    clients will notice. With `pending`, a plan that is not run exits with 6. `whole` means that the job has more steps
+    than the planner's, so a dry run also shows those and their gate results.
     """
     session.review = Review(figures=save_report(report), consequences=tuple(consequences))
     if carry_out and not session.dry_run:
-        # What a job answers in the end is the one answer that a program gets.
+        # Machine-readable output has one document, which is the job's outcome.
         if session.output == "table":
             session.show(report)
         carry_out()
@@ -59,7 +59,7 @@ def present_plan(
 
 
 def add_review(session: Session, planned: Planned, site: Site) -> Plan:
-    """The plan with all in it that a person is told of it."""
+    """Return the plan with the review information that the operator sees."""
     from bdops.jobs import forecast
     from bdops.jobs.launch import earlier_measurements
     from bdops.jobs.saved import with_review
@@ -75,43 +75,43 @@ def add_review(session: Session, planned: Planned, site: Site) -> Plan:
         waits=planned.waits,
         accepted=planned.accepted,
         measured_s=forecast.rest_s(plan, JobState(), before) if is_measured else None,
-        way_back=_way_back(plan, site),
+        way_back=_undo_notes(plan, site),
         loss=session.loss,
     )
     return with_review(plan, review)
 
 
-def _way_back(plan: Plan, site: Site) -> tuple[str, ...]:
-    """What `jobs undo` does about each kind of step."""
+def _undo_notes(plan: Plan, site: Site) -> tuple[str, ...]:
+    """Describe what `jobs undo` does about each kind of step."""
     from bdops.core.plan import GATE
 
     if "playbook" in plan.components:
-        return ("A playbook is not taken back as a whole.",)
-    told: list[str] = []
+        return ("A playbook cannot be undone as a whole.",)
+    notes: list[str] = []
     unknown: list[str] = []
     for step in plan.steps:
-        words = {**_SERVICES, **site.drivers[step.component].way_back}
-        found = [words[act] for act in step.acts if act in words]
-        told += found
-        unknown += [] if found else [act for act in step.acts if act != GATE]
+        descriptions = {**_SERVICE_UNDO_NOTES, **site.drivers[step.component].way_back}
+        matches = [descriptions[action] for action in step.acts if action in descriptions]
+        notes += matches
+        unknown += [] if matches else [action for action in step.acts if action != GATE]
     if unknown:
-        told.append(f"No way back is known for: {', '.join(dict.fromkeys(unknown))}.")
-    return tuple(dict.fromkeys(told))
+        notes.append(f"No undo is available for: {', '.join(dict.fromkeys(unknown))}.")
+    return tuple(dict.fromkeys(notes))
 
 
 def write_plan_files(session: Session, plan: Plan) -> None:
-    """Write the files that were asked for, of a plan that is not begun. Raises OperationFailed, UsageError."""
+    """Write the files of `--plan-out` and `--html` for a plan that has not started. Raises OperationFailed."""
     if path := session.plan_path:
         from bdops.jobs.saved import LEAST_DIGITS, save_plan
 
         if "playbook" in plan.components:
             raise UsageError(
-                "a playbook plans each step when its turn comes, so its plan cannot be saved",
-                hint="leave --plan-out out; --html FILE shows its steps",
+                "a playbook plans each step only when it is reached, so its plan cannot be saved",
+                hint="Use --html FILE instead of --plan-out to record its steps.",
             )
         save_plan(plan, path, beside=session.plan_beside)
         session.written.add("plan")
-        session.say(f"to carry it out: {session.start_command(plan.digest[:LEAST_DIGITS])}")
+        session.say(f"to run it: {session.start_command(plan.digest[:LEAST_DIGITS])}")
     if session.html:
         from bdops.cli.html_output import write_plan_page
 

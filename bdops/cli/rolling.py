@@ -1,6 +1,6 @@
-"""The verbs that every component has and that change something: restart, stop, start; and can-stop, which asks.
+"""The restart, stop, start and can-stop commands of every component.
 
-Nothing but names is imported before one of them runs.
+The job engine is imported only when one of them runs.
 """
 
 from __future__ import annotations
@@ -38,39 +38,44 @@ Waves = Annotated[
         "--waves",
         callback=_waves,
         metavar="MODE",
-        help="auto (together what is safe together), serial or rack (default: auto).",
+        help="auto (as many at once as is safe), serial or rack (default: auto).",
     ),
 ]
-MaxParallel = Annotated[int | None, typer.Option("--max-parallel", min=1, help="How many at once, at most.")]
-Canary = Annotated[bool, typer.Option("--canary", help="The first wave is one instance.")]
+MaxParallel = Annotated[int | None, typer.Option("--max-parallel", min=1, help="Maximum number of instances per wave.")]
+Canary = Annotated[bool, typer.Option("--canary", help="Start with a wave of one instance.")]
 StopAfter = Annotated[int | None, typer.Option("--stop-after", min=1, help="Pause after this number of instances.")]
 Only = Annotated[
     str | None,
-    typer.Option("--only", metavar="WHICH", help="stale, not-restarted-since=TIME, or a selector of hosts."),
+    typer.Option(
+        "--only",
+        metavar="WHICH",
+        help="Filter the instances: stale (changed configuration), not-restarted-since=TIME, or a selector.",
+    ),
 ]
 Within = Annotated[
     float | None,
     typer.Option(
-        "--within", metavar="TIME", parser=parse_time, help="A time window: start no wave that would not end in it."
+        "--within", metavar="TIME", parser=parse_time, help="Start only the waves that will end within this time."
     ),
 ]
 Between = Annotated[
     str | None,
-    typer.Option("--between", metavar="TIMES", help="A time window by the clock: 23:00-05:00."),
+    typer.Option("--between", metavar="TIMES", help="Run only between these times of day: 23:00-05:00."),
 ]
 AcceptRisk = Annotated[
-    list[str] | None, typer.Option("--accept-risk", metavar="CODE", help="Override this one rule. May be repeated.")
+    list[str] | None, typer.Option("--accept-risk", metavar="CODE", help="Override this safety rule. May be repeated.")
 ]
 DetailedExitcode = Annotated[
-    bool, typer.Option("--detailed-exitcode", help="With --dry-run: exit 6 when there is something to do.")
+    bool, typer.Option("--detailed-exitcode", help="With --dry-run: exit 6 if changes are pending.")
 ]
 
 
 def add_verbs(app: App, component: str, title: str) -> None:
-    """Give a component's application the shared verbs that change something."""
+    """Add restart, stop and start to a component's application."""
 
     @app.command(
-        help=f"Restart {title} without anyone noticing: in waves that are safe together, each instance verified."
+        help=f"Run a rolling restart of {title}.\n\nInstances restart in waves that keep the service available. "
+        f"Each must be healthy before the next wave."
         f"\n\nExample: bdops {component} restart prod/{component} --dry-run"
     )
     def restart(
@@ -102,45 +107,42 @@ def add_verbs(app: App, component: str, title: str) -> None:
         )
 
     @app.command(
-        help=f"Stop instances of {title}, with the same gates as a restart."
+        help=f"Stop {title} instances safely.\n\nThe safety checks are the same as for a restart."
         f"\n\nExample: bdops {component} stop node3 --reason 'new disk'"
     )
     def stop(
         ctx: typer.Context,
-        selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="Which instances. There is no default.")],
+        selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="The instances to stop.")],
         accept_risk: AcceptRisk = None,
     ) -> None:
         roll(get_session(ctx), component, "stop", selector, accepted=accepted_risks([component], accept_risk))
 
-    @app.command(
-        help=f"Start instances of {title} and wait until they are whole.\n\nExample: bdops {component} start node3"
-    )
+    @app.command(help=f"Start instances and wait until they are healthy.\n\nExample: bdops {component} start node3")
     def start(
         ctx: typer.Context,
-        selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="Which instances.")],
+        selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="The instances to start.")],
         accept_risk: AcceptRisk = None,
     ) -> None:
         roll(get_session(ctx), component, "start", selector, accepted=accepted_risks([component], accept_risk))
 
 
 def add_can_stop(app: App, component: str) -> None:
-    """Give a component's application the question to its gate."""
+    """Add can-stop to a component's application."""
 
     @app.command(
         "can-stop",
         reads=True,
-        help="May these instances go down now, together? Exits 0 yes, 1 not now, 2 no, 3 unknown; names all that would"
-        f" be hurt.\n\nExample: bdops {component} can-stop node3 --max",
+        help="Test whether instances can be stopped safely now."
+        "\n\nLists everything that the stop would harm. Exits 0 for yes, 1 for not yet, 2 for no and 3 for unknown."
+        f"\n\nExample: bdops {component} can-stop node3 --max",
     )
     def can_stop(
         ctx: typer.Context,
         instances: Annotated[
             list[str] | None,
-            typer.Argument(metavar="[INSTANCE]...", help="Which instances. With --max, the default is all."),
+            typer.Argument(metavar="[INSTANCE]...", help="The instances to test. With --max, the default is all."),
         ] = None,
-        largest: Annotated[
-            bool, typer.Option("--max", help="Find the largest set of them that may go down together.")
-        ] = False,
+        largest: Annotated[bool, typer.Option("--max", help="Find the largest subset that can stop together.")] = False,
         accept_risk: AcceptRisk = None,
         state: StateOption = None,
     ) -> None:
@@ -171,7 +173,7 @@ def roll(
     accepted: tuple[str, ...] = (),
     detailed_exitcode: bool = False,
 ) -> None:
-    """Restart, stop or start what a selector names: plan, show, ask, carry out."""
+    """Plan, confirm and run a restart, stop or start of the selected instances."""
     from bdops.jobs.executor import Limits
 
     def targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
@@ -192,9 +194,9 @@ def roll(
 
 
 def window_seconds(session: Session, within_s: float | None, between: str | None) -> float | None:
-    """Seconds that are left for this run, by both options; None where neither is given.
+    """Return the seconds left in the window of `--within` and `--between`, or None without either.
 
-    Raises UsageError for what is no window, and Refused outside of it, unless this is a dry run.
+    Raises UsageError for an invalid window, and Refused outside the window unless this is a dry run.
     """
     if between is None:
         return within_s
@@ -213,15 +215,15 @@ def window_seconds(session: Session, within_s: float | None, between: str | None
         return 0.0
     if left_s is None:
         raise Refused(
-            f"it is {now.astimezone():%H:%M}, outside of the window {window}: nothing was done",
-            hint=f"it opens in {format_duration(window.opens_in_s(now))}",
+            f"it is {now.astimezone():%H:%M}, outside the window {window}: nothing was done",
+            hint=f"The window opens in {format_duration(window.opens_in_s(now))}.",
             code="WINDOW_CLOSED",
         )
     return left_s if within_s is None else min(left_s, within_s)
 
 
 def accepted_risks(components: Sequence[str], codes: Collection[str] | None) -> tuple[str, ...]:
-    """The rules of `--accept-risk`. Raises UsageError for one that no gate of these components has."""
+    """Validate the rules of `--accept-risk`. Raises UsageError for a rule that these components do not have."""
     if not codes:
         return ()
     from difflib import get_close_matches
@@ -234,8 +236,10 @@ def accepted_risks(components: Sequence[str], codes: Collection[str] | None) -> 
     for code in codes:
         if code not in known:
             near = get_close_matches(code.upper(), known, n=1)
-            hint = f"did you mean {near[0]} ({known[near[0]]})?" if near else f"the rules: {', '.join(known)}"
-            raise UsageError(f"--accept-risk {code}: no gate of {', '.join(components)} has such a rule", hint=hint)
+            hint = f"Did you mean {near[0]} ({known[near[0]]})?" if near else f"Valid rules: {', '.join(known)}"
+            raise UsageError(
+                f"--accept-risk {code}: there is no such safety rule for {', '.join(components)}", hint=hint
+            )
     return tuple(codes)
 
 
@@ -255,16 +259,15 @@ def plan_and_run(
     site: Site | None = None,
     ask: Callable[[], None] | None = None,
 ) -> None:
-    """Plan what `targets(actor, state, instance names)` gives for one deployment, show it, ask, run it as a job.
+    """Plan `targets(driver, state, instance names)` for one deployment, show the plan, confirm it, and run it.
 
-    For every changing command of a component: `--dry-run`, `--yes` and `--reason` are the session's. Targets
-    without `instance` are acts on the cluster as a whole, and are not gated. `site`: the cluster, where it is open
-    already. `ask`: another question than the usual one.
+    The session provides `--dry-run`, `--yes` and `--reason`. Pass `site` if it is already open, and `ask` to replace
+    the usual confirmation.
     """
     from contextlib import nullcontext
 
     from bdops.cli.job_runner import build_plan, run_planned
-    from bdops.cli.restart_filter import narrowed
+    from bdops.cli.restart_filter import filter_instances
     from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
@@ -273,7 +276,7 @@ def plan_and_run(
     selection = session.selection(component, selector)
     opening = nullcontext(site) if site else open_site(session, selection.deployment.cluster, [component])
     with opening as site:
-        names = narrowed(session, selection.names, selection.deployment, only, site.pool)
+        names = filter_instances(session, selection.names, selection.deployment, only, site.pool)
         limits = limits or Limits()
         if verb == "restart" and resume_if_paused(
             session, site, command, names, limits, detailed_exitcode=detailed_exitcode

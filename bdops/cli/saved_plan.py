@@ -1,4 +1,4 @@
-"""The plan of a changing command from a saved state (`--state`): judged as that of a job, and only shown."""
+"""Shows a plan that was made from a saved state (`--state`). It is evaluated like a job's plan, but never run."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ def show_plan(
     *,
     unseen: str | None = None,
 ) -> None:
-    """Show a report with the steps, and what they would wait for. Raises Refused as the plan of a job does.
+    """Show a report with its steps and waits. Raises Refused like `make_plan`.
 
-    `unseen`: what only the cluster tells, and may still speak against it.
+    `unseen` names the conditions that only the live cluster can confirm.
     """
-    judged = gate_result((), dict.fromkeys(reasons), accepted)
-    if against := [r for r in judged.reasons if r.verdict is not Permission.WAIT]:
-        raise refusal(against)
-    told = {"waits for": judged.reasons, "accepted": judged.accepted}
-    facts = {**report.facts, **{word: "; ".join(map(describe, some)) for word, some in told.items() if some}}
+    result = gate_result((), dict.fromkeys(reasons), accepted)
+    if refusals := [r for r in result.reasons if r.verdict is not Permission.WAIT]:
+        raise refusal(refusals)
+    groups = {"waits for": result.reasons, "accepted": result.accepted}
+    facts = {**report.facts, **{label: "; ".join(map(describe, group)) for label, group in groups.items() if group}}
     if unseen:
         facts["not in a saved state"] = unseen
     rows = [{"step": t.name, "acts": list(t.acts), "note": t.note} for t in targets]

@@ -1,4 +1,4 @@
-"""What `logs`, `ssh` and `watch` share: the logs of servers as a person may see them, and a login on a host."""
+"""The shared parts of `logs`, `ssh` and `watch`: reading server logs safely, and logging in to a host."""
 
 from __future__ import annotations
 
@@ -21,17 +21,17 @@ from bdops.transport.ssh.pool import SshPool
 
 
 def ssh_pool(session: Session, instance: Instance) -> SshPool:
-    """Connections in the instance's cluster: a jump host is named there, and another cluster may have that name too."""
+    """Return a connection pool for the instance's cluster. Jump host names are unique only within a cluster."""
     return SshPool(next(c.hosts for c in session.inventory().clusters if c.name == instance.cluster))
 
 
 def open_log_source(session: Session, pool: SshPool, instance: Instance, *, of_service: bool = False) -> LogSource:
-    """Where its log is read. Raises what `log_source` does."""
+    """Locate an instance's log. Raises the errors of `log_source`."""
     return service_source(instance) if of_service else log_source(pool, instance, timeout_s=session.timeout_s)
 
 
 def safe_line(line: str) -> str:
-    """A line of a log without secrets, and without codes that a terminal would obey."""
+    """Remove secrets and terminal control codes from a log line."""
     return sanitize(line.removesuffix("\r"), lines=True)
 
 
@@ -40,23 +40,23 @@ def follow_logs(
     session: Session,
     instance: Instance,
     count: int,
-    tell: Callable[[LogSource | str | Exception], None],
+    receive: Callable[[LogSource | str | Exception], None],
     *,
     of_service: bool = False,
 ) -> Iterator[None]:
-    """Follow a log in a thread. `tell` gets where it is read, then each line, and an error if that ends it."""
+    """Follow a log in a thread. The callback receives the source, then each line, and finally any error."""
     is_over = threading.Event()
 
     def follow() -> None:
         try:
             source = open_log_source(session, pool, instance, of_service=of_service)
-            tell(source)
-            follow_log(pool, source, count, lambda line: tell(safe_line(line)), timeout_s=session.timeout_s)
+            receive(source)
+            follow_log(pool, source, count, lambda line: receive(safe_line(line)), timeout_s=session.timeout_s)
         except Exception as e:
             if isinstance(e, BdopsError):
                 e.where = e.where or instance.name
             if not is_over.is_set():
-                tell(e)
+                receive(e)
 
     with ssh_pool(session, instance) as pool:
         threading.Thread(target=follow, name=f"log of {instance.name}", daemon=True).start()
@@ -67,23 +67,23 @@ def follow_logs(
 
 
 def login_command(session: Session, selector: str, command: Sequence[str] = (), *options: str) -> list[str]:
-    """The words for `ssh` to the one host that a selector names.
+    """Return the `ssh` command line for the one host that a selector names.
 
-    Raises UsageError for several hosts, Unreachable for one that takes no logins, ConfigError without `ssh`.
+    Raises UsageError for several hosts, Unreachable if SSH is disabled, and ConfigError if `ssh` is not installed.
     """
-    found = select_cluster_hosts(session.inventory(), selector, cluster=session.cluster)
-    if len(found) > 1:
-        names = [f"{cluster}/{host.name}" for cluster, host in found]
+    selected = select_cluster_hosts(session.inventory(), selector, cluster=session.cluster)
+    if len(selected) > 1:
+        names = [f"{cluster}/{host.name}" for cluster, host in selected]
         raise UsageError(
-            f"{selector} names {len(found)} hosts: {folded(names)}",
-            hint=f"name one: bdops ssh {quote(names[0])}. `bdops exec` runs a command on many",
+            f"{selector} matches {len(selected)} hosts: {folded(names)}",
+            hint=f"Choose one, as in `bdops ssh {quote(names[0])}`.",
         )
-    ((cluster, host),) = found
+    ((cluster, host),) = selected
     require_logins([host])
     if shutil.which("ssh") is None:
         raise ConfigError(
-            "this needs the program `ssh`, and it is not installed",
-            hint="install OpenSSH's client. `bdops exec HOST -- COMMAND` works without it",
+            "the program `ssh` is not installed",
+            hint="Install the OpenSSH client, or use `bdops exec HOST -- COMMAND`.",
             code="NO_SSH_PROGRAM",
         )
     hosts = next(c.hosts for c in session.inventory().clusters if c.name == cluster)

@@ -1,4 +1,4 @@
-"""One run of bdops: the common options as given, the inventory, what is shown, and the exit code."""
+"""The state of one bdops invocation: the common options, the inventory, the output and the exit code."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ OUTPUTS = ("table", "json", "yaml", "name")
 
 
 SINKS = (*OUTPUTS, "nagios", "prometheus")
-"""`check` also speaks to monitoring systems."""
+"""All output formats. Only `check` supports the two for monitoring systems."""
 
 
 @dataclass
 class Session:
-    """One run of bdops: the common options as merged from all over the command line, and the exit code so far."""
+    """One bdops invocation, with the common options merged from the whole command line."""
 
     inventory_path: Path | None = None
     cluster: str | None = None
@@ -47,32 +47,32 @@ class Session:
     monitoring: bool = False
     exit_code: int = ExitCode.OK
     configured_inventory: Path | None = None
-    """The config file's."""
+    """The inventory that the config file names."""
     loaded: LoadedInventory | None = None
     columns: tuple[str, ...] = ()
     given: set[str] = field(default_factory=set)
-    """The common options that are on the command line: the config file says nothing to those."""
+    """The common options that appear on the command line, and so override the config file."""
     take_plan: Callable[[Planned, Site], None] | None = None
-    """Of an operation in a playbook: gets the plan instead of a person, and carries it out in its own job's lease."""
+    """In a playbook, this receives an operation's plan in place of the user, and runs it as a child job."""
     html: Path | None = None
     plan_path: Path | None = None
     plan_beside: bytes | None = None
-    """A planner's own file, a JSON object: the file of `--plan-out` has its keys too."""
+    """A planner's own JSON object, whose keys are merged into the file of `--plan-out`."""
     review: Review | None = None
-    """What a planner has found, for the plan of the job that comes of it."""
+    """The planner's findings, to be stored in the job's plan."""
     loss: str | None = None
-    """The warning before data is given up, for the plan."""
+    """The data loss warning to be stored in the plan."""
     shown: list[tuple[str, SavedReport]] = field(default_factory=list)
-    """With `--html`: the reports so far, each with its status."""
+    """With `--html`, the reports so far, each with its status."""
     written: set[str] = field(default_factory=set)
-    """Which of `html` and `plan` were written."""
+    """Which of the `html` and `plan` files have been written."""
     first: Report | None = None
-    """What `show_first` keeps for the one answer that a program gets."""
+    """The report that `show_first` is holding back, to merge it into the next."""
 
     def inventory(self) -> LoadedInventory:
-        """The inventory, read once: `-i`, else BDOPS_INVENTORY, else the config file's, else the running lab's.
+        """Load the inventory once, from `-i`, BDOPS_INVENTORY, the config file, or the running lab, in that order.
 
-        Raises ConfigError when there is none, or it is invalid.
+        Raises ConfigError if it is missing or invalid.
         """
         from bdops.inventory.load import load_inventory
         from bdops.registry import OnDemand, settings
@@ -84,7 +84,7 @@ class Session:
         return self.loaded
 
     def _remember_names(self, inventory: LoadedInventory) -> None:
-        """For TAB, which has no time to read an inventory."""
+        """Cache the names for shell completion, which has no time to load an inventory."""
         from bdops.cli.completion import remember_inventory
 
         clusters = {
@@ -98,11 +98,11 @@ class Session:
 
     @property
     def named_inventory(self) -> Path | str | None:
-        """The inventory as it was named, by `-i` or BDOPS_INVENTORY; None where it is found without."""
+        """The inventory that `-i` or BDOPS_INVENTORY names, or None."""
         return self.inventory_path or os.environ.get("BDOPS_INVENTORY")
 
     def take_defaults(self) -> None:
-        """Take the config file's defaults for what is not on the command line. Raises ConfigError for a bad file."""
+        """Apply the config file to the options that were not given. Raises ConfigError for an invalid file."""
         from bdops.cli.config import read_config
 
         config = read_config()
@@ -113,29 +113,30 @@ class Session:
                 setattr(self, name, value)
 
     def selections(self, component: str | None, selector: str | None) -> Sequence[Selection]:
-        """The deployments that a selector touches, each with the instances that it names."""
+        """Return the deployments that a selector matches, each with its selected instances."""
         from bdops.inventory.selectors import narrow
 
         return narrow(self.inventory(), component, selector, cluster=self.cluster)
 
     def selection(self, component: str, selector: str | None) -> Selection:
-        """The one deployment that a command works on, and the instances named. Raises UsageError for several."""
-        found = self.selections(component, selector)
-        if len(found) > 1:
-            names = ", ".join(s.deployment.name for s in found)
+        """Return the one matching deployment with its selected instances. Raises UsageError for several."""
+        matches = self.selections(component, selector)
+        if len(matches) > 1:
+            names = ", ".join(s.deployment.name for s in matches)
             raise UsageError(
-                f"this command takes one cluster at a time, and these match: {names}", hint="name one: -c CLUSTER"
+                f"this command takes one cluster at a time, and these match: {names}",
+                hint="Choose one with -c CLUSTER.",
             )
-        return found[0]
+        return matches[0]
 
     def deployment(self, component: str, selector: str | None) -> Deployment:
-        """The one deployment that a command works on. Raises UsageError when the selector leaves several."""
+        """Return the one matching deployment. Raises UsageError for several."""
         return self.selection(component, selector).deployment
 
     def state(
         self, component: str, selector: str | None, file: Path | None, readings: frozenset[str] | None = None
     ) -> Any:
-        """The state that the command's answer is made of: from the file if there is one, else read live."""
+        """Load a component's state from `file`, or collect it from the cluster."""
         from bdops.registry import component as component_of
 
         known = component_of(component)
@@ -146,7 +147,7 @@ class Session:
         named = self.selection(component, selector)
         deployment = named.deployment
         if len(named.names) < len(deployment.instances):
-            self.say(f"note: this command takes all of {deployment.name}, not only {selector}")
+            self.say(f"note: this command covers all of {deployment.name}, not only {selector}")
         self.doing(f"reading {deployment.name}")
         state = known.read_state(deployment, timeout_s=self.timeout_s, readings=readings)
         if topics := getattr(state, "topics", None):
@@ -156,35 +157,35 @@ class Session:
         return state
 
     def show(self, report: Report) -> None:
-        """Print a report in the format asked for, and take its status into the exit code."""
+        """Print a report in the requested format, and set the exit code from its status."""
         from bdops.render.report import show_report
 
         if self.output not in OUTPUTS:
-            raise UsageError(f"-o {self.output} is for checks alone", hint=f"choose one of {', '.join(OUTPUTS)}")
+            raise UsageError(f"-o {self.output} is only for checks", hint=f"Choose one of {', '.join(OUTPUTS)}.")
         if self.first:
             facts, tables = {**self.first.facts, **report.facts}, (*self.first.tables, *report.tables)
             status = self.first.status if report.status == "ok" else report.status
             report, self.first = replace(report, status=status, facts=facts, tables=tables), None
         if self.html and "html" not in self.written:
-            from bdops.cli.html_output import kept
+            from bdops.cli.html_output import keep_for_page
 
-            report = kept(self, report)
+            report = keep_for_page(self, report)
         with self._noting(report) as noted:
             show_report(noted, self.output, command=self.command, verbose=self.verbose, columns=self.columns)
         self._take_status(report)
 
     def _noting(self, report: Report) -> AbstractContextManager[Report]:
-        """What a person has seen in a table is offered by TAB from then on."""
+        """Cache the names in a table for shell completion, if the output is a terminal."""
         if report.tables and sys.stdout.isatty():
             from bdops.cli.completion import seen_file
-            from bdops.cli.completion_cache import noting
+            from bdops.cli.completion_cache import recording_names
 
             if file := seen_file(self.named_inventory):
-                return noting(report, self.command, file)
+                return recording_names(report, self.command, file)
         return nullcontext(report)
 
     def show_first(self, report: Report) -> None:
-        """Print what a plan is made from. A program gets one answer: its facts and tables are part of the next."""
+        """Print a report that precedes a plan. Machine-readable output merges it into the next report."""
         if self.output == "table":
             self.show(report)
         else:
@@ -192,7 +193,7 @@ class Session:
             self._take_status(report)
 
     def leave_out(self, reasons: dict[str, str]) -> None:
-        """Name what the command cannot do, and why. It does the rest, and exits with 1, so that cron tells of it."""
+        """Report the objects that the command skips. It continues, and exits with 1 so that cron reports it."""
         from bdops.core.report import Report
 
         for name, why in reasons.items():
@@ -212,13 +213,13 @@ class Session:
             self.exit_code = ExitCode.REFUSED
 
     def start_command(self, digest: str) -> str:
-        """The command that carries out the plan of `--plan-out`."""
+        """Return the command that runs the plan of `--plan-out`."""
         from bdops.core.shell import command
 
         return command("bdops jobs start", self.plan_path, "--digest", digest)
 
     def finish(self, error: BdopsError | None = None) -> None:
-        """At the end of a command, see to the files that were asked for and not written. Raises OperationFailed."""
+        """Handle the requested files that the command has not written. Raises OperationFailed."""
         if self.plan_path and "plan" not in self.written and not error:
             self.say("no plan was saved for `bdops jobs start`: this command planned no new job")
         if self.html and "html" not in self.written:
@@ -227,7 +228,7 @@ class Session:
             write_last_page(self, error)
 
     def say(self, text: str) -> None:
-        """Talk: one line on stderr."""
+        """Print one line on stderr."""
         from bdops.core.sanitize import sanitize
         from bdops.render.text import TextWriter
 
@@ -235,7 +236,7 @@ class Session:
         sys.stderr.flush()
 
     def doing(self, what: str | None) -> None:
-        """Say on the terminal's last line what takes time now. None: say nothing there, a person is to type."""
+        """Show the current activity on the terminal's status line. None clears it, for example before a prompt."""
         from bdops.render.status import get_status_line
 
         if line := get_status_line(sys.stderr):
@@ -243,22 +244,22 @@ class Session:
 
 
 def get_session(ctx: typer.Context) -> Session:
-    """The session of this run, for a command's function."""
+    """Return the session for a command's function."""
     from bdops.render.streams import redact_standard_streams
 
     redact_standard_streams()
-    found = ctx.find_root().obj
-    assert isinstance(found, Session)
-    found.command = ctx.command_path.removeprefix("bdops ")
-    found.take_defaults()
-    if found.plan_path and not found.dry_run:
-        raise UsageError("--plan-out saves a plan instead of carrying it out", hint="give --dry-run as well")
-    for path in filter(None, (found.html, found.plan_path)):
-        # Now, and not when a job has run for hours.
+    session = ctx.find_root().obj
+    assert isinstance(session, Session)
+    session.command = ctx.command_path.removeprefix("bdops ")
+    session.take_defaults()
+    if session.plan_path and not session.dry_run:
+        raise UsageError("--plan-out saves a plan instead of running it", hint="Add --dry-run.")
+    for path in filter(None, (session.html, session.plan_path)):
+        # Fail now, not after a job has run for hours.
         if path.is_dir() or not os.access(path.parent, os.W_OK | os.X_OK):
-            why = "it is a folder" if path.is_dir() else "its folder is missing, or not yours"
-            raise UsageError(f"this file cannot be written: {why}", where=str(path), hint="name another file")
-    return found
+            why = "it is a directory" if path.is_dir() else "its directory is missing or not writable"
+            raise UsageError(f"this file cannot be written: {why}", where=str(path), hint="Choose another file.")
+    return session
 
 
 def _find_inventory(configured: Path | None) -> Path:
@@ -276,6 +277,6 @@ def _find_inventory(configured: Path | None) -> Path:
         "no inventory"
         if not labs
         else f"no inventory, and {len(labs)} labs are running: {', '.join(x.name for x in labs)}",
-        hint="give one with -i FILE, or set BDOPS_INVENTORY; `bdops lab up` starts a cluster to try things on",
+        hint="Pass -i FILE or set BDOPS_INVENTORY. To try bdops on a test cluster, run `bdops lab up`.",
         code="INVENTORY_MISSING",
     )

@@ -1,4 +1,4 @@
-"""`bdops changes`: what changed, on one time line."""
+"""`bdops changes`: recent changes on one timeline."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.session import get_session
 
-app = App(help="What changed, on one time line: checks, jobs, settings, restarts.")
+app = App(help="Show recent changes on one timeline.")
 
 
 @app.command(reads=True)
@@ -21,12 +21,14 @@ def changes(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     since: Annotated[
-        str, typer.Option("--since", metavar="TIME", help="From when on: yesterday, today, 2h, 2026-03-01T12:00.")
+        str,
+        typer.Option("--since", metavar="TIME", help="Start of the period: yesterday, today, 2h, 2026-03-01T12:00."),
     ] = "24h",
 ) -> None:
-    """Show what changed on one time line: checks, jobs and who ran them, topics, indices, settings and restarts.
+    """Show recent changes on one timeline.
 
-    Most of it comes from recorded runs (`bdops check --record`). The end says what bdops cannot know.
+    This covers checks, jobs and who ran them, topics, indices, settings and restarts. Most of it comes from recorded
+    runs (`bdops check --record`). The last lines name the sources that were unavailable.
 
     Example: bdops changes --since yesterday
     """
@@ -38,10 +40,10 @@ def changes(
     now = datetime.now(UTC)
     begin = parse_since(since, now)
     session.doing("reading the servers, the recorded runs and the jobs")
-    found = timeline(session, selector, begin, now)
+    events = timeline(session, selector, begin, now)
     if session.output != "table" or session.columns:
-        session.show(timeline_report(found))
+        session.show(timeline_report(events))
         return
     width = shutil.get_terminal_size().columns if sys.stdout.isatty() else None
-    for line in timeline_lines(found, width=width, verbose=session.verbose):
+    for line in timeline_lines(events, width=width, verbose=session.verbose):
         print(line)

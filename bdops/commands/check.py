@@ -1,4 +1,4 @@
-"""`bdops check`: everything, or what a selector names."""
+"""`bdops check`: the health checks of all or selected clusters."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from bdops.cli.options import (
 )
 from bdops.cli.session import get_session
 
-app = App(help="Check everything, or what a selector names; a monitoring plugin.")
+app = App(help="Check the health of all or selected clusters.")
 
 
 @app.command(reads=True)
@@ -31,7 +31,9 @@ def check(
     only_changes: OnlyChangesOption = False,
     notify: NotifyOption = None,
 ) -> None:
-    """Check everything, or what a selector names; exits 0 ok, 1 warning, 2 critical, 3 unknown.
+    """Check the health of all or selected clusters.
+
+    This is a monitoring plugin. It exits 0 for OK, 1 for warning, 2 for critical and 3 for unknown.
 
     Example: bdops check 'prod/kafka,prod/zk' -o nagios
     """

@@ -1,4 +1,4 @@
-"""`bdops completion`: the scripts that make a shell ask bdops, and the tree of commands that the answers come from."""
+"""`bdops completion`: the shell scripts, and the command tree that completion reads."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ import typer
 
 from bdops.cli.application import App
 
-app = App(help="Print the completion script of a shell.")
+app = App(help="Print a shell completion script.")
 
 MAX_HELP = 80
 
 FREE = "free"
-"""The kind of what nobody can offer: a number, a new name, a path on another machine."""
+"""The kind of value that cannot be completed, such as a number, a new name or a remote path."""
 _KINDS = {
     "SELECTOR": "selector", "INSTANCE": "selector", "KEY": "selector", "HOST": "host", "JOB": "job",
     "PLAYBOOK": "playbook", "TARGET": "target", "TOPIC": "topic", "TOPIC[:N,N": "topic", "TOPIC-PARTITION": "partition",
@@ -26,7 +26,7 @@ _KINDS = {
     "CATALOG": "catalog", "FLINK_JOB": "seen job", "SAVEPOINT": "savepoint", "TABLE": FREE,
     **dict.fromkeys(("N", "NAME", "PATH", "DIR", "URI", "SHARD", "USER", "SQL", "COMMAND", "-- COMMAND"), FREE),
 }  # fmt: skip
-"""What a metavar wants. `completing.Names` offers each kind; words with `|` between them are offered as they are."""
+"""The kind of value for each metavar. `cli.completion.Names` supplies the names, and `a|b` lists fixed choices."""
 _THROTTLE = "auto|none"
 _KINDS_OF_OPTIONS = {
     "--inventory": "files", "--cluster": "cluster", "--topic": "topic", "--exclude-topic": "topic", "--group": "group",
@@ -34,7 +34,7 @@ _KINDS_OF_OPTIONS = {
     "--waves": "auto|serial|rack", "--only": "selector",
 }  # fmt: skip
 _KINDS_IN_COMMANDS = {"lab": {"INSTANCE": "instance", "TARGET": "instance"}, "jobs": {"RATE": _THROTTLE}}
-"""Where a metavar or an option means something of its own below a command. A component has COMPLETIONS for that."""
+"""Kinds that apply only below one command. A component declares its own in COMPLETIONS."""
 
 BASH = r"""# bdops: completion for bash (4.4 or newer). Load it from ~/.bashrc, or put it into bash-completion's folder.
 _bdops() {
@@ -96,7 +96,7 @@ complete -c bdops -f -a '(__bdops)'
 
 
 class Shell(StrEnum):
-    """The shells that there are scripts for."""
+    """The supported shells."""
 
     bash = "bash"
     zsh = "zsh"
@@ -110,7 +110,7 @@ SCRIPTS = {Shell.bash: BASH, Shell.zsh: ZSH, Shell.fish: FISH}
 def completion(
     ctx: typer.Context, shell: Annotated[Shell, typer.Argument(metavar="SHELL", help="bash, zsh or fish.")]
 ) -> None:
-    """Print the completion script of a shell: bash, zsh or fish.
+    """Print a shell completion script.
 
     Example: bdops completion bash >~/.local/share/bash-completion/completions/bdops
     """
@@ -118,7 +118,7 @@ def completion(
 
 
 def command_tree() -> dict[str, Any]:
-    """All commands, options and arguments, with the kind of value that each wants: what `completing` reads."""
+    """Return all commands, options and arguments with their kinds of value, for `completion_tree.json`."""
     from bdops.commands.root import COMMANDS, root_command
 
     root = root_command()
@@ -128,7 +128,7 @@ def command_tree() -> dict[str, Any]:
 
 
 def _words() -> dict[str, list[str]]:
-    """The names that bdops itself gives, by kind; those of one component by `COMPONENT KIND`."""
+    """Return the built-in names by kind. Those of one component have the key `COMPONENT KIND`."""
     from bdops.core.loss import LOSS_RULES
     from bdops.lab.recipes import available, recipe
     from bdops.registry import COMPONENTS, component
@@ -149,7 +149,7 @@ def _node(command: Any, top: str) -> dict[str, Any]:
     options, arguments = _parts(command, top)
     text = _brief(command.help or "")
     if hasattr(command, "list_commands"):
-        more = {name: _node(found, top) for name, found in command.commands.items() if name != command.name}
+        more = {name: _node(subcommand, top) for name, subcommand in command.commands.items() if name != command.name}
         own = _node(command.commands[command.name], top) if command.name in command.commands else {}
         return {**own, "help": text, "commands": more}
     hidden = " ".join(name for param in command.params if getattr(param, "hidden", False) for name in param.opts)
@@ -157,7 +157,7 @@ def _node(command: Any, top: str) -> dict[str, Any]:
 
 
 def _parts(command: Any, top: str) -> tuple[dict[str, list[str | None]], list[list[Any]]]:
-    """The options by each of their names, with kind (None: takes no value) and help; the arguments' kinds in order."""
+    """Return each option's kind (None for a flag) and help by name, and the arguments' kinds in order."""
     options: dict[str, list[str | None]] = {"--help": [None, "Show this message and exit."]}
     arguments: list[list[Any]] = []
     for param in command.params:
@@ -171,7 +171,7 @@ def _parts(command: Any, top: str) -> tuple[dict[str, list[str | None]], list[li
 
 
 def _kind(param: Any, top: str) -> str:
-    """What a parameter wants, below the command `top`; "" where that is not known."""
+    """Return a parameter's kind of value below the top-level command `top`, or "" if it is unknown."""
     from bdops.registry import COMPONENTS, commands
 
     own = getattr(commands(top), "COMPLETIONS", {}) if top in COMPONENTS else _KINDS_IN_COMMANDS.get(top, {})
@@ -185,7 +185,7 @@ def _kind(param: Any, top: str) -> str:
 
 
 def _without(commands: dict[str, Any], common: dict[str, Any]) -> dict[str, Any]:
-    """Common options stand once in the tree, and not in each command."""
+    """Remove the common options from each command, since the tree lists them once."""
     for node in commands.values():
         if "options" in node:
             node["options"] = {name: about for name, about in node["options"].items() if common.get(name) != about}

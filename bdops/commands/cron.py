@@ -1,4 +1,4 @@
-"""`bdops cron`: bdops in this user's crontab, as a block that can be put in, shown and taken out again."""
+"""`bdops cron`: installs, prints and removes blocks in this user's crontab."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.crontab import CronJob
 
-app = App(help="Put checks and other commands into the crontab.")
+app = App(help="Schedule checks and other commands with cron.")
 
 CHECK = ("check", "--record", "--only-changes")
-"""What is run when no command is given."""
+"""The default command."""
 DEFAULT_EVERY_S = 300.0
 DEFAULT_JITTER_S = 30
 DAILY_LIMIT_S = 6 * 3600
@@ -31,20 +31,20 @@ LONGEST_LIMIT_S = 24 * 3600
 CommandArgument = Annotated[
     list[str] | None,
     typer.Argument(
-        metavar="[-- COMMAND...]", help="What to run, without `bdops` (default: check --record --only-changes)."
+        metavar="[-- COMMAND...]", help="The command to run, without `bdops` (default: check --record --only-changes)."
     ),
 ]
-NameOption = Annotated[str, typer.Option("--name", metavar="NAME", help="The name of its block in the crontab.")]
+NameOption = Annotated[str, typer.Option("--name", metavar="NAME", help="The name of the crontab block.")]
 NewNameOption = Annotated[
     str | None,
     typer.Option("--name", metavar="NAME", help="The block to add or replace (default: a name from the command)."),
 ]
 EveryOption = Annotated[
     float | None,
-    typer.Option("--every", metavar="TIME", parser=parse_time, help="How often (default: 5m)."),
+    typer.Option("--every", metavar="TIME", parser=parse_time, help="The interval between runs (default: 5m)."),
 ]
 AtOption = Annotated[
-    str | None, typer.Option("--at", metavar="TIME", help="Once a day: 03:10. Once a week: 'sun 03:10'.")
+    str | None, typer.Option("--at", metavar="TIME", help="Run daily (03:10) or weekly ('sun 03:10').")
 ]
 LimitOption = Annotated[
     float | None,
@@ -61,7 +61,7 @@ JitterOption = Annotated[
         "--jitter",
         metavar="TIME",
         parser=parse_time,
-        help="Wait first, up to this time. One machine always waits the same.",
+        help="Delay each run by up to this time. The delay is fixed per machine.",
     ),
 ]
 
@@ -76,7 +76,7 @@ def print_(
     limit: LimitOption = None,
     jitter: JitterOption = float(DEFAULT_JITTER_S),
 ) -> None:
-    """Print the block for a crontab, which stays as it is.
+    """Print a crontab block without installing it.
 
     Example: bdops cron print --every 10m -- check prod/kafka --record --only-changes
     """
@@ -101,9 +101,12 @@ def install(
     limit: LimitOption = None,
     jitter: JitterOption = float(DEFAULT_JITTER_S),
 ) -> None:
-    """Put a command into this user's crontab: shows the difference, asks, and leaves everything else as it is.
+    """Add a scheduled command to this user's crontab.
 
-    One at a time by a lock, not longer than its limit; it prints, and so mails, only when there is something to say.
+    Shows the diff and asks first. Other crontab entries are not changed.
+
+    A lock prevents overlapping runs, and each run has a time limit. A run prints output, which cron mails, only if
+    there is something to report.
 
     Example: bdops cron install --name snapshot --at 03:10 -- zk snapshot create prod/zk --yes
     """
@@ -122,7 +125,9 @@ def install(
 
 @app.command()
 def remove(ctx: typer.Context, name: NameOption = "check") -> None:
-    """Take a block out of this user's crontab: everything else stays byte for byte.
+    """Remove a block from this user's crontab.
+
+    Other crontab entries are not changed.
 
     Example: bdops cron remove --name snapshot
     """
@@ -131,11 +136,11 @@ def remove(ctx: typer.Context, name: NameOption = "check") -> None:
 
     before = read_crontab()
     with _readable_blocks():
-        found = blocks(before)
-    if name not in found:
+        names = blocks(before)
+    if name not in names:
         raise UsageError(
-            f"the crontab has no block {name!r} of bdops",
-            hint=f"it has: {', '.join(found)}" if found else "it has none at all",
+            f"the crontab has no bdops block {name!r}",
+            hint=f"Its blocks are: {', '.join(names)}" if names else "It has no bdops blocks.",
         )
     _change(get_session(ctx), before, without_block(before, name), "removed", {"name": name})
 
@@ -148,7 +153,9 @@ def _readable_blocks() -> Iterator[None]:
         yield
     except BadCrontab as e:
         raise ConfigError(
-            f"the blocks of bdops in the crontab are damaged: {e}", where="crontab -l", hint="put it right: crontab -e"
+            f"the bdops blocks in the crontab are damaged: {e}",
+            where="crontab -l",
+            hint="Repair them with `crontab -e`.",
         ) from None
 
 
@@ -160,7 +167,7 @@ def _change(session: Session, before: str, after: str, word: str, facts: dict[st
     from bdops.transport.crontab import write_crontab
 
     if after == before:
-        session.show(Report(summary="it is there already: nothing to do", facts={**facts, "_changed": False}))
+        session.show(Report(summary="already installed: nothing to do", facts={**facts, "_changed": False}))
         return
     difference = list(unified_diff(_shown(before), _shown(after), "before", "after", lineterm="", n=1))
     facts = {**facts, "_difference": difference}
@@ -175,7 +182,7 @@ def _change(session: Session, before: str, after: str, word: str, facts: dict[st
 
 
 def _shown(text: str) -> list[str]:
-    """Return the lines for a diff: other people's lines may have secrets, control characters and any encoding."""
+    """Return the lines for a diff. Other entries may contain secrets, control characters and any encoding."""
     from bdops.core.redaction import redact
     from bdops.core.sanitize import sanitize
 
@@ -195,7 +202,7 @@ def _job(
     limit_s: float | None,
     jitter_s: float,
 ) -> CronJob:
-    """The job that the words ask for. Raises UsageError, and ConfigError for an inventory that does not load."""
+    """Build the cron job for a command line. Raises UsageError, or ConfigError for an invalid inventory."""
     import platform
 
     from bdops.commands.root import require_command
@@ -205,9 +212,9 @@ def _job(
     words = tuple(command or CHECK)
     name = default_name(words) if name is None else name
     if not NAME.fullmatch(name):
-        raise UsageError(f"{name!r} cannot be a block's name", hint="lower-case letters, digits, - and _")
+        raise UsageError(f"{name!r} is not a valid block name", hint="Use lower-case letters, digits, - and _.")
     if every_s is not None and at is not None:
-        raise UsageError("--every and --at exclude each other")
+        raise UsageError("--every and --at cannot be combined")
     require_command(words[0])
     session.inventory()
     key = f"{platform.node()} {os.getuid()} {name}"
@@ -219,7 +226,7 @@ def _job(
     delay_s = delay(key, int(min(jitter_s, 3600 if at else interval_s / 2)))
     longest_s = DAILY_LIMIT_S if at else interval_s - delay_s - 5
     if limit_s is not None and not 1 <= limit_s <= LONGEST_LIMIT_S:
-        raise UsageError(f"--limit {limit_s:g} s: from 1s to 24h")
+        raise UsageError(f"--limit {limit_s:g} s: expected a time from 1s to 24h")
     job = CronJob(
         name=name,
         schedule=schedule,
@@ -238,21 +245,21 @@ def _job(
 
 
 def _program() -> str:
-    """bdops as cron must call it: cron's PATH is short."""
+    """Return the absolute path of bdops, because cron's PATH is short."""
     import shutil
     import sys
 
     called = Path(sys.argv[0])
-    if (called.name == "bdops" or called.suffix == ".pyz") and (found := shutil.which(sys.argv[0])):
-        return str(Path(found).absolute())
+    if (called.name == "bdops" or called.suffix == ".pyz") and (path := shutil.which(sys.argv[0])):
+        return str(Path(path).absolute())
     beside = Path(sys.executable).with_name("bdops")
     if beside.exists():
         return str(beside)
-    raise ConfigError("cannot tell where the program bdops is", hint="call it by its path: /path/to/bdops cron ...")
+    raise ConfigError("cannot locate the bdops executable", hint="Call it by its path: /path/to/bdops cron ...")
 
 
 def _common(session: Session, words: tuple[str, ...]) -> list[str]:
-    """The inventory (made absolute), cluster and timeout of this command line, for the one in the crontab."""
+    """Return this command line's inventory (as an absolute path), cluster and timeout, for the scheduled command."""
     from bdops.inventory.origins import LoadedInventory
 
     loaded: LoadedInventory = session.inventory()

@@ -1,4 +1,4 @@
-"""`bdops docs`: the documentation and the examples, for a host that has neither the sources nor a network."""
+"""`bdops docs`: the manual and the examples, for hosts without the sources or a network."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.core.report import Column, Report, Table
 from bdops.errors import UsageError
 from bdops.storage.resources import shipped_examples, shipped_pages
 
-app = App(help="Read the documentation; print an example.")
+app = App(help="Read the manual, or print an example file.")
 
 
 @app.command(reads=True)
@@ -26,7 +26,9 @@ def docs(
         typer.Argument(metavar="[PAGE]", help="A page, the code of a check or an error, or an example's file."),
     ] = None,
 ) -> None:
-    """Read a page of the documentation, or what a code means, or print an example. Without PAGE, list them.
+    """Read the manual, or print an example file.
+
+    PAGE may also be the code of a check or an error. Without PAGE, all pages are listed.
 
     Example: bdops docs recipes
     """
@@ -49,7 +51,7 @@ def _contents(pages: Mapping[str, Path], examples: Mapping[str, Path]) -> Report
 
 
 def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -> str:
-    """The Markdown of a page or a code. Hints name pages as `docs/security.md`, so that is understood too."""
+    """Return the Markdown of a page or a code. A page may also be named as `docs/security.md`."""
     name = topic.removeprefix("docs/").removesuffix(".md")
     if name in pages:
         return _read(pages[name])
@@ -61,19 +63,19 @@ def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -
     likely = get_close_matches(topic, [*pages, *examples, *codes], n=1)
     from bdops.core.shell import quote
 
-    hint = f"did you mean `bdops docs {quote(likely[0])}`?" if likely else "`bdops docs` lists the pages"
+    hint = f"Did you mean `bdops docs {quote(likely[0])}`?" if likely else "List the pages with `bdops docs`."
     raise UsageError(f"there is no page or code {topic!r}", hint=hint)
 
 
 def _codes(checks: str, errors: str) -> dict[str, str]:
-    """What the two generated pages say of each code: a check has a section, an error or a gate's rule has rows."""
-    found = {m[1]: m[0] for m in re.finditer(r"^### ([A-Z_0-9]+)\n.*?(?=^##|\Z)", checks, re.MULTILINE | re.DOTALL)}
+    """Return the reference text by code. A check has a section, and an error or a gate rule has table rows."""
+    texts = {m[1]: m[0] for m in re.finditer(r"^### ([A-Z_0-9]+)\n.*?(?=^##|\Z)", checks, re.MULTILINE | re.DOTALL)}
     for table in re.findall(r"(?:^\|.*\n)+", errors, re.MULTILINE):
         head, line, *rows = table.splitlines(keepends=True)
         for row in rows:
             code = row.split("|")[1].strip(" `")
-            found[code] = f"{found.get(code, '')}\n{head}{line}{row}"
-    return found
+            texts[code] = f"{texts.get(code, '')}\n{head}{line}{row}"
+    return texts
 
 
 def _read(file: Path) -> str:

@@ -1,4 +1,4 @@
-"""`bdops exec`: a command on many hosts, its results folded by what is the same."""
+"""`bdops exec`: runs a command on many hosts, and groups identical output."""
 
 from __future__ import annotations
 
@@ -39,14 +39,16 @@ def exec_(
     raw: Annotated[bool, typer.Option("--raw", help="Print the output unchanged, with any secrets in it.")] = False,
     own_timeout_s: Annotated[
         float | None,
-        typer.Option("--timeout", metavar="TIME", parser=parse_time, help="Deadline of each host (default: 60s)."),
+        typer.Option("--timeout", metavar="TIME", parser=parse_time, help="Timeout per host (default: 60s)."),
     ] = None,
 ) -> None:
-    """Run a command on hosts, and fold what is the same; exits 1 if it failed anywhere, 4 if a host was not reached.
+    """Run a command on hosts.
 
-    The command is a list of words and no shell sees it; for a shell: -- sh -c 'ps | wc -l'
+    Hosts with identical output are grouped. Exits 1 if the command failed on any host, or 4 if a host was unreachable.
 
-    Secrets in the output are shown as ***, unless you give --raw.
+    No shell interprets the command. To use one: -- sh -c 'ps | wc -l'
+
+    Secrets in the output are shown as ***, unless you pass --raw.
 
     Example: bdops exec prod/kafka --batch 1,10%,50% -- systemctl is-active kafka
     """
@@ -54,7 +56,7 @@ def exec_(
     from bdops.transport.fanout import Interrupted, exit_code
 
     session = get_session(ctx)
-    batches = host_batches.batches_of(session, selector, serial=serial, batch=batch)
+    batches = host_batches.select_batches(session, selector, serial=serial, batch=batch)
     count = sum(len(each) for each in batches)
     argv = ["sudo", "-n", "--", *command] if sudo else command
     if session.dry_run:
@@ -74,7 +76,7 @@ def exec_(
             session, batches, work, parallel=parallel, keep_going=keep_going, failed=lambda done: done.exit_status != 0
         )
     except Interrupted as e:
-        _tell_interrupted(session, e)
+        _report_interruption(session, e)
         raise
     if session.output == "table":
         _show_folded(results)
@@ -84,8 +86,8 @@ def exec_(
     session.exit_code = exit_code(results)
 
 
-def _tell_interrupted(session: Session, e: Interrupted) -> None:
-    """Show what has ended, and put into the error where the command may still run."""
+def _report_interruption(session: Session, e: Interrupted) -> None:
+    """Show the finished results, and add the hosts where the command may still be running to the error."""
     if session.output == "table":
         _show_folded(e.results)
     if e.running:
@@ -111,7 +113,7 @@ def _show_batches(session: Session, batches: Sequence[Sequence[FanOutTarget]], a
 
 
 def _show_folded(results: Sequence[HostResult[Completed]]) -> None:
-    """One block for all hosts of which the same is to be said, in the order of their first."""
+    """Print one block for each distinct result, in order of first appearance."""
     groups: dict[tuple[int, str, str, bool], list[str]] = {}
     for result in results:
         if done := result.value:
@@ -123,8 +125,8 @@ def _show_folded(results: Sequence[HostResult[Completed]]) -> None:
             if text:
                 print(text, end="" if text.endswith("\n") else "\n")
         if truncated:
-            print("(and more, which was dropped)")
-    host_batches.tell_errors(results)
+            print("(output truncated)")
+    host_batches.print_errors(results)
 
 
 def _row(result: HostResult[Completed]) -> dict[str, Any]:

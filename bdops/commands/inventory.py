@@ -1,4 +1,4 @@
-"""bdops inventory: is it valid, what does it say, and where does it say so."""
+"""`bdops inventory`: creates, validates and inspects the inventory."""
 
 from __future__ import annotations
 
@@ -17,12 +17,14 @@ if TYPE_CHECKING:
     from bdops.inventory.discovered import SeedAddress
     from bdops.plugin.discovery import Discovery
 
-app = App(help="Validate and explain the inventory.")
+app = App(help="Create, validate and inspect the inventory.")
 
 
 @app.command(reads=True)
 def validate(ctx: typer.Context) -> None:
-    """Check the whole inventory, and name every error in it with its file and line.
+    """Validate the inventory.
+
+    Reports every error with its file and line.
 
     Example: bdops inventory validate -i inventory/
     """
@@ -39,7 +41,7 @@ def validate(ctx: typer.Context) -> None:
 
 @app.command(reads=True)
 def show(ctx: typer.Context, selector: SelectorArgument = None) -> None:
-    """Show what the inventory comes to, every default and inherited value filled in.
+    """Show the inventory with all defaults filled in.
 
     Example: bdops inventory show prod/kafka -o yaml
     """
@@ -60,7 +62,7 @@ def hosts(
     selector: SelectorArgument = None,
     fold: Annotated[bool, typer.Option("--fold", help="Show one line for each cluster: node[1-60].")] = False,
 ) -> None:
-    """List the hosts that a selector means.
+    """List the hosts that a selector matches.
 
     Example: bdops inventory hosts '@broker !rack:r1' --fold
     """
@@ -75,7 +77,9 @@ def explain(
     ctx: typer.Context,
     key: Annotated[list[str], typer.Argument(metavar="KEY...", help="prod/kafka/node4 port, or prod/node4 ssh.user.")],
 ) -> None:
-    """Say which file and line a value came from, and which values it overrode.
+    """Show the file and line that set a value.
+
+    Also lists the values that it overrides.
 
     Example: bdops inventory explain prod/kafka/node4 service.unit
     """
@@ -97,7 +101,9 @@ def import_ansible(
     ],
     name: Annotated[str, typer.Option("--name", metavar="CLUSTER", help="The cluster's name.")] = "imported",
 ) -> None:
-    """Turn an Ansible inventory into one of bdops, on stdout; groups and host variables are kept.
+    """Convert an Ansible inventory.
+
+    Prints the result to stdout. Groups and host variables are kept.
 
     Example: bdops inventory import-ansible hosts.ini > inventory.yaml
     """
@@ -120,7 +126,9 @@ def init(
     ] = None,
     **servers: str | None,
 ) -> None:
-    """Ask one server of each system for the rest of its cluster, and write a first inventory to stdout.
+    """Discover a cluster and print a first inventory.
+
+    Name one server of each system. bdops queries it for the others.
 
     Example: bdops inventory init --kafka kafka1:9092 --zk zk1:2181 > inventory.yaml
     """
@@ -130,38 +138,38 @@ def init(
     from bdops.inventory.ranges import NAME
 
     session = get_session(ctx)
-    named = [SeedAddress.of(component, text) for component, text in servers.items() if text]
-    if not named:
-        raise UsageError("which server is to be asked?", hint="bdops inventory init --kafka HOST:9092")
+    seeds = [SeedAddress.of(component, text) for component, text in servers.items() if text]
+    if not seeds:
+        raise UsageError("no server was named", hint="Name one, as in `bdops inventory init --kafka HOST:9092`.")
     if not NAME.fullmatch(name):
         raise UsageError(f"--name {name}: expected letters, digits, dots, dashes and underscores")
     given = parse_cli_settings(setting or ())
-    found = {}
-    for one in named:
-        session.say(f"asking {one.host}")
-        given[one.component] = one.section(given.get(one.component, {}))
-        found[one.component] = _asked(one, given[one.component], timeout_s=session.timeout_s)
-    text = inventory_text(name, found, given)
+    discoveries = {}
+    for seed in seeds:
+        session.say(f"querying {seed.host}")
+        given[seed.component] = seed.section(given.get(seed.component, {}))
+        discoveries[seed.component] = _discover(seed, given[seed.component], timeout_s=session.timeout_s)
+    text = inventory_text(name, discoveries, given)
     print(text, end="")
-    require_valid(text, found)
+    require_valid(text, discoveries)
 
 
-def _asked(named: SeedAddress, given: dict[str, Any], *, timeout_s: float) -> Discovery:
-    """The cluster of a server. Raises what asking it does, with the words that would be right where that is known."""
-    from bdops.cli.init_diagnostics import advice, from_here
+def _discover(named: SeedAddress, given: dict[str, Any], *, timeout_s: float) -> Discovery:
+    """Discover a cluster from one server. If it is unreachable, the error suggests a corrected command line."""
+    from bdops.cli.init_diagnostics import check_reachability, connection_hint
     from bdops.errors import Unreachable
     from bdops.inventory.discovered import discover_from_seed, entrance_of, seed_instance
 
     key = entrance_of(named.component).port
     try:
-        return from_here(named, discover_from_seed(named, given, timeout_s=timeout_s), key)
+        return check_reachability(named, discover_from_seed(named, given, timeout_s=timeout_s), key)
     except Unreachable as e:
-        e.hint = advice(named, seed_instance(named, given), key, e.hint)
+        e.hint = connection_hint(named, seed_instance(named, given), key, e.hint)
         raise
 
 
-def _with_servers() -> None:
-    """An option for each system, of which `init` takes one server."""
+def _register_init() -> None:
+    """Register `init` with one option per system."""
     own = [p for p in signature(init).parameters.values() if p.kind is not Parameter.VAR_KEYWORD]
     options = [
         Parameter(
@@ -169,7 +177,7 @@ def _with_servers() -> None:
             Parameter.KEYWORD_ONLY,
             default=None,
             annotation=Annotated[
-                str | None, typer.Option(f"--{component}", metavar="HOST[:PORT]", help=f"A server of {title}.")
+                str | None, typer.Option(f"--{component}", metavar="HOST[:PORT]", help=f"Any {title} server.")
             ],
         )
         for component, title in COMPONENTS.items()
@@ -180,4 +188,4 @@ def _with_servers() -> None:
     app.command(reads=True)(init)
 
 
-_with_servers()
+_register_init()

@@ -1,4 +1,4 @@
-"""bdops jobs: what is being done, was done, and is to be gone on with."""
+"""`bdops jobs`: lists, resumes, aborts and undoes jobs."""
 
 from __future__ import annotations
 
@@ -25,29 +25,29 @@ if TYPE_CHECKING:
     from bdops.jobs.state import JobState
     from bdops.jobs.store import Job
 
-app = App(help="Jobs: list, show, follow, start, resume, abort, undo.")
+app = App(help="List, resume, abort or undo jobs.")
 
 JobArgument = Annotated[
-    str | None, typer.Argument(metavar="[JOB]", help="Its id, or a part of it (default: the only open job).")
+    str | None, typer.Argument(metavar="[JOB]", help="The job ID, or a part of it (default: the only open job).")
 ]
-JOB = Annotated[str, typer.Argument(metavar="JOB", help="Its id, or a part of it.")]
+JOB = Annotated[str, typer.Argument(metavar="JOB", help="The job ID, or a part of it.")]
 
 
 def _status(job: Job) -> tuple[str, Any]:
-    """What is to be said of a job, and its state: one that says it runs and holds no lock was killed."""
+    """Return a job's displayed status and its state. A running job that holds no lock was interrupted."""
     state = job.state()
     if state.status != "running" or job.is_running():
         return state.status, state
-    state = job.state()  # it may have ended between the two looks
+    state = job.state()  # The job may have ended since the first read.
     return ("interrupted" if state.status == "running" else state.status), state
 
 
 @app.command("list", reads=True)
 def list_jobs(
     ctx: typer.Context,
-    open_only: Annotated[bool, typer.Option("--open", help="Only jobs that run, or can be resumed.")] = False,
+    open_only: Annotated[bool, typer.Option("--open", help="List only running and resumable jobs.")] = False,
 ) -> None:
-    """Every job of this user, the newest first.
+    """List this user's jobs, newest first.
 
     Example: bdops jobs list --open
     """
@@ -63,7 +63,7 @@ def list_jobs(
 
 
 def _row(job: Job) -> dict[str, Any]:
-    """A job's line in the list, also of one that cannot be read."""
+    """Return a job's row in the list, even if the job is damaged."""
     try:
         status, state = _status(job)
         plan = job.plan()
@@ -79,33 +79,35 @@ def _row(job: Job) -> dict[str, Any]:
         "made_at": plan.made_at,
         "by": plan.by,
         "why": state.why,
-        "borrowed": len(state.open_loans),
+        "borrowed": len(state.active_overrides),
     }
 
 
 @app.command(reads=True)
 def show(ctx: typer.Context, job: JobArgument = None) -> None:
-    """One job: its plan, how far each step is, what it has borrowed, and why it paused.
+    """Show a job's plan and progress.
+
+    Includes the settings that the job has changed temporarily, and the reason why it paused.
 
     Example: bdops jobs show
     """
     from bdops.cli.job_runner import store
     from bdops.core.report import Report
 
-    found = store().look_up(job)
-    status, state = _status(found)
-    plan = found.plan()
+    selected = store().look_up(job)
+    status, state = _status(selected)
+    plan = selected.plan()
     session = get_session(ctx)
     if session.html:
         from bdops.cli.html_output import write_job_page
 
-        write_job_page(session, found, status)
-    facts = {"job": found.id, "status": status, "command": plan.command, "cluster": plan.cluster, "why": state.why}
+        write_job_page(session, selected, status)
+    facts = {"job": selected.id, "status": status, "command": plan.command, "cluster": plan.cluster, "why": state.why}
     session.show(Report(facts={**facts, "runs": state.runs, "reason": plan.reason}, tables=_tables(plan, state)))
 
 
 def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
-    """How far each step is, and what the job has borrowed."""
+    """Return the tables of a job's steps and overrides."""
     from bdops.core.report import Column, Table
 
     rows = [
@@ -122,9 +124,14 @@ def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
         for number, wave in enumerate(plan.waves, start=1)
         for s in wave
     ]
-    loans = [
-        {"object": x.override.object, "key": x.override.key, "previous": x.override.previous, "restored": x.restored}
-        for x in state.ledger.values()
+    overrides = [
+        {
+            "object": entry.override.object,
+            "key": entry.override.key,
+            "previous": entry.override.previous,
+            "restored": entry.restored,
+        }
+        for entry in state.ledger.values()
     ]
     columns = (
         Column("wave"), Column("name"), Column("acts"), Column("status"), Column("verified", wide=True),
@@ -132,14 +139,14 @@ def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
     )  # fmt: skip
     ledger = (Column("object"), Column("key"), Column("previous"), Column("restored"))
     tables = [Table(name="steps", columns=columns, rows=rows)]
-    if loans:
-        tables.append(Table(name="ledger", columns=ledger, rows=loans, title="borrowed settings"))
+    if overrides:
+        tables.append(Table(name="ledger", columns=ledger, rows=overrides, title="temporary settings"))
     return tuple(tables)
 
 
 @app.command(reads=True)
 def follow(ctx: typer.Context, job: JobArgument = None) -> None:
-    """Print what a job does, until it ends or pauses.
+    """Follow a job until it ends or pauses.
 
     Example: bdops jobs follow
     """
@@ -147,19 +154,19 @@ def follow(ctx: typer.Context, job: JobArgument = None) -> None:
     from bdops.jobs.journal import read_journal
     from bdops.render.jobs import Indented, JobProgress
 
-    found = store().look_up(job, "follow")
+    selected = store().look_up(job, "follow")
     session = get_session(ctx)
-    progress = JobProgress(found.plan(), (), verbose=session.verbose)
-    followed = {found.id: (found, progress)}
+    progress = JobProgress(selected.plan(), (), verbose=session.verbose)
+    followed = {selected.id: (selected, progress)}
     seen: dict[str, int] = {}
     while True:
-        running = found.is_running()
-        for child in reversed(found.children()):
+        running = selected.is_running()
+        for child in reversed(selected.children()):
             if child.id not in followed:
-                within = JobProgress(child.plan(), (), Indented(), verbose=session.verbose, tells_why=False)
+                within = JobProgress(child.plan(), (), Indented(), verbose=session.verbose, show_reason=False)
                 followed[child.id] = child, within
-        for id, (job_of, shown) in followed.items():
-            events = read_journal(job_of.journal_path)
+        for id, (member, shown) in followed.items():
+            events = read_journal(member.journal_path)
             for event in events[seen.get(id, 0) :]:
                 shown.event(event)
             seen[id] = len(events)
@@ -167,7 +174,7 @@ def follow(ctx: typer.Context, job: JobArgument = None) -> None:
             break
         time.sleep(0.3)
     progress.close()
-    session.say(f"{found.id}: {_status(found)[0]}")
+    session.say(f"{selected.id}: {_status(selected)[0]}")
 
 
 @app.command()
@@ -176,16 +183,17 @@ def start(
     file: Annotated[Path, typer.Argument(metavar="PLAN", help="A file that --dry-run --plan-out wrote.")],
     digest: Annotated[
         str | None,
-        typer.Option("--digest", metavar="DIGEST", help="That of the reviewed plan, or its first 12 characters."),
+        typer.Option("--digest", metavar="DIGEST", help="The reviewed plan's digest, or its first 12 characters."),
     ] = None,
     stop_after: rolling.StopAfter = None,
     within: rolling.Within = None,
     between: rolling.Between = None,
     accept_risk: rolling.AcceptRisk = None,
 ) -> None:
-    """Carry out a saved plan, if it is the reviewed one and the cluster is still as it was planned for.
+    """Run a saved plan.
 
-    With --dry-run it only checks that.
+    The plan must match the reviewed digest, and the cluster must not have changed since it was made. With --dry-run,
+    this only verifies both.
 
     Example: bdops jobs start plan.json --digest 3f9a1c07be52
     """
@@ -200,12 +208,12 @@ def start(
     risks = set(accept_risk or ())
     require_own_risks(risks)
     if session.plan_path:
-        raise UsageError("this plan is saved already", hint="leave --plan-out out")
+        raise UsageError("this plan is already saved", hint="Remove --plan-out.")
     saved = load_startable(file, digest, store(), risks, datetime.now(UTC))
     limits = Limits(stop_after=stop_after, within_s=rolling.window_seconds(session, within, between))
     with playbook_site(session, _with_inventory_of(session, saved)) as site:
         plan = revalidate(saved, site, unchecked=UNCHECKED in risks)
-        session.say(f"the plan of {saved.made_at} by {saved.by} still holds; its digest: {saved.digest}")
+        session.say(f"the plan of {saved.made_at} by {saved.by} is still valid. Its digest is {saved.digest}")
         plan = assign_to_caller(plan, saved, reason=session.reason, inventory=str(session.inventory().source))
         review = get_review(saved)
         ask = (lambda: confirm_by_name(session, str(review.loss), "cluster", plan.cluster)) if review.loss else None
@@ -221,7 +229,9 @@ def resume(
     between: rolling.Between = None,
     accept_risk: rolling.AcceptRisk = None,
 ) -> None:
-    """Go on with a job that paused or was killed, from what is true on the servers now.
+    """Resume a paused or killed job.
+
+    The job continues from the servers' current state.
 
     Example: bdops jobs resume
     """
@@ -232,21 +242,26 @@ def resume(
     from bdops.jobs.executor import Limits
 
     session = get_session(ctx)
-    found = store().find(job, "resume")
-    state = found.state()
+    selected = store().find(job, "resume")
+    state = selected.state()
     if state.is_over:
-        raise UsageError(f"job {found.id} is {state.status}: there is nothing to resume")
-    plan = _with_inventory_of(session, found.plan())
+        raise UsageError(f"job {selected.id} is {state.status}: there is nothing to resume")
+    plan = _with_inventory_of(session, selected.plan())
     within_s = rolling.window_seconds(session, within, between)
     if within_s is not None and "playbook" in plan.components:
-        raise UsageError("a window is not for a playbook: how long its steps take is not known", hint="--stop-after")
+        raise UsageError(
+            "a playbook cannot have a time window, because the duration of its steps is unknown",
+            hint="Use --stop-after instead.",
+        )
     if "playbook" in plan.components and set(accept_risk or ()) - LOSS_RULES.keys():
-        raise UsageError("--accept-risk is not for a playbook", hint="accept_risk of the step, in the playbook's file")
+        raise UsageError(
+            "--accept-risk does not apply to a playbook", hint="Set `accept_risk` on the step in the playbook file."
+        )
     accepted = rolling.accepted_risks([name for name in plan.components if name != "playbook"], accept_risk)
     limits = Limits(stop_after=stop_after, within_s=within_s, accepted=accepted)
     with playbook_site(session, plan) as site:
         warn_expiring_tickets(session, site, plan, state)
-        run_and_report(session, found, site, limits)
+        run_and_report(session, selected, site, limits)
 
 
 @app.command(at_once=True)
@@ -254,10 +269,12 @@ def throttle(
     ctx: typer.Context,
     job: JOB,
     rate: Annotated[
-        str, typer.Argument(callback=parse_throttle, metavar="RATE", help="For each broker: 80MB/s, auto or none.")
+        str, typer.Argument(callback=parse_throttle, metavar="RATE", help="The rate per broker: 80MB/s, auto or none.")
     ],
 ) -> None:
-    """Change what a job that moves data may copy, while it runs or before it is resumed.
+    """Change the copy rate of a job that moves data.
+
+    This works while the job is running, or before it is resumed.
 
     Example: bdops jobs throttle kafka-rebalance 80MB/s
     """
@@ -265,24 +282,26 @@ def throttle(
     from bdops.core.report import Report
     from bdops.errors import UsageError
 
-    found = store().find(job, "throttle")
-    state = found.state()
+    selected = store().find(job, "throttle")
+    state = selected.state()
     if state.is_over:
-        raise UsageError(f"job {found.id} is {state.status} already")
+        raise UsageError(f"job {selected.id} is already {state.status}")
     moving = [
         j
-        for j in (found, *found.children())
+        for j in (selected, *selected.children())
         if not j.is_over() and any("throttle" in step.acts for step in j.plan().steps)
     ]
     if not moving:
-        raise UsageError(f"job {found.id} moves nothing that could be throttled")
+        raise UsageError(f"job {selected.id} has no data move to throttle")
     moving[0].send_request("throttle", rate)
-    get_session(ctx).show(Report(summary=f"asked for: {rate}", facts={"job": found.id}))
+    get_session(ctx).show(Report(summary=f"requested throttle: {rate}", facts={"job": selected.id}))
 
 
 @app.command(at_once=True)
 def abort(ctx: typer.Context, job: JobArgument = None) -> None:
-    """Close a job for good: what it borrowed is put back, instances stay as they are.
+    """Abort a job and restore its temporary settings.
+
+    Instances stay as they are. The job cannot be resumed afterwards.
 
     Example: bdops jobs abort
     """
@@ -291,9 +310,12 @@ def abort(ctx: typer.Context, job: JobArgument = None) -> None:
 
 @app.command()
 def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -> None:
-    """Close a job and take back what it did: settings, what it stopped, replicas that it moved.
+    """Undo a job.
 
-    A restart has nothing else to take back. Example: bdops jobs undo 20261201-180000-kafka-stop
+    Aborts the job if it is unfinished, reverts its settings, starts what it stopped, and moves replicas back. A
+    finished restart cannot be undone.
+
+    Example: bdops jobs undo 20261201-180000-kafka-stop
     """
     from bdops.cli.job_runner import build_plan, confirm, run_planned, store
     from bdops.commands.playbook import playbook_site
@@ -304,51 +326,51 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     from bdops.jobs.undo import undoing_parts
 
     session = get_session(ctx)
-    found = store().find(job, "undo")
-    if "playbook" in found.plan().components:
-        hint = (
-            f"`bdops jobs show {quote(found.id)} -v` names the job of each step; `bdops jobs abort` closes it as it is"
+    selected = store().find(job, "undo")
+    if "playbook" in selected.plan().components:
+        hint = f"Undo its steps one by one. `bdops jobs show {quote(selected.id)} -v` lists their jobs."
+        raise UsageError("a playbook cannot be undone as a whole", hint=hint)
+    accepted = rolling.accepted_risks(selected.plan().components, accept_risk)
+    if not selected.state().is_over and session.dry_run:
+        session.say(
+            f"job {selected.id} is open: it would be closed first, and its temporary settings would be restored"
         )
-        raise UsageError("a playbook is not taken back as a whole", hint=hint)
-    accepted = rolling.accepted_risks(found.plan().components, accept_risk)
-    if not found.state().is_over and session.dry_run:
-        session.say(f"job {found.id} is open: it would be closed first, and what it borrowed would be put back")
-    elif not found.state().is_over:
-        confirm(session, f"Job {found.id} is open. Close it, so that it cannot be resumed, and plan its undo?")
-        _close_job(session, found.id, quiet=True)
-    plan = _with_inventory_of(session, found.plan())
+    elif not selected.state().is_over:
+        confirm(session, f"Job {selected.id} is open. Close it, so that it cannot be resumed, and plan its undo?")
+        _close_job(session, selected.id, quiet=True)
+    plan = _with_inventory_of(session, selected.plan())
     with playbook_site(session, plan) as site:
         staying: list[Target] = []
-        parts = undoing_parts(plan, found.state(), site, staying.append)
+        parts = undoing_parts(plan, selected.state(), site, staying.append)
         planned = build_plan(session, site, f"undo {plan.command}", parts, {"accepted": accepted})
-        left = [f"not taken back: {one.name}: {one.note}" for one in staying]
+        left = [f"not undone: {target.name}: {target.note}" for target in staying]
         if left and not planned.plan.steps:
             raise Refused(
                 f"this job cannot be undone now; {'; '.join(left)}",
-                hint=f"`bdops jobs show {quote(found.id)} -v` has what it did",
+                hint=f"See what it changed with `bdops jobs show {quote(selected.id)} -v`.",
                 code="UNDO_UNSAFE",
             )
         for line in left if session.output != "table" else ():  # A table shows them with the plan.
             session.say(line)
-        if rows := [{"name": name, "why": one.note} for one in staying for name in one.args["names"]]:
+        if rows := [{"name": name, "why": target.note} for target in staying for name in target.args["names"]]:
             session.show_first(Report(status="failed", summary="only a part can be undone", facts={"_left_out": rows}))
         if not planned.plan.steps:
-            session.show(Report(summary="nothing else to take back", facts={"job": found.id}))
+            session.show(Report(summary="nothing else to undo", facts={"job": selected.id}))
             return
-        for earlier in store().undos(found):
-            session.say(f"this job was undone before, by {earlier.id}. Doing it again may take back later changes too")
+        for earlier in store().undos(selected):
+            session.say(f"this job was undone before, by {earlier.id}. Doing it again may also revert later changes")
         plan = replace(
             planned.plan,
-            options={**planned.plan.options, UNDOES: found.id},
+            options={**planned.plan.options, UNDOES: selected.id},
             consequences=(*planned.plan.consequences, *left),
         )
         run_planned(session, replace(planned, plan=plan), site, Limits())
 
 
 def _with_inventory_of(session: Session, plan: Plan) -> Plan:
-    """The plan; where no inventory is named, the one that it was made with is taken.
+    """Default the session's inventory to the plan's, and return the plan.
 
-    Raises UsageError where `-c` names another cluster than the plan's.
+    Raises UsageError if `-c` names a different cluster.
     """
     import os
 
@@ -357,7 +379,7 @@ def _with_inventory_of(session: Session, plan: Plan) -> Plan:
     if session.cluster not in (None, plan.cluster):
         raise UsageError(
             f"-c {session.cluster}: this plan is for the cluster {plan.cluster}. Nothing was done",
-            hint=f"name a plan or a job of {session.cluster}; `bdops jobs list` shows the jobs",
+            hint=f"Choose a plan or a job of {session.cluster}. List the jobs with `bdops jobs list`.",
         )
     if session.inventory_path is None and not os.environ.get("BDOPS_INVENTORY") and plan.options.get("inventory"):
         session.inventory_path = Path(plan.options["inventory"])
@@ -371,15 +393,15 @@ def _close_job(session: Session, name: str | None, *, quiet: bool = False) -> No
     from bdops.jobs.launch import Listener, abort_job
     from bdops.render.jobs import JobProgress
 
-    found = store().find(name, "abort")
-    state = found.state()
+    selected = store().find(name, "abort")
+    state = selected.state()
     if state.is_over:
-        raise UsageError(f"job {found.id} is {state.status} already")
-    plan = _with_inventory_of(session, found.plan())
+        raise UsageError(f"job {selected.id} is already {state.status}")
+    plan = _with_inventory_of(session, selected.plan())
     with playbook_site(session, plan) as site:
-        progress = JobProgress(plan, (), verbose=session.verbose, tells_why=False)
+        progress = JobProgress(plan, (), verbose=session.verbose, show_reason=False)
         listener = Listener(event=progress.event, waiting=progress.waiting, say=progress.say)
         with closing(progress):
-            outcome = abort_job(found, site, listener)
+            outcome = abort_job(selected, site, listener)
     if not quiet or outcome.error:
-        report_outcome(session, found, outcome, "aborted")
+        report_outcome(session, selected, outcome, "aborted")

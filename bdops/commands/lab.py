@@ -1,4 +1,4 @@
-"""bdops lab: real clusters of real servers on this machine."""
+"""`bdops lab`: test clusters of real servers on this machine."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.cli.application import App
 from bdops.cli.session import get_session
 from bdops.core.shell import command
 
-app = App(help="Real clusters of real servers on this machine.")
+app = App(help="Run real test clusters on this machine.")
 
 Components = Annotated[
     list[str] | None, typer.Argument(metavar="[COMPONENT]...", help="kafka, zk, hdfs, es (default: all).")
@@ -19,11 +19,11 @@ Releases = Annotated[
     list[str] | None,
     typer.Argument(
         metavar="[COMPONENT[=VERSION]]...",
-        help="Which systems (default: zk, kafka, hdfs, es), of the newest version or of another: kafka=3.9-zk.",
+        help="The systems to start (default: zk, kafka, hdfs, es), optionally with a version: kafka=3.9-zk.",
     ),
 ]
 NewName = Annotated[str, typer.Option("--name", metavar="NAME", help="The lab's name.")]
-Name = Annotated[str | None, typer.Option("--name", metavar="LAB", help="Which lab. Not needed when only one runs.")]
+Name = Annotated[str | None, typer.Option("--name", metavar="LAB", help="The lab. Not needed if only one is running.")]
 Instances = Annotated[
     list[str], typer.Argument(metavar="INSTANCE...", help="zk/node2, hdfs/node1/namenode, hdfs/node1, node3.")
 ]
@@ -34,17 +34,18 @@ def up(
     ctx: typer.Context,
     components: Releases = None,
     secure: Annotated[
-        bool, typer.Option("--secure", help="With TLS and logins. Only for a new lab, without hdfs.")
+        bool, typer.Option("--secure", help="Enable TLS and authentication. Only for a new lab, without hdfs.")
     ] = False,
     kerberos: Annotated[
         bool,
         typer.Option(
-            "--kerberos", help="With a KDC, whose tickets hdfs and hive want and zk takes. Only for a new lab."
+            "--kerberos",
+            help="Start a KDC. hdfs and hive then require Kerberos, and zk accepts it. Only for a new lab.",
         ),
     ] = False,
     name: NewName = "lab",
 ) -> None:
-    """Start a lab, or add components to it; returns when all of them serve.
+    """Start a lab, or add systems to it.
 
     Example: bdops lab up zk kafka
     Example: bdops lab up kafka=2.8-zk es=7.17
@@ -61,7 +62,7 @@ def down(
     destroy: Annotated[bool, typer.Option("--destroy", help="Also delete the lab's data.")] = False,
     name: Name = None,
 ) -> None:
-    """Stop everything that belongs to a lab; its data stay, unless it is destroyed.
+    """Stop a lab. Its data is kept by default.
 
     Example: bdops lab down --destroy
     """
@@ -77,7 +78,7 @@ def status(
     ctx: typer.Context,
     name: Annotated[str | None, typer.Option("--name", metavar="LAB", help="Only this lab; all by default.")] = None,
 ) -> None:
-    """Every lab and its servers: which run, which are paused or dead, which serve.
+    """Show each lab and the state of its servers.
 
     Example: bdops lab status -o json
     """
@@ -91,10 +92,15 @@ def status(
 def load(
     ctx: typer.Context,
     components: Components = None,
-    factor: Annotated[float, typer.Option("--factor", min=0.01, help="How much. 1 is enough for the demo.")] = 1.0,
+    factor: Annotated[
+        float,
+        typer.Option(
+            "--factor", min=0.01, help="Scale the topics, files, indices and znodes. 1 is enough for the demo."
+        ),
+    ] = 1.0,
     name: Name = None,
 ) -> None:
-    """Write real data into a running lab: topics, groups with lag, files, indices, znodes.
+    """Load test data into a running lab.
 
     Example: bdops lab load kafka --factor 3
     """
@@ -108,13 +114,13 @@ def load(
 @app.command(at_once=True)
 def fault(
     ctx: typer.Context,
-    fault_name: Annotated[str | None, typer.Argument(metavar="[FAULT]", help="Which fault: see --list.")] = None,
-    target: Annotated[str | None, typer.Argument(metavar="[TARGET]", help="Where, such as zk/node2.")] = None,
+    fault_name: Annotated[str | None, typer.Argument(metavar="[FAULT]", help="The fault. See --list.")] = None,
+    target: Annotated[str | None, typer.Argument(metavar="[TARGET]", help="The instance, such as zk/node2.")] = None,
     heal: Annotated[bool, typer.Option("--heal", help="End the fault. Without FAULT: all faults.")] = False,
     list_all: Annotated[bool, typer.Option("--list", help="List the faults, and the checks that find them.")] = False,
     name: Name = None,
 ) -> None:
-    """Break something on purpose, and heal it again.
+    """Inject or heal a fault.
 
     Example: bdops lab fault zk-lagging zk/node3
     """
@@ -131,12 +137,12 @@ def fault(
     elif fault_name:
         session.show(reports.broken(faults.inject(Lab.open(name, session.say), fault_name, target)))
     else:
-        raise UsageError("which fault?", hint="bdops lab fault --list")
+        raise UsageError("no fault was named", hint="List the faults with `bdops lab fault --list`.")
 
 
 def _signal_command(verb: str, text: str) -> None:
     @app.command(verb, at_once=True, help=f"{text}\n\nExample: {command('bdops lab', verb, 'zk/node2')}")
-    def act(ctx: typer.Context, instances: Instances, name: Name = None) -> None:
+    def control(ctx: typer.Context, instances: Instances, name: Name = None) -> None:
         from bdops.lab import operations, reports, store
 
         session = get_session(ctx)
@@ -148,10 +154,10 @@ def _signal_command(verb: str, text: str) -> None:
 
 
 for _verb, _text in (
-    ("start", "Start servers that are down, and wait until they serve."),
-    ("stop", "Stop servers by their service manager."),
+    ("start", "Start servers and wait until they are ready."),
+    ("stop", "Stop servers through their service manager."),
     ("kill", "Kill servers with SIGKILL, as a crash would."),
-    ("pause", "Pause servers with SIGSTOP: they hang, with their sockets open."),
-    ("resume", "Let paused servers run on, and wait until they serve."),
+    ("pause", "Freeze servers with SIGSTOP, leaving sockets open."),
+    ("resume", "Resume paused servers and wait until they are ready."),
 ):
     _signal_command(_verb, _text)

@@ -1,4 +1,4 @@
-"""`bdops logs`: the logs of servers, from their hosts."""
+"""`bdops logs`: reads server logs from their hosts."""
 
 from __future__ import annotations
 
@@ -18,31 +18,34 @@ from bdops.errors import BdopsError, UsageError
 if TYPE_CHECKING:
     from bdops.core.model import Instance
 
-app = App(help="Show or follow the logs of servers.")
+app = App(help="Show or follow server logs.")
 
 MAX_SERVERS = 32
 WAITING_LINES = 10_000
-"""When so many lines wait for a slow reader, the servers' lines wait on their hosts."""
+"""The number of lines that are buffered for a slow reader. Further lines wait on the hosts."""
 
 
 @app.command(reads=True)
 def logs(
     ctx: typer.Context,
     selector: Annotated[
-        str, typer.Argument(metavar="SELECTOR", help="Whose logs: kafka/node4, hdfs/node1/namenode, node4, zk.")
+        str, typer.Argument(metavar="SELECTOR", help="The servers: kafka/node4, hdfs/node1/namenode, node4, zk.")
     ],
-    follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on with each new line, until Ctrl-C.")] = False,
+    follow: Annotated[bool, typer.Option("--follow", "-f", help="Print new lines until Ctrl-C.")] = False,
     lines: Annotated[
         int,
-        typer.Option("--lines", "--tail", "-n", metavar="N", min=0, max=100_000, help="How many lines from the end."),
+        typer.Option(
+            "--lines", "--tail", "-n", metavar="N", min=0, max=100_000, help="The number of lines from the end."
+        ),
     ] = 100,
     of_service: Annotated[
-        bool, typer.Option("--service", help="Show the service manager's log, which tells how a process ended.")
+        bool, typer.Option("--service", help="Show the service manager's log, which records how a process exited.")
     ] = False,
 ) -> None:
-    """Show the end of a server's log, or follow it. With several servers each line begins with whose it is.
+    """Show or follow server logs.
 
-    It reads the server's own file over SSH, or else the log of its service manager. Secrets are hidden.
+    Reads the server's log file over SSH, or else the service manager's log. With several servers, each line starts with
+    the server's name. Secrets are redacted.
 
     Example: bdops logs kafka/node4 -f
     """
@@ -52,18 +55,18 @@ def logs(
     instances = select(session.inventory(), selector, cluster=session.cluster)
     if len(instances) > MAX_SERVERS:
         raise UsageError(
-            f"{selector} names {len(instances)} servers, and this reads the logs of {MAX_SERVERS} at the most",
-            hint=f"name fewer: {command('bdops logs', instances[0].name)}",
+            f"{selector} matches {len(instances)} servers, and the limit is {MAX_SERVERS}",
+            hint=f"Select fewer, as in `{command('bdops logs', instances[0].name)}`.",
         )
     if follow and session.output != "table":
-        raise UsageError(f"--follow prints lines, and not -o {session.output}", hint="leave out one of them")
+        raise UsageError(f"--follow cannot be combined with -o {session.output}", hint="Remove one of the options.")
     errors = (_follow if follow else _show)(session, instances, lines, of_service)
     if errors:
         session.exit_code = max(e.exit_code for e in errors)
 
 
 def _prefixes(instances: Sequence[Instance]) -> dict[str, str]:
-    """What each line begins with: nothing for one server, else its name without the parts that all share."""
+    """Return each server's line prefix: its name without the parts that all share, or nothing for a single server."""
     if len(instances) == 1:
         return {instances[0].name: ""}
     shared = sum(len({tuple(i.name.split("/")[:n]) for i in instances}) == 1 for n in (1, 2))
@@ -72,8 +75,8 @@ def _prefixes(instances: Sequence[Instance]) -> dict[str, str]:
     return {whole: f"{name:<{width}} | " for whole, name in names.items()}
 
 
-def _tell_failure(session: Session, error: Exception, servers: int) -> BdopsError:
-    """The error of the only server is the command's. One of several is told, and the others go on."""
+def _report_failure(session: Session, error: Exception, servers: int) -> BdopsError:
+    """Raise the error of a single server. With several servers, print it and return it."""
     if servers == 1 or not isinstance(error, BdopsError):
         raise error
     session.say(f"error: {error.where}: {error.message}" + (f"\n  hint: {error.hint}" if error.hint else ""))
@@ -90,17 +93,17 @@ def _show(session: Session, instances: Sequence[Instance], count: int, of_servic
     def read(instance: Instance) -> dict[str, Any]:
         with ssh_pool(session, instance) as pool:
             source = open_log_source(session, pool, instance, of_service=of_service)
-            found = last_lines(pool, source, count, timeout_s=session.timeout_s)
-        return {"source": str(source), "lines": [safe_line(line) for line in found], "error": None}
+            tail = last_lines(pool, source, count, timeout_s=session.timeout_s)
+        return {"source": str(source), "lines": [safe_line(line) for line in tail], "error": None}
 
     prefixes, rows, errors = _prefixes(instances), [], []
-    # Few at a time: sshd drops connections when more than ten wait to be let in, also on a jump host.
+    # sshd drops connections when more than ten are waiting to authenticate, also on a jump host.
     with ThreadPoolExecutor(8) as threads:
-        for instance, reading in [(i, threads.submit(read, i)) for i in instances]:
+        for instance, future in [(i, threads.submit(read, i)) for i in instances]:
             try:
-                row = reading.result()
+                row = future.result()
             except BdopsError as e:
-                errors.append(_tell_failure(session, e, len(instances)))
+                errors.append(_report_failure(session, e, len(instances)))
                 row = {"source": None, "lines": None, "error": e.message}
             rows.append({"instance": instance.name, **row})
             if session.output == "table" and row["source"]:
@@ -114,27 +117,27 @@ def _show(session: Session, instances: Sequence[Instance], count: int, of_servic
 
 
 def _follow(session: Session, instances: Sequence[Instance], count: int, of_service: bool) -> list[BdopsError]:
-    """Returns when no log can be followed any more, or at Ctrl-C: that is how this ends, and no error."""
+    """Follow logs until all have failed, or until Ctrl-C, which is the normal way to end."""
     from functools import partial
 
     from bdops.cli.server_access import follow_logs
 
-    session.doing(None)  # silence is what a quiet log looks like
+    session.doing(None)  # A quiet log should print nothing.
     waiting: Queue[tuple[str, Any]] = Queue(WAITING_LINES)
     prefixes = _prefixes(instances)
     errors: list[BdopsError] = []
     with ExitStack() as stack, suppress(KeyboardInterrupt):
         for i in instances:
-            tell = partial(lambda name, what: waiting.put((name, what)), i.name)
-            stack.enter_context(follow_logs(session, i, count, tell, of_service=of_service))
+            receive = partial(lambda name, item: waiting.put((name, item)), i.name)
+            stack.enter_context(follow_logs(session, i, count, receive, of_service=of_service))
         while len(errors) < len(instances):
             if waiting.empty():
                 sys.stdout.flush()
-            name, what = waiting.get()
-            if isinstance(what, str):
-                sys.stdout.write(f"{prefixes[name]}{what}\n")
-            elif isinstance(what, Exception):
-                errors.append(_tell_failure(session, what, len(instances)))
+            name, item = waiting.get()
+            if isinstance(item, str):
+                sys.stdout.write(f"{prefixes[name]}{item}\n")
+            elif isinstance(item, Exception):
+                errors.append(_report_failure(session, item, len(instances)))
             else:
-                session.say(f"{name}: following {what}")
+                session.say(f"{name}: following {item}")
     return errors

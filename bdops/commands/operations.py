@@ -1,7 +1,7 @@
-"""The commands of bdops as the operations of playbooks: which there are, what they take, and how one is called.
+"""Exposes bdops commands as playbook operations.
 
-An operation is the command itself, called in this process with its words: what a person and a playbook ask for goes
-through one function. What differs is the session: it collects what is shown, and hands a plan to the playbook's job.
+An operation is the command itself, called in this process, so that users and playbooks run the same code. Only the
+session differs: it collects the output, and hands plans to the playbook's job.
 """
 
 from __future__ import annotations
@@ -26,34 +26,34 @@ if TYPE_CHECKING:
     from bdops.jobs.planning import Planned
 
 MAX_ROWS = 10_000
-_OF_THE_JOB = frozenset({"detailed_exitcode", "stop_after", "within", "between", "help", "raw"})
-"""Options of a command line that mean nothing to a step: the job of a playbook has them, or nobody."""
+_EXCLUDED_OPTIONS = frozenset({"detailed_exitcode", "stop_after", "within", "between", "help", "raw"})
+"""The command-line options that do not apply to a playbook step."""
 
-_OF_ALL: dict[str, OperationKind] = {
+_COMPONENT_VERBS: dict[str, OperationKind] = {
     "check": "reads", "status": "reads", "can-stop": "reads", "restart": "changes", "stop": "changes",
     "start": "changes", "snapshot list": "reads", "snapshot verify": "reads", "snapshot create": "changes",
     "snapshot prune": "changes", "snapshot drill": "changes", "snapshot hold": "changes", "snapshot release": "changes",
 }  # fmt: skip
-"""The verbs of components. One that a component does not have is no operation."""
-_OF_NONE: dict[str, OperationKind] = {"check": "reads", "why": "reads", "exec": "reads", "pull": "reads"}
+"""The standard verbs. Each is an operation of the components that have it."""
+_TOP_LEVEL: dict[str, OperationKind] = {"check": "reads", "why": "reads", "exec": "reads", "pull": "reads"}
 
 
 def _kinds() -> dict[str, OperationKind]:
-    """What can be called, by its words: those of a component come from OPERATIONS of its commands."""
-    found = dict(_OF_NONE)
+    """Return the kind of each callable command, including those in each component's OPERATIONS."""
+    kinds = dict(_TOP_LEVEL)
     for component in (*COMPONENTS, "host"):
         own = getattr(commands(component), "OPERATIONS", {})
-        found |= {f"{component} {verb}": kind for verb, kind in (_OF_ALL | own).items()}
-    return found
+        kinds |= {f"{component} {verb}": kind for verb, kind in (_COMPONENT_VERBS | own).items()}
+    return kinds
 
 
 @cache
 def operations() -> dict[str, Operation]:
-    """Every operation that a playbook may call, by its words."""
+    """Return every operation that a playbook may call, by name."""
     from bdops.commands.root import root_command
 
     root = root_command()
-    found = {}
+    available = {}
     for name, kind in sorted(_kinds().items()):
         command: Any = root
         for word in name.split():
@@ -64,23 +64,23 @@ def operations() -> dict[str, Operation]:
         if kind == "reads":
             options = tuple(o for o in options if o.key != "reason")
         if name.endswith("check"):
-            # Its own answer is taken, before it is shown, recorded or told to anybody.
+            # A playbook takes the check's result directly, without displaying, recording or sending it.
             options = tuple(o for o in options if o.key == "selector")
-        found[name] = Operation(name=name, kind=kind, options=options, help=(command.help or "").split("\n")[0])
-    return found
+        available[name] = Operation(name=name, kind=kind, options=options, help=(command.help or "").split("\n")[0])
+    return available
 
 
 def _option(param: Any) -> Option | None:
-    """What a playbook may say of a parameter of a command: files of this machine are no part of it."""
+    """Return the playbook option for a command's parameter, or None. Options for local files are excluded."""
     positional = param.param_type_name == "argument"
-    written = param.type_descriptor
+    value_type = param.type_descriptor
     common = {p.name for p in common_params()} - {"reason"}
-    is_file = Path in (written.annotation, *get_args(written.annotation))
-    if not positional and (param.name in common | _OF_THE_JOB or is_file):
+    is_file = Path in (value_type.annotation, *get_args(value_type.annotation))
+    if not positional and (param.name in common | _EXCLUDED_OPTIONS or is_file):
         return None
     key = param.name if positional else max(param.opts, key=len).removeprefix("--").replace("-", "_")
-    counted = written.annotation is int and written.parameter_info.parser is None
-    kind: OptionType = "bool" if getattr(param, "is_flag", False) else "int" if counted else "text"
+    is_integer = value_type.annotation is int and value_type.parameter_info.parser is None
+    kind: OptionType = "bool" if getattr(param, "is_flag", False) else "int" if is_integer else "text"
     return Option(
         key=key,
         flag=None if positional else max(param.opts, key=len),
@@ -93,9 +93,9 @@ def _option(param: Any) -> Option | None:
 
 @dataclass
 class Collector(Session):
-    """The session of an operation: what is shown is collected, what is said is passed on, a plan is handed over."""
+    """An operation's session. It collects reports, forwards messages, and hands over plans."""
 
-    tell: Callable[[str], None] = print
+    report_line: Callable[[str], None] = print
     reports: list[Report] = field(default_factory=list)
 
     def show(self, report: Report) -> None:
@@ -111,10 +111,10 @@ class Collector(Session):
             self.show(report)
 
     def say(self, text: str) -> None:
-        self.tell(text)
+        self.report_line(text)
 
     def take_defaults(self) -> None:
-        """The parent has taken them; what a step is told, no config file says otherwise."""
+        """Do nothing. The parent has applied the config file, which must not override a step's options."""
 
 
 def call(
@@ -122,11 +122,11 @@ def call(
     operation: Operation,
     given: Mapping[str, Any],
     take: Callable[[Planned, Site], None] | None,
-    tell: Callable[[str], None],
+    report_line: Callable[[str], None],
 ) -> Collector:
-    """Call an operation on the parent's inventory and cluster; what it showed is in the session that it had.
+    """Call an operation on the parent's inventory and cluster, and return its session with the reports.
 
-    Raises what the command raises: UsageError for words that do not fit, Refused, StateUnknown.
+    Raises the command's errors, such as UsageError, Refused and StateUnknown.
     """
     from typer.exceptions import TyperException
 
@@ -141,7 +141,7 @@ def call(
         reason=parent.reason,
         loaded=parent.inventory(),
         take_plan=take,
-        tell=tell,
+        report_line=report_line,
     )
     try:
         root_command().main(
@@ -152,43 +152,49 @@ def call(
         )
     except TyperException as e:
         raise UsageError(
-            f"`{operation.name}`: {e.format_message()}", hint=f"see `bdops {operation.name} --help`"
+            f"`{operation.name}`: {e.format_message()}", hint=f"See `bdops {operation.name} --help`."
         ) from None
     return session
 
 
 def words(operation: Operation, given: Mapping[str, Any]) -> list[str]:
-    """The command line's words of an operation's options. Nothing given can become another option: see `--`.
+    """Convert a step's options to command-line arguments. `--` keeps a value from being parsed as an option.
 
-    A value that comes to "" is left out; in a list of words it is one. Raises UsageError for a value whose type is not
-    the option's, and for a word after one that is left out: it would take its place.
+    Raises UsageError for a value of the wrong type, and for a positional argument after an omitted one.
     """
     options: list[str] = []
     positional: list[str] = []
-    absent: str | None = None
+    omitted: str | None = None
     for option in operation.options:
-        value = given.get(option.key)
-        found = value if isinstance(value, list) else [value]
-        in_order = option.flag is None and isinstance(value, list)
-        values = [v for v in found if v is not None and (v != "" or in_order)]
-        if not values:
-            absent = absent or (option.key if option.flag is None else None)
-            continue
-        if option.flag is None and absent:
-            raise UsageError(f"`{operation.name}`: {option.key} is given, and {absent} before it is not")
-        if option.type == "bool":
-            if not all(isinstance(v, bool) for v in values):
-                raise UsageError(f"`{operation.name}`: {option.key} is true or false, and not {values[0]!r}")
-            options += [option.flag or ""] if values[0] else []
-        elif option.flag is None:
-            positional += [str(v) for v in values]
+        values = _values(option, given.get(option.key))
+        if option.flag is not None:
+            options += _flag_arguments(operation, option, values)
+        elif not values:
+            omitted = omitted or option.key
+        elif omitted:
+            raise UsageError(f"`{operation.name}`: {option.key} is given, and {omitted} before it is not")
         else:
-            options += [f"{option.flag}={v}" for v in values]
+            positional += map(str, values)
     return [*options, "--", *positional] if positional else options
 
 
-def data_of(session: Collector) -> tuple[str, dict[str, Any]]:
-    """What an operation showed: its summary, and its facts and rows as JSON values."""
+def _values(option: Option, value: Any) -> list[Any]:
+    """Return the given values. An empty string counts as omitted, except within a list of positional arguments."""
+    keep_empty = option.flag is None and isinstance(value, list)
+    items = value if isinstance(value, list) else [value]
+    return [item for item in items if item is not None and (item != "" or keep_empty)]
+
+
+def _flag_arguments(operation: Operation, option: Option, values: Sequence[Any]) -> list[str]:
+    if option.type != "bool":
+        return [f"{option.flag}={value}" for value in values]
+    if not all(isinstance(value, bool) for value in values):
+        raise UsageError(f"`{operation.name}`: {option.key} is true or false, and not {values[0]!r}")
+    return [option.flag or ""] if values and values[0] else []
+
+
+def collected_data(session: Collector) -> tuple[str, dict[str, Any]]:
+    """Return an operation's summary, and its facts and rows as JSON values."""
     from bdops.render.values import plain
 
     data: dict[str, Any] = {}
@@ -199,20 +205,20 @@ def data_of(session: Collector) -> tuple[str, dict[str, Any]]:
 
 
 def stderr_line(text: str) -> None:
-    """One line of talk, under the step that it belongs to."""
+    """Print a message on stderr, indented under its step."""
     print(f"  {text}", file=sys.stderr, flush=True)
 
 
 def require_operation(name: str) -> Operation:
-    """Raises BdopsError for one that a plan of another bdops knows."""
-    found = operations().get(name)
-    if found is None:
+    """Return an operation. Raises BdopsError if it is unknown, as in a plan from another release."""
+    operation = operations().get(name)
+    if operation is None:
         raise BdopsError(f"this bdops has no operation {name!r}", code="PLAN_INVALID")
-    return found
+    return operation
 
 
-def surveyed(parent: Session, component: str | None, selector: str | None) -> Any:
-    """The checks of what a selector names, as `bdops check` makes them."""
+def run_checks(parent: Session, component: str | None, selector: str | None) -> Any:
+    """Run the checks for a selector, as `bdops check` does."""
     from datetime import UTC, datetime
 
     from bdops.cli.checking import subjects_of
@@ -222,20 +228,20 @@ def surveyed(parent: Session, component: str | None, selector: str | None) -> An
 
 
 def check_data(result: Any, codes: Sequence[str] = ()) -> tuple[Any, dict[str, Any]]:
-    """The worst severity of a survey (of those checks), and what the checks that are not ok say."""
+    """Return the worst severity of the checks that match `codes`, and the results that are not OK."""
     from fnmatch import fnmatchcase
 
     from bdops.checks.model import Severity, worst
     from bdops.render.values import plain
 
-    found = [r for r in result.results if not codes or any(fnmatchcase(r.code, c) for c in codes)]
-    severity = worst(r.severity for r in found) if found else Severity.UNKNOWN
-    bad = [plain(r) for r in found if r.severity is not Severity.OK]
-    return severity, {"severity": severity.value, "checked": len(found), "checks": bad}
+    selected = [r for r in result.results if not codes or any(fnmatchcase(r.code, c) for c in codes)]
+    severity = worst(r.severity for r in selected) if selected else Severity.UNKNOWN
+    problems = [plain(r) for r in selected if r.severity is not Severity.OK]
+    return severity, {"severity": severity.value, "checked": len(selected), "checks": problems}
 
 
-def told_checks(data: Mapping[str, Any], shown: int = 4) -> str:
-    """A line for what check_data tells: its worst severity, and the checks that have it."""
+def summarize_checks(data: Mapping[str, Any], shown: int = 4) -> str:
+    """Summarize the output of `check_data`: the worst severity, and the checks that have it."""
     worst = [f"{c['code']} {c['subject']}: {c['summary']}" for c in data["checks"] if c["severity"] == data["severity"]]
     more = f"; and {len(worst) - shown} more" if len(worst) > shown else ""
     return f"{data['severity']}: {'; '.join(worst[:shown]) or 'all'}{more}"

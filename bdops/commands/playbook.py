@@ -1,4 +1,4 @@
-"""What a playbook's job asks of bdops' commands: call one, resume its job, check, ask a person, write an archive."""
+"""Implements the operations of a playbook's job: call a command, run checks, ask for approval, write an archive."""
 
 from __future__ import annotations
 
@@ -34,27 +34,27 @@ if TYPE_CHECKING:
     from bdops.core.model import Cluster
     from bdops.core.plan import Plan
 
-ASK_AGAIN_S = 0.3
+INPUT_POLL_S = 0.3
 
 
 def playbook_driver(session: Session, cluster: Cluster) -> PlaybookDriver:
-    """The actor of a playbook's job on a cluster."""
+    """Return the driver for a playbook's job on a cluster."""
     session.cluster = cluster.name
     return PlaybookDriver(cluster.name, Commands(session))
 
 
 def playbook_site(session: Session, plan: Plan) -> AbstractContextManager[Site]:
-    """What a job needs to go on, a playbook's too. Raises what `opened_site` raises."""
+    """Open the site for any stored job, including a playbook's. Raises the errors of `open_site`."""
     return open_site(session, plan.cluster, plan.components, {"playbook": playbook_driver})
 
 
 class Commands:
-    """jobs.playbook.Operations, by the functions that the command line calls as well."""
+    """The implementation of `jobs.playbook.Operations`."""
 
     def __init__(self, session: Session) -> None:
         self._session = session
         self.answered: list[str] = []
-        """The questions that had their yes before the job began. Each counts once; a resume asks again."""
+        """The questions that were approved before the job began. Each counts once, and a resume asks again."""
 
     def ready(self, args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArguments | None:
         return ready(args, results)
@@ -65,23 +65,23 @@ class Commands:
         operation = operations.require_operation(args.do or "")
         component, _, verb = operation.name.rpartition(" ")
         if verb == "check":
-            result = operations.surveyed(self._session, component or None, args.given.get("selector") or None)
+            result = operations.run_checks(self._session, component or None, args.given.get("selector") or None)
             severity, data = operations.check_data(result)
             return OperationResult(
-                exit_code=severity.exit_code, data=redact_data(data), summary=operations.told_checks(data)
+                exit_code=severity.exit_code, data=redact_data(data), summary=operations.summarize_checks(data)
             )
         self._session.reason = self._session.reason or reason
         session = operations.call(self._session, operation, args.given, take, operations.stderr_line)
-        summary, data = operations.data_of(session)
+        summary, data = operations.collected_data(session)
         if failed := [h for h in data.get("hosts", ()) if isinstance(h, dict) and h.get("outcome") != "ok"]:
-            summary += "; " + "; ".join(_of_host(h) for h in failed[:3])
+            summary += "; " + "; ".join(_host_failure(h) for h in failed[:3])
         return OperationResult(exit_code=int(session.exit_code), data=redact_data(data), summary=redact(summary))
 
     def site(self, plan: Plan) -> AbstractContextManager[Site]:
         return open_site(self._session, plan.cluster, plan.components)
 
     def listener(self, plan: Plan, waiting: Callable[[str], None]) -> Listener:
-        progress = JobProgress(plan, (), Indented(), verbose=self._session.verbose, tells_why=False)
+        progress = JobProgress(plan, (), Indented(), verbose=self._session.verbose, show_reason=False)
         return Listener(
             event=progress.event,
             waiting=lambda step, what: waiting(f"{step.name}: {what}"),
@@ -89,20 +89,22 @@ class Commands:
         )
 
     def check(self, wait: Wait) -> tuple[str | None, Mapping[str, Any]]:
-        result = operations.surveyed(self._session, None, wait.selector or None)
+        result = operations.run_checks(self._session, None, wait.selector or None)
         severity, data = operations.check_data(result, wait.codes)
         if wait.at_least:
-            found = [Severity(c["severity"]) for c in data["checks"]]
+            severities = [Severity(c["severity"]) for c in data["checks"]]
             least = Severity(wait.at_least).rank
-            noticed = any(s is not Severity.UNKNOWN and s.rank >= least for s in found)
-            return None if noticed else f"{', '.join(wait.codes) or 'the checks'} to say more", redact_data(data)
+            noticed = any(s is not Severity.UNKNOWN and s.rank >= least for s in severities)
+            return None if noticed else f"{', '.join(wait.codes) or 'the checks'} to report a problem", redact_data(
+                data
+            )
         if severity.rank <= Severity(wait.at_most).rank:
             return None, redact_data(data)
         bad = [c for c in data["checks"] if Severity(c["severity"]).rank > Severity(wait.at_most).rank]
         words = "; ".join(f"{c['code']} of {c['subject']}: {c['summary']}" for c in bad[:3])
-        return words or "no check of this name has an answer", redact_data(data)
+        return words or "no check with this code has a result", redact_data(data)
 
-    def approve(self, question: str, told_to_stop: Callable[[], bool]) -> str:
+    def approve(self, question: str, stop_requested: Callable[[], bool]) -> str:
         who, question = getpass.getuser(), readable(question)
         if self._session.yes:
             return f"{who} (--yes)"
@@ -110,14 +112,14 @@ class Commands:
             self.answered.remove(question)
             return f"{who} (before the job began)"
         if not sys.stdin.isatty():
-            raise _not_approved("a person must approve this, and nobody is there to ask: " + question)
+            raise _not_approved("this step needs approval, and there is no terminal: " + question)
         print(f"{question} [y/N] ", end="", file=sys.stderr, flush=True)
-        while not told_to_stop():
-            if select.select([sys.stdin], [], [], ASK_AGAIN_S)[0]:
+        while not stop_requested():
+            if select.select([sys.stdin], [], [], INPUT_POLL_S)[0]:
                 if sys.stdin.readline().strip().lower() in ("y", "yes"):
                     return who
                 raise _not_approved(f"not approved: {question}")
-        raise _not_approved(f"told to pause while asking: {question}")
+        raise _not_approved(f"paused on request while asking: {question}")
 
     def archive(self, path: str, name: str, results: Mapping[str, Any]) -> str:
         folder = Path(path).expanduser()
@@ -129,11 +131,11 @@ class Commands:
                     _add(tar, f"{name}/{member}", text)
         except OSError as e:
             raise OperationFailed(f"the archive cannot be written: {e.strerror}", where=str(target)) from None
-        return f"{target}: what {len(results)} steps found, secrets hidden as far as they can be told"
+        return f"{target}: the results of {len(results)} steps, with recognizable secrets redacted"
 
 
-def _of_host(row: Mapping[str, Any]) -> str:
-    """`node1: exits 1: no such file`: the last words of a host on which a command failed."""
+def _host_failure(row: Mapping[str, Any]) -> str:
+    """Summarize a host's failure, as in `node1: exits 1: no such file`."""
     lines = (row.get("stderr") or row.get("stdout") or "").strip().splitlines()
     error = row.get("error")
     why = error["message"] if error else f"exits {row.get('exit_status')}" + (f": {lines[-1]}" if lines else "")
@@ -141,13 +143,13 @@ def _of_host(row: Mapping[str, Any]) -> str:
 
 
 def _not_approved(message: str) -> BdopsError:
-    error = BdopsError(message, hint="resume it at a terminal, or with --yes", code="NOT_APPROVED")
+    error = BdopsError(message, hint="Resume the job at a terminal, or with --yes.", code="NOT_APPROVED")
     error.exit_code = ExitCode.PAUSED
     return error
 
 
 def _files(results: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Each result as JSON; what hosts printed, and what was gathered of instances, as texts."""
+    """Return the archive's files: each result as JSON, and host output and collected texts as text files."""
     files = []
     for name, value in results.items():
         base, rest = _file_name(name), dict(value)
@@ -155,11 +157,11 @@ def _files(results: Mapping[str, Any]) -> list[tuple[str, str]]:
             if rows := [r for r in value.get(key, ()) if isinstance(r, Mapping)]:
                 rest[key] = [{k: v for k, v in r.items() if k not in ("stdout", "stderr", "texts")} for r in rows]
             for row in rows:
-                of = f"{base}/{_file_name(str(row.get('host') or row.get('instance')))}"
+                prefix = f"{base}/{_file_name(str(row.get('host') or row.get('instance')))}"
                 output = (row.get("stdout") or "") + (row.get("stderr") or "")
                 texts = (*(row.get("texts") or {}).items(), (".txt", output))
-                files += [(f"{of}{_file_name(n, '/')}", redact_config(text)) for n, text in texts if text]
-        # Before it is JSON: a pattern that knows no quotes would leave none.
+                files += [(f"{prefix}{_file_name(n, '/')}", redact_config(text)) for n, text in texts if text]
+        # Redact before encoding, because a pattern could remove the quotes and break the JSON.
         files.append((f"{base}.json", json.dumps(redact_data(rest), indent=1, ensure_ascii=False) + "\n"))
     return _numbered(files)
 
@@ -175,7 +177,7 @@ def _numbered(files: list[tuple[str, str]]) -> list[tuple[str, str]]:
 
 
 def _file_name(text: str, before: str = "") -> str:
-    """Words as a file's name; `before` it unless it is an ending alone."""
+    """Convert text to a safe file name, and prefix it with `before` unless it is only a suffix."""
     plain = re.sub(r"[^A-Za-z0-9._-]+", "-", text).strip("-") or "x"
     return plain if plain.startswith(".") else f"{before}{plain}"
 

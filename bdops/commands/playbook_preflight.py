@@ -1,22 +1,22 @@
-"""The dry run of a playbook tries the logins and rights that its steps need, and changes nothing.
+"""Tests the logins and permissions that a playbook's steps need, as part of its dry run.
 
-A step that is planned only when it is reached would otherwise find a missing login in the middle of the night.
+Without this, a step that is planned late would find a missing login only when it is reached.
 """
 
 from __future__ import annotations
 
 import threading
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Literal, get_args
 
-from bdops.cli.endpoints import doors_of
+from bdops.cli.endpoints import instance_endpoints
 from bdops.cli.session import Session
 from bdops.collect.parallel import read_all
 from bdops.core import shell
-from bdops.core.model import Cluster, Deployment, Host
+from bdops.core.model import Cluster, Deployment, Host, Instance
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.core.sanitize import sanitize
@@ -31,18 +31,18 @@ from bdops.transport.ssh.pool import SshPool, queue_time_s
 
 ON_HOSTS = frozenset({"exec", "pull", "look"})
 ON_SERVICES = frozenset({"restart", "start", "stop", "maintain", "decommission"})
-"""The last words of operations that log in to the hosts that they name, and of those that act on services there."""
+"""The verbs of operations that log in to the selected hosts, and of those that manage services there."""
 _NAMING = ("selector", "host", "broker", "node", "datanode")
-"""The words of operations that name hosts or instances."""
+"""The options that select hosts or instances."""
 
 Outcome = Literal["ok", "missing", "not known"]
 
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """One login or right: where it was tried, which steps need it, and what came of it.
+    """The result of testing one login or permission, with the steps that need it.
 
-    `stops`: one of these steps would end the playbook, and not only be noted (`go_on`).
+    `stops` means that a failure of one of these steps would end the playbook. The field names are JSON keys.
     """
 
     where: str
@@ -55,7 +55,7 @@ class Trial:
 
 @dataclass(frozen=True, slots=True)
 class _Need:
-    """`attempt` returns what is missing, or None. Needs with the same `where` and `what` are tried once."""
+    """A requirement, tested once per `where` and `what`. `attempt` returns what is missing, or None."""
 
     where: str
     what: str
@@ -63,53 +63,55 @@ class _Need:
 
 
 def trials(session: Session, cluster: Cluster, plan: Plan, pool: SshPool) -> list[Trial]:
-    """What came of every login and right that a playbook's steps need, all tried at once."""
+    """Test all logins and permissions that a playbook's steps need, in parallel."""
     timeout_s = session.timeout_s
     needs: dict[str, _Need] = {}
     wanted_by: dict[str, list[Step]] = {}
     for step in plan.steps:
-        for need in _needs_of(session, cluster, step, pool) if step.acts == ("operation",) else ():
+        for need in _step_needs(session, cluster, step, pool) if step.acts == ("operation",) else ():
             key = f"{need.where} {need.what}"
             needs.setdefault(key, need)
             wanted_by.setdefault(key, []).append(step)
     for host in lease_hosts(cluster.hosts):
         need = _work_dir(pool, host, timeout_s)
         needs.setdefault(f"{need.where} {need.what}", need)
-    # One after the other in each place: threads that load one client library from two ends can block each other.
+    # Serialize per location, because threads that import one client library from two ends can deadlock.
     turns = {need.where: threading.Lock() for need in needs.values()}
-    tasks = {key: partial(_tried, need.attempt, turns[need.where]) for key, need in needs.items()}
-    found = read_all(tasks, timeout_s=3 * timeout_s + queue_time_s(len(tasks), timeout_s), at_once=32)
+    tasks = {key: partial(_run_attempt, need.attempt, turns[need.where]) for key, need in needs.items()}
+    results = read_all(tasks, timeout_s=3 * timeout_s + queue_time_s(len(tasks), timeout_s), at_once=32)
     return [
         Trial(
             need.where,
             tuple(step.name for step in wanted_by.get(key, ())) or ("the job's lease",),
             any(not step_arguments(step, PlaybookArguments).go_on for step in wanted_by.get(key, ()))
             or key not in wanted_by,
-            *(found.values.get(key) or ("not known", found.unread[key], None)),
+            *(results.values.get(key) or ("not known", results.unread[key], None)),
         )
         for key, need in needs.items()
     ]
 
 
-def lines_of(tried: Sequence[Trial]) -> list[str]:
-    """Lines for people: what is missing or not known, once for all places that have the same; then the sum."""
+def format_trials(tried: Sequence[Trial]) -> list[str]:
+    """Format the missing and unknown results, grouped by message, followed by the totals."""
     same: dict[tuple[str, str], list[Trial]] = {}
     for trial in sorted(tried, key=lambda t: t.outcome):
         if trial.outcome != "ok":
             same.setdefault((trial.outcome, trial.said), []).append(trial)
     lines = []
-    for (outcome, said), group in same.items():
-        lines.append(f"{outcome}: {format_list(dict.fromkeys(t.where for t in group), 4)}: {said}")
+    for (outcome, message), group in same.items():
+        lines.append(f"{outcome}: {format_list(dict.fromkeys(t.where for t in group), 4)}: {message}")
         steps = format_list(dict.fromkeys(step for t in group for step in t.steps), 3)
-        lines.append(f"  needed for: {steps}" + ("" if any(t.stops for t in group) else " (the playbook would go on)"))
+        lines.append(
+            f"  needed for: {steps}" + ("" if any(t.stops for t in group) else " (the playbook would continue)")
+        )
         lines += [f"  hint: {group[0].hint}"] if group[0].hint else []
     counts = Counter(trial.outcome for trial in tried)
-    lines.append(f"logins and rights: {', '.join(f'{counts[o]} {o}' for o in get_args(Outcome) if counts[o])}")
+    lines.append(f"logins and permissions: {', '.join(f'{counts[o]} {o}' for o in get_args(Outcome) if counts[o])}")
     return [sanitize(line) for line in lines]
 
 
-def _tried(attempt: Callable[[], str | None], turn: threading.Lock) -> tuple[Outcome, str, str | None]:
-    """A server that does not answer says nothing of the login: it may be up by the time that the step is reached."""
+def _run_attempt(attempt: Callable[[], str | None], turn: threading.Lock) -> tuple[Outcome, str, str | None]:
+    """Run an attempt. An unreachable server is unknown, since it may be up by the time the step is reached."""
     try:
         with turn:
             missing = attempt()
@@ -118,53 +120,71 @@ def _tried(attempt: Callable[[], str | None], turn: threading.Lock) -> tuple[Out
     return ("missing", missing, None) if missing else ("ok", "", None)
 
 
-def _needs_of(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> Iterator[_Need]:
+def _step_needs(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> Iterator[_Need]:
     args = step_arguments(step, PlaybookArguments)
     timeout_s = session.timeout_s
-    name, _, command = (args.do or "").partition(" ")
+    yield from _api_needs(cluster, args, timeout_s)
     verb = (args.do or "").rpartition(" ")[2]
-    for deployment in cluster.deployments:
-        if name in (deployment.component, "check", "why") or (name == "host" and not args.reads):
-            yield _Need(deployment.name, "login", partial(_missing_login, deployment, timeout_s))
-        if name == deployment.component and not args.reads:
-            yield from _right(deployment, command, timeout_s)
-    acts_on_services = verb in ON_SERVICES or args.given.get("stop") is True
-    if not acts_on_services and verb not in ON_HOSTS:
+    manages_services = verb in ON_SERVICES or args.given.get("stop") is True
+    if not manages_services and verb not in ON_HOSTS:
         return
     if "given" in args.left:
         yield _Need(step.name, "hosts", _depends_on_results)
         return
-    named = [args.given[key] for key in _NAMING if args.given.get(key)]
-    selector = ",".join(str(word) for value in named for word in (value if isinstance(value, list) else [value]))
+    selector = _selector(args)
     try:
         hosts = select_hosts(session.inventory(), selector, cluster=cluster.name)
-        instances = select(session.inventory(), selector, cluster=cluster.name) if acts_on_services else ()
+        instances = select(session.inventory(), selector, cluster=cluster.name) if manages_services else ()
     except UsageError:
-        return  # such as a broker's number; the step's own plan says what is wrong with it
-    if not acts_on_services:
-        argv = tuple(map(str, args.given.get("command") or ())) if args.given.get("sudo") is True else ()
-        for host in (h for h in hosts if not h.ssh.none):
-            yield _Need(host.name, "login", partial(_missing_shell, pool, host, timeout_s))
-            if argv:
-                yield _Need(
-                    host.name,
-                    shell.command("sudo", *argv),
-                    partial(permissions.missing_sudo, pool, host, argv, timeout_s=timeout_s),
-                )
-    for i in instances:
-        if name in (i.component, "host") and i.service and not i.host.ssh.none:
-            yield _work_dir(pool, i.host, timeout_s)
-            attempt = partial(permissions.missing_service_right, pool, i.host, i.service, timeout_s=timeout_s)
-            yield _Need(i.name, "service", attempt)
-            if name == "host":
-                yield from _right(
-                    next(d for d in cluster.deployments if d.component == i.component), "restart", timeout_s
-                )
+        return  # The value may be a broker ID. If it is invalid, the step's own plan reports that.
+    if manages_services:
+        yield from _service_needs(cluster, args, instances, pool, timeout_s)
+    else:
+        yield from _shell_needs(args, hosts, pool, timeout_s)
 
 
-def _right(deployment: Deployment, command: str, timeout_s: float) -> Iterator[_Need]:
-    if ask := component(deployment.component).missing_permission:
-        yield _Need(deployment.name, command, partial(ask, deployment, command, timeout_s))
+def _selector(args: PlaybookArguments) -> str:
+    named = [args.given[key] for key in _NAMING if args.given.get(key)]
+    return ",".join(str(word) for value in named for word in (value if isinstance(value, list) else [value]))
+
+
+def _api_needs(cluster: Cluster, args: PlaybookArguments, timeout_s: float) -> Iterator[_Need]:
+    name, _, command = (args.do or "").partition(" ")
+    for deployment in cluster.deployments:
+        if name in (deployment.component, "check", "why") or (name == "host" and not args.reads):
+            yield _Need(deployment.name, "login", partial(_missing_login, deployment, timeout_s))
+        if name == deployment.component and not args.reads:
+            yield from _permission_needs(deployment, command, timeout_s)
+
+
+def _shell_needs(args: PlaybookArguments, hosts: Iterable[Host], pool: SshPool, timeout_s: float) -> Iterator[_Need]:
+    argv = tuple(map(str, args.given.get("command") or ())) if args.given.get("sudo") is True else ()
+    for host in (host for host in hosts if not host.ssh.none):
+        yield _Need(host.name, "login", partial(_missing_shell, pool, host, timeout_s))
+        if argv:
+            attempt = partial(permissions.missing_sudo, pool, host, argv, timeout_s=timeout_s)
+            yield _Need(host.name, shell.command("sudo", *argv), attempt)
+
+
+def _service_needs(
+    cluster: Cluster, args: PlaybookArguments, instances: Iterable[Instance], pool: SshPool, timeout_s: float
+) -> Iterator[_Need]:
+    name = (args.do or "").partition(" ")[0]
+    for instance in instances:
+        host = instance.host
+        if name not in (instance.component, "host") or not instance.service or host.ssh.none:
+            continue
+        yield _work_dir(pool, host, timeout_s)
+        attempt = partial(permissions.missing_service_right, pool, host, instance.service, timeout_s=timeout_s)
+        yield _Need(instance.name, "service", attempt)
+        if name == "host":
+            deployment = next(d for d in cluster.deployments if d.component == instance.component)
+            yield from _permission_needs(deployment, "restart", timeout_s)
+
+
+def _permission_needs(deployment: Deployment, command: str, timeout_s: float) -> Iterator[_Need]:
+    if check := component(deployment.component).missing_permission:
+        yield _Need(deployment.name, command, partial(check, deployment, command, timeout_s))
 
 
 def _work_dir(pool: SshPool, host: Host, timeout_s: float) -> _Need:
@@ -172,32 +192,35 @@ def _work_dir(pool: SshPool, host: Host, timeout_s: float) -> _Need:
 
 
 def _depends_on_results() -> None:
-    raise StateUnknown("its hosts depend on what earlier steps find")
+    raise StateUnknown("its hosts depend on the results of earlier steps")
 
 
 def _missing_shell(pool: SshPool, host: Host, timeout_s: float) -> str | None:
     done = pool.run(host, ("true",), timeout_s=timeout_s)
-    return "the SSH user is let in, and its shell runs nothing" if done.exit_status else None
+    return "the SSH user can log in, but its shell runs no commands" if done.exit_status else None
 
 
 def _missing_login(deployment: Deployment, timeout_s: float) -> None:
-    """Goes through the doors of one server of each kind. Raises why a login was refused, or why no door was open.
+    """Probe one server of each role. Raise the error if a login is rejected or no endpoint is reachable.
 
-    A door that takes no login may be shut on purpose, as long as another one is open.
+    An endpoint without authentication may be closed on purpose, as long as another one is reachable.
     """
     kinds = {instance.roles: instance for instance in reversed(deployment.instances)}
-    doors = {str(n): door for n, door in enumerate(door for i in kinds.values() for door in doors_of(i))}
-    tasks = {n: partial(_error_of, door.probe, timeout_s) for n, door in doors.items() if door.probe}
+    endpoints = {
+        str(n): endpoint
+        for n, endpoint in enumerate(endpoint for i in kinds.values() for endpoint in instance_endpoints(i))
+    }
+    tasks = {n: partial(_probe_error, endpoint.probe, timeout_s) for n, endpoint in endpoints.items() if endpoint.probe}
     errors: dict[str, BdopsError | None] = dict(read_all(tasks, timeout_s=timeout_s + 1).values)
-    is_in = not tasks or None in errors.values()
+    connected = not tasks or None in errors.values()
     for n, error in errors.items():
-        if isinstance(error, NotAuthorised | ConfigError) and (doors[n].login or not is_in):
+        if isinstance(error, NotAuthorised | ConfigError) and (endpoints[n].login or not connected):
             raise error
-    if not is_in:
-        raise next(filter(None, errors.values()), StateUnknown("no server answered"))
+    if not connected:
+        raise next(filter(None, errors.values()), StateUnknown("no server responded"))
 
 
-def _error_of(probe: Callable[[float], str], timeout_s: float) -> BdopsError | None:
+def _probe_error(probe: Callable[[float], str], timeout_s: float) -> BdopsError | None:
     try:
         probe(timeout_s)
     except BdopsError as e:

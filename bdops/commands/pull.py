@@ -1,4 +1,4 @@
-"""`bdops pull`: one file of many hosts, each into a folder of its own."""
+"""`bdops pull`: copies one file from many hosts, into a directory per host."""
 
 from __future__ import annotations
 
@@ -25,18 +25,20 @@ def pull(
     ctx: typer.Context,
     selector: host_batches.HOSTS,
     remote: Annotated[str, typer.Argument(metavar="PATH", help="The file on the hosts, an absolute path.")],
-    folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="Where to put the copies: FOLDER/HOST/NAME.")],
+    folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="The directory for the copies: FOLDER/HOST/NAME.")],
     parallel: host_batches.ParallelOption = 32,
     own_timeout_s: DeadlineOption = None,
 ) -> None:
-    """Copy a file from hosts to FOLDER/HOST/NAME; exits 1 if that failed anywhere, else 4 if a host was not reached.
+    """Copy a file from hosts.
+
+    Each copy is saved as FOLDER/HOST/NAME. Exits 1 if a copy failed, or else 4 if a host was unreachable.
 
     Example: bdops pull prod/kafka /var/log/kafka/server.log logs
     """
     from bdops.transport.file_transfer import pull as pull_file
 
     session = get_session(ctx)
-    batches = host_batches.batches_of(session, selector)
+    batches = host_batches.select_batches(session, selector)
     timeout_s = host_batches.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     def work(pool: SshPool, target: FanOutTarget) -> Copied:

@@ -1,4 +1,4 @@
-"""`bdops push`: a file to many hosts, whole or not at all."""
+"""`bdops push`: copies a file to many hosts, atomically on each."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ app = App(help="Copy a file to hosts.")
 DEFAULT_TIMEOUT_S = 600.0
 DeadlineOption = Annotated[
     float | None,
-    typer.Option("--timeout", metavar="TIME", parser=parse_time, help="Deadline of each host (default: 10m)."),
+    typer.Option("--timeout", metavar="TIME", parser=parse_time, help="Timeout per host (default: 10m)."),
 ]
 
 
@@ -33,7 +33,9 @@ def push(
     ctx: typer.Context,
     local: Annotated[Path, typer.Argument(metavar="FILE", help="The file on this machine.")],
     selector: host_batches.HOSTS,
-    remote: Annotated[str, typer.Argument(metavar="PATH", help="The file or folder on the hosts, an absolute path.")],
+    remote: Annotated[
+        str, typer.Argument(metavar="PATH", help="The file or directory on the hosts, an absolute path.")
+    ],
     mode: Annotated[
         str | None,
         typer.Option(
@@ -46,9 +48,11 @@ def push(
     keep_going: host_batches.KeepGoingOption = False,
     own_timeout_s: DeadlineOption = None,
 ) -> None:
-    """Copy a file to hosts where it differs; exits 1 if that failed anywhere, else 4 if a host was not reached.
+    """Copy a file to hosts.
 
-    Shows the differences and asks first. The replaced file is kept beside the new one. Links are not followed.
+    Shows the differences and asks first. A replaced file is kept next to the new one. Links are not followed.
+
+    Exits 1 if a copy failed, or else 4 if a host was unreachable.
 
     Example: bdops push server.properties prod/kafka /etc/kafka/server.properties --mode 0640
     """
@@ -62,7 +66,7 @@ def push(
     if not remote.startswith("/"):
         raise UsageError(f"the target {remote!r} is not an absolute path")
     source = local_file(local)
-    batches = host_batches.batches_of(session, selector, serial=serial, batch=batch)
+    batches = host_batches.select_batches(session, selector, serial=serial, batch=batch)
     timeout_s = host_batches.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     copy = partial(push_file, source=source, target=remote, mode=bits, timeout_s=timeout_s)
@@ -95,5 +99,5 @@ def _mode(text: str | None) -> int | None:
         return None
     digits = text.removeprefix("0o")
     if not digits or any(c not in "01234567" for c in digits) or int(digits, 8) > 0o7777:
-        raise UsageError(f"--mode {text} is not a mode", hint="octal, as chmod has it: --mode 0644")
+        raise UsageError(f"--mode {text} is not a mode", hint="Use an octal mode, such as --mode 0644.")
     return int(digits, 8)

@@ -1,4 +1,4 @@
-"""`bdops run`: a playbook, planned whole, shown, asked for, and carried out as one job."""
+"""`bdops run`: plans a playbook, shows it, confirms it, and runs it as one job."""
 
 from __future__ import annotations
 
@@ -24,28 +24,28 @@ if TYPE_CHECKING:
     from bdops.jobs.launch import Site
     from bdops.jobs.planning import Planned
     from bdops.playbooks.model import Playbook
-    from bdops.playbooks.planning import Surroundings
+    from bdops.playbooks.planning import ClusterContext
 
-app = App(help="Run a playbook: operations, one after the other, as one job.")
+app = App(help="Run a playbook as one job.")
 
 _SUFFIXES = (".yaml", ".yml")
 _ON_HOSTS = frozenset({"exec", "pull", "restart", "start", "stop"})
-"""The last words of operations that log in to the hosts of their selector."""
+"""The verbs of operations that log in to the selected hosts."""
 
 
 class PlaybookCommand(Command):
-    """`--help` beside a playbook is that playbook's."""
+    """A command whose `--help` shows the playbook's own help if a playbook is named."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         words = [a for a in args if a != "--help"]
         if words and words != args and not ctx.resilient_parsing:
             given, _, _ = self.make_parser(ctx).parse_args(words)
             word = str(given.get("playbook") or "")
-            from bdops.playbooks.planning import help_of
+            from bdops.playbooks.planning import playbook_help
             from bdops.storage.resources import shipped_playbooks
 
             if word.endswith(_SUFFIXES) or word in shipped_playbooks():
-                print(help_of(_loaded(Path(word))), end="")
+                print(playbook_help(_load(Path(word))), end="")
                 raise typer.Exit
         return super().parse_args(ctx, args)
 
@@ -71,45 +71,49 @@ def run(
         typer.Option("--accept-risk", metavar="CODE", help="SECRET_IN_PLAN: let the job's plan store a secret."),
     ] = None,
 ) -> None:
-    """Run a playbook: it is planned whole and shown first, journaled, and can be paused, killed and resumed.
+    """Run a playbook as one job.
 
-    A dry run also tries the logins and rights that the steps need, and exits 4 when one is missing.
+    The whole playbook is planned and shown first. It can be paused, killed and resumed.
+
+    A dry run also tests the logins and permissions that the steps need, and exits 4 if one is missing.
 
     Example: bdops run nightly -e keep='7d 4w' --dry-run
     """
     session = get_session(ctx)
     if playbook is None:
         if extra or session.yes or session.dry_run:
-            raise UsageError("which playbook?", hint="`bdops run` alone lists them")
-        session.show(_catalogue())
+            raise UsageError("no playbook was named", hint="List the playbooks with `bdops run`.")
+        session.show(_playbook_list())
         return
     from bdops.cli.job_runner import confirm, run_and_report, store
     from bdops.cli.site import open_site
     from bdops.commands.operations import operations
     from bdops.commands.playbook import playbook_driver
     from bdops.jobs.executor import Limits
-    from bdops.playbooks.planning import first_questions, parameters_of, targets_of
+    from bdops.playbooks.planning import first_questions, plan_targets, resolve_parameters
 
-    book = _loaded(playbook)
-    parameters = parameters_of(book, extra or ())
+    book = _load(playbook)
+    parameters = resolve_parameters(book, extra or ())
     cluster = _one_cluster(session)
-    targets = tuple(map(_found_again, targets_of(book, parameters, _surroundings(session, cluster), operations())))
+    targets = tuple(
+        map(_with_absolute_archive, plan_targets(book, parameters, _surroundings(session, cluster), operations()))
+    )
     _require_no_secret(targets, accept_risk or ())
     with open_site(session, cluster.name, ["playbook"], {"playbook": playbook_driver}) as site:
-        actor: Any = site.drivers["playbook"]
+        playbook_runner: Any = site.drivers["playbook"]
         planned, previews = _planned(session, site, book, targets)
         if session.dry_run:
-            _rehearse(session, site, planned, previews, detailed_exitcode=detailed_exitcode)
+            _dry_run(session, site, planned, previews, detailed_exitcode=detailed_exitcode)
             return
         _show(session, planned, previews, ())
-        questions = actor.operations.answered = first_questions(planned.plan.steps)
-        confirm(session, _one_question(questions))
+        questions = playbook_runner.operations.answered = first_questions(planned.plan.steps)
+        confirm(session, _confirmation(questions))
         job = store().create(planned.plan)
         run_and_report(session, job, site, Limits())
 
 
 def _require_no_secret(targets: Sequence[Target], accepted: Sequence[str]) -> None:
-    """Raises Refused. The plan must store steps and parameters exactly, so they cannot be redacted."""
+    """Raise Refused for a secret. The plan must store steps and parameters exactly, so it cannot redact them."""
     from bdops.core.loss import SECRET_IN_PLAN
     from bdops.core.redaction import redact_data
 
@@ -131,23 +135,27 @@ def _require_no_secret(targets: Sequence[Target], accepted: Sequence[str]) -> No
 def _planned(
     session: Session, site: Site, book: Playbook, targets: tuple[Target, ...]
 ) -> tuple[Planned, list[tuple[Step, Planned]]]:
-    """The playbook's plan, and those of its operations as they would be now."""
+    """Return the playbook's plan, and a preview of each operation's plan."""
     from bdops.cli.job_runner import build_plan
     from bdops.jobs.planning import Part
 
-    actor: Any = site.drivers["playbook"]
+    playbook_runner: Any = site.drivers["playbook"]
     part = Part(
-        component="playbook", driver=actor, instances=(), names=(), targets=lambda driver, state, names: targets
+        component="playbook",
+        driver=playbook_runner,
+        instances=(),
+        names=(),
+        targets=lambda driver, state, names: targets,
     )
     planned = build_plan(session, site, f"run {book.name}", [part], {})
     session.say(f"inventory: {session.inventory().source}; cluster: {site.cluster.name}")
     _require_known_checks(planned, site.cluster)
-    previews = _previews(session, actor.operations, planned)
+    previews = _previews(session, playbook_runner.operations, planned)
     return _with_review(session, site, planned, previews), previews
 
 
 def _with_review(session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]]) -> Planned:
-    """The playbook's plan, with the consequences, losses, waits and accepted risks of its operations."""
+    """Add the consequences, losses, waits and accepted risks of the operations to the playbook's plan."""
     from dataclasses import replace
 
     from bdops.cli.review import add_review
@@ -161,10 +169,10 @@ def _with_review(session: Session, site: Site, planned: Planned, previews: list[
     return replace(planned, plan=add_review(session, planned, site))
 
 
-def _rehearse(
+def _dry_run(
     session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]], *, detailed_exitcode: bool
 ) -> None:
-    """The dry run: try the logins and rights, show all, and set the exit code."""
+    """Do a dry run: test the logins and permissions, show the plans, and set the exit code."""
     from bdops.cli.review import write_plan_files
     from bdops.commands.playbook_preflight import trials
 
@@ -176,16 +184,16 @@ def _rehearse(
         session.exit_code = ExitCode.UNREACHABLE
 
 
-def _catalogue() -> Report:
-    """A line for each playbook: those that come with bdops, and those in the folder `playbooks` here."""
+def _playbook_list() -> Report:
+    """List the shipped playbooks, and those in ./playbooks."""
     from bdops.core.report import Column, Report, Table
-    from bdops.playbooks.load import purpose_of
+    from bdops.playbooks.load import read_summary
     from bdops.storage.resources import shipped_playbooks
 
     files = shipped_playbooks()
     known = {file.resolve() for file in files.values()}
     files |= {str(file): file for file in sorted(Path("playbooks").glob("*.y*ml")) if file.resolve() not in known}
-    rows = [{"playbook": name, "purpose": purpose_of(file) or "(it has no help)"} for name, file in files.items()]
+    rows = [{"playbook": name, "purpose": read_summary(file) or "(it has no help)"} for name, file in files.items()]
     columns = (Column("playbook"), Column("purpose", "what it does"))
     return Report(
         summary="`bdops run PLAYBOOK --help` shows its parameters and steps",
@@ -193,27 +201,27 @@ def _catalogue() -> Report:
     )
 
 
-def _one_question(questions: Sequence[str]) -> str:
-    """The playbook's own first questions and ours, so that one answer is enough."""
+def _confirmation(questions: Sequence[str]) -> str:
+    """Combine the playbook's initial questions with the confirmation, so that one answer is enough."""
     if len(questions) < 2:
-        return "\n".join((*questions, "If so, carry this out?" if questions else "Carry this out?"))
-    return "\n".join((*(f"- {question}" for question in questions), "If yes to all, carry this out?"))
+        return "\n".join((*questions, "If so, run this plan?" if questions else "Run this plan?"))
+    return "\n".join((*(f"- {question}" for question in questions), "If yes to all, run this plan?"))
 
 
-def _found_again(target: Target) -> Target:
-    """The step with its folder of this machine as it is from anywhere: a resume may come from another one."""
+def _with_absolute_archive(target: Target) -> Target:
+    """Make a step's archive directory absolute, because a resume may run in another directory."""
     from dataclasses import replace
 
     from bdops.core.playbook_step import PlaybookArguments
     from bdops.core.step_arguments import step_arguments
 
-    told = step_arguments(target, PlaybookArguments)
-    if not told.archive or "archive" in told.left:
+    args = step_arguments(target, PlaybookArguments)
+    if not args.archive or "archive" in args.left:
         return target
-    return replace(target, args={**target.args, "archive": str(Path(told.archive).expanduser().absolute())})
+    return replace(target, args={**target.args, "archive": str(Path(args.archive).expanduser().absolute())})
 
 
-def _loaded(path: Path) -> Playbook:
+def _load(path: Path) -> Playbook:
     from bdops.commands.operations import operations
     from bdops.playbooks.load import load_playbook
     from bdops.storage.resources import shipped_playbooks
@@ -222,22 +230,22 @@ def _loaded(path: Path) -> Playbook:
 
 
 def _one_cluster(session: Session) -> Cluster:
-    """The cluster that the playbook works on. Raises UsageError when several are there and none is named."""
+    """Return the playbook's cluster. Raises UsageError unless exactly one is selected."""
     clusters = session.inventory().clusters
     chosen = [c for c in clusters if session.cluster in (None, c.name)]
     if len(chosen) != 1:
         names = ", ".join(c.name for c in clusters)
         what = "a playbook works on one cluster" if chosen else f"there is no cluster {session.cluster!r}"
-        raise UsageError(f"{what}, and the inventory has {names}", hint="name one: -c CLUSTER")
+        raise UsageError(f"{what}, and the inventory has {names}", hint="Choose one with -c CLUSTER.")
     return chosen[0]
 
 
-def _surroundings(session: Session, cluster: Cluster) -> Surroundings:
+def _surroundings(session: Session, cluster: Cluster) -> ClusterContext:
     from bdops.inventory.selectors import select, select_hosts
-    from bdops.playbooks.planning import Surroundings
+    from bdops.playbooks.planning import ClusterContext
     from bdops.registry import settings
 
-    return Surroundings(
+    return ClusterContext(
         cluster=cluster.name,
         components=tuple(d.component for d in cluster.deployments),
         engines=tuple(d.component for d in cluster.deployments if settings(d.component).engine),
@@ -259,7 +267,7 @@ def _surroundings(session: Session, cluster: Cluster) -> Surroundings:
 
 
 def _require_known_checks(planned: Planned, cluster: Cluster) -> None:
-    """Raise ConfigError for a wait for checks that the cluster does not have: it would wait in vain."""
+    """Raise ConfigError if a step waits for a check that the cluster does not have."""
     from fnmatch import fnmatchcase
 
     from bdops.core.playbook_step import PlaybookArguments
@@ -268,72 +276,74 @@ def _require_known_checks(planned: Planned, cluster: Cluster) -> None:
     from bdops.registry import component
 
     waits = [step_arguments(s, PlaybookArguments) for s in planned.plan.steps if s.acts == ("wait-for",)]
-    if not any(told.wait and told.wait.codes for told in waits):
+    if not any(args.wait and args.wait.codes for args in waits):
         return
     known = [c.code for name in ("host", *(d.component for d in cluster.deployments)) for c in component(name).checks]
-    for told in waits:
-        for pattern in told.wait.codes if told.wait else ():
+    for args in waits:
+        for pattern in args.wait.codes if args.wait else ():
             if not any(fnmatchcase(code, pattern) for code in known):
                 raise ConfigError(
                     f"wait_for.codes: no check of {cluster.name} is called {pattern}",
-                    where=told.where,
-                    hint="docs/checks.md lists them",
+                    where=args.where,
+                    hint="List the checks with `bdops docs checks`.",
                     code="PLAYBOOK_INVALID",
                 )
 
 
-def _require_something(session: Session, told: PlaybookArguments) -> None:
-    """Raise UsageError for a selector that is known now, and names nothing.
+def _validate_selectors(session: Session, args: PlaybookArguments) -> None:
+    """Raise UsageError for a selector that is already known and matches nothing.
 
-    Raises Unreachable where a step that must not fail needs hosts that take no logins: steps before it change things.
+    Raises Unreachable if a required step needs hosts without SSH, since earlier steps would already have made changes.
     """
     from bdops.cli.host_batches import require_logins
     from bdops.inventory.selectors import select_cluster_hosts
 
-    of_wait = told.wait.selector if told.wait and "wait" not in told.left else None
-    of_operation = told.given.get("selector") if "given" not in told.left else None
-    # What is planned now says so itself.
-    surely = (told.reads or told.late) and not (told.go_on or told.when)
-    on_hosts = surely and told.do is not None and told.do.split()[-1] in _ON_HOSTS
-    for selector in filter(None, (of_operation, of_wait)):
-        found = select_cluster_hosts(session.inventory(), str(selector), cluster=session.cluster)
-        if selector == of_operation and on_hosts:
-            require_logins([host for _, host in found])
+    wait_selector = args.wait.selector if args.wait and "wait" not in args.left else None
+    operation_selector = args.given.get("selector") if "given" not in args.left else None
+    # A step that is planned now reports this itself.
+    is_required = (args.reads or args.late) and not (args.go_on or args.when)
+    on_hosts = is_required and args.do is not None and args.do.split()[-1] in _ON_HOSTS
+    for selector in filter(None, (operation_selector, wait_selector)):
+        hosts = select_cluster_hosts(session.inventory(), str(selector), cluster=session.cluster)
+        if selector == operation_selector and on_hosts:
+            require_logins([host for _, host in hosts])
 
 
 def _previews(session: Session, commands: Commands, planned: Planned) -> list[tuple[Step, Planned]]:
-    """The plan of every operation as it is now. Raises what speaks against one, with the step it is of."""
+    """Plan every operation against the current state. An error is raised with its step's name and location."""
     from bdops.core.playbook_step import PlaybookArguments
     from bdops.core.step_arguments import step_arguments
 
-    found: list[tuple[Step, Planned]] = []
+    previews: list[tuple[Step, Planned]] = []
     for step in planned.plan.steps:
-        told = step_arguments(step, PlaybookArguments)
+        args = step_arguments(step, PlaybookArguments)
         if step.acts == ("skip",):
             continue
         taken: list[Planned] = []
         try:
-            _require_something(session, told)
-            if step.acts == ("operation",) and not told.reads and not told.late:
-                commands.call(told, None, lambda p, site, taken=taken: taken.append(p))  # type: ignore[misc]
+            _validate_selectors(session, args)
+            if step.acts == ("operation",) and not args.reads and not args.late:
+                commands.call(args, None, lambda p, site, taken=taken: taken.append(p))  # type: ignore[misc]
         except BdopsError as e:
             e.message = f"{step.name}: {e.message}"
-            e.where = told.where + (f" ({e.where})" if e.where else "")
+            e.where = args.where + (f" ({e.where})" if e.where else "")
             if e.hint and "--accept-risk" in e.hint:
-                e.hint += ". In a playbook that is `accept_risk` of the step: its --help shows a parameter that sets it"
+                e.hint += (
+                    ". In a playbook, set `accept_risk` on the step. The playbook's --help shows the parameter for it"
+                )
             raise
-        found += [(step, p) for p in taken]
-    return found
+        previews += [(step, p) for p in taken]
+    return previews
 
 
 def _show(session: Session, planned: Planned, previews: list[tuple[Step, Planned]], tried: Sequence[Trial]) -> None:
-    """The steps, the plan of each as it is now, and the logins that were tried; for a program one answer with all."""
+    """Show the steps, each step's preview, and the tested logins. Machine-readable output is one document."""
     from dataclasses import asdict, replace
 
     from bdops.cli.job_runner import paused_jobs
-    from bdops.render.jobs import plan_report
+    from bdops.render.plans import plan_report
 
-    whole = plan_report(planned.plan, paused=paused_jobs(planned.plan.cluster))
+    whole = plan_report(planned.plan, paused=paused_jobs(planned.plan.cluster), headline=session.output == "table")
     reports = [(step, plan_report(p.plan, waits=p.waits, accepted=p.accepted)) for step, p in previews]
     if session.output != "table":
         if session.dry_run:
@@ -355,6 +365,6 @@ def _show(session: Session, planned: Planned, previews: list[tuple[Step, Planned
         print(f"\nstep {step.id}, {step.name}, as it is now:")
         session.show(report)
     if tried:
-        from bdops.commands.playbook_preflight import lines_of
+        from bdops.commands.playbook_preflight import format_trials
 
-        print("", *lines_of(tried), sep="\n")
+        print("", *format_trials(tried), sep="\n")

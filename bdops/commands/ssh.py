@@ -25,9 +25,10 @@ def ssh(
     ] = None,
     only_print: Annotated[bool, typer.Option("--print", help="Print the `ssh` command, and do not run it.")] = False,
 ) -> None:
-    """Open a shell on a host, with the inventory's user, port, key, jump host and known hosts.
+    """Open a shell on a host.
 
-    It runs OpenSSH's `ssh`, and ends with its exit code: the command's, or 255 when there was no login.
+    Runs OpenSSH's `ssh` with the inventory's user, port, key, jump host and known hosts. Exits with the command's exit
+    code, or 255 if the login failed.
 
     Example: bdops ssh node4
     """
@@ -39,6 +40,6 @@ def ssh(
     if only_print or session.dry_run:
         print(shlex.join(argv))
         return
-    # Python ignores it, and the next program would inherit that.
+    # Python ignores SIGPIPE, and `ssh` would inherit that.
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     os.execvp(argv[0], argv)

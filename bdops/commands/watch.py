@@ -1,4 +1,4 @@
-"""`bdops watch`: a live view of clusters and jobs; lines where there is no terminal."""
+"""`bdops watch`: a live view of clusters and jobs, or plain lines without a terminal."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from bdops.plugin.component import Observation
     from bdops.render.watch import JobLine, View
 
-app = App(help="Watch clusters and jobs live, and go into what is wrong.")
+app = App(help="Watch clusters and jobs live.")
 
 DEFAULT_EVERY_S = 10.0
 TICK_S = 0.05
@@ -48,10 +48,12 @@ def watch(
     count: Annotated[int | None, typer.Option("--count", min=1, help="End after this number of checks.")] = None,
     states: StatesOption = None,
 ) -> None:
-    """Watch clusters and jobs live, and go from a component to a check, to a partition, and to a server's log.
+    """Watch clusters and jobs live.
 
-    The keys are those of k9s: Enter, Esc, `/` filters, `:` goes somewhere, `l` shows a log, `?` shows all, `q` quits.
-    Without a terminal a line is printed for each check, with what changed. Nothing is recorded and nothing changed.
+    Drill down from a component to a check, a partition and a server's log. The keys are those of k9s: Enter, Esc, `/`
+    to filter, `:` to jump, `l` for a log, `?` for help and `q` to quit.
+
+    Without a terminal, each round prints a line with the changes. Nothing is recorded or changed.
 
     Example: bdops watch prod --every 5s
     """
@@ -60,9 +62,9 @@ def watch(
 
     session = get_session(ctx)
     if session.output != "table":
-        raise UsageError("watch is for people", hint="for programs: bdops check -o json")
+        raise UsageError("watch has no machine-readable output", hint="Use `bdops check -o json` instead.")
     if states and selector:
-        raise UsageError("a saved state is shown whole: give either a selector or --state")
+        raise UsageError("a selector cannot be combined with --state")
     subjects = [] if states else subjects_of(session, None, selector)
 
     def check() -> Observation:
@@ -70,7 +72,7 @@ def watch(
             return saved_observation(states)
         return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), planned_work=running_work)
 
-    # A file that is no state is an error of the command, and not a line on the screen.
+    # Load saved states now, so that an invalid file is a command error and not a line on the screen.
     watcher = _Watcher(check, max(every_s, 1.0), last=check() if states else None)
     if sys.stdout.isatty() and sys.stdin.isatty() and os.environ.get("TERM") != "dumb":
         if find_spec("textual"):
@@ -84,7 +86,7 @@ def watch(
 
 @dataclass
 class _Watcher:
-    """Checks again and again in a thread of its own, so that the screen answers while a server does not."""
+    """Runs the checks repeatedly in a thread, so that the screen stays responsive while a server hangs."""
 
     check: Callable[[], Observation]
     every_s: float
@@ -103,21 +105,21 @@ class _Watcher:
         return not self.is_checking and (self.rounds == 0 or time.monotonic() - self.checked_at >= self.every_s)
 
     def start(self) -> None:
-        """Begin a check, if none is under way."""
+        """Start a round of checks, unless one is running."""
         if not self.is_checking:
             self._running = threading.Thread(target=self._check, name="check", daemon=True)
             self._running.start()
 
     def _check(self) -> None:
-        found, error = None, None
+        observation, error = None, None
         try:
-            found = self.check()
+            observation = self.check()
         except BdopsError as e:
             error = e.message
         except Exception as e:
-            error = f"a bug of bdops: {type(e).__name__}: {e}"
+            error = f"internal error: {type(e).__name__}: {e}"
         with self._lock:
-            self.last, self.error = found or self.last, error
+            self.last, self.error = observation or self.last, error
             self.checked_at = time.monotonic()
             self.rounds += 1
 
@@ -136,7 +138,7 @@ class _Watcher:
 
 
 def _on_screen(session: Session, watcher: _Watcher, count: int | None) -> None:
-    """Raises KeyboardInterrupt or Terminated, once the terminal is as it was."""
+    """Run the full-screen view. KeyboardInterrupt and Terminated are raised after the terminal is restored."""
     from bdops.registry import causation
     from bdops.render.screen import Sources, WatchApp
 
@@ -157,32 +159,32 @@ def _on_screen(session: Session, watcher: _Watcher, count: int | None) -> None:
         follow=partial(_follow, session),
         log_in=partial(_log_in, session),
     )
-    # Only now: a check loads client libraries in its thread, and two threads that import can block each other.
+    # Start only now, because the check thread imports client libraries, and concurrent imports can deadlock.
     watcher.start()
-    if ended_by := WatchApp(sources).run(mouse=False):  # the terminal's own marking and copying goes on working
+    if ended_by := WatchApp(sources).run(mouse=False):  # This keeps the terminal's text selection working.
         raise ended_by
 
 
 def _follow(
-    session: Session, server: str, of_service: bool, tell: Callable[[object], None]
+    session: Session, server: str, of_service: bool, receive: Callable[[object], None]
 ) -> AbstractContextManager[None]:
     from bdops.cli.server_access import follow_logs
     from bdops.inventory.selectors import select
 
     instance = select(session.inventory(), server)[0]
-    return follow_logs(session, instance, LOG_LINES, tell, of_service=of_service)
+    return follow_logs(session, instance, LOG_LINES, receive, of_service=of_service)
 
 
 def _log_in(session: Session, server: str) -> None:
-    """A shell, until the person leaves it. Raises Unreachable with the words of `ssh`, which the screen would hide."""
+    """Open an interactive shell. Raises Unreachable with the output of `ssh`, which the screen would hide."""
     import subprocess
     import tempfile
 
     from bdops.cli.server_access import login_command
 
-    with tempfile.NamedTemporaryFile("r", errors="replace") as said:
-        if subprocess.run(login_command(session, server, (), "-E", said.name), check=False).returncode == SSH_FAILED:
-            raise Unreachable(" ".join(said.read().split())[-300:] or "ssh could not log in", where=server)
+    with tempfile.NamedTemporaryFile("r", errors="replace") as log:
+        if subprocess.run(login_command(session, server, (), "-E", log.name), check=False).returncode == SSH_FAILED:
+            raise Unreachable(" ".join(log.read().split())[-300:] or "ssh could not log in", where=server)
 
 
 def _in_lines(watcher: _Watcher, count: int | None) -> None:
@@ -223,18 +225,22 @@ def _open_jobs() -> OpenJobs:
 
 
 def _lines(jobs: OpenJobs) -> tuple[JobLine, ...]:
-    """The jobs that are not over, the newest first."""
+    """Return the unfinished jobs, newest first."""
     from bdops.core.units import format_duration
     from bdops.render.watch import JobLine
 
-    found = []
-    for o in jobs.newest():
-        if isinstance(o, tuple):
-            job, error = o
-            found.append(JobLine(job=job.id, status="damaged", progress="", in_hand=error.message))
+    lines = []
+    for estimate in jobs.newest():
+        if isinstance(estimate, tuple):
+            job, error = estimate
+            lines.append(JobLine(job=job.id, status="damaged", progress="", current=error.message))
             continue
-        left = f", {format_duration(o.left_s)} left" if o.left_s is not None and o.status == "running" else ""
-        progress = f"wave {o.wave} of {o.waves}, {o.done}/{o.steps} steps{left}"
-        in_hand = "; ".join(o.in_hand) if o.status == "running" else o.why or ""
-        found.append(JobLine(job=o.job, status=o.status, progress=progress, in_hand=in_hand))
-    return tuple(found)
+        left = (
+            f", {format_duration(estimate.left_s)} left"
+            if estimate.left_s is not None and estimate.status == "running"
+            else ""
+        )
+        progress = f"wave {estimate.wave} of {estimate.waves}, {estimate.done}/{estimate.steps} steps{left}"
+        current = "; ".join(estimate.current) if estimate.status == "running" else estimate.why or ""
+        lines.append(JobLine(job=estimate.job, status=estimate.status, progress=progress, current=current))
+    return tuple(lines)

@@ -1,4 +1,4 @@
-"""`bdops why`: from a symptom to its cause, over components."""
+"""`bdops why`: traces a symptom to its cause, across components."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.errors import UsageError
 
 OUTPUTS = ("table", "json", "yaml")
 
-app = App(help="Explain what is wrong: from symptom to cause.")
+app = App(help="Find the cause of a problem.")
 
 
 @app.command(reads=True)
@@ -36,13 +36,13 @@ def why(
             "--log", metavar="[INSTANCE=]FILE", help="Also read this log of a server or a system. May be repeated."
         ),
     ] = None,
-    no_logs: Annotated[bool, typer.Option("--no-logs", help="Do not read the ends of the servers' logs.")] = False,
+    no_logs: Annotated[bool, typer.Option("--no-logs", help="Do not read the server logs.")] = False,
 ) -> None:
-    """Explain what is wrong: from symptom to cause over all components of a cluster, with the evidence of each link.
+    """Find the cause of a problem.
 
-    Everything is checked first, as by `bdops check`. A link is something that two findings have in common.
-    The clusters that a cluster `uses` are checked too: the cause may be there.
-    Then the recent ends of the servers' logs are read over SSH. What they tell is shown, and changes no status.
+    Runs all checks, including those of the clusters that a cluster `uses`, and links related findings across
+    components. It then reads the recent server logs over SSH. Log messages are shown as evidence, and do not change the
+    status.
 
     Example: bdops why KAFKA_GROUP_LAGGING -c prod
     """
@@ -51,7 +51,7 @@ def why(
 
     session = get_session(ctx)
     if session.output not in OUTPUTS:
-        raise UsageError(f"-o {session.output} is not for this", hint=f"choose one of {', '.join(OUTPUTS)}")
+        raise UsageError(f"-o {session.output} is not supported here", hint=f"Choose one of {', '.join(OUTPUTS)}.")
     survey, answer = diagnose(session, target, states=states or (), logs=logs or (), no_logs=no_logs)
     if session.html:
         from bdops.cli.html_output import write_check_page

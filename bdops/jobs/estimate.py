@@ -24,7 +24,7 @@ class JobEstimate:
     waves: int
     done: int
     steps: int
-    in_hand: tuple[str, ...]
+    current: tuple[str, ...]
     left_s: float | None
     why: str | None
 
@@ -47,7 +47,7 @@ def estimate_job(job: str, plan: Plan, state: JobState, status: str) -> JobEstim
         waves=len(waves),
         done=sum(state.step(s.id).done for s in counted),
         steps=len(counted),
-        in_hand=tuple(
+        current=tuple(
             f"{s.name}: {state.step(s.id).last_announced or 'gate'}"
             for s in plan.steps
             if state.step(s.id).started and not state.step(s.id).done

@@ -109,14 +109,14 @@ def _restore_overrides(run: Run) -> list[tuple[Override, BdopsError]]:
     # A child job restores its own overrides, and needs as much time for that as any job.
     has_child = any(run.state.step(step).child for step in list(run.acting))
     run.wait_for_actions(EXIT_TIMEOUT_S + (EXIT_TIMEOUT_S + RESTORE_TIMEOUT_S if has_child else 0))
-    if not run.state.open_loans:
+    if not run.state.active_overrides:
         return failed
     worker = threading.Thread(target=lambda: failed.extend(run.restore_all()), name="restore", daemon=True)
     worker.start()
     worker.join(RESTORE_TIMEOUT_S)
     if worker.is_alive():
         timeout = OperationFailed(f"no response within {format_duration(RESTORE_TIMEOUT_S)}", code="NOT_RESTORED")
-        return [(entry.override, timeout) for entry in run.state.open_loans]
+        return [(entry.override, timeout) for entry in run.state.active_overrides]
     return failed
 
 

@@ -29,7 +29,7 @@ def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None
         for step in plan.steps
         if step.instance and not state.step(step.id).done and TAKES_DOWN & state.step(step.id).attempts.keys()
     }
-    settings = {entry.override.key.rpartition("/")[2] for entry in state.open_loans}
+    settings = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides}
     if not down and not settings:
         return None
     until = max(down.values()) + ACTION_GRACE if down else NO_END

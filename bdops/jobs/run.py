@@ -151,7 +151,7 @@ class Run:
         failed: list[tuple[Override, BdopsError]] = []
         with self.lock:
             half_done = [x for x in self.state.kept if closing and not self.state.step(x.kept_by or "").done]
-            for entry in (*self.state.open_loans, *half_done):
+            for entry in (*self.state.active_overrides, *half_done):
                 try:
                     if entry.holders & self.acting:
                         raise OperationFailed("its step is still changing it", code="NOT_RESTORED")
@@ -184,8 +184,8 @@ class Context:
     def accepts(self, rule: str) -> bool:
         return rule in self.run.plan.accepted
 
-    def previous_step(self, action: str) -> Step | None:
-        return self.run.begun_before.get(action)
+    def previous_step(self, act: str) -> Step | None:
+        return self.run.begun_before.get(act)
 
     def wait(self, seconds: float) -> None:
         self.run.control.wait(seconds)

@@ -157,10 +157,10 @@ def _read_jobs(
             errors[f"job {job.id}"] = e.message
             continue
         open_jobs.append(job)
-        entries = [*state.open_loans]
+        entries = [*state.active_overrides]
         for child in job.children():
             try:
-                entries += child.state().open_loans
+                entries += child.state().active_overrides
             except BdopsError as e:
                 errors[f"job {child.id} of {job.id}"] = e.message
         overridden |= {_key(entry.override): job.id for entry in entries}

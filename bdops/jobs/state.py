@@ -71,7 +71,7 @@ class JobState:
         return [s for s in steps if s.phase != "failure" or self.step(s.id).started]
 
     @property
-    def open_loans(self) -> list[OverrideEntry]:
+    def active_overrides(self) -> list[OverrideEntry]:
         return [entry for entry in self.ledger.values() if not entry.restored]
 
     @property

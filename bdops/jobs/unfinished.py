@@ -75,7 +75,7 @@ def replaced_by(jobs: Sequence[Unfinished], plan: Plan) -> list[Unfinished]:
         for job in jobs
         if (job.plan.command, job.plan.inventory) == (plan.command, plan.inventory)
         and job.rest.steps
-        and not job.state.open_loans
+        and not job.state.active_overrides
         and all(s.group and planned.get(s.name) == (s.acts, s.args) for s in job.rest.steps)
     ]
 

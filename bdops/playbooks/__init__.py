@@ -1,1 +1,1 @@
-"""Playbooks: YAML into validated steps, their values, and the steps of a job. Pure; carried out by `bdops.jobs`."""
+"""Turns playbook YAML into validated steps, and those into the steps of a job. `bdops.jobs` runs them."""

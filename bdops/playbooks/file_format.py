@@ -1,4 +1,4 @@
-"""The shape of a playbook's file, as pydantic models that live while it is read; `load` makes the frozen model."""
+"""The playbook file format as pydantic models. The field docstrings become the descriptions in the JSON Schema."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def _seconds(value: object) -> object:
 
 
 def _readable(value: str) -> str:
-    """What people are shown must be what is there: no control characters, no reversed text."""
+    """Reject control characters and direction marks, which could hide text from the operator."""
     if not all(c.isprintable() or c == "\n" for c in value):
         raise ValueError("expected text without control characters")
     return value
@@ -35,33 +35,33 @@ Scalar = str | int | float | bool
 
 
 class Doc(BaseModel):
-    """Base of all: an unknown field is an error."""
+    """The base model, which rejects unknown fields."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, strict=False)
 
 
 class ParameterDoc(Doc):
-    """Something that a playbook is told by `-e name=value`; without a default it must be."""
+    """A parameter that is set with `-e name=value`. It is required unless it has a default."""
 
     type: Literal["text", "int", "number", "bool", "duration", "size"] = "text"
-    """What its value is: 10m is a duration, 5GB a size."""
+    """The type of the value. 10m is a duration, and 5GB is a size."""
     help: Words
-    """What it is for, in the playbook's own --help."""
+    """The description in the playbook's --help."""
     default: Scalar | None = None
-    """Its value where it is not given; null: it must be."""
+    """The default value. With null, the parameter is required."""
     choices: Annotated[tuple[Scalar, ...], Field(max_length=100)] = ()
-    """The only values that it may have."""
+    """The allowed values."""
 
 
 class ForEachDoc(Doc):
-    """Once for each host or instance that a selector names, or for each value of a list."""
+    """Repeats a step for each selected host or instance, or for each value in a list."""
 
     hosts: Text | None = None
-    """A selector: once for each host that it names."""
+    """A selector. The step runs once per matching host."""
     instances: Text | None = None
-    """A selector: once for each instance that it names."""
+    """A selector. The step runs once per matching instance."""
     list_: Annotated[LIST | Text | None, Field(alias="list")] = None
-    """A list, or a template that comes to one: once for each of its values."""
+    """A list, or a template that yields one. The step runs once per value."""
 
     @model_validator(mode="after")
     def _one_of(self) -> ForEachDoc:
@@ -71,20 +71,20 @@ class ForEachDoc(Doc):
 
 
 class WaitDoc(Doc):
-    """Checks, until none is worse than `at_most`; or one is `at_least` so bad, of what has to be noticed first."""
+    """Polls checks until none is worse than `at_most`, or until one is at least as bad as `at_least`."""
 
     check: Text | None = None
-    """A selector; everything if absent."""
+    """A selector. By default, everything is checked."""
     codes: Texts = ()
     """Only these checks: KAFKA_*, HDFS_MISSING_BLOCKS."""
     at_most: Literal["ok", "warning"] = "ok"
-    """Waits until none of the checks is worse."""
+    """Wait until no check is worse than this."""
     at_least: Literal["warning", "critical"] | None = None
-    """Waits until one of the checks is as bad, for what has to be noticed first."""
+    """Wait until a check is at least this bad, for example to confirm that a fault is detected."""
     timeout: Seconds = 600.0
-    """How long it waits before the step fails: seconds, or 10m."""
+    """The time after which the step fails, in seconds or as in 10m."""
     interval: Seconds = 5.0
-    """How long after an answer the checks are asked again."""
+    """The time between two polls."""
 
     @model_validator(mode="after")
     def _one_bound(self) -> WaitDoc:
@@ -97,34 +97,34 @@ _KINDS = ("do", "wait_for", "approve", "say", "archive")
 
 
 class StepDoc(Doc):
-    """One step: an operation of bdops (`do`, `with`), a wait, a question or a line for a person, or an archive."""
+    """One step: a bdops command (`do`, `with`), a wait, an approval, a message, or an archive."""
 
     name: Words | None = None
-    """What it is called; its operation if absent."""
+    """The step's name. It defaults to the operation."""
     do: Text | None = None
-    """A command of bdops by its words: zk snapshot create."""
+    """A bdops command, such as zk snapshot create."""
     with_: Annotated[dict[str, Any], Field(alias="with")] = {}
-    """Its options and words."""
+    """The command's options and arguments."""
     wait_for: WaitDoc | None = None
-    """Checks, asked again until they are as they must be."""
+    """The checks to poll until they reach a severity."""
     approve: Words | None = None
-    """What a person is asked; --yes answers."""
+    """A question for the operator. --yes approves it."""
     say: Words | None = None
-    """What a person is told, such as what is left to do by hand."""
+    """A message for the operator, such as the remaining manual steps."""
     archive: Text | None = None
-    """The folder for one archive (JOB.tar.gz) of all results."""
+    """The directory for an archive (JOB.tar.gz) of all results."""
     when: Text | None = None
-    """An expression: without braces."""
+    """A condition, as an expression without braces."""
     for_each: ForEachDoc | None = None
-    """The step once for each of some hosts, instances or values; `item` is it."""
+    """Repeat the step for hosts, instances or values, each available as `item`."""
     register_: Annotated[Name | None, Field(alias="register")] = None
-    """results.NAME for later steps."""
+    """Store the result as results.NAME for later steps."""
     exit_codes: tuple[int, ...] = (0,)
-    """What an operation that reads may exit with."""
+    """The accepted exit codes of a read-only operation."""
     go_on: bool = False
-    """A failure of an operation that reads is noted, and no more."""
+    """Record the failure of a read-only operation, and continue."""
     plan_late: Words | None = None
-    """Why it can be planned, or asked, only when it is reached."""
+    """The reason why the step can be planned or approved only when it is reached."""
 
     @model_validator(mode="after")
     def _one_kind(self) -> StepDoc:
@@ -132,7 +132,7 @@ class StepDoc(Doc):
         if len(given) != 1:
             raise ValueError(f"expected one of {', '.join(_KINDS)} in a step, found {', '.join(given) or 'none'}")
         if self.with_ and not self.do:
-            raise ValueError("`with` is for an operation: `do` is not there")
+            raise ValueError("`with` requires `do`")
         return self
 
 
@@ -140,17 +140,17 @@ Steps = Annotated[tuple[StepDoc, ...], Field(max_length=MAX_STEPS)]
 
 
 class PlaybookDoc(Doc):
-    """A whole file."""
+    """A playbook file."""
 
     version: Literal[1] = 1
     """The version of this format."""
     help: Words
-    """What it is for; the first line is shown in lists."""
+    """The playbook's description. Lists show its first line."""
     parameters: Annotated[dict[Name, ParameterDoc], Field(max_length=MAX_PARAMETERS)] = {}
-    """What it can be told by `-e name=value`, by name."""
+    """The parameters by name, to be set with `-e name=value`."""
     steps: Steps
-    """What is done, one after the other."""
+    """The steps, which run in order."""
     on_failure: Steps = ()
-    """When a step has failed, before `finally`."""
+    """The steps that run after a failure, before `finally`."""
     finally_: Annotated[Steps, Field(alias="finally")] = ()
-    """In the end, however it was."""
+    """The steps that run at the end, after success or failure."""

@@ -1,4 +1,4 @@
-"""Reads a playbook: YAML into the frozen model, with every error at its file and line. A file is hostile until then."""
+"""Loads an untrusted playbook file into the frozen model, reporting every error with its file and line."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ from bdops.user_files.yaml_source import Dialect, parse_yaml, read_text
 INVALID = "PLAYBOOK_INVALID"
 MAX_BYTES = 256 * 1024
 MAX_VALUES = 20_000
-_STARTER = "begin with `version: 1`, `help:` and `steps:`; docs/playbooks.md has an example"
+_STARTER = "Start with `version: 1`, `help:` and `steps:`. See `bdops docs playbooks`."
 _PHASES: dict[Phase, str] = {"": "steps", "failure": "on_failure", "end": "finally"}
 
 
 def load_playbook(path: Path, operations: Mapping[str, Operation]) -> Playbook:
-    """Read and validate one playbook. `operations` are those that it may call, by their words.
+    """Load and validate a playbook that may call the given `operations`.
 
-    Raises ConfigError, or ConfigErrors with all that is wrong, each with file:line (PLAYBOOK_INVALID).
+    Raises ConfigError, or ConfigErrors for several problems (PLAYBOOK_INVALID).
     """
     errors: list[ConfigError] = []
     try:
@@ -62,8 +62,8 @@ def load_playbook(path: Path, operations: Mapping[str, Operation]) -> Playbook:
     return playbook
 
 
-def purpose_of(path: Path) -> str | None:
-    """The first line of a playbook's help; None for a file that has none. The rest of it is not validated."""
+def read_summary(path: Path) -> str | None:
+    """Return the first line of a playbook's help, or None, without validating the file."""
     try:
         root = parse_yaml(read_text(path, "the playbook", MAX_BYTES), str(path), [], Dialect(max_nodes=MAX_VALUES))
     except ConfigError:
@@ -73,11 +73,11 @@ def purpose_of(path: Path) -> str | None:
 
 
 def parse_value(parameter: Parameter, value: Any) -> Any:
-    """A parameter's value from the text of `-e` or from YAML. Raises ValueError with what was expected."""
-    found = _PARSERS[parameter.type](value)
-    if parameter.choices and found not in parameter.choices:
-        raise ValueError(f"expected one of {', '.join(map(str, parameter.choices))}, found {str(found)[:60]!r}")
-    return found
+    """Parse a parameter's value from `-e` or YAML. Raises ValueError."""
+    parsed = _PARSERS[parameter.type](value)
+    if parameter.choices and parsed not in parameter.choices:
+        raise ValueError(f"expected one of {', '.join(map(str, parameter.choices))}, found {str(parsed)[:60]!r}")
+    return parsed
 
 
 def _text(value: Any) -> str:
@@ -89,10 +89,10 @@ def _text(value: Any) -> str:
 
 def _bool(value: Any) -> bool:
     words = {"true": True, "yes": True, "false": False, "no": False}
-    found = words.get(str(value).lower())
-    if found is None:
+    parsed = words.get(str(value).lower())
+    if parsed is None:
         raise ValueError(f"expected true or false, found {str(value)[:60]!r}")
-    return found
+    return parsed
 
 
 def _number(kind: Callable[[Any], Any], what: str) -> Callable[[Any], Any]:
@@ -110,7 +110,7 @@ def _number(kind: Callable[[Any], Any], what: str) -> Callable[[Any], Any]:
 
 
 def _checked_text(parse: Callable[[str], Any]) -> Callable[[Any], str]:
-    """What is kept is the text, as the operations themselves take it."""
+    """Return a parser that validates a value but keeps it as text, since the operations parse it themselves."""
 
     def parsed(value: Any) -> str:
         parse(text := _text(value))
@@ -130,7 +130,7 @@ _PARSERS: dict[str, Callable[[Any], Any]] = {
 
 
 class _Reader:
-    """One file's reading: what the shape does not tell is judged here, and every name that a template speaks of."""
+    """Converts one validated file to the model, and checks its operations, options and template variables."""
 
     def __init__(self, root: Any, file: str, operations: Mapping[str, Operation], problems: Problems) -> None:
         self._root = root
@@ -144,7 +144,7 @@ class _Reader:
         parameters = tuple(self._parameter(key, each) for key, each in doc.parameters.items())
         self._known = {*doc.parameters, "results", "cluster"}
         if not doc.steps:
-            self._problems.add(("steps",), "expected at least one step", hint="`- do: check` is one")
+            self._problems.add(("steps",), "expected at least one step", hint="Add a step, such as `- do: check`.")
         documents = {"": doc.steps, "failure": doc.on_failure, "end": doc.finally_}
         phases: dict[Phase, tuple[PlaybookStep, ...]] = {}
         for phase, section in _PHASES.items():
@@ -155,9 +155,9 @@ class _Reader:
     def _parameter(self, name: str, doc: ParameterDoc) -> Parameter:
         path: tuple[Key, ...] = ("parameters", name)
         if name in RESERVED:
-            self._problems.add(path, "this name has a meaning of its own in templates", hint="choose another one")
+            self._problems.add(path, "this name is reserved in templates", hint="Choose another name.")
         if may_name_secret(name):
-            hint = "the inventory has references to secrets: what a playbook is told is in its job's plan"
+            hint = "Parameters are stored in the job's plan. Use a secret reference in the inventory instead."
             self._problems.add(path, "a playbook takes no secrets", hint=hint)
         try:
             bare = Parameter(name=name, type=doc.type, help=doc.help)
@@ -180,7 +180,7 @@ class _Reader:
         wait = self._wait(path, doc.wait_for, item) if doc.wait_for else None
         reads = operation is not None and operation.kind == "reads"
         if not reads and ("exit_codes" in doc.model_fields_set or doc.go_on):
-            hint = "what changes something must be done before the next step; `on_failure` has steps for when it is not"
+            hint = "A change must succeed before the next step runs. Handle its failure in `on_failure`."
             self._problems.add(path, "exit_codes and go_on are for an operation that only reads, or exec", hint=hint)
         if doc.register_:
             if doc.register_ in self._registered:
@@ -207,10 +207,10 @@ class _Reader:
     def _for_each(self, path: tuple[Key, ...], doc: ForEachDoc) -> ForEach:
         over = "hosts" if doc.hosts else "instances" if doc.instances else "list"
         value = doc.list_ if over == "list" else getattr(doc, over)
-        found = self._templates((*path, "for_each", over), value, set())
-        if "results" in found:
-            hint = "the steps of a job are known before it starts: use parameters here"
-            self._problems.add((*path, "for_each"), "what is gone through cannot depend on results", hint=hint)
+        names = self._templates((*path, "for_each", over), value, set())
+        if "results" in names:
+            hint = "A job's steps are fixed before it starts. Use parameters here."
+            self._problems.add((*path, "for_each"), "the items of a loop cannot depend on results", hint=hint)
         return ForEach(over=over, value=value)  # type: ignore[arg-type]
 
     def _wait(self, path: tuple[Key, ...], doc: WaitDoc, item: set[str]) -> Wait:
@@ -237,18 +237,18 @@ class _Reader:
             if option is None:
                 hint = spelling_hint(key, (o.key for o in operation.options), "options")
                 self._problems.add(at, f"`{operation.name}` has no such option", hint=hint)
-            elif wrong := _mismatch(option, value):
-                self._problems.add(at, wrong)
+            elif problem := _mismatch(option, value):
+                self._problems.add(at, problem)
             else:
                 self._templates(at, value, item)
         for option in operation.options:
             if option.required and option.key not in doc.with_:
                 what = f"`{operation.name}` needs {option.key}: {option.help}"
-                self._problems.add((*path, "do"), what, hint=f"add `with: {{{option.key}: ...}}`")
+                self._problems.add((*path, "do"), what, hint=f"Add `with: {{{option.key}: ...}}`.")
         words = [o for o in operation.options if o.flag is None]
         for before, after in pairwise(words):
             if after.key in doc.with_ and before.key not in doc.with_:
-                self._problems.add((*path, "with", after.key), f"it comes after {before.key}, which is not there")
+                self._problems.add((*path, "with", after.key), f"it comes after {before.key}, which is missing")
         return operation
 
     def _templates(self, path: tuple[Key, ...], value: Any, item: set[str]) -> frozenset[str]:
@@ -256,21 +256,21 @@ class _Reader:
 
     def _names(self, path: tuple[Key, ...], find: Callable[[], frozenset[str]], item: set[str]) -> frozenset[str]:
         try:
-            found = find()
+            names = find()
         except ValueError as e:
             self._problems.add(path, str(e))
             return frozenset()
-        for name in sorted(found - self._known - item):
+        for name in sorted(names - self._known - item):
             hint = spelling_hint(name, self._known | item, "names")
             self._problems.add(path, f"there is no {name}", hint=hint)
-        return found
+        return names
 
 
 def _mismatch(option: Option, value: Any) -> str | None:
-    """What is wrong with the type of an option's value; None when it fits, or is a template."""
+    """Describe a type error in an option's value. Return None if the value fits or is a template."""
     if isinstance(value, list) and option.many:
-        wrong = [each for each in value if isinstance(each, list | dict) or each is None]
-        return "expected a list of words" if wrong or not value else None
+        problem = [each for each in value if isinstance(each, list | dict) or each is None]
+        return "expected a list of words" if problem or not value else None
     if templates.is_template(value):
         return None
     if isinstance(value, list | dict) or value is None:

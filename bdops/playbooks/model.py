@@ -1,4 +1,4 @@
-"""What a playbook is, once it is read: parameters, and steps that are operations of bdops. Frozen data."""
+"""The frozen model of a loaded playbook: its parameters and steps."""
 
 from __future__ import annotations
 
@@ -15,15 +15,12 @@ OperationKind = Literal["changes", "reads"]
 Each = Literal["hosts", "instances", "list"]
 
 RESERVED = frozenset({"item", "results", "cluster", "true", "false", "none", "True", "False", "None"})
-"""Names in templates that are not a playbook's own."""
+"""The template names that a playbook cannot use for parameters."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Option:
-    """One thing that an operation can be told. `flag` is the option on the command line; None: a positional word.
-
-    `many`: it takes a list.
-    """
+    """An operation's option. `flag` is its command-line form, or None if it is positional. `many` allows a list."""
 
     key: str
     flag: str | None
@@ -35,7 +32,7 @@ class Option:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Operation:
-    """A command of bdops that a playbook may call. `changes`: it makes a plan, which becomes a job of its own."""
+    """A bdops command that a playbook may call. If its kind is `changes`, its plan becomes a child job."""
 
     name: str
     kind: OperationKind
@@ -48,7 +45,7 @@ class Operation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parameter:
-    """Something that a playbook is told by `-e name=value`. `default` None: it must be given."""
+    """A parameter that is set with `-e name=value`. It is required if `default` is None."""
 
     name: str
     type: ParameterType
@@ -59,7 +56,7 @@ class Parameter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ForEach:
-    """A step once for each host or instance that a selector names, or for each value of a list (or template of one)."""
+    """A loop over the hosts or instances of a selector, or over the values of a list or template."""
 
     over: Each
     value: Any
@@ -67,10 +64,9 @@ class ForEach:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookStep:
-    """One step as it was written. Exactly one of `do`, `wait`, `approve`, `say` and `archive` is there.
+    """A step as written, with templates. Exactly one of `do`, `wait`, `approve`, `say` and `archive` is set.
 
-    `given` are the operation's options, with templates. `late`: it is planned when it is reached. `exit_codes`: what
-    an operation that reads may end with; `go_on`: a failure is noted, and no more. `where` is file:line.
+    The other fields are as in `core.playbook_step.PlaybookArguments`.
     """
 
     name: str
@@ -90,14 +86,14 @@ class PlaybookStep:
 
     @property
     def kind(self) -> str:
-        """The name of the act that carries it out."""
+        """The name of the action that runs this step."""
         kinds = {"operation": self.do, "wait-for": self.wait, "approve": self.approve, "say": self.say}
         return next((kind for kind, given in kinds.items() if given), "archive")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Playbook:
-    """A whole playbook. `phases` has the steps of its course, on failure, and at the end."""
+    """A loaded playbook. `phases` has the normal steps, the failure handlers and the final steps."""
 
     name: str
     source: str

@@ -1,6 +1,7 @@
-"""A playbook with its parameters as the steps of a job: gone through, filled in, and decided as far as can be now.
+"""Turns a playbook and its parameters into the steps of a job: expands loops, renders templates, and evaluates
+conditions.
 
-What speaks of `results` is filled in when its step is reached (`ready`); everything else is in the plan as it will be.
+Templates that use `results` are rendered only when their step is reached, by `ready`.
 """
 
 from __future__ import annotations
@@ -23,117 +24,116 @@ from bdops.playbooks.model import ForEach, Operation, Parameter, Phase, Playbook
 
 SKIP = "skip"
 MAX_STEPS = 1_000
-"""Of a plan, each turn of a for_each counted."""
+"""The limit for a plan, counting each loop iteration."""
 RESULTS = "results"
-_FILLED = ("given", "wait", "approve", "say", "archive")
+_TEMPLATE_FIELDS = ("given", "wait", "approve", "say", "archive")
 Item = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Surroundings:
-    """The cluster that a playbook works on. `hosts` and `instances` are what a selector names there, each with `name`.
+class ClusterContext:
+    """The cluster that a playbook runs on.
 
-    Both raise UsageError as selectors do.
+    `hosts` and `instances` resolve a selector to items with a `name`, or raise UsageError.
     """
 
     cluster: str
     components: tuple[str, ...]
     engines: tuple[str, ...] = ()
-    """Those of the components that run work, and are drained."""
+    """The components that run work, and so are drained before a stop."""
     hosts: Callable[[str], Sequence[Item]]
     instances: Callable[[str], Sequence[Item]]
 
 
-def parameters_of(playbook: Playbook, given: Sequence[str]) -> dict[str, Any]:
-    """The value of every parameter, from `name=value` words and the defaults. Raises UsageError."""
+def resolve_parameters(playbook: Playbook, given: Sequence[str]) -> dict[str, Any]:
+    """Return each parameter's value from the `name=value` arguments or its default. Raises UsageError."""
     known = {p.name: p for p in playbook.parameters}
-    found: dict[str, Any] = {}
-    see = f"see `bdops run {quote(playbook.source)} --help`"
+    values: dict[str, Any] = {}
+    help_hint = f"See `bdops run {quote(playbook.source)} --help`."
     for word in given:
         name, equals, text = word.partition("=")
         if not equals:
-            raise UsageError(f"-e {word}: expected name=value", hint=see)
+            raise UsageError(f"-e {word}: expected name=value", hint=help_hint)
         if name not in known:
             hint = spelling_hint(name, known, "parameters")
             raise UsageError(f"-e {name}: the playbook {playbook.name} has no such parameter", hint=hint)
-        if name in found:
+        if name in values:
             raise UsageError(f"-e {name} is given twice")
         try:
-            found[name] = parse_value(known[name], text)
+            values[name] = parse_value(known[name], text)
         except ValueError as e:
-            raise UsageError(f"-e {name}: {e}", hint=see) from None
-    missing = [p for p in playbook.parameters if p.name not in found and p.default is None]
+            raise UsageError(f"-e {name}: {e}", hint=help_hint) from None
+    missing = [p for p in playbook.parameters if p.name not in values and p.default is None]
     if missing:
         words = ", ".join(f"{p.name} ({p.help.splitlines()[0]})" for p in missing)
-        raise UsageError(f"the playbook {playbook.name} must be told {words}", hint=f"-e {missing[0].name}=...; {see}")
-    return {p.name: found.get(p.name, p.default) for p in playbook.parameters}
+        raise UsageError(
+            f"the playbook {playbook.name} requires {words}", hint=f"Add -e {missing[0].name}=VALUE. {help_hint}"
+        )
+    return {p.name: values.get(p.name, p.default) for p in playbook.parameters}
 
 
-def targets_of(
+def plan_targets(
     playbook: Playbook,
     parameters: Mapping[str, Any],
-    around: Surroundings,
+    cluster: ClusterContext,
     operations: Mapping[str, Operation],
 ) -> tuple[Target, ...]:
-    """Every step in its order, as a job's target; `args` is all that carrying it out needs, without the file.
+    """Return the playbook's steps in order, as targets whose `args` suffice to run them without the file.
 
-    Raises ConfigError at the step's file and line, UsageError for a selector that names nothing.
+    Raises ConfigError with the step's location, or UsageError for a selector that matches nothing.
     """
     context: dict[str, Any] = {
         **parameters,
-        "cluster": {"name": around.cluster, "components": list(around.components), "engines": list(around.engines)},
+        "cluster": {"name": cluster.cluster, "components": list(cluster.components), "engines": list(cluster.engines)},
     }
     targets: list[Target] = []
     taken: set[str] = set()
     for phase, steps in playbook.phases.items():
         for step in steps:
-            for target in _targets_of(step, phase, context, around, operations):
+            for target in _step_targets(step, phase, context, cluster, operations):
                 names = chain([target.name], (f"{target.name} #{n}" for n in count(2)))
                 name = next(name for name in names if name not in taken)
                 taken.add(name)
                 targets.append(replace(target, name=name, rank=len(targets)))
                 if len(targets) > MAX_STEPS:
-                    raise ConfigError(f"the playbook comes to more than {MAX_STEPS} steps", where=step.where)
+                    raise ConfigError(f"the playbook expands to more than {MAX_STEPS} steps", where=step.where)
     return tuple(targets)
 
 
 def ready(args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArguments | None:
-    """The step's arguments with what was left for now filled in; None when its condition does not hold.
-
-    Raises ConfigError at the step's file and line.
-    """
+    """Render a step's remaining templates. Return None if its condition is false. Raises ConfigError."""
     context = {**args.context, RESULTS: results}
     try:
         if args.when is not None and not templates.holds(args.when, context):
             return None
-        return replace(_filled(args, args.left, context), when=None, left=())
+        return replace(_rendered(args, args.left, context), when=None, left=())
     except ValueError as e:
         raise ConfigError(str(e), where=args.where, code=INVALID) from None
 
 
 def first_questions(steps: Iterable[Step]) -> list[str]:
-    """The questions that can be asked before the job begins, all at once.
+    """Return the approvals that can be requested together before the job starts.
 
-    These come before any step that may change something, and depend on no result. `exec` may change anything.
+    These depend on no result, and precede every step that may make a change, which includes `exec`.
     """
     questions = []
     for step in (s for s in steps if s.acts != (SKIP,)):
-        told = step_arguments(step, PlaybookArguments)
-        if told.approve and not told.late:
-            questions.append(readable(told.approve))
-        elif told.approve or told.wait or (told.do and (not told.reads or told.do == "exec")):
+        args = step_arguments(step, PlaybookArguments)
+        if args.approve and not args.late:
+            questions.append(readable(args.approve))
+        elif args.approve or args.wait or (args.do and (not args.reads or args.do == "exec")):
             break
     return questions
 
 
-def _filled(args: PlaybookArguments, fields: Iterable[str], context: Mapping[str, Any]) -> PlaybookArguments:
-    """With the templates in these fields filled in."""
-    found = {name: templates.render(_templates(args, name), context) for name in fields}
-    if wait := found.get("wait"):
-        found["wait"] = Wait(**{**wait, "selector": _text(wait["selector"]), "codes": tuple(map(str, wait["codes"]))})
-    # What is one expression alone has that one's type, such as a number.
-    found |= {name: _text(found[name]) for name in ("approve", "say", "archive") if name in found}
-    return replace(args, **found)
+def _rendered(args: PlaybookArguments, fields: Iterable[str], context: Mapping[str, Any]) -> PlaybookArguments:
+    """Render the templates in the given fields."""
+    values = {name: templates.render(_templates(args, name), context) for name in fields}
+    if wait := values.get("wait"):
+        values["wait"] = Wait(**{**wait, "selector": _text(wait["selector"]), "codes": tuple(map(str, wait["codes"]))})
+    # A template that is a single expression keeps its type, such as a number.
+    values |= {name: _text(values[name]) for name in ("approve", "say", "archive") if name in values}
+    return replace(args, **values)
 
 
 def _text(value: Any) -> str | None:
@@ -144,15 +144,15 @@ def _templates(args: PlaybookArguments, name: str) -> Any:
     return asdict(args.wait) if name == "wait" and args.wait else getattr(args, name)
 
 
-def _targets_of(
+def _step_targets(
     step: PlaybookStep,
     phase: Phase,
     context: Mapping[str, Any],
-    around: Surroundings,
+    cluster: ClusterContext,
     operations: Mapping[str, Operation],
 ) -> Iterator[Target]:
     try:
-        for item in _items(step, context, around):
+        for item in _items(step, context, cluster):
             yield _target(step, phase, {**context, **({} if item is None else {"item": item})}, operations)
     except UsageError as e:
         e.where = e.where or step.where
@@ -161,32 +161,32 @@ def _targets_of(
         raise ConfigError(str(e), where=step.where, code=INVALID) from None
 
 
-def _items(step: PlaybookStep, context: Mapping[str, Any], around: Surroundings) -> Sequence[Any]:
-    """What the step is gone through for: not for what its condition can be told now not to hold for.
+def _items(step: PlaybookStep, context: Mapping[str, Any], cluster: ClusterContext) -> Sequence[Any]:
+    """Return a step's loop items, omitting those whose condition is already known to be false.
 
-    One None without a for_each, and where the condition says no without an item.
+    The result is `(None,)` without a loop, or if the condition is false regardless of the item.
     """
-    if step.for_each is None or (_decided(step.when, {"item"}) and not templates.holds(step.when or "", context)):
+    if step.for_each is None or (_is_decidable(step.when, {"item"}) and not templates.holds(step.when or "", context)):
         return (None,)
-    items = _all_items(step.for_each, context, around)
-    if not _decided(step.when, set()):
+    items = _all_items(step.for_each, context, cluster)
+    if not _is_decidable(step.when, set()):
         return items
     return [item for item in items if templates.holds(step.when or "", {**context, "item": item})]
 
 
-def _all_items(each: ForEach, context: Mapping[str, Any], around: Surroundings) -> Sequence[Any]:
+def _all_items(each: ForEach, context: Mapping[str, Any], cluster: ClusterContext) -> Sequence[Any]:
     value = templates.render(each.value, context)
     if each.over == "hosts":
-        return around.hosts(str(value))
+        return cluster.hosts(str(value))
     if each.over == "instances":
-        return around.instances(str(value))
+        return cluster.instances(str(value))
     if not isinstance(value, list):
         raise ValueError(f"for_each: expected a list, found {str(value)[:60]!r}")
     return value
 
 
-def _decided(condition: str | None, without: set[str]) -> bool:
-    """Whether there is a condition that can be told now, without these names."""
+def _is_decidable(condition: str | None, without: set[str]) -> bool:
+    """Return whether there is a condition that can be evaluated now, without results or the names `without`."""
     return condition is not None and not templates.names_in_condition(condition) & ({RESULTS} | without)
 
 
@@ -197,7 +197,7 @@ def _target(
     item = context.get("item")
     key = None if item is None else str(item.get("name", item) if isinstance(item, Mapping) else item)
     when, skipped = step.when, False
-    if _decided(step.when, set()):
+    if _is_decidable(step.when, set()):
         when, skipped = None, not templates.holds(step.when or "", context)
     args = PlaybookArguments(
         do=step.do,
@@ -218,14 +218,14 @@ def _target(
     )
     name = step.name
     if not skipped:
-        # What is filled in now is not filled in again: a parameter's value is no template.
-        left = tuple(f for f in _FILLED if RESULTS in templates.names_in(_templates(args, f)))
+        # Each field is rendered only once, so that a parameter's value is never treated as a template.
+        left = tuple(f for f in _TEMPLATE_FIELDS if RESULTS in templates.names_in(_templates(args, f)))
         late = step.late
         if left or when is not None:
-            late = late or "it depends on what earlier steps find"
+            late = late or "it depends on the results of earlier steps"
         elif phase:
-            late = late or "it depends on how the steps before it went"
-        args = replace(_filled(args, set(_FILLED) - set(left), context), left=left, late=late)
+            late = late or "it depends on the outcome of earlier steps"
+        args = replace(_rendered(args, set(_TEMPLATE_FIELDS) - set(left), context), left=left, late=late)
         if RESULTS not in templates.names_in(name):
             name = str(templates.render(name, context))
     return Target(
@@ -239,12 +239,12 @@ def _target(
 
 
 def readable(text: str) -> str:
-    """What is shown of a command must not move the cursor, or turn the line around."""
+    """Return text as one line without control characters or direction marks."""
     return sanitize(text.replace("\n", " "))
 
 
 def _note(args: PlaybookArguments) -> str:
-    """What a step does, in a line of the plan."""
+    """Describe a step for the plan's table."""
     when = f"; if {args.when}" if args.when else ""
     if args.do:
         late = f"; planned when it is reached: {args.late}" if args.late and not args.reads else ""
@@ -252,22 +252,22 @@ def _note(args: PlaybookArguments) -> str:
         return f"{args.do} {given}".strip() + when + late
     if wait := args.wait:
         checks = ", ".join(wait.codes) or "all checks"
-        of = f" of {wait.selector}" if wait.selector else ""
-        say = f"at least {wait.at_least}" if wait.at_least else wait.at_most
-        return f"until {checks}{of} say {say}, {wait.timeout_s:g} s at the most{when}"
+        scope = f" of {wait.selector}" if wait.selector else ""
+        severity = f"at least {wait.at_least}" if wait.at_least else wait.at_most
+        return f"until {checks}{scope} are {severity}, for at most {wait.timeout_s:g} s{when}"
     if args.approve:
-        return f"asks a person: {args.approve}{when}"
+        return f"asks for approval: {args.approve}{when}"
     if args.say:
-        return f"says: {args.say}{when}"
-    return f"all results to {args.archive}{when}"
+        return f"prints: {args.say}{when}"
+    return f"archives all results in {args.archive}{when}"
 
 
 def _words(value: Any) -> str:
     return " ".join(map(str, value)) if isinstance(value, list) else str(value)
 
 
-def help_of(playbook: Playbook) -> str:
-    """What `bdops run FILE --help` says: what it is for, its parameters, its steps."""
+def playbook_help(playbook: Playbook) -> str:
+    """Return the text of `bdops run FILE --help`: the description, the parameters and the steps."""
     lines = [
         f"Usage: bdops run {quote(playbook.source)} [-e name=value]...",
         "",

@@ -1,4 +1,4 @@
-"""The JSON Schema of playbooks, for editors: generated from the models and from what each operation takes."""
+"""Generates the JSON Schema of playbooks, for editors, from the models and the operations' options."""
 
 from __future__ import annotations
 
@@ -15,27 +15,27 @@ _TYPES = {"text": ["string", "number", "boolean"], "int": "integer", "number": "
 
 
 def playbook_schema(operations: Mapping[str, Operation]) -> dict[str, Any]:
-    """The schema of a playbook; `with` is that of the step's operation."""
+    """Return the schema, in which each step's `with` depends on its operation."""
     schema = PlaybookDoc.model_json_schema(ref_template="#/$defs/{model}")
     for name, definition in ((PlaybookDoc.__name__, schema), *schema["$defs"].items()):
         for field, text in field_docstrings(getattr(file_format, name)).items():
-            # A field whose key is a word of Python has an underscore: `with_`.
+            # A field that is named after a Python keyword has a trailing underscore, as in `with_`.
             definition["properties"][field.rstrip("_")]["description"] = text
     step = schema["$defs"][StepDoc.__name__]
     step["properties"]["do"]["enum"] = sorted(operations)
     step["properties"]["do"].pop("anyOf", None)
     step["oneOf"] = [{"required": [kind]} for kind in ("do", "wait_for", "approve", "say", "archive")]
-    step["allOf"] = [_if_it_is(operation) for _, operation in sorted(operations.items())]
+    step["allOf"] = [_operation_schema(operation) for _, operation in sorted(operations.items())]
     head = {"$schema": "https://json-schema.org/draft/2020-12/schema", "title": "bdops playbook"}
     return {**head, **schema}
 
 
-def _if_it_is(operation: Operation) -> dict[str, Any]:
+def _operation_schema(operation: Operation) -> dict[str, Any]:
     required = [o.key for o in operation.options if o.required]
     given: dict[str, Any] = {
         "type": "object",
         "description": operation.help,
-        "properties": {o.key: _value(o) for o in operation.options},
+        "properties": {o.key: _option_schema(o) for o in operation.options},
         "additionalProperties": False,
         **({"required": required} if required else {}),
     }
@@ -43,9 +43,9 @@ def _if_it_is(operation: Operation) -> dict[str, Any]:
     return {"if": {"properties": {"do": {"const": operation.name}}, "required": ["do"]}, "then": then}
 
 
-def _value(option: Option) -> dict[str, Any]:
-    one: dict[str, Any] = {"type": _TYPES[option.type]}
-    forms = [one] if option.type == "text" else [one, _TEMPLATE]
+def _option_schema(option: Option) -> dict[str, Any]:
+    single: dict[str, Any] = {"type": _TYPES[option.type]}
+    forms = [single] if option.type == "text" else [single, _TEMPLATE]
     if option.many:
         forms.append({"type": "array", "items": {"anyOf": list(forms)}, "minItems": 1})
     return {"description": option.help, "anyOf": forms}

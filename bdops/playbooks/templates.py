@@ -1,11 +1,10 @@
-"""Templates in a playbook's values: Jinja's expressions in its sandbox, and nothing that could read, call or loop.
+"""Templates in playbook values: sandboxed Jinja expressions that cannot read files, call functions or loop.
 
-A playbook may come from anywhere. The sandbox keeps expressions from the insides of Python; what it does not bound is
-time and memory (`'x' * 10**9`, nested loops), so that only expressions are taken, without calls, without `*` and
-`**`, and with filters whose result is no larger than what they were given. There is no loader, so no file is read.
+Playbooks are untrusted. Jinja's sandbox protects Python's internals, but does not limit time or memory. So only
+expressions are allowed, without calls, `*` or `**`, and with filters that do not enlarge their input.
 
-Text stays text: Jinja's own native environment reads "1e3" and "0x10" as numbers, which a host's or a topic's name
-may be. A value that is one expression alone (`"{{ parallel }}"`) keeps the type that it has.
+Jinja's native environment is not used, because it reads names such as "1e3" or "0x10" as numbers. A value that is a
+single expression (`"{{ parallel }}"`) keeps its type.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 
 MAX_TEMPLATE_CHARS = 2_000
 MAX_TEXT_CHARS = 64_000
-"""What one template may come to."""
+"""The size limit of a rendered template."""
 MAX_DEPTH = 60
 
 _FILTERS = (
@@ -45,7 +44,7 @@ def _environment() -> ImmutableSandboxedEnvironment:
 
 
 def _join(values: Iterable[Any], between: str = "") -> str:
-    """Jinja's filter of this name, within bounds: it is the one that makes more than it is given."""
+    """Replace Jinja's `join` with a bounded one, since it is the only allowed filter that enlarges its input."""
     texts = [str(v) for v in values]
     if sum(map(len, texts)) + len(between) * len(texts) > MAX_TEXT_CHARS:
         raise ValueError(f"join makes more than {MAX_TEXT_CHARS} characters")
@@ -53,7 +52,10 @@ def _join(values: Iterable[Any], between: str = "") -> str:
 
 
 def names_in(value: Any) -> frozenset[str]:
-    """The names that the templates in a value speak of. Raises ValueError for a template that is none, or not taken."""
+    """Return the variables that the templates in a value use.
+
+    Raises ValueError for an invalid or forbidden template.
+    """
     if isinstance(value, str):
         return _names(_parsed(value)) if is_template(value) else frozenset()
     if isinstance(value, Mapping):
@@ -64,7 +66,7 @@ def names_in(value: Any) -> frozenset[str]:
 
 
 def names_in_condition(expression: str) -> frozenset[str]:
-    """The names that a condition (an expression without braces) speaks of. Raises ValueError."""
+    """Return the variables that a condition uses. Raises ValueError."""
     return _names(_parsed_condition(expression))
 
 
@@ -73,7 +75,7 @@ def is_template(value: Any) -> bool:
 
 
 def render(value: Any, context: Mapping[str, Any]) -> Any:
-    """The value with its templates filled in. Raises ValueError that says which, and what is wrong."""
+    """Render the templates in a value. Raises ValueError."""
     if isinstance(value, str):
         return _render(value, context) if is_template(value) else value
     if isinstance(value, Mapping):
@@ -84,49 +86,49 @@ def render(value: Any, context: Mapping[str, Any]) -> Any:
 
 
 def holds(expression: str, context: Mapping[str, Any]) -> bool:
-    """Whether a condition is true. Raises ValueError, also when it is neither true nor false."""
+    """Evaluate a condition. Raises ValueError, also if the result is not a boolean."""
     _parsed_condition(expression)
-    found = _evaluate(expression, context)
-    if not isinstance(found, bool):
-        raise ValueError(f"`{_short(expression)}` is neither true nor false: it is {_short(repr(found))}")
-    return found
+    result = _evaluate(expression, context)
+    if not isinstance(result, bool):
+        raise ValueError(f"`{_short(expression)}` is neither true nor false: it is {_short(repr(result))}")
+    return result
 
 
 def _parsed(source: str) -> nodes.Template:
     if len(source) > MAX_TEMPLATE_CHARS:
-        raise ValueError(f"a template has {MAX_TEMPLATE_CHARS} characters at the most, this one {len(source)}")
+        raise ValueError(f"the template has {len(source)} characters, and the limit is {MAX_TEMPLATE_CHARS}")
     try:
         tree = _environment().parse(source)
     except TemplateError as e:
-        raise ValueError(f"`{_short(source)}` is no template: {e}") from None
+        raise ValueError(f"`{_short(source)}` is not a valid template: {e}") from None
     except RecursionError:
         raise ValueError("the template is nested too deep") from None
-    _require_taken(tree, source, 0)
+    _require_allowed(tree, source, 0)
     return tree
 
 
 def _parsed_condition(expression: str) -> nodes.Template:
     tree = _parsed("{{ (" + expression + ") }}")
-    # Whoever closes the braces in the middle writes more than one expression.
+    # A condition that closes the braces itself would produce several expressions.
     if len(tree.body) != 1 or not isinstance(tree.body[0], nodes.Output) or len(tree.body[0].nodes) != 1:
         raise ValueError(f"`{_short(expression)}` is not one condition")
     return tree
 
 
-def _require_taken(node: nodes.Node, source: str, depth: int) -> None:
+def _require_allowed(node: nodes.Node, source: str, depth: int) -> None:
     if depth > MAX_DEPTH:
         raise ValueError("the template is nested too deep")
     if not isinstance(node, _NODES):
         what = type(node).__name__.lower()
-        raise ValueError(f"`{_short(source)}`: a template is an expression, and takes no {what}")
+        raise ValueError(f"`{_short(source)}`: a template must be an expression, and allows no {what}")
     if isinstance(node, nodes.Filter) and node.name not in _FILTERS:
         raise ValueError(f"`{_short(source)}`: there is no filter {node.name} here")
     if isinstance(node, nodes.Test) and node.name not in _environment().tests:
         raise ValueError(f"`{_short(source)}`: there is no test {node.name} here")
     if isinstance(node, nodes.Getattr) and node.attr.startswith("_"):
-        raise ValueError(f"`{_short(source)}`: {node.attr} is out of reach")
+        raise ValueError(f"`{_short(source)}`: {node.attr} is not accessible")
     for child in node.iter_child_nodes():
-        _require_taken(child, source, depth + 1)
+        _require_allowed(child, source, depth + 1)
 
 
 def _names(tree: nodes.Template) -> frozenset[str]:
@@ -148,8 +150,8 @@ def _render(source: str, context: Mapping[str, Any]) -> Any:
 
 def _evaluate(expression: str, context: Mapping[str, Any]) -> Any:
     try:
-        found = _environment().compile_expression(expression, undefined_to_none=False)(**context)
-        return _bounded(_plain(found), expression)
+        result = _environment().compile_expression(expression, undefined_to_none=False)(**context)
+        return _bounded(_plain(result), expression)
     except ValueError:
         raise
     except Exception as e:
@@ -157,7 +159,7 @@ def _evaluate(expression: str, context: Mapping[str, Any]) -> Any:
 
 
 def _plain(value: Any) -> Any:
-    """Lists of what filters yield. Raises what Jinja raises of a name that is not there."""
+    """Convert the generators that filters return to lists. Raises UndefinedError for an undefined name."""
     if value is None or isinstance(value, str | int | float):
         return value
     if isinstance(value, Mapping):
@@ -168,13 +170,13 @@ def _plain(value: Any) -> Any:
 
 
 def _failed(source: str, error: Exception) -> ValueError:
-    """Whatever an expression raises (a type that does not fit, a division, a name that is not there) is its own."""
+    """Wrap any exception from an expression, such as a type error or an undefined name."""
     return ValueError(f"`{_short(source)}`: {_short(str(error) or type(error).__name__)}")
 
 
 def _bounded(value: Any, source: str) -> Any:
     if isinstance(value, str) and len(value) > MAX_TEXT_CHARS:
-        raise ValueError(f"`{_short(source)}` comes to {len(value)} characters; {MAX_TEXT_CHARS} are the most")
+        raise ValueError(f"`{_short(source)}` expands to {len(value)} characters, and the limit is {MAX_TEXT_CHARS}")
     return value
 
 

@@ -1,1 +1,1 @@
-"""Results to text: table, json, yaml, nagios, prometheus. With cli, the only place that prints."""
+"""Renders results as tables, JSON, YAML, Nagios, Prometheus and HTML."""

@@ -1,4 +1,4 @@
-"""One value as people read it."""
+"""Formats single values for display."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _NAME = re.compile(r"[A-Za-z][A-Za-z0-9._/:-]*")
 
 
 def format_cell(value: Any, unit: str, now: datetime | None = None) -> str:
-    """One value for people; None is `-`, a list is joined by commas. With `now`, a time is shown as its age."""
+    """Format a value: None as `-`, and a list with commas. With `now`, a time is shown as its age."""
     if value is None:
         return "-"
     if isinstance(value, bool):
@@ -46,7 +46,7 @@ def _number(value: float, unit: str) -> str:
 
 
 def _moment(value: Any) -> datetime | None:
-    """A time without its zone has no age."""
+    """Return a value as a time with a time zone, or None."""
     if isinstance(value, str) and _MOMENT.fullmatch(value):
         try:
             return datetime.fromisoformat(value)
@@ -56,20 +56,20 @@ def _moment(value: Any) -> datetime | None:
 
 
 def age(seconds: float) -> str:
-    """`45s ago`, `5m ago`, `3h ago`, `12d ago`; `in 5m` for what is to come. A unit is used from two of it on."""
+    """Format an age as `45s ago`, `5m ago` or `in 5m`. A unit is used once there are at least two of it."""
     size, unit = next(((s, u) for s, u in ((86400, "d"), (3600, "h"), (60, "m")) if abs(seconds) >= 2 * s), (1, "s"))
     text = f"{int(abs(seconds) // size)}{unit}"
     return f"in {text}" if seconds <= -1 else f"{text} ago"
 
 
 def bar(fraction: float) -> str:
-    """A fraction from 0 to 1 as a bar in eighths of a character, so that small differences show."""
+    """Draw a fraction from 0 to 1 as a bar, in eighths of a character so that small differences are visible."""
     eighths = round(min(max(fraction, 0.0), 1.0) * BAR_WIDTH * 8)
     return ("█" * (eighths // 8) + ("", *"▏▎▍▌▋▊▉")[eighths % 8]) or "·"
 
 
 def folded_names(names: Sequence[str]) -> str:
-    """`prod/kafka/node[1-3]`; names that are not like those of hosts are listed."""
+    """Fold host-like names into ranges such as `prod/kafka/node[1-3]`, and list other names."""
     if not all(_NAME.fullmatch(name) for name in names):
         return ", ".join(names)
     from ClusterShell.NodeSet import RESOLVER_NOGROUP, NodeSet

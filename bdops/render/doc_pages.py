@@ -1,4 +1,4 @@
-"""A page of the documentation on the screen."""
+"""Displays a page of the manual."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ MAX_WIDTH = 120
 
 
 def show_page(markdown: str) -> None:
-    """Print Markdown: as it is into a pipe; laid out at a terminal, and in $PAGER when it is longer than the screen."""
+    """Print Markdown unchanged to a pipe, or formatted on a terminal, through $PAGER if it is long."""
     if not sys.stdout.isatty():
         sys.stdout.write(markdown)
         return

@@ -1,4 +1,4 @@
-"""What `bdops doctor connect` found, for people: like doors of a cluster in one line, those that are shut with why."""
+"""Renders the results of `bdops doctor connect`, with similar endpoints on one line and a reason for each failure."""
 
 from __future__ import annotations
 
@@ -14,94 +14,115 @@ from bdops.plugin.endpoints import ProbeResult
 from bdops.render.text import DIM, GREEN, MAGENTA, RED, TextWriter
 
 _COLOURS = {"open": GREEN, "shut": RED, "none": MAGENTA}
-_OF_ONE_HOST = re.compile(r"SHA256:\S+")
-"""In messages that are otherwise the same for many hosts."""
+_FINGERPRINT = re.compile(r"SHA256:\S+")
+"""A host key fingerprint, which differs in messages that are otherwise the same for many hosts."""
 
 
-def show_doors(visits: Sequence[ProbeResult], *, verbose: int, stream: TextIO | None = None) -> None:
-    """Print a block for each component and for the hosts. With `verbose` each server has lines of its own."""
+def show_endpoints(results: Sequence[ProbeResult], *, verbose: int, stream: TextIO | None = None) -> None:
+    """Print a block per component, and one for the hosts. With `verbose`, each server has its own lines."""
     page = TextWriter(stream or sys.stdout)
-    for subject, group in groupby(sanitize_all(list(visits)), key=lambda v: v.subject):
+    for subject, group in groupby(sanitize_all(list(results)), key=lambda result: result.subject):
         page.line(subject)
-        lines = like_ones(list(group), apart=bool(verbose))
-        heads = [(_doors(same), _servers(same)) for same in lines]
+        lines = group_similar(list(group), apart=bool(verbose))
+        heads = [(_endpoint_names(similar), _servers(similar)) for similar in lines]
         widths = [max(len(head[n]) for head in heads) for n in (0, 1)]
-        for same, (doors, servers) in zip(lines, heads, strict=True):
-            state = same[0].state
+        for similar, (endpoints, servers) in zip(lines, heads, strict=True):
+            state = similar[0].state
             painted = page.painted(state, _COLOURS[state])
-            page.line(f"  {painted}  {doors:<{widths[0]}}  {servers:<{widths[1]}}  {_words(same, verbose)}", hang=10)
-            if advice := _advice(same):
+            page.line(
+                f"  {painted}  {endpoints:<{widths[0]}}  {servers:<{widths[1]}}  {_description(similar, verbose)}",
+                hang=10,
+            )
+            if advice := _advice(similar):
                 page.line("        " + advice.replace("\n", "\n" + " " * 14), paint=DIM)
-    page.line(summary(visits))
+    page.line(summary(results))
 
 
-def summary(visits: Sequence[ProbeResult]) -> str:
-    """`3 of 14 doors are shut`."""
-    counted = [v for v in visits if v.state != "none"]
-    shut = sum(v.state == "shut" for v in counted)
-    if not shut:
-        return f"{plural(len(counted), 'door')}: all open" if counted else "there is no door to go to"
-    return f"{shut} of {plural(len(counted), 'door')} {'is' if shut == 1 else 'are'} shut"
+def summary(results: Sequence[ProbeResult]) -> str:
+    """Return a line such as `3 of 14 endpoints are unreachable`."""
+    tested = [result for result in results if result.state != "none"]
+    failed = sum(result.state == "shut" for result in tested)
+    if not failed:
+        return f"{plural(len(tested), 'endpoint')}: all reachable" if tested else "there is no endpoint to test"
+    return f"{failed} of {plural(len(tested), 'endpoint')} {'is' if failed == 1 else 'are'} unreachable"
 
 
-def like_ones(visits: Sequence[ProbeResult], *, apart: bool = False) -> list[list[ProbeResult]]:
-    """Those of which the same is to be said together, the shut ones last; `apart`: each server for itself. Pure.
+def group_similar(results: Sequence[ProbeResult], *, apart: bool = False) -> list[list[ProbeResult]]:
+    """Group results that read the same, with failures last. With `apart`, servers are not grouped.
 
-    First the servers of one door; then the doors that are shut to the same servers for the same reason.
+    The servers of one endpoint are grouped first, then endpoints that fail on the same servers for the same reason.
     """
-    by_door: dict[tuple[object, ...], list[ProbeResult]] = {}
-    for v in visits:
-        key: tuple[object, ...] = (v.door, v.port, v.state, v.login, _reason(v), v.change, v.server if apart else None)
-        by_door.setdefault(key, []).append(v)
+    by_endpoint: dict[tuple[object, ...], list[ProbeResult]] = {}
+    for result in results:
+        key: tuple[object, ...] = (
+            result.door,
+            result.port,
+            result.state,
+            result.login,
+            _reason(result),
+            result.change,
+            result.server if apart else None,
+        )
+        by_endpoint.setdefault(key, []).append(result)
     groups: dict[tuple[object, ...], list[ProbeResult]] = {}
-    for key, same in by_door.items():
-        first = same[0]
-        why = (_reason(first), first.change, *(v.server for v in same)) if first.state == "shut" else key
-        groups.setdefault(why, []).extend(same)
-    order = list(dict.fromkeys((v.door, v.port) for v in visits))
+    for key, similar in by_endpoint.items():
+        first = similar[0]
+        why = (_reason(first), first.change, *(result.server for result in similar)) if first.state == "shut" else key
+        groups.setdefault(why, []).extend(similar)
+    order = list(dict.fromkeys((result.door, result.port) for result in results))
     return sorted(
-        groups.values(), key=lambda same: (same[0].state == "shut", order.index((same[0].door, same[0].port)))
+        groups.values(),
+        key=lambda similar: (similar[0].state == "shut", order.index((similar[0].door, similar[0].port))),
     )
 
 
-def _reason(visit: ProbeResult) -> str:
-    return _OF_ONE_HOST.sub("", visit.said.replace(visit.address or "\0", ""))
+def _reason(result: ProbeResult) -> str:
+    return _FINGERPRINT.sub("", result.said.replace(result.address or "\0", ""))
 
 
-def _doors(same: Sequence[ProbeResult]) -> str:
-    """`clients 2181, AdminServer 8080`."""
-    return ", ".join(dict.fromkeys(f"{v.door} {v.port}" if v.port else v.door for v in same))
+def _endpoint_names(similar: Sequence[ProbeResult]) -> str:
+    """Format endpoints as in `clients 2181, AdminServer 8080`."""
+    return ", ".join(
+        dict.fromkeys(f"{result.door} {result.port}" if result.port else result.door for result in similar)
+    )
 
 
-def _servers(same: Sequence[ProbeResult]) -> str:
-    """`node[1-3]`; of processes `node[1-3]/datanode`."""
+def _servers(similar: Sequence[ProbeResult]) -> str:
+    """Format servers as in `node[1-3]` or `node[1-3]/datanode`."""
     from ClusterShell.NodeSet import RESOLVER_NOGROUP, NodeSet
 
-    return str(NodeSet.fromlist([v.server for v in same if v.server], resolver=RESOLVER_NOGROUP)) or "all"
+    return (
+        str(NodeSet.fromlist([result.server for result in similar if result.server], resolver=RESOLVER_NOGROUP))
+        or "all"
+    )
 
 
-def _words(same: Sequence[ProbeResult], verbose: int) -> str:
-    first = same[0]
+def _description(similar: Sequence[ProbeResult], verbose: int) -> str:
+    first = similar[0]
     if first.state == "none":
-        return "the inventory says that there are no logins"
+        return "SSH is disabled in the inventory"
     login = f"as {first.login}" if first.login and first.state == "open" else ""
-    found = [first.said, login, _certificates(same), *(_more(first) if verbose else ())]
-    return "; ".join(word for word in found if word) or "answers"
+    parts = [first.said, login, _certificates(similar), *(_details(first) if verbose else ())]
+    return "; ".join(word for word in parts if word) or "responds"
 
 
-def _advice(same: Sequence[ProbeResult]) -> str | None:
-    first = same[0]
+def _advice(similar: Sequence[ProbeResult]) -> str | None:
+    first = similar[0]
     if first.state != "shut":
         return None
     if first.change:
         return f"change: {first.change}"
-    differ = len({v.hint for v in same}) > 1
+    differ = len({result.hint for result in similar}) > 1
     return f"hint: {first.hint}{f' (for {first.server})' if differ else ''}" if first.hint else None
 
 
-def _certificates(same: Sequence[ProbeResult]) -> str:
-    """The one that ends first. Not every server need have shown its own in time."""
-    ends = {v.certificate.until: v.certificate for v in same if v.certificate and v.certificate.until}
+def _certificates(similar: Sequence[ProbeResult]) -> str:
+    """Describe the certificate that expires first. Some servers may not have presented one in time."""
+    ends = {
+        result.certificate.until: result.certificate
+        for result in similar
+        if result.certificate and result.certificate.until
+    }
     if not ends:
         return ""
     until = min(ends)
@@ -111,12 +132,12 @@ def _certificates(same: Sequence[ProbeResult]) -> str:
     return f"certificate {trust}{by}, until {until:%Y-%m-%d}"
 
 
-def _more(visit: ProbeResult) -> list[str]:
-    found = [f"at {visit.address}"] if visit.address else []
-    if visit.resolves_to:
-        found[-1] += f" ({', '.join(visit.resolves_to)})"
-    if visit.speaks:
-        found.append(f"what answers is {visit.speaks}")
-    if visit.certificate and visit.certificate.names:
-        found.append(f"certificate of {', '.join(visit.certificate.names)} by {visit.certificate.issuer}")
-    return found
+def _details(result: ProbeResult) -> list[str]:
+    parts = [f"at {result.address}"] if result.address else []
+    if result.resolves_to:
+        parts[-1] += f" ({', '.join(result.resolves_to)})"
+    if result.speaks:
+        parts.append(f"the service on this port is {result.speaks}")
+    if result.certificate and result.certificate.names:
+        parts.append(f"certificate of {', '.join(result.certificate.names)} by {result.certificate.issuer}")
+    return parts

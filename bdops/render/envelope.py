@@ -1,4 +1,4 @@
-"""The versioned envelope of every JSON and YAML output, results and errors alike. Long lists are streamed."""
+"""The versioned envelope of all JSON and YAML output, including errors. Long lists are streamed."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ VERSION = 1
 def envelope(
     command: str, status: str, data: Mapping[str, Any], errors: Iterable[Mapping[str, Any]] = ()
 ) -> dict[str, Any]:
-    """`{"bdops": 1, "command", "status", "data", "errors"}`; iterators in `data` are written as they come."""
+    """Return the envelope. Iterators in `data` are consumed only when it is written."""
     return {"bdops": VERSION, "command": command, "status": status, "data": data, "errors": list(errors)}
 
 
 def write_envelope(content: Mapping[str, Any], output: str, stream: TextIO) -> None:
-    """Write the envelope as `json` or `yaml`. The data are redacted before they become text, so the text parses."""
+    """Write the envelope as `json` or `yaml`. The data is redacted before encoding, so the output always parses."""
     content = redact_data(content)
     if output == "yaml":
         from bdops.render.yaml_output import write_yaml

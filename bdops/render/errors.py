@@ -1,4 +1,4 @@
-"""Errors as words on stderr, and as the JSON or YAML envelope on stdout where that was asked for."""
+"""Prints errors on stderr, and also as an envelope on stdout for JSON and YAML output."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ def show_traceback(error: BaseException) -> None:
 
 
 def show_error(error: BdopsError, output: str, command: str) -> None:
-    """Print one error, or each of several: what, where, and the next command."""
+    """Print each error with its location and hint."""
     from bdops.core.sanitize import sanitize
     from bdops.render.text import TextWriter
 
     errors = error.errors if isinstance(error, ConfigErrors) else [error]
     page = TextWriter(sys.stderr)
-    for one in errors:
-        where = f"{one.where}: " if one.where else ""
-        page.line(sanitize(f"bdops: {where}{one.message}", lines=True))
-        if one.hint:
-            page.hint(sanitize(one.hint, lines=True), 2)
+    for item in errors:
+        where = f"{item.where}: " if item.where else ""
+        page.line(sanitize(f"bdops: {where}{item.message}", lines=True))
+        if item.hint:
+            page.hint(sanitize(item.hint, lines=True), 2)
     if output in ("json", "yaml"):
         from bdops.render.envelope import envelope, write_envelope
 

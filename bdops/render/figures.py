@@ -1,4 +1,4 @@
-"""A report as it is kept with a plan, or put on a page. Pure."""
+"""Converts a report to the form that is stored with a plan or shown on an HTML page."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from itertools import islice
 
 from bdops.core.report import Report
 from bdops.core.review import SavedReport, SavedTable
-from bdops.render.report import format_cell
+from bdops.render.cells import format_cell
 from bdops.render.values import plain
 
 KEPT_ROWS = 2000
-"""Of a table that is kept with a plan or put on a page."""
+"""The number of rows that are stored per table."""
 
 
 def save_report(report: Report) -> SavedReport:
-    """A report as it is kept. Tables whose rows come one by one are left out: reading them would use them up."""
+    """Return a storable copy of a report. Streamed tables are omitted, because reading would consume them."""
     sheets = [
         SavedTable(
             title=table.title or table.name.replace("_", " "),

@@ -1,4 +1,4 @@
-"""The Prometheus textfile collector's format, written atomically, with the time of the last good run."""
+"""Writes check results in the Prometheus textfile format."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def _registry(survey: Survey, previous: str) -> CollectorRegistry:
         registry=registry,
     )
     run = Gauge("bdops_check_last_run_timestamp_seconds", "When the checks ran", ["subject"], registry=registry)
-    success = Gauge(LAST_SUCCESS, "When every check of the subject had an answer", ["subject"], registry=registry)
+    success = Gauge(LAST_SUCCESS, "When no check of the subject was last unknown", ["subject"], registry=registry)
     now = survey.taken_at.timestamp()
     for result in survey.results:
         severity.labels(result.subject, result.code).set(result.severity.exit_code)
@@ -100,7 +100,7 @@ def _last_successes(text: str) -> dict[str, float]:
     try:
         families = list(text_string_to_metric_families(text))
     except ValueError:
-        return {}  # not a file of ours: there is no last success to keep
+        return {}  # Another program wrote this file.
     return {
         sample.labels["subject"]: sample.value
         for family in families

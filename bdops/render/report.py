@@ -1,4 +1,4 @@
-"""The one renderer of reports: the same data as table, JSON or YAML, with and without a terminal."""
+"""Renders a report as a table, JSON or YAML."""
 
 from __future__ import annotations
 
@@ -16,8 +16,6 @@ from bdops.render.envelope import envelope, write_envelope
 from bdops.render.table import spaced, write_table
 from bdops.render.text import TextWriter
 
-__all__ = ["format_cell", "show_report"]
-
 
 def show_report(
     report: Report,
@@ -28,40 +26,40 @@ def show_report(
     columns: Sequence[str] = (),
     stream: TextIO | None = None,
 ) -> None:
-    """Print a report on stdout. As `name` it is the first column of its first table, a value a line.
+    """Print a report on stdout. The format `name` prints the first column of the first table.
 
-    `columns` are those of a table to show, by their keys or titles in lower case, wide ones too, in this order; a
-    table that has none of them is left out. Raises UsageError for one that no table has.
+    `columns` selects and orders columns by key or lower-case title, including wide ones. A table with none of them is
+    omitted. Raises UsageError for a column that no table has.
     """
     stream = stream or sys.stdout
     if output == "name":
         for table in report.tables[:1]:
             for row in table.rows:
                 stream.write(f"{format_cell(row.get(table.columns[0].key), '')}\n")
-        return
-    if output in ("json", "yaml"):
+    elif output in ("json", "yaml"):
         data: dict[str, Any] = {name.lstrip("_"): value for name, value in report.facts.items()}
         if report.summary:
             data["summary"] = report.summary
         data.update({table.name: iter(table.rows) for table in report.tables})
         write_envelope(envelope(command, report.status, data), output, stream)
-        return
-    chosen = {table.name: _chosen(table, columns, verbose) for table in report.tables}
+    else:
+        _write_text(report, TextWriter(stream), columns, verbose)
+
+
+def _write_text(report: Report, page: TextWriter, columns: Sequence[str], verbose: int) -> None:
     if report.tables and columns:
         _require_columns(report.tables, columns)
     facts = {name: value for name, value in redact_data(report.facts).items() if not name.startswith("_")}
     width = max((len(name) for name in facts), default=0)
-    page = TextWriter(stream)
     now = datetime.now(UTC) if page.width and not verbose else None
     for name, value in facts.items():
         text = format_cell(value, "", now)
         page.line(f"{name + ':':<{width + 1}} {spaced(text) if page.width else text}", hang=width + 2)
     for table in report.tables:
-        if not chosen[table.name]:
-            continue
-        if table.title:
-            page.line(table.title)
-        write_table(table, chosen[table.name], page, whole=bool(verbose or columns), now=now)
+        if chosen := _chosen(table, columns, verbose):
+            if table.title:
+                page.line(table.title)
+            write_table(table, chosen, page, whole=bool(verbose or columns), now=now)
     if report.summary:
         page.line(sanitize(report.summary))
 
@@ -81,5 +79,5 @@ def _require_columns(tables: Iterable[Table], names: Sequence[str]) -> None:
 
             near = get_close_matches(name, known, n=1)
             columns = ", ".join(dict.fromkeys(c.key for t in tables for c in t.columns))
-            hint = f"did you mean {near[0]}?" if near else f"the columns: {columns}"
+            hint = f"Did you mean {near[0]}?" if near else f"Valid columns: {columns}"
             raise UsageError(f"there is no column {name!r}", hint=hint)

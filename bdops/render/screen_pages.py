@@ -1,6 +1,6 @@
-"""The pages of `bdops watch`: where one is and what was seen go in, rows and lines come out. Pure.
+"""Builds the pages of `bdops watch` from a location and the latest view.
 
-Nothing here knows a system: lists come from each component, and findings name their objects and servers themselves.
+This module knows no system. The components supply the lists, and findings name their own objects and servers.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from bdops.render.cells import format_cell
 from bdops.render.watch import View
 
 MAX_ROWS = 500
-"""Of a page. A cluster may have a million partitions: the filter finds among all of them."""
+"""The number of rows per page. The filter still searches all rows."""
 SHOWN_CHECKS = 8
 
 Kind = Literal["clusters", "components", "checks", "check", "object", "servers", "list", "jobs", "log"]
@@ -30,9 +30,9 @@ Kind = Literal["clusters", "components", "checks", "check", "object", "servers",
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A page's address. `subject` is a cluster, or `cluster/component`; none: all.
+    """A page's address. `subject` is a cluster, a `cluster/component`, or empty for all.
 
-    `name` is a check's code, an object, a list or a server. `within`: the row of another list that a list is about.
+    `name` is a check code, an object, a list or a server. `within` is the parent row of a nested list.
     """
 
     kind: Kind
@@ -49,9 +49,9 @@ class Place:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row:
-    """`opens` is where Enter leads. `server` is whose log and shell it means: an instance, or `cluster/host`.
+    """A table row. Enter leads to `opens`, and `detail` is shown while the row is selected.
 
-    `detail` are lines about it that are shown while it is chosen. `severity` None: it has none.
+    `server` is the instance or `cluster/host` for the log and shell keys.
     """
 
     key: str
@@ -64,7 +64,7 @@ class Row:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """`lines` stand above the table. `empty` says why it has no rows. `has_more`: rows beyond MAX_ROWS are left out."""
+    """A table with `lines` above it. `empty` explains why there are no rows, and `has_more` that some were cut."""
 
     columns: tuple[str, ...] = ()
     rows: Iterable[Row] = ()
@@ -73,8 +73,8 @@ class Page:
     has_more: bool = False
 
 
-def page_of(place: Place, view: View, causation: Causation, *, wanted: str = "", only_bad: bool = False) -> Page:
-    """The page at a place, with its rows as a tuple: those that the filter wants, and `only_bad` ones if asked."""
+def build_page(place: Place, view: View, causation: Causation, *, wanted: str = "", only_bad: bool = False) -> Page:
+    """Build the page for a place, with the rows that match the filter and, with `only_bad`, have a problem."""
     if view.survey is None and place.kind != "jobs":
         return Page(empty="checking for the first time...")
     try:
@@ -83,13 +83,13 @@ def page_of(place: Place, view: View, causation: Causation, *, wanted: str = "",
         chosen = (r for r in page.rows if not (only_bad and r.severity in (None, Severity.OK)) and is_wanted(r))
         rows = tuple(islice(chosen, MAX_ROWS + 1))
     except BdopsError as e:
-        return Page(empty=f"not known: {e.message}")
-    empty = f"nothing matches {wanted}" if wanted else "no check finds fault with any" if only_bad else page.empty
+        return Page(empty=f"unknown: {e.message}")
+    empty = f"nothing matches {wanted}" if wanted else "no row has a problem" if only_bad else page.empty
     return replace(page, rows=rows[:MAX_ROWS], has_more=len(rows) > MAX_ROWS, empty=empty)
 
 
 def text_matcher(wanted: str) -> Callable[[str], bool]:
-    """As in k9s: a regular expression in any case, and `!` turns it round. Plain text matches too: `logs[2]`."""
+    """Return a filter as in k9s: plain text or a regular expression, ignoring case, and inverted by `!`."""
     inverse, text = wanted.startswith("!"), wanted.removeprefix("!")
     try:
         pattern = re.compile(text, re.IGNORECASE)
@@ -99,7 +99,7 @@ def text_matcher(wanted: str) -> Callable[[str], bool]:
 
 
 def matcher(wanted: str) -> Callable[[Row], bool]:
-    """A row matches by any of its cells."""
+    """Return a filter that matches a row by any of its cells."""
     if wanted in ("", "!"):
         return lambda row: True
     matches = text_matcher(wanted.removeprefix("!"))
@@ -107,32 +107,32 @@ def matcher(wanted: str) -> Callable[[Row], bool]:
 
 
 def tabs(subject: str, view: View) -> list[Place]:
-    """The pages of one component, in the order of their keys; none of a cluster."""
+    """Return a component's pages in the order of their number keys. A cluster has none."""
     if "/" not in subject:
         return []
     component, state = view.states.get(subject, (None, None))
-    found = [Place("checks", subject)]
+    places = [Place("checks", subject)]
     if component:
-        found += [Place("servers", subject)] if component.serving(state) else []
-        found += [Place("list", subject, listing.name) for listing in component.lists]
-    return found
+        places += [Place("servers", subject)] if component.serving(state) else []
+        places += [Place("list", subject, listing.name) for listing in component.lists]
+    return places
 
 
 def destinations(here: Place, view: View) -> dict[str, Place]:
-    """Where `:` leads, by each word. A word that several components have means the nearest."""
+    """Return the pages that `:` can jump to, by name. An ambiguous name means the nearest component."""
     subjects = sorted(_grouped(view, ""), key=lambda s: (s != here.subject, _cluster(s) != _cluster(here.subject)))
-    found = {"clusters": Place("clusters"), "checks": Place("checks"), "jobs": Place("jobs")}
+    places = {"clusters": Place("clusters"), "checks": Place("checks"), "jobs": Place("jobs")}
     for subject in subjects:
-        found.setdefault(_cluster(subject), Place("components", _cluster(subject)))
+        places.setdefault(_cluster(subject), Place("components", _cluster(subject)))
         for word in (subject, subject.partition("/")[2]):
-            found.setdefault(word, Place("checks", subject))
+            places.setdefault(word, Place("checks", subject))
         for tab in tabs(subject, view)[1:]:
-            found.setdefault(tab.title, tab)
-    return found
+            places.setdefault(tab.title, tab)
+    return places
 
 
-def way_to(place: Place) -> list[Place]:
-    """The pages above one that was jumped to: where Esc leads from there."""
+def ancestors(place: Place) -> list[Place]:
+    """Return the ancestors of a page, which Esc returns to after a jump."""
     above = [Place("clusters"), Place("components", _cluster(place.subject)), Place("checks", place.subject)]
     if place in above:
         return above[: above.index(place)] if place.subject or place.kind == "clusters" else above[:1]
@@ -140,7 +140,7 @@ def way_to(place: Place) -> list[Place]:
 
 
 def first_place(view: View) -> Place | None:
-    """The page below the clusters that watching begins on, where there is but one cluster."""
+    """Return the initial page if there is only one cluster."""
     clusters = {_cluster(subject) for subject in _grouped(view, "")}
     return Place("components", clusters.pop()) if len(clusters) == 1 else None
 
@@ -150,16 +150,16 @@ def _cluster(name: str) -> str:
 
 
 def _grouped(view: View, within: str) -> dict[str, list[CheckResult]]:
-    """The results of each subject of a cluster, or of that subject, or of all."""
-    found: dict[str, list[CheckResult]] = {}
+    """Return the results by subject, for one cluster, one subject, or all."""
+    results: dict[str, list[CheckResult]] = {}
     for result in view.survey.results if view.survey else ():
         if within in ("", result.subject, _cluster(result.subject)):
-            found.setdefault(result.subject, []).append(result)
-    return found
+            results.setdefault(result.subject, []).append(result)
+    return results
 
 
 def _results(view: View, within: str) -> list[CheckResult]:
-    """The worst first."""
+    """Return the results, worst first."""
     return sorted((r for each in _grouped(view, within).values() for r in each), key=lambda r: -r.severity.rank)
 
 
@@ -171,12 +171,10 @@ def _line(severity: Severity, text: str) -> str:
     return f"{severity.value.upper()} {text}"
 
 
-# -- the pages -------------------------------------------------------------------------------------------------
-
 _COUNTED = (Severity.CRITICAL, Severity.UNKNOWN, Severity.WARNING, Severity.OK)
 
 
-def _sums(title: str, places: Iterable[Place], view: View) -> Page:
+def _totals_page(title: str, places: Iterable[Place], view: View) -> Page:
     rows = []
     for place in places:
         results = _results(view, place.subject)
@@ -191,11 +189,11 @@ def _sums(title: str, places: Iterable[Place], view: View) -> Page:
 
 def _clusters(place: Place, view: View) -> Page:
     names = dict.fromkeys(map(_cluster, _grouped(view, "")))
-    return _sums("cluster", (Place("components", name) for name in names), view)
+    return _totals_page("cluster", (Place("components", name) for name in names), view)
 
 
 def _components(place: Place, view: View) -> Page:
-    return _sums("component", (Place("checks", subject) for subject in _grouped(view, place.subject)), view)
+    return _totals_page("component", (Place("checks", subject) for subject in _grouped(view, place.subject)), view)
 
 
 def _checks(place: Place, view: View) -> Page:
@@ -216,7 +214,7 @@ def _checks(place: Place, view: View) -> Page:
 def _check(place: Place, view: View) -> Page:
     result = next((r for r in _results(view, place.subject) if r.code == place.name), None)
     if result is None:
-        return Page(empty="this check does not apply any more")
+        return Page(empty="this check no longer applies")
     component, _ = view.states.get(place.subject, (None, None))
     meaning = next((c.text().meaning for c in component.checks if c.code == result.code), "") if component else ""
     lines = (_line(result.severity, result.summary), meaning.partition("\n")[0], result.hint and f"hint: {result.hint}")
@@ -240,7 +238,19 @@ def _check(place: Place, view: View) -> Page:
 
 
 def _object(place: Place, view: View, causation: Causation) -> Page:
-    """All about one partition, shard or the like: its row of a list, its findings, their causes, and its servers."""
+    """Build the page of one object, such as a partition: its list rows, findings, causes and servers."""
+    lines, holders = _listed_object(place, view)
+    findings = [(r, f) for r, f in _findings(view, place.subject) if f.object == place.name]
+    lines += [_line(f.severity, f"{r.code}: {f.detail}") for r, f in findings] or [
+        "No check reports a problem with it."
+    ]
+    lines += _cause_lines(place, view, causation)
+    names = dict.fromkeys((*(name for _, f in findings for name in f.blames), *holders))
+    return replace(_server_page(names, view), lines=tuple(lines), empty="no server is named for it")
+
+
+def _listed_object(place: Place, view: View) -> tuple[list[str], list[str]]:
+    """Return an object's rows in the component's lists as text, and the servers that hold it."""
     component, state = view.states.get(place.subject, (None, None))
     lines: list[str] = []
     holders: list[str] = []
@@ -252,14 +262,14 @@ def _object(place: Place, view: View, causation: Causation) -> Page:
             continue
         lines += [_facts(table, row) for row in rows]
         holders += [name for row in rows for name in listing.servers(state, row) if name]
-    found = [(r, f) for r, f in _findings(view, place.subject) if f.object == place.name]
-    lines += [_line(f.severity, f"{r.code}: {f.detail}") for r, f in found] or ["No check finds fault with it now."]
+    return lines, holders
+
+
+def _cause_lines(place: Place, view: View, causation: Causation) -> Iterable[str]:
     problems = find_problems(_results(view, _cluster(place.subject)))
-    mine = (p for p in problems if (p.subject, p.object) == (place.subject, place.name))
-    causes = (cause for one in CauseGraph(problems, causation).explain(mine) for cause in one.because)
-    lines += dict.fromkeys(line for cause in causes if cause.objects != (place.name,) for line in _chain(cause, 0))
-    names = dict.fromkeys((*(name for _, f in found for name in f.blames), *holders))
-    return replace(_of_servers(names, view), lines=tuple(lines), empty="no server is named for it")
+    own = (p for p in problems if (p.subject, p.object) == (place.subject, place.name))
+    causes = (cause for explanation in CauseGraph(problems, causation).explain(own) for cause in explanation.because)
+    return dict.fromkeys(line for cause in causes if cause.objects != (place.name,) for line in _chain(cause, 0))
 
 
 def _chain(cause: Explanation, depth: int) -> Iterator[str]:
@@ -270,12 +280,12 @@ def _chain(cause: Explanation, depth: int) -> Iterator[str]:
 
 def _servers(place: Place, view: View) -> Page:
     if place.subject not in view.states:
-        return Page(empty="not known: its servers could not be read")
+        return Page(empty="unknown: its servers could not be read")
     component, state = view.states[place.subject]
-    return _of_servers(component.serving(state), view)
+    return _server_page(component.serving(state), view)
 
 
-def _of_servers(names: Iterable[str], view: View) -> Page:
+def _server_page(names: Iterable[str], view: View) -> Page:
     serving = {name: up for component, state in view.states.values() for name, up in component.serving(state).items()}
     blamed: dict[str, dict[str, Finding]] = {}
     for result, finding in _findings(view, ""):
@@ -283,30 +293,30 @@ def _of_servers(names: Iterable[str], view: View) -> Page:
             blamed.setdefault(name, {}).setdefault(result.code, finding)
     rows = []
     for name in names:
-        found = blamed.get(name, {})
-        serves = {True: "yes", False: "no", None: "not known"}[serving[name]] if name in serving else "-"
+        findings = blamed.get(name, {})
+        serves = {True: "yes", False: "no", None: "unknown"}[serving[name]] if name in serving else "-"
         rows.append(
             Row(
                 key=name,
-                cells=(name, serves, ", ".join(found) or "-"),
-                severity=worst(f.severity for f in found.values()) if found else None,
-                opens=log_of(name),
+                cells=(name, serves, ", ".join(findings) or "-"),
+                severity=worst(f.severity for f in findings.values()) if findings else None,
+                opens=log_place(name),
                 server=name,
-                detail=tuple(_line(f.severity, f"{code} {f.object}: {f.detail}") for code, f in found.items()),
+                detail=tuple(_line(f.severity, f"{code} {f.object}: {f.detail}") for code, f in findings.items()),
             )
         )
     return Page(columns=("server", "serves", "blamed by"), rows=rows)
 
 
-def log_of(server: str) -> Place | None:
-    """The log of an instance. A host, `cluster/host`, has none of its own."""
+def log_place(server: str) -> Place | None:
+    """Return the page of an instance's log, or None for a `cluster/host`."""
     parts = server.split("/")
     return Place("log", "/".join(parts[:2]), server) if len(parts) > 2 else None
 
 
 def _list(place: Place, view: View) -> Page:
     if place.subject not in view.states:
-        return Page(empty="not known: its servers could not be read")
+        return Page(empty="unknown: its servers could not be read")
     component, state = view.states[place.subject]
     listing = next(each for each in component.lists if each.name == place.name)
     table = _table(listing, state)
@@ -335,7 +345,7 @@ def _list(place: Place, view: View) -> Page:
 
 
 def _table(listing: Listing[Any], state: Any) -> Table:
-    """Raises BdopsError where the state does not have it."""
+    """Return a list's table. Raises BdopsError if the state lacks the data."""
     report = listing.report(state)
     if not report.tables:
         raise BdopsError(report.summary)
@@ -347,8 +357,8 @@ def _key(listing: Listing[Any], table: Table, row: Values) -> str:
 
 
 def _facts(table: Table, row: Values) -> str:
-    told = (c for c in table.columns if row.get(c.key) not in (None, "", [], ()))
-    return "; ".join(f"{c.title or c.key}: {format_cell(row[c.key], c.unit)}" for c in told)
+    reported = (c for c in table.columns if row.get(c.key) not in (None, "", [], ()))
+    return "; ".join(f"{c.title or c.key}: {format_cell(row[c.key], c.unit)}" for c in reported)
 
 
 def _jobs(place: Place, view: View) -> Page:
@@ -357,7 +367,7 @@ def _jobs(place: Place, view: View) -> Page:
             key=j.job,
             cells=(j.job, j.status, j.progress),
             severity=None if j.status == "running" else Severity.WARNING,
-            detail=tuple(filter(None, (j.progress, j.in_hand, f"bdops jobs show {quote(j.job)}"))),
+            detail=tuple(filter(None, (j.progress, j.current, f"bdops jobs show {quote(j.job)}"))),
         )
         for j in view.jobs
     ]

@@ -1,5 +1,4 @@
-"""The last line of a terminal, which says what bdops is doing. It makes way for all that is printed, and leaves
-nothing behind."""
+"""The status line at the bottom of a terminal. It is erased before any other output, and at exit."""
 
 from __future__ import annotations
 
@@ -17,15 +16,15 @@ from bdops.core.units import format_duration
 from bdops.render.text import USUAL_COLUMNS, display_width, terminal_columns
 
 TICK_S = 0.2
-"""The line is first drawn after this time, so a quick command shows none."""
+"""The redraw interval, and the delay before the first draw, so that a quick command shows no line."""
 BAR_WIDTH = 10
 _SPARE = 3
-"""Columns for the echo of ^C: if that wraps, the line cannot be erased."""
+"""The columns reserved for the echo of Ctrl-C. A line that wraps cannot be erased."""
 _ERASE = "\r\x1b[K"
 
 
 class StatusLine:
-    """Draws the line from a thread of its own, so that its clock runs while the command waits."""
+    """Draws the line from its own thread, so that the clock keeps running while the command waits."""
 
     def __init__(self, terminal: TextIO) -> None:
         self._terminal = terminal
@@ -35,10 +34,10 @@ class StatusLine:
         self._drawn = ""
         self._in_a_line = False
         self.progress: Callable[[], str] | None = None
-        """Gives the whole line, instead of what `doing` was told."""
+        """Returns the whole line, in place of the text from `doing`."""
 
     def doing(self, what: str | None) -> None:
-        """Say this until a result is printed. None: say nothing."""
+        """Show this activity until a result is printed. None clears it."""
         with self._lock:
             self._doing = what
             self.erase()
@@ -51,35 +50,35 @@ class StatusLine:
             if text and is_result:
                 self._doing = None
             if text and stream.isatty():
-                # A question waits at the end of its line for the answer.
+                # A prompt leaves the cursor on its line.
                 self._in_a_line = not text.endswith("\n")
             return written
 
     def draw(self) -> None:
-        """Bring the line up to date."""
-        told = progress() if (progress := self.progress) else None
+        """Redraw the line if it has changed."""
+        content = progress() if (progress := self.progress) else None
         with self._lock:
-            if told is None and self._doing:
-                told = f"{self._doing} ... {elapsed(time.monotonic() - self._started)}"
-            text = _cut(sanitize(told or ""), (terminal_columns(self._terminal) or USUAL_COLUMNS) - _SPARE)
+            if content is None and self._doing:
+                content = f"{self._doing} ... {elapsed(time.monotonic() - self._started)}"
+            text = _cut(sanitize(content or ""), (terminal_columns(self._terminal) or USUAL_COLUMNS) - _SPARE)
             if text != self._drawn and progress == self.progress and not self._in_a_line and self._is_ours():
                 self._drawn = text
                 self._put(_ERASE + text)
 
     def erase(self) -> None:
-        """Take the line away until it is drawn again."""
+        """Erase the line until the next draw."""
         with self._lock:
             if self._drawn:
                 self._drawn = ""
                 self._put(_ERASE)
 
     def _put(self, text: str) -> None:
-        # Past the stream's buffer, which a signal handler may not enter. A terminal that is gone stops no job.
+        # Bypass the stream's buffer, which a signal handler must not re-enter. A closed terminal must not stop a job.
         with suppress(OSError):
             os.write(self._terminal.fileno(), text.encode(self._terminal.encoding, "replace"))
 
     def _is_ours(self) -> bool:
-        """Not in the background, and not while a pager, an editor or a question for a password has the terminal."""
+        """Return whether bdops is in the foreground, and no pager, editor or password prompt has the terminal."""
         try:
             fd = self._terminal.fileno()
             return os.tcgetpgrp(fd) == os.getpgrp() and bool(termios.tcgetattr(fd)[3] & termios.ECHO)
@@ -88,7 +87,7 @@ class StatusLine:
 
 
 class _Shared:
-    """stdout or stderr while there is a status line."""
+    """Wraps stdout or stderr while a status line is shown."""
 
     def __init__(self, stream: TextIO, line: StatusLine, *, is_result: bool) -> None:
         self._stream = stream
@@ -104,13 +103,13 @@ class _Shared:
 
     def __getattr__(self, name: str) -> Any:
         if name == "buffer":
-            self.status_line.doing(None)  # what is written there is not seen here
+            self.status_line.doing(None)  # Writes to the buffer bypass this wrapper.
         return getattr(self._stream, name)
 
 
 @contextmanager
 def status_line() -> Iterator[None]:
-    """Keep a status line on stderr, which is a terminal."""
+    """Show a status line on stderr, which must be a terminal."""
     line, over = StatusLine(sys.stderr), threading.Event()
 
     def tick() -> None:
@@ -131,18 +130,18 @@ def status_line() -> Iterator[None]:
 
 
 def get_status_line(stream: TextIO) -> StatusLine | None:
-    """The status line of a stream; None where it has none, as in a pipe."""
+    """Return a stream's status line, or None if it has none, as in a pipe."""
     return getattr(stream, "status_line", None)
 
 
 def progress_text(done: int, total: int, passed_s: float, *more: str) -> str:
-    """`[####------] 2/5, 1 m 5 s`, and what more there is to say."""
+    """Format progress as in `[####------] 2/5, 1 m 5 s`, followed by `more`."""
     filled = BAR_WIDTH * done // max(total, 1)
     return ", ".join(filter(None, (f"[{'#' * filled:-<{BAR_WIDTH}}] {done}/{total}", elapsed(passed_s), *more)))
 
 
 def elapsed(seconds: float) -> str:
-    """In whole seconds: the line changes once a second at most."""
+    """Format a duration in whole seconds, so that the line changes at most once a second."""
     return format_duration(int(seconds)) if seconds >= 1 else "0 s"
 
 

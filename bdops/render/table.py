@@ -1,4 +1,4 @@
-"""A table: in a pipe a line for each row, on a terminal made to fit. No word is ever broken or cut."""
+"""Renders tables: one line per row in a pipe, or fitted to a terminal without breaking any word."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from bdops.render.cells import folded_names, format_cell
 from bdops.render.text import BOLD, DIM, GREEN, RED, YELLOW, TextWriter, display_width, wrapped
 
 STREAM_AFTER_ROWS = 500
-"""A table is laid out by its first rows; those that follow are printed as they come, at the same widths."""
+"""The number of rows that determine the layout. Later rows are streamed with the same widths."""
 GAP = 2
 NARROWEST_TEXT = 24
-"""Sentences in a narrower column are hard to read: they go below their row."""
+"""The minimum width of a text column. Below this, the text moves under its row."""
 EASY_TEXT = 48
-"""Minor columns go until sentences have this width."""
+"""Minor columns are dropped until text columns have this width."""
 FOLDED_FROM = 3
 
 _EMPTY = ("-", "")
@@ -33,12 +33,12 @@ _PAINTS = {
     **dict.fromkeys(("down", "dead", "failed", "red", "offline", "damaged", "unassigned", "refuse"), RED),
 }
 _ITEM = re.compile(r"(?:\[[^\]]*\]|[^,])+,*|,+")
-"""Of a list with commas; those in `node[1,3]` are a part of the name."""
+"""An item in a comma-separated list. The comma in `node[1,3]` is part of the name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Layout:
-    """Where each column is, by its number: in the row with a width, on a line below the row, or left out."""
+    """The position of each column, by index: in the row with a width, on a line below the row, or omitted."""
 
     widths: Mapping[int, int]
     below: tuple[int, ...]
@@ -48,7 +48,7 @@ class Layout:
 def write_table(
     table: Table, columns: Sequence[Column], page: TextWriter, *, whole: bool, now: datetime | None
 ) -> None:
-    """Write the rows. `whole`: no column is left out and no rows are folded. With `now`, times are shown as ages."""
+    """Write a table. With `whole`, no column is omitted and no rows are folded. With `now`, times become ages."""
     folds = page.width and table.fold and not whole
     source = _folded(table.rows, table.fold, columns) if folds else table.rows
     rows = ([format_cell(row.get(c.key), c.unit, now) for c in columns] for row in map(redact_data, source))
@@ -66,59 +66,93 @@ def write_table(
             page.stream.write(Verbatim("  ".join(cells).rstrip() + "\n"))
 
 
-def layout(columns: Sequence[Column], rows: Sequence[Sequence[str]], room: int, *, whole: bool = False) -> Layout:
-    """Fit a table into `room` columns. Pure.
+def layout(
+    columns: Sequence[Column], rows: Sequence[Sequence[str]], terminal_width: int, *, whole: bool = False
+) -> Layout:
+    """Fit a table into a terminal that is `room` characters wide.
 
-    Until it fits: titles take two lines, empty columns go, minor ones go, text wraps, and then columns move below
-    their row, sentences first. So nothing is lost that is not marked as minor. The first column always stays.
+    Until it fits, titles wrap, empty and then minor columns are removed, text wraps, and columns move below their row,
+    long text first. Only minor columns are ever omitted, and the first column always stays.
     """
-    numbers = range(len(columns))
-    cells = [{row[i] for row in rows} for i in numbers]
-    titles = [_title(c) for c in columns]
-    full = [max(map(display_width, cells[i])) for i in numbers]
-    titled = {i: max(full[i], display_width(titles[i])) for i in numbers}
-    if _fits(titled, room):
-        return Layout(titled, (), ())
-    wanted = {i: max(full[i], _two_lines(titles[i])) for i in numbers}
-    least = {
-        i: max(_two_lines(titles[i]), *(display_width(x) for cell in cells[i] for x in _lines(cell, NARROWEST_TEXT)))
-        for i in numbers
-    }
-    widths = dict(least)
-    others = list(reversed(numbers[1:]))
-    empty = [i for i in others if cells[i] <= set(_EMPTY)]
+    sizes = [_measure(column, {row[i] for row in rows}) for i, column in enumerate(columns)]
+    unwrapped = {i: size.unwrapped for i, size in enumerate(sizes)}
+    if _fits(unwrapped, terminal_width):
+        return Layout(unwrapped, (), ())
+    widths = {i: size.minimum for i, size in enumerate(sizes)}
+    others = list(reversed(range(1, len(columns))))
+    # An empty column moves below and is not omitted, because later rows may have a value in it.
+    empty = [] if whole else [i for i in others if sizes[i].is_empty]
     minor = [] if whole else [i for i in others if columns[i].minor and i not in empty]
-    long = sorted((i for i in others if full[i] > EASY_TEXT), key=lambda i: -full[i])
-    gone: list[int] = []
-    if not whole:
-        # Rows that come later may have something in an empty column: so it goes below, and is not left out.
-        for i in (*empty, *minor):
-            is_half_a_pair = columns[i].unit == "bar" and any(columns[n].unit == "bar" for n in gone)
-            if is_half_a_pair or not _fits({n: min(wanted[n], max(least[n], EASY_TEXT)) for n in widths}, room):
-                gone.append(i)
-                del widths[i]
+    removed = _make_text_readable(columns, sizes, widths, (*empty, *minor), terminal_width)
+    long = sorted((i for i in others if sizes[i].content > EASY_TEXT), key=lambda i: -sizes[i].content)
     for i in (*long, *others):
-        if i in widths and not _fits(widths, room):
-            gone.append(i)
+        if i in widths and not _fits(widths, terminal_width):
+            removed.add(i)
             del widths[i]
-    # What is left of the room goes to text that wraps, the shortest first, and then to the titles.
-    for most in (wanted, titled):
-        growing = sorted((i for i in widths if widths[i] < most[i]), key=lambda i: most[i] - widths[i])
-        for n, i in enumerate(growing):
-            spare = max(0, room - _total(widths))
-            if most is wanted:
-                widths[i] = min(most[i], widths[i] + spare // (len(growing) - n))
-            elif most[i] - widths[i] <= spare:
-                widths[i] = most[i]
-    return Layout(widths, tuple(sorted(set(gone) - set(minor))), tuple(sorted(set(gone) & set(minor))))
+    _distribute_spare(sizes, widths, terminal_width)
+    return Layout(widths, tuple(sorted(removed - set(minor))), tuple(sorted(removed & set(minor))))
+
+
+@dataclass(frozen=True, slots=True)
+class _Size:
+    """A column's widths: of its cells, with a one-line title, with a two-line title, and with wrapped cells."""
+
+    content: int
+    unwrapped: int
+    preferred: int
+    minimum: int
+    is_empty: bool
+
+
+def _measure(column: Column, cells: set[str]) -> _Size:
+    content, title = max(map(display_width, cells)), _title(column)
+    wrapped_cells = (display_width(line) for cell in cells for line in _lines(cell, NARROWEST_TEXT))
+    return _Size(
+        content=content,
+        unwrapped=max(content, display_width(title)),
+        preferred=max(content, _two_lines(title)),
+        minimum=max(_two_lines(title), *wrapped_cells),
+        is_empty=cells <= set(_EMPTY),
+    )
+
+
+def _make_text_readable(
+    columns: Sequence[Column],
+    sizes: Sequence[_Size],
+    widths: dict[int, int],
+    candidates: Iterable[int],
+    terminal_width: int,
+) -> set[int]:
+    """Remove candidates from `widths` until text columns can be EASY_TEXT wide, and return the removed ones."""
+    removed: set[int] = set()
+    for i in candidates:
+        is_half_a_pair = columns[i].unit == "bar" and any(columns[n].unit == "bar" for n in removed)
+        readable = {n: min(sizes[n].preferred, max(sizes[n].minimum, EASY_TEXT)) for n in widths}
+        if is_half_a_pair or not _fits(readable, terminal_width):
+            removed.add(i)
+            del widths[i]
+    return removed
+
+
+def _distribute_spare(sizes: Sequence[_Size], widths: dict[int, int], terminal_width: int) -> None:
+    """Give the remaining space to wrapped text, smallest need first, and then to wrapped titles."""
+    wrapping = sorted(
+        (i for i in widths if widths[i] < sizes[i].preferred), key=lambda i: sizes[i].preferred - widths[i]
+    )
+    for n, i in enumerate(wrapping):
+        share = max(0, terminal_width - _total(widths)) // (len(wrapping) - n)
+        widths[i] = min(sizes[i].preferred, widths[i] + share)
+    for i in sorted(widths, key=lambda i: sizes[i].unwrapped - widths[i]):
+        if 0 < sizes[i].unwrapped - widths[i] <= terminal_width - _total(widths):
+            widths[i] = sizes[i].unwrapped
 
 
 def _total(widths: Mapping[int, int]) -> int:
     return sum(widths.values()) + GAP * (len(widths) - 1)
 
 
-def _fits(widths: Mapping[int, int], room: int) -> bool:
-    return _total(widths) <= room
+def _fits(widths: Mapping[int, int], terminal_width: int) -> bool:
+    return _total(widths) <= terminal_width
 
 
 def _title(column: Column) -> str:
@@ -126,7 +160,7 @@ def _title(column: Column) -> str:
 
 
 def _two_lines(title: str) -> int:
-    """The width of a title on two lines."""
+    """Return the width of a title that is wrapped onto two lines."""
     words = title.split()
     return min(
         max(display_width(" ".join(words[:n])), display_width(" ".join(words[n:]))) for n in range(len(words) + 1)
@@ -134,7 +168,7 @@ def _two_lines(title: str) -> int:
 
 
 def _lines(cell: str, width: int) -> list[str]:
-    """Sentences break at spaces, and lists after commas."""
+    """Wrap a cell: text at spaces, and a list after commas."""
     if display_width(cell) <= width or " " in cell:
         return wrapped(cell, width)
     lines = [""]
@@ -169,12 +203,12 @@ def _write_fitted(columns: Sequence[Column], fit: Layout, rows: Iterable[Sequenc
 
 
 def spaced(cell: str) -> str:
-    """A long list with a space after each comma, so that a line can break there."""
+    """Add a space after each comma of a long list, so that it can wrap."""
     return cell if " " in cell or len(cell) <= NARROWEST_TEXT else " ".join(_ITEM.findall(cell))
 
 
 def _packed(texts: Sequence[str], width: int) -> list[str]:
-    """As many texts on a line as fit it whole."""
+    """Put as many texts on each line as fit."""
     lines: list[str] = []
     for text in texts:
         if lines and display_width(both := f"{lines[-1]}   {text}") <= width:
@@ -185,7 +219,7 @@ def _packed(texts: Sequence[str], width: int) -> list[str]:
 
 
 def _folded(rows: Iterable[Mapping[str, Any]], key: str, columns: Sequence[Column]) -> Iterator[Mapping[str, Any]]:
-    """Rows in a run that differ in the column `key` alone, as one."""
+    """Merge consecutive rows that differ only in the column `key`."""
     for _, group in groupby(rows, key=lambda row: [row.get(c.key) for c in columns if c.key != key]):
         same = list(group)
         names = [str(row[key]) for row in same]

@@ -1,4 +1,4 @@
-"""Lines for people. On a terminal they break between words, and hints are dim. In a pipe they stay as they are."""
+"""Writes lines of text. On a terminal they wrap between words and hints are dim. In a pipe they are unchanged."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ _CODE = re.compile(r"\x1b\[[0-9;]*m")
 _COMMAND = r"\S*`[^`]*`\S*|(?:^|(?<=[:;] )|(?<=then ))bdops (?:[^;.,]|[.,](?! ))*(?:;|$)"
 _AMOUNT = r"\(?-?[\d.]+ (?:[KMGTP]iB|B|ms|[smhd%])(?![\w-])\S*"
 _WORD = re.compile(rf"( *)({_COMMAND}|{_AMOUNT}|[^ ]+)")
-"""A command is one word: half of one that is pasted into a shell is another command."""
+"""A command counts as one word, because half of a pasted command is a different command."""
 
 
 def terminal_columns(stream: TextIO) -> int | None:
-    """How wide the terminal is (COLUMNS, else its own size); None for what is no terminal."""
+    """Return the terminal's width from COLUMNS or its size, or None if the stream is not a terminal."""
     if not stream.isatty():
         return None
-    if (told := os.environ.get("COLUMNS", "")).isdecimal() and int(told):
-        return int(told)
+    if (configured := os.environ.get("COLUMNS", "")).isdecimal() and int(configured):
+        return int(configured)
     try:
         return os.get_terminal_size(stream.fileno()).columns or USUAL_COLUMNS
     except (OSError, ValueError):
@@ -32,7 +32,7 @@ def terminal_columns(stream: TextIO) -> int | None:
 
 
 def display_width(text: str) -> int:
-    """The columns that a text takes on a terminal."""
+    """Return the number of terminal columns that a text occupies."""
     text = _CODE.sub("", text)
     if text.isascii():
         return len(text)
@@ -40,9 +40,9 @@ def display_width(text: str) -> int:
 
 
 def wrapped(text: str, width: int, hang: int = 0) -> list[str]:
-    """The text in lines of `width`, those after the first `hang` columns to the right.
+    """Wrap text to `width`, indenting continuation lines by `hang`.
 
-    It breaks at spaces alone. A longer word starts a line and is left to the terminal, so it can be copied whole.
+    Lines break only at spaces. A longer word gets its own line, so that it can be copied in one piece.
     """
     if display_width(text) <= width:
         return [text]
@@ -58,7 +58,7 @@ def wrapped(text: str, width: int, hang: int = 0) -> list[str]:
 
 
 class TextWriter:
-    """A stream that people read."""
+    """A stream for human-readable output."""
 
     def __init__(self, stream: TextIO) -> None:
         self.stream = stream
@@ -66,11 +66,11 @@ class TextWriter:
         self._colour = bool(self.width) and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
 
     def painted(self, text: str, code: str) -> str:
-        """The text in a colour, on a terminal that wants colours."""
+        """Return text in a color, if the terminal uses colors."""
         return f"\x1b[{code}m{text}\x1b[0m" if self._colour and code and text else text
 
     def line(self, text: str, *, hang: int | None = None, paint: str = "") -> None:
-        """Write text. What does not fit goes on at column `hang` (default: two to the right of its start)."""
+        """Write text. Continuation lines start at column `hang`, which defaults to the indentation plus two."""
         lines = redact(text).split("\n")
         if self.width:
             lines = [
@@ -81,6 +81,6 @@ class TextWriter:
         self.stream.write(Verbatim("".join(f"{self.painted(line, paint)}\n" for line in lines)))
 
     def hint(self, text: str, indent: int) -> None:
-        """Write what to do next. Further lines stand below the text of the first."""
+        """Write a hint, with continuation lines aligned under its text."""
         text = text.replace("\n", "\n" + " " * (indent + len("hint: ")))
         self.line(f"{' ' * indent}hint: {text}", paint=DIM)

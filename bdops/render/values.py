@@ -1,4 +1,4 @@
-"""Results as plain, redacted values, which the JSON and YAML output share."""
+"""Converts results to plain, redacted values for JSON and YAML output."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _encode = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
 
 
 def plain(value: Any) -> Any:
-    """Any result as plain JSON values: dataclasses and mappings as objects, times as ISO 8601, sets sorted."""
+    """Convert a result to JSON values: dataclasses and mappings to objects, times to ISO 8601, sets to sorted lists."""
     kind = type(value)
     if kind is dict:
         return {str(k): v if type(v) in _SCALARS else plain(v) for k, v in value.items()}
@@ -29,6 +29,10 @@ def plain(value: Any) -> Any:
         return [v if type(v) in _SCALARS else plain(v) for v in value]
     if value is None or isinstance(value, (str, int, float, bool)):
         return value
+    return _convert(value)
+
+
+def _convert(value: Any) -> Any:
     if isinstance(value, Enum):
         return value.value
     if isinstance(value, (datetime, date)):
@@ -59,4 +63,4 @@ def escape_unsafe(text: str) -> str:
     """Write each of the unsafe characters as `\\uXXXX`. In `text` they must occur only within double quotes."""
     if text.isascii() and "\x7f" not in text:
         return text
-    return UNSAFE_CHARACTERS.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
+    return UNSAFE_CHARACTERS.sub(lambda match: f"\\u{ord(match[0]):04x}", text)

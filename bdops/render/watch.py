@@ -1,4 +1,4 @@
-"""What `bdops watch` has seen, and its lines where there is no terminal."""
+"""The view that `bdops watch` displays, and its plain-line output without a terminal."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ from bdops.render.summary import summary_line
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobLine:
-    """A job that is not over, in words that are made elsewhere."""
+    """An unfinished job as display text."""
 
     job: str
     status: str
     progress: str
-    in_hand: str
+    current: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class View:
-    """What is shown: the last survey (None: the first one is under way), its age, and the jobs.
+    """The latest survey (None during the first one), its age, and the jobs.
 
-    `states` are those that the survey judged, as an Observation has them. `error`: why the last try gave no survey.
+    `states` are the states that the survey evaluated. `error` is why the last attempt failed.
     """
 
     survey: Survey | None
@@ -40,7 +40,7 @@ class View:
 
 
 def write_lines(view: View, changed: Sequence[Change], now: datetime, stream: TextIO) -> None:
-    """One round without a terminal: the summary, each change since the round before, and each job."""
+    """Write one round without a terminal: the summary, the changes since the last round, and the jobs."""
     view, changed = sanitize_all(replace(view, states={})), sanitize_all(tuple(changed))
     moment = f"{now.astimezone():%H:%M:%S}"
     if view.error:
@@ -51,6 +51,6 @@ def write_lines(view: View, changed: Sequence[Change], now: datetime, stream: Te
         stream.write(f"{moment}   {change.subject} {change.code}: {change.before.value} -> {change.after.value}: "
                      f"{change.summary}\n")  # fmt: skip
     for job in view.jobs:
-        words = ", ".join(word for word in (job.status, job.progress, job.in_hand) if word)
+        words = ", ".join(word for word in (job.status, job.progress, job.current) if word)
         stream.write(f"{moment}   job {job.job}: {words}\n")
     stream.flush()

@@ -51,7 +51,7 @@ def test_a_restart_that_is_killed_at_any_event_is_resumed_to_the_same_end(
         assert resumed.returncode == 0 or over, f"{moment}: {resumed.stderr}"
         state = job_control.newest_state(lab)
         assert state.status == "done", moment
-        assert not state.open_loans, moment
+        assert not state.active_overrides, moment
         restarts = {
             name: n - before[name] for name, n in job_control.spawns(lab, component).items() if n > before[name]
         }

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.cli.can_stop import notes_of
+from bdops.cli.can_stop import stop_notes
 from bdops.components.flink import gates as flink_gates
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Checkpoint, Failure
@@ -27,7 +27,7 @@ def test_a_node_without_containers_may_still_serve_shuffle_files(kind: str, note
     """https://github.com/apache/spark/pull/35683"""
     state = yarn.changed(yarn.changed(yarn.HEALTHY, "nodes", 3, containers=0), "apps", 1, kind=kind)
     facts = yarn_gates.stop_facts(state)
-    assert ("shuffle" in "".join(notes_of(facts, evaluate(facts, [yarn.nm(3)])))) is noted
+    assert ("shuffle" in "".join(stop_notes(facts, evaluate(facts, [yarn.nm(3)])))) is noted
 
 
 def test_no_more_nodes_restart_while_the_resourcemanager_is_behind() -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from bdops.checks.model import CheckResult
-from bdops.cli.can_stop import notes_of
+from bdops.cli.can_stop import stop_notes
 from bdops.components.flink import state as flink_state
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import state as trino_state
@@ -45,7 +45,7 @@ def test_a_dead_node_is_in_no_list_after_a_failover() -> None:
 def test_a_nodemanager_without_recovery_may_stop_only_after_a_drain() -> None:
     """https://github.com/Sunbird-Obsrv/sunbird-data-pipeline/pull/58"""
     facts = stop_facts(yarn.with_setting(yarn.HEALTHY, "nodemanagers", 3, "yarn.nodemanager.recovery.enabled", "false"))
-    (note,) = notes_of(facts, evaluate(facts, [yarn.nm(3)]))
+    (note,) = stop_notes(facts, evaluate(facts, [yarn.nm(3)]))
     assert "drain" in note
     assert "yarn.nodemanager.recovery.enabled=true" in note
 

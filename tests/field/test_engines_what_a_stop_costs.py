@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.cli.can_stop import notes_of
+from bdops.cli.can_stop import stop_notes
 from bdops.components.flink import gates as flink_gates
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import gates as trino_gates
@@ -20,7 +20,7 @@ from tests.support.yarn import builders as yarn
 
 
 def notes(facts: GateFacts, *names: str) -> str:
-    return "\n".join(notes_of(facts, evaluate(facts, names)))
+    return "\n".join(stop_notes(facts, evaluate(facts, names)))
 
 
 def test_a_node_with_containers_is_drained_first_and_an_empty_one_needs_no_note() -> None:

@@ -1,1 +1,1 @@
-"""Reports as one HTML file each: no script, nothing fetched, readable on a phone and on paper."""
+"""Self-contained HTML reports, without scripts or external resources, for screen and print."""

@@ -1,4 +1,4 @@
-"""Before and after, as the numbers that bars are drawn from. Pure."""
+"""Computes the bars of before-and-after charts."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from typing import Any
 
 from bdops.core.report import Column
 from bdops.core.review import SavedTable
-from bdops.render.report import format_cell
+from bdops.render.cells import format_cell
 
 ALL_BARS = 24
-"""Up to so many rows each has its bars. More are drawn as a profile, with bars for those that change most."""
+"""Up to this many rows each get bars. Larger tables get a profile, and bars for the rows that change most."""
 MOST_CHANGED = 8
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bar:
-    """One row. `before` and `after` are in words; the widths are percent of the chart's scale."""
+    """One row. `before` and `after` are formatted values, and the widths are percentages of the chart's scale."""
 
     name: str
     before: str
@@ -28,7 +28,7 @@ class Bar:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Profile:
-    """All rows, the largest first, as the points of a line in a box of 1000 by 100; and their range in words."""
+    """All rows, largest first, as the points of a line in a 1000 by 100 box, with their formatted range."""
 
     points: tuple[tuple[int, float], ...]
     least: str
@@ -37,7 +37,7 @@ class Profile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chart:
-    """One measure of `count` rows. `profiles` are before and after, where there are too many rows for bars."""
+    """One metric of `count` rows. `profiles` has before and after if there are too many rows for bars."""
 
     title: str
     count: int
@@ -45,8 +45,8 @@ class Chart:
     profiles: tuple[Profile, ...] = ()
 
 
-def charts_of(sheet: SavedTable) -> list[Chart]:
-    """A chart for each pair of columns `X_before` and `X_after` that has a number other than 0."""
+def table_charts(sheet: SavedTable) -> list[Chart]:
+    """Return a chart for each pair of columns `X_before` and `X_after` that has a nonzero value."""
     return [
         _chart(sheet, column, rows)
         for column, after in _pairs(sheet.columns)
@@ -56,7 +56,7 @@ def charts_of(sheet: SavedTable) -> list[Chart]:
 
 
 def heading(column: Column) -> str:
-    """A column's title that stands by itself: `bytes after`, where a terminal has `after`."""
+    """Return a column title that is clear on its own: `bytes after`, where the terminal shows `after`."""
     is_paired = column.key.endswith(("_before", "_after"))
     return column.title if column.title and not is_paired else column.key.replace("_", " ")
 
@@ -69,7 +69,7 @@ def _pairs(columns: Sequence[Column]) -> Iterator[tuple[Column, str]]:
 
 
 def _chart(sheet: SavedTable, column: Column, rows: Sequence[tuple[Mapping[str, Any], float, float]]) -> Chart:
-    # Every scale begins at 0, so that a bar of twice the length is twice as much.
+    # Every scale starts at 0, so that bar lengths are proportional.
     scale = max(100 if column.unit == "%" else 0, *(max(before, after) for _, before, after in rows)) or 1
     many = len(rows) > ALL_BARS
     changed = (row for row in rows if row[1] != row[2])
@@ -90,7 +90,7 @@ def _chart(sheet: SavedTable, column: Column, rows: Sequence[tuple[Mapping[str, 
 
 
 def _name(sheet: SavedTable, row: Mapping[str, Any]) -> str:
-    """`broker 3 · r1`: the first column, and the second where that is a word."""
+    """Label a row with its first column, and its second if that is text, as in `broker 3 · r1`."""
     first, second = (row[c.key] for c in sheet.columns[:2])
     name = f"{sheet.columns[0].key} {first}" if isinstance(first, int) else str(first)
     return f"{name} · {second}" if isinstance(second, str) else name

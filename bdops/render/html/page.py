@@ -1,4 +1,4 @@
-"""A template and its values to the text of a page. One function redacts and escapes every value."""
+"""Renders an HTML template. Every value passes through one function that redacts and escapes it."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from jinja2 import Environment, PackageLoader, StrictUndefined
 
 from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration, format_list, plural
-from bdops.render.html.charts import charts_of, heading
-from bdops.render.report import format_cell
+from bdops.render.cells import format_cell
+from bdops.render.html.charts import heading, table_charts
 
 MAX_TEXT = 2000
-"""Characters of one value."""
+"""The number of characters after which a value is truncated."""
 
 
 def page(template: str, **values: Any) -> str:
-    """The page of `check`, `plan` or `report`."""
+    """Render the template `check`, `plan` or `report`."""
 
     @lru_cache(maxsize=4096)
     def cleaned_text(text: str) -> str:
@@ -26,7 +26,7 @@ def page(template: str, **values: Any) -> str:
         return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}... ({len(text)} characters)"
 
     def cleaned(value: Any) -> Any:
-        # What a macro has made is escaped already.
+        # A macro's output is already escaped.
         return value if hasattr(value, "__html__") or isinstance(value, int | float) else cleaned_text(str(value))
 
     environment = Environment(
@@ -39,7 +39,7 @@ def page(template: str, **values: Any) -> str:
     )
     environment.filters |= {
         "cell": format_cell,
-        "charts": charts_of,
+        "charts": table_charts,
         "cleaned": cleaned,
         "duration": format_duration,
         "heading": heading,
@@ -52,6 +52,6 @@ def page(template: str, **values: Any) -> str:
 
 
 def _moment(at: datetime | str) -> str:
-    """In UTC: the page is read in other zones than it was made in."""
-    found = datetime.fromisoformat(at) if isinstance(at, str) else at
-    return f"{found.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"
+    """Format a time in UTC, because the page may be read in another time zone."""
+    time = datetime.fromisoformat(at) if isinstance(at, str) else at
+    return f"{time.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"

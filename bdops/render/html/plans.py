@@ -1,4 +1,4 @@
-"""What the page of a plan says, and of a job beside that: real times and proofs, from its journal. Pure."""
+"""Computes the values of the plan page, and for a job also its times and verifications from the journal."""
 
 from __future__ import annotations
 
@@ -11,15 +11,19 @@ from bdops.core.loss import describe_loss
 from bdops.core.plan import GATE, Plan
 from bdops.core.review import Review
 from bdops.core.units import format_duration
+from bdops.render.plans import expected_duration
 
 Event = Mapping[str, Any]
 
 
 @dataclass(slots=True)
-class Course:
-    """How one step went. `left` and `width` are percent of the job's time. `lines` have a moment, a kind and words."""
+class StepHistory:
+    """A step's history.
 
-    status: str = "not begun"
+    `left` and `width` are percentages of the job's duration. Each line has a time, kind and text.
+    """
+
+    status: str = "not started"
     began: datetime | None = None
     seconds: float = 0.0
     left: float = 0.0
@@ -28,14 +32,10 @@ class Course:
 
 
 def plan_view(plan: Plan, review: Review, rules: Mapping[str, str]) -> dict[str, Any]:
-    """The values of the template `plan`. `rules` are those of its components' gates, each with its meaning."""
+    """Return the values for the `plan` template. `rules` describes the gate rules of the plan's components."""
     figures = review.figures
-    if figures and figures.expected_s is not None:
-        expected = format_duration(max(1.0, figures.expected_s)), "to copy, at the planner's rate"
-    elif review.measured_s is not None:
-        expected = format_duration(review.measured_s), "by earlier jobs"
-    else:
-        expected = "not known", "no earlier job has measured it"
+    seconds, basis = expected_duration(review)
+    expected = "unknown" if seconds is None else format_duration(seconds), basis
     return {
         "plan": plan,
         "digest": plan.digest,
@@ -51,8 +51,8 @@ def plan_view(plan: Plan, review: Review, rules: Mapping[str, str]) -> dict[str,
 
 
 def job_view(plan: Plan, events: Sequence[Event]) -> dict[str, Any]:
-    """Each step's `courses` by its id, the `seconds` from the first event to the last, and the gates that `passed`."""
-    courses = {step.id: Course() for step in plan.steps}
+    """Return a job's values for the `plan` template: each step's history, the total time, and the passed gates."""
+    courses = {step.id: StepHistory() for step in plan.steps}
     moments = [datetime.fromisoformat(event["at"]) for event in events]
     seconds = (moments[-1] - moments[0]).total_seconds() if moments else 0.0
     for at, event in zip(moments, events, strict=True):
@@ -80,7 +80,7 @@ def job_view(plan: Plan, events: Sequence[Event]) -> dict[str, Any]:
     }
 
 
-_STATUS = {"step_started": "begun", "step_done": "done", "step_failed": "failed", "reopened": "not begun"}
+_STATUS = {"step_started": "begun", "step_done": "done", "step_failed": "failed", "reopened": "not started"}
 
 
 def _line(event: Event) -> tuple[str, str] | None:
@@ -88,13 +88,13 @@ def _line(event: Event) -> tuple[str, str] | None:
         case "gate_passed":
             before = "" if event["act"] == GATE else f" before {event['act']}"
             accepted = f", with {', '.join(event['accepted'])} accepted" if event.get("accepted") else ""
-            return "gate", f"said yes{before}{accepted}"
+            return "safety check", f"passed{before}{accepted}"
         case "verified":
-            return "verified", event["act"] + (": it was so already" if event.get("already") else "")
+            return "verified", event["act"] + (": already done" if event.get("already") else "")
         case "said":
-            return "said", event["text"]
+            return "note", event["text"]
         case "deferred":
-            return "put last", event["why"]
+            return "deferred", event["why"]
         case "child":
             return "job", event["job"]
         case "step_failed":

@@ -91,7 +91,7 @@ def cut_off(lab: Lab, home: Path, bdops: Bdops, argv: tuple[str, ...], again: Ca
             env = job_control.environment(lab, home)
             left = ran(when, str(number), *argv, env=env, timeout_s=300, module="tests.support.killer")
             assert "Traceback" not in left.stderr or number == events, left.stderr
-            assert not job_control.newest_state(lab).open_loans, left.stderr
+            assert not job_control.newest_state(lab).active_overrides, left.stderr
         else:
             job_control.killed(lab, home, when, number, *argv)
         resumed = when == "before" or (when == "interrupted" and number % 2 == 0)
@@ -100,7 +100,7 @@ def cut_off(lab: Lab, home: Path, bdops: Bdops, argv: tuple[str, ...], again: Ca
         state = job_control.newest_state(lab)
         print(f"{' '.join(argv)}: {when} event {number} of {events}: {state.status}", flush=True)
         assert state.status == "done" or (state.status == "aborted" and not resumed)
-        assert not state.open_loans
+        assert not state.active_overrides
         assert not job_control.remains(lab)
         yield state.status == "done"
 

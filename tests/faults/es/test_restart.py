@@ -71,7 +71,7 @@ def set_allocation(lab: Lab, level: str, value: str | None) -> None:
 
 
 def assert_nothing_is_left(lab: Lab) -> None:
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     assert cluster_settings(lab) == {}
 
@@ -227,7 +227,7 @@ def test_a_value_that_someone_else_sets_meanwhile_stays_theirs_and_is_named(lab:
         assert process.returncode == 0, err
         assert f"persistent/{ENABLE} is all now, set by someone else" in err
         assert cluster_settings(lab) == {"persistent": {ENABLE: "all"}}
-        assert not job_control.newest_state(lab).open_loans
+        assert not job_control.newest_state(lab).active_overrides
     finally:
         set_allocation(lab, "persistent", None)
     await_whole(lab)

@@ -109,7 +109,7 @@ def assert_clean(lab: Lab, hosts: tuple[str, ...] = hdfs.DATANODES) -> None:
     for host in hdfs.NAMENODES.values():
         assert KEYS[0] not in disks.site(lab, host).read_text()
         assert configuration(server(lab, host, "namenode"))[KEYS[0]] == "2"
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
 
 
 def assert_whole(lab: Lab, files: Mapping[str, bytes]) -> None:

@@ -63,7 +63,7 @@ def throttled(lab: Lab) -> list[tuple[str, str, str]]:
 
 def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
     assert job_control.newest_state(lab).status == "done"
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     assert not job_control.settings_left(bdops)
 
@@ -173,7 +173,7 @@ def test_a_broker_that_dies_in_the_middle_pauses_the_job_and_is_named(lab: Lab, 
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert "broker 3" in err
-    assert job_control.newest_state(lab).open_loans, "the throttle stays while moves go on under it"
+    assert job_control.newest_state(lab).active_overrides, "the throttle stays while moves go on under it"
     lab.start(kafka.PROGRAM, "node3")
     lab.wait("Kafka to serve", lambda: kafka.serving(lab), 180)
     job = job_control.job_folders(lab)[0].name
@@ -238,7 +238,7 @@ def test_left_at_once_it_keeps_its_throttle_and_an_abort_cancels_what_is_in_flig
     assert state.reassignments == ()
     assert not throttled(lab)
     assert job_control.newest_state(lab).status == "aborted"
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
 
 
 @pytest.mark.thorough  # tests/unit/components/kafka has the rules

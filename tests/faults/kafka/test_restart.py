@@ -63,7 +63,7 @@ def controller(lab: Lab) -> str:
 
 
 def assert_nothing_is_left(lab: Lab) -> None:
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
 
 
@@ -142,7 +142,7 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
     assert f"{lab.name}/kafka/{other}" in err
     assert "bdops jobs resume" in err
     assert job_control.restarts(lab, "kafka", starts) == {one: 1, leader: 0, other: 0, "node4": 0}
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     lab.start(kafka.PROGRAM, other)
     await_whole(lab)

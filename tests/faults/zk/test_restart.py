@@ -40,7 +40,7 @@ def followers_of(lab: Lab) -> list[str]:
 
 
 def assert_nothing_is_left(lab: Lab) -> None:
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     assert PREFIX not in " ".join(children_of_root(lab))
 

@@ -18,7 +18,7 @@ from bdops.cli.completion import (  # fmt: skip
     seen_file,
     split_line,
 )
-from bdops.cli.completion_cache import noting
+from bdops.cli.completion_cache import recording_names
 from bdops.core.report import Column, Report, Table
 
 COMMANDS = json.loads(TREE.read_text())
@@ -121,7 +121,7 @@ def test_topics_stay_when_the_inventory_is_read_again_and_go_with_their_cluster(
 def test_a_name_that_a_shell_would_run_is_not_offered(names: Names) -> None:
     rows = [{"group": name} for name in ("billing", "a;reboot", "$(reboot)", "--yes")]
     report = Report(tables=(Table(name="groups", columns=(Column("group"),), rows=rows),))
-    with noting(report, "kafka groups", seen_file(None)) as noted:
+    with recording_names(report, "kafka groups", seen_file(None)) as noted:
         assert list(noted.tables[0].rows) == rows
     assert offered(names, "kafka groups --group ") == ["billing"]
 

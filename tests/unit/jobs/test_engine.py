@@ -174,7 +174,7 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(names: list[str], tm
         assert outcome is not None, moment
         assert outcome.exit_code is ExitCode.OK, (moment, outcome.error)
         is_good(world)
-        assert not replay(after.events).open_loans
+        assert not replay(after.events).active_overrides
         assert died is None or len(names) > 3, "waves of two may order their events otherwise"
 
 
@@ -320,7 +320,7 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     world.before_setting = leave
     with simulated_services(world):
         left, journal = carry_out(world, plan, tmp_path / "j", control=control)
-        kept = replay(journal.events).open_loans
+        kept = replay(journal.events).active_overrides
         over.set()
         assert left is not None
         assert left.exit_code is ExitCode.INTERRUPTED
@@ -331,7 +331,7 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     assert done is not None
     assert done.exit_code is ExitCode.OK, done.error
     is_good(world)
-    assert not replay(after.events).open_loans
+    assert not replay(after.events).active_overrides
 
 
 def test_a_loan_on_what_is_gone_for_good_is_closed_with_a_note(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -341,7 +341,7 @@ def test_a_loan_on_what_is_gone_for_good_is_closed_with_a_note(tmp_path: Path, m
         outcome, journal = carry_out(world, plan_of(world), tmp_path / "j")
     assert outcome is not None
     assert outcome.exit_code is ExitCode.OK, outcome.error
-    assert not replay(journal.events).open_loans
+    assert not replay(journal.events).active_overrides
     restored = [e for e in journal.events if e["event"] == "restored"]
     assert {e["gone"] for e in restored} == {"it was deleted"}
     shown = StringIO()

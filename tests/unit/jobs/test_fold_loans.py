@@ -43,12 +43,12 @@ def test_of_several_steps_each_that_still_needs_it_borrows_again() -> None:
 def test_what_is_still_borrowed_after_a_kill_is_not_borrowed_again() -> None:
     state = replay(borrowing())
     assert ACT in state.step("0001").verified
-    assert len(state.open_loans) == 1
+    assert len(state.active_overrides) == 1
 
 
 def test_what_is_to_stay_is_in_the_ledger_no_more_and_its_act_is_done() -> None:
     state = replay([*borrowing(), {"event": "kept", "step": "0001", **SETTING}])
-    assert state.open_loans == []
+    assert state.active_overrides == []
     assert state.step("0001").verified == {ACT, "flush"}
 
 

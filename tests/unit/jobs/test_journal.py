@@ -105,13 +105,13 @@ def test_a_loan_is_open_until_it_is_restored_and_keeps_the_first_previous_value(
         event("given_back", step="0001", **LOAN),
     ]
     state = replay(events)
-    (loan,) = state.open_loans
+    (loan,) = state.active_overrides
     assert loan.holders == {"0002"}
     assert loan.override.previous is None
     state.apply(event("restored", **LOAN))
-    assert not state.open_loans
+    assert not state.active_overrides
     state.apply(event("borrowed", step="0003", **{**LOAN, "previous": "all"}))
-    assert state.open_loans[0].override.previous == "all"
+    assert state.active_overrides[0].override.previous == "all"
 
 
 def test_a_step_is_done_only_when_the_journal_says_so() -> None:

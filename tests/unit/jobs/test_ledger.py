@@ -53,7 +53,7 @@ def test_what_two_steps_need_is_put_back_by_the_last_of_them(run: Run) -> None:
     assert setting(run) == "primaries"
     run.release_override(second, *SETTING)
     assert setting(run) == "all", "not what the second one found"
-    assert not run.state.open_loans
+    assert not run.state.active_overrides
 
 
 def test_one_that_cannot_be_put_back_keeps_no_other_from_it(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -68,7 +68,7 @@ def test_one_that_cannot_be_put_back_keeps_no_other_from_it(run: Run, monkeypatc
     monkeypatch.setattr(SimActor, "restore", restore)
     assert [b.key for b, _ in run.restore_all()] == [SETTING[1]]
     assert restored == ["another"]
-    assert [loan.override.key for loan in run.state.open_loans] == [SETTING[1]]
+    assert [loan.override.key for loan in run.state.active_overrides] == [SETTING[1]]
 
 
 @pytest.mark.parametrize(("done", "closing", "then"), [(False, True, "all"), (True, True, None), (False, False, None)])

@@ -16,7 +16,7 @@ from bdops.jobs.journal import Journal, read_journal
 from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.plugin.driver import Action, StatelessDriver
-from bdops.render.jobs import plan_report
+from bdops.render.plans import plan_report
 from tests.support.job_simulation import World, run_of
 
 

@@ -21,14 +21,14 @@ PLAN = Plan(
 )
 
 
-def state(*done: tuple[str, float], in_hand: str | None = None) -> JobState:
+def state(*done: tuple[str, float], current: str | None = None) -> JobState:
     events: list[dict[str, object]] = [{"event": "started", "at": AT, "by": "ops"}]
     for step, seconds in done:
         events += [{"event": "step_started", "at": AT, "step": step}]
         events += [{"event": "step_done", "at": AT, "step": step, "seconds": seconds}]
-    if in_hand:
-        events += [{"event": "step_started", "at": AT, "step": in_hand}]
-        events += [{"event": "act_announced", "at": AT, "step": in_hand, "act": "restart", "attempt": 1}]
+    if current:
+        events += [{"event": "step_started", "at": AT, "step": current}]
+        events += [{"event": "act_announced", "at": AT, "step": current, "act": "restart", "attempt": 1}]
     return replay(events)
 
 
@@ -38,14 +38,14 @@ def test_before_anything_was_measured_nobody_knows_how_long_it_takes() -> None:
 
 
 def test_the_rest_is_a_step_s_time_for_each_wave_that_is_left() -> None:
-    found = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), in_hand="s3"), "running")
-    assert (found.wave, found.done, found.in_hand) == (2, 2, ("node3: restart",))
+    found = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), current="s3"), "running")
+    assert (found.wave, found.done, found.current) == (2, 2, ("node3: restart",))
     assert found.left_s == 2 * 80
 
 
 def test_at_the_end_nothing_is_left() -> None:
     found = estimate_job("j", PLAN, state(*((s.id, 10.0) for s in STEPS)), "done")
-    assert (found.wave, found.done, found.left_s, found.in_hand) == (3, 5, 0, ())
+    assert (found.wave, found.done, found.left_s, found.current) == (3, 5, 0, ())
 
 
 def test_what_is_for_a_failure_counts_when_it_comes_to_that() -> None:
@@ -53,7 +53,7 @@ def test_what_is_for_a_failure_counts_when_it_comes_to_that() -> None:
     plan = replace(PLAN, waves=(*PLAN.waves, (mail,)))
     found = estimate_job("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
     assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (3, 3, 5, 5, 0)
-    found = estimate_job("j", plan, state(("s1", 60), in_hand="s9"), "running")
+    found = estimate_job("j", plan, state(("s1", 60), current="s9"), "running")
     assert (found.waves, found.steps) == (4, 6)
 
 

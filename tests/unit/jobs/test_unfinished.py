@@ -11,7 +11,7 @@ from bdops.core.plan import Plan, Step
 from bdops.jobs.journal import Journal
 from bdops.jobs.store import Job, JobStore
 from bdops.jobs.unfinished import same_work, unfinished_jobs
-from bdops.render.jobs import plan_report
+from bdops.render.plans import plan_report
 
 NODES = ("prod/kafka/node1", "prod/kafka/node2", "prod/kafka/node3")
 

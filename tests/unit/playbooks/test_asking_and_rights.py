@@ -17,7 +17,7 @@ from bdops.components.kafka.client import permissions as kafka
 from bdops.core.model import Host
 from bdops.errors import StateUnknown
 from bdops.playbooks.load import load_playbook
-from bdops.playbooks.planning import Surroundings, first_questions, parameters_of, targets_of
+from bdops.playbooks.planning import ClusterContext, first_questions, plan_targets, resolve_parameters
 from bdops.storage.resources import shipped_playbooks
 from tests.support.cli import bdops, environment
 from tests.support.sshd import own_address, running_sshd
@@ -45,7 +45,7 @@ def test_questions_come_first_unless_something_happens_before_them(tmp_path: Pat
 def test_no_shipped_playbook_asks_again(name: str) -> None:
     book = load_playbook(shipped_playbooks()[name], operations())
     servers = [("zk", ""), ("hdfs", "namenode"), ("hdfs", "datanode"), ("kafka", ""), ("es", "")]
-    around = Surroundings(
+    around = ClusterContext(
         cluster="prod",
         components=("zk", "kafka", "hdfs", "es"),
         hosts=lambda _: [{"name": "n"}],
@@ -54,7 +54,7 @@ def test_no_shipped_playbook_asks_again(name: str) -> None:
         ],
     )
     given = [f"{p.name}=n" for p in book.parameters if p.default is None]
-    steps = targets_of(book, parameters_of(book, given), around, operations())
+    steps = plan_targets(book, resolve_parameters(book, given), around, operations())
     assert len(first_questions(steps)) == sum(s.acts == ("approve",) for s in steps)  # type: ignore[arg-type]
 
 

@@ -11,7 +11,7 @@ from bdops.checks.model import Severity
 from bdops.commands.operations import operations
 from bdops.core.plan import Target
 from bdops.playbooks.load import load_playbook
-from bdops.playbooks.planning import Surroundings, parameters_of, targets_of
+from bdops.playbooks.planning import ClusterContext, plan_targets, resolve_parameters
 from tests.field.test_reports import check
 
 DATANODE = {"name": "prod/hdfs/n1/datanode", "host": "n1", "component": "hdfs", "process": "datanode", "roles": []}
@@ -19,14 +19,14 @@ DATANODE = {"name": "prod/hdfs/n1/datanode", "host": "n1", "component": "hdfs", 
 
 def steps(name: str, instance: dict[str, Any], *engines: str) -> tuple[Target, ...]:
     book = load_playbook(Path(__file__).parents[3] / f"playbooks/{name}.yaml", operations())
-    around = Surroundings(
+    around = ClusterContext(
         cluster="prod",
         components=(instance["component"], *engines),
         engines=engines,
         hosts=lambda _: [],
         instances=lambda _: [instance],
     )
-    return targets_of(book, parameters_of(book, ["host=n1"]), around, operations())
+    return plan_targets(book, resolve_parameters(book, ["host=n1"]), around, operations())
 
 
 def done(name: str, *engines: str) -> list[str]:

@@ -8,22 +8,22 @@ from typing import Any
 
 import pytest
 
-from bdops.commands.operations import operations, told_checks
+from bdops.commands.operations import operations, summarize_checks
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.core.step_arguments import step_arguments
 from bdops.playbooks.load import load_playbook
-from bdops.playbooks.planning import Surroundings, parameters_of, ready, targets_of
+from bdops.playbooks.planning import ClusterContext, plan_targets, ready, resolve_parameters
 
 NIGHTLY = Path(__file__).parents[3] / "playbooks/nightly.yaml"
 COMPONENTS = ("zk", "kafka", "hdfs", "es")
-AROUND = Surroundings(cluster="shop", components=COMPONENTS, hosts=lambda selector: [], instances=lambda selector: [])
+AROUND = ClusterContext(cluster="shop", components=COMPONENTS, hosts=lambda selector: [], instances=lambda selector: [])
 DONE = {"failed": False}
 
 
 def done(phase: str, results: Mapping[str, Any], *given: str) -> list[str]:
     """What the steps of a phase do with these results of earlier ones."""
     book = load_playbook(NIGHTLY, operations())
-    targets = targets_of(book, parameters_of(book, ("hdfs_destination=/data", *given)), AROUND, operations())
+    targets = plan_targets(book, resolve_parameters(book, ("hdfs_destination=/data", *given)), AROUND, operations())
     mine = [t for t in targets if t.phase == phase and t.acts == ("operation",)]
     return [t.args["do"] for t in mine if ready(step_arguments(t, PlaybookArguments), results) is not None]
 
@@ -47,6 +47,6 @@ def test_of_the_checks_the_worst_are_told() -> None:
         return {"code": code, "subject": "shop", "summary": "x", "severity": severity}
 
     some = [check("A", "warning"), check("B", "warning"), *(check(f"C{n}", "critical") for n in range(5))]
-    told = told_checks({"severity": "critical", "checks": some})
+    told = summarize_checks({"severity": "critical", "checks": some})
     assert told == "critical: C0 shop: x; C1 shop: x; C2 shop: x; C3 shop: x; and 1 more"
-    assert told_checks({"severity": "ok", "checks": []}) == "ok: all"
+    assert summarize_checks({"severity": "ok", "checks": []}) == "ok: all"

@@ -12,11 +12,11 @@ from bdops.core.plan import Target
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import ConfigError, UsageError
-from bdops.playbooks.planning import MAX_STEPS, Surroundings, help_of, parameters_of, ready, targets_of
+from bdops.playbooks.planning import MAX_STEPS, ClusterContext, plan_targets, playbook_help, ready, resolve_parameters
 from tests.support.playbooks import OPERATIONS, read
 
 HEAD = "version: 1\nhelp: |\n  What it is for.\n"
-AROUND = Surroundings(
+AROUND = ClusterContext(
     cluster="prod",
     components=("zk",),
     hosts=lambda selector: [{"name": f"{selector}-{n}", "rack": "r1"} for n in (1, 2)],
@@ -24,9 +24,9 @@ AROUND = Surroundings(
 )
 
 
-def planned(folder: Path, text: str, *given: str, around: Surroundings = AROUND) -> tuple[Target, ...]:
+def planned(folder: Path, text: str, *given: str, around: ClusterContext = AROUND) -> tuple[Target, ...]:
     book = read(folder, HEAD + text)
-    return targets_of(book, parameters_of(book, given), around, OPERATIONS)
+    return plan_targets(book, resolve_parameters(book, given), around, OPERATIONS)
 
 
 def test_a_step_is_gone_through_for_each_host_with_its_values(tmp_path: Path) -> None:
@@ -129,14 +129,14 @@ steps:
 def test_a_parameter_that_does_not_fit_is_usage(given: tuple[str, ...], says: str, tmp_path: Path) -> None:
     book = read(tmp_path, HEAD + PARAMETERS)
     with pytest.raises(UsageError, match=says):
-        parameters_of(book, given)
+        resolve_parameters(book, given)
 
 
 def test_parameters_have_their_types_and_defaults_and_are_in_the_help(tmp_path: Path) -> None:
     book = read(tmp_path, HEAD + PARAMETERS)
-    found = parameters_of(book, ["rack=01", "limit=5", "even=yes", "how=fast"])
+    found = resolve_parameters(book, ["rack=01", "limit=5", "even=yes", "how=fast"])
     assert found == {"rack": "01", "limit": 5, "even": True, "size": "1GB", "how": "fast"}
-    text = help_of(book)
+    text = playbook_help(book)
     for words in ("What it is for.", "Which rack. [text; required]", "[fast|slow; default: slow]", "1. check"):
         assert words in text
 
@@ -162,7 +162,7 @@ steps:
 
 
 def test_more_steps_than_a_plan_may_have_are_refused(tmp_path: Path) -> None:
-    many = Surroundings(
+    many = ClusterContext(
         cluster="prod",
         components=(),
         hosts=lambda selector: [{"name": f"node{n}"} for n in range(MAX_STEPS + 1)],

@@ -7,14 +7,14 @@ from datetime import UTC, datetime
 from io import StringIO
 
 from bdops.plugin.endpoints import Certificate, ProbeResult
-from bdops.render.endpoints import show_doors
+from bdops.render.endpoints import show_endpoints
 
 KEY = "the host key is not known: ssh-ed25519 SHA256:{}"
 
 
 def text(visits: list[ProbeResult], verbose: int = 0) -> str:
     out = StringIO()
-    show_doors(visits, verbose=verbose, stream=out)
+    show_endpoints(visits, verbose=verbose, stream=out)
     return out.getvalue()
 
 

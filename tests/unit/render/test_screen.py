@@ -19,7 +19,7 @@ from bdops.collect.survey import check_states
 from bdops.components.kafka.state import Group
 from bdops.registry import COMPONENTS, causation, component
 from bdops.render.screen import Sources, WatchApp
-from bdops.render.screen_pages import MAX_ROWS, Place, page_of, tabs, text_matcher
+from bdops.render.screen_pages import MAX_ROWS, Place, build_page, tabs, text_matcher
 from bdops.render.watch import JobLine, View
 from tests.support.kafka import builders
 
@@ -115,7 +115,7 @@ def test_a_colon_and_numbers_lead_to_the_lists_of_each_system() -> None:
 def test_a_new_check_keeps_the_chosen_row_and_jobs_are_on_every_page() -> None:
     async def does(person: Person) -> None:
         await person.sees("partition: orders-2", after="enter 4 j j")
-        job = JobLine(job="20260301-kafka-restart-abc", status="running", progress="wave 2 of 4", in_hand="")
+        job = JobLine(job="20260301-kafka-restart-abc", status="running", progress="wave 2 of 4", current="")
         person.view = replace(view_of(BROKER_DOWN), jobs=(job,))
         await person.sees("under-repl", "partition: orders-2", "job running, wave 2 of 4, 20260301-kafka-restart")
 
@@ -137,9 +137,9 @@ def test_names_from_servers_are_neither_codes_nor_markup() -> None:
 def test_a_long_list_is_cut_and_the_filter_finds_what_is_beyond() -> None:
     view = view_of_kafka(builders.cluster(4, builders.topic("big", *[(1, 2, 3)] * (2 * MAX_ROWS))))
     place = Place("list", "prod/kafka", "partitions")
-    whole = page_of(place, view, causation())
+    whole = build_page(place, view, causation())
     assert (len(tuple(whole.rows)), whole.has_more) == (MAX_ROWS, True)
-    assert [row.key for row in page_of(place, view, causation(), wanted="^big-999$").rows] == ["big-999"]
+    assert [row.key for row in build_page(place, view, causation(), wanted="^big-999$").rows] == ["big-999"]
 
 
 @pytest.mark.parametrize(
@@ -160,9 +160,9 @@ def test_every_page_of_every_saved_state_can_be_made(name: str) -> None:
         view = view_of(file)
         (subject,) = view.states
         for tab in tabs(subject, view):
-            rows = tuple(page_of(tab, view, known).rows)
+            rows = tuple(build_page(tab, view, known).rows)
             with_servers |= {tab.name for row in rows if row.server}
             for row in [r for r in rows if r.severity is not Severity.OK and r.opens and r.opens.kind != "log"][:3]:
                 assert row.opens is not None
-                page_of(row.opens, view, known)
+                build_page(row.opens, view, known)
     assert component(name).lists[0].name in with_servers

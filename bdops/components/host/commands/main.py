@@ -116,7 +116,7 @@ def look(
             )
 
     results = host_batches.run_on_hosts(session, [targets], work, parallel=16)
-    host_batches.tell_errors(results)
+    host_batches.print_errors(results)
     session.show(_diagnostics_report(results))
 
 
