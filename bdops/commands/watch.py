@@ -22,8 +22,8 @@ from bdops.cli.session import Session, get_session
 from bdops.errors import BdopsError, Unreachable, UsageError
 
 if TYPE_CHECKING:
-    from bdops.checks.survey import Survey
     from bdops.diagnosis.changes import Change
+    from bdops.diagnosis.survey import Survey
     from bdops.jobs.estimate import OpenJobs
     from bdops.plugin.component import Observation
     from bdops.render.watch import JobLine, View
