@@ -67,7 +67,7 @@ def test_no_format_shows_a_password_of_a_state(name: str, tmp_path: Path, capsys
             html = ("--html", str(page)) if output == "table" else ()
             run([name, verb, "--state", str(file), "-v", "-o", output, *html])
             printed = "".join(capsys.readouterr()) + page.read_text()
-            assert "a bug of bdops" not in printed
+            assert "internal error" not in printed
             assert CANARY not in printed, (verb, output, printed[: printed.find(CANARY)][-200:])
     save_state(load_state(file, {name: component(name).state}), tmp_path / "saved.json")
     assert CANARY not in (tmp_path / "saved.json").read_text()

@@ -176,7 +176,7 @@ def test_a_door_that_is_shut_is_exit_code_4_and_whatever_was_not_reached_leads_t
 def test_a_risk_that_no_gate_knows_is_usage_with_the_likely_rule(argv: tuple[str, ...], inventory: Path) -> None:
     done = bdops(*argv, "-i", str(inventory), "--accept-risk", "ZK_QUORM", home=inventory.parent)
     assert done.returncode == 2, done.stderr
-    assert "did you mean ZK_QUORUM" in done.stderr
+    assert "Did you mean ZK_QUORUM" in done.stderr
 
 
 def config(home: Path, text: str) -> None:
@@ -198,7 +198,7 @@ def test_every_mistake_in_the_config_file_is_named_with_its_line(tmp_path: Path,
     done = bdops("inventory", "hosts", "-i", str(inventory), home=tmp_path)
     assert done.returncode == 3
     for line, words in enumerate(
-        ("did you mean timeout", "no time", "0, 1 or 2", "no text", "no such setting"), start=1
+        ("did you mean timeout", "positive duration", "0, 1 or 2", "not a string", "no such setting"), start=1
     ):
         assert f"config.yaml:{line}: " in done.stderr
         assert words in done.stderr

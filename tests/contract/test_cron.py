@@ -125,9 +125,9 @@ def test_the_printed_line_tells_what_is_wrong_once(tmp_path: Path, inventory: st
         (("--every", "7m"), "an hour or a day"),
         (("--at", "25:00"), "time of a day"),
         (("--at", "03:00", "--every", "5m"), "exclude"),
-        (("--name", "My Check"), "block's name"),
+        (("--name", "My Check"), "block name"),
         (("--limit", "90d"), "--limit"),
-        (("--", "chekc"), "did you mean `bdops check`"),
+        (("--", "chekc"), "Did you mean `bdops check`"),
         (("--", "check", "a\nb"), "line break"),
     ],
 )

@@ -54,7 +54,7 @@ def test_an_error_takes_the_place_of_an_older_page(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("argv", "words"),
-    [(("--html", "/no/such/folder/x.html"), "cannot be written"), (("--plan-out", "x.json"), "give --dry-run")],
+    [(("--html", "/no/such/folder/x.html"), "cannot be written"), (("--plan-out", "x.json"), "Add --dry-run")],
 )
 def test_a_file_that_will_not_be_written_is_told_before_anything_is_done(
     argv: tuple[str, ...], words: str, tmp_path: Path

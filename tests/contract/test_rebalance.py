@@ -73,7 +73,11 @@ def test_a_file_that_cannot_be_written_is_named(option: str, state: str, tmp_pat
     planned = ("kafka", "rebalance", "--balance", "count", "--state", state, option)
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
-    for path, why in ((tmp_path / "gone" / "x.json", "No such file"), (tmp_path, "directory"), (pipe, "no file")):
+    for path, why in (
+        (tmp_path / "gone" / "x.json", "No such file"),
+        (tmp_path, "directory"),
+        (pipe, "not a regular file"),
+    ):
         done = bdops(*planned, str(path), home=tmp_path)
         assert done.returncode == 1, done.stderr
         assert str(path).removesuffix(".json") in done.stderr

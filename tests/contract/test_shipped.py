@@ -46,7 +46,7 @@ def test_docs_lists_its_pages_and_suggests_one_for_a_typo(tmp_path: Path) -> Non
     assert {"recipes", "monitoring/nagios.cfg"} <= set(bdops("docs", "-o", "name", home=tmp_path).stdout.split())
     done = bdops("docs", "recipe", home=tmp_path)
     assert done.returncode == 2
-    assert "did you mean `bdops docs recipes`?" in done.stderr
+    assert "Did you mean `bdops docs recipes`?" in done.stderr
 
 
 def test_docs_prints_the_schema_of_a_state(tmp_path: Path) -> None:

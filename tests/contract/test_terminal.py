@@ -34,7 +34,7 @@ def offered(command: Any) -> set[str]:
 
 
 def answers_from_a_state(command: Any) -> bool:
-    return any("--state" in p.opts and p.help.startswith("Answer from") for p in command.params)
+    return any("--state" in p.opts and p.help.startswith("Read ") for p in command.params)
 
 
 def command_of(operation: str) -> Any:

@@ -244,7 +244,7 @@ def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdo
         paused = bdops("zk", "restart", "--yes", "--stop-after", "1")
         assert paused.returncode == 7, paused.stderr
         assert sum(job_control.spawns(lab, "zk").values()) - sum(before.values()) == count
-    assert "goes on with job" in paused.stderr
+    assert "resumes job" in paused.stderr
     shown = bdops("zk", "restart", "--dry-run", "-o", "json")
     assert len(json.loads(shown.stdout)["data"]["waves"]) == 1, "the one that is left"
     other = bdops("zk", "stop", "node1", "--dry-run")

@@ -231,7 +231,7 @@ def test_a_person_says_no_and_later_yes(lab: Lab, home: Path, bdops: Bdops, play
     out = tmp_path / "out"
     late = APPROVE.replace("register: sure", "plan_late: it is asked within the job")
     file = written(tmp_path, late.format(count=3, step=note(out, "after")))
-    status, said = at_a_terminal(lab, home, [("Carry this out?", "y"), ("3 servers?", "n")], "run", file)
+    status, said = at_a_terminal(lab, home, [("Run this plan?", "y"), ("3 servers?", "n")], "run", file)
     assert (status, words(out)) == (7, []), said
     assert "not approved" in said
     unattended = bdops("jobs", "resume")

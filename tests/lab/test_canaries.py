@@ -113,7 +113,7 @@ class Canaries:
             options += ["-v", "--html", f"{out}.html", *(["--plan-out", f"{out}.plan"] if command.has_dry_run else [])]
         done = self.run(*command.words, *options, *shlex.split(template.format(**values)))
         assert "--help`" not in done.stderr or command.words == ("run",), f"{command.words}: {done.stderr}"
-        assert "a bug of bdops" not in done.stderr, f"{command.words}: {done.stderr}"
+        assert "internal error" not in done.stderr, f"{command.words}: {done.stderr}"
         return done
 
     def leaks(self, sources: Iterable[tuple[str, bytes]]) -> list[tuple[str, bytes]]:

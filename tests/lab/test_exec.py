@@ -138,7 +138,7 @@ class TestExec:
         [
             (("nosuch", "--", "true"), "matches nothing"),
             (("node1", "--batch", "0", "--", "true"), "--batch"),
-            (("node1", "--batch", "1", "--serial", "--", "true"), "give one of them"),
+            (("node1", "--batch", "1", "--serial", "--", "true"), "cannot be combined"),
             (("node1", "--parallel", "0", "--", "true"), "parallel"),
             (("node1",), "COMMAND"),
         ],

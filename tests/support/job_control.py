@@ -169,7 +169,7 @@ def signal_again(process: subprocess.Popen[str], number: int) -> bool:
     """Send the second signal, once bdops says that it took the first: two at once are one to the kernel."""
     assert process.stderr is not None
     for line in process.stderr:
-        if "once more leaves at once" in line:
+        if "Repeat to exit now" in line:
             process.send_signal(number)
             return True
     return False

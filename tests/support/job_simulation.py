@@ -253,10 +253,10 @@ def simulated_services(world: World) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         # Processes die here, and not the machine: what is written is there, and a busy disk need not be waited for.
         patch.setattr(os, "fsync", lambda file: None)
-        patch.setattr(steps.services, "act_on_service", act)
+        patch.setattr(steps.services, "run_service_action", act)
         patch.setattr(steps.services, "read_process", process)
         patch.setattr(steps.services, "still_runs", lambda pool, instance, p: world.processes[instance.name] == p.pid)
-        patch.setattr(steps.services, "settle_act", lambda *a, **k: None)
+        patch.setattr(steps.services, "settle_service_action", lambda *a, **k: None)
         patch.setattr(steps.services, "log_tail", lambda *a: ("last words",))
         yield
 

@@ -85,7 +85,7 @@ def test_a_link_is_replaced_and_what_it_leads_to_stays(tmp_path: Path) -> None:
 def test_what_is_no_file_is_not_replaced(make: Callable[[Path], None], tmp_path: Path) -> None:
     make(tmp_path / "one")
     before = (tmp_path / "one").stat().st_mode
-    with pytest.raises(OSError, match=r"no file|directory"), atomic_replace(tmp_path / "one") as file:
+    with pytest.raises(OSError, match=r"not a regular file|directory"), atomic_replace(tmp_path / "one") as file:
         file.write(b"new")
     assert (tmp_path / "one").stat().st_mode == before
     assert names(tmp_path) == ["one"]
@@ -96,7 +96,7 @@ def test_where_output_goes_is_not_replaced(write: Write, tmp_path: Path) -> None
     (tmp_path / "stdout").symlink_to("/proc/self/fd/0")
     (tmp_path / "fd").symlink_to("/proc/self/fd")
     for path in (tmp_path / "stdout", tmp_path / "fd" / "0"):
-        with pytest.raises(OSError, match="no file"), write(path) as file:
+        with pytest.raises(OSError, match="not a regular file"), write(path) as file:
             file.write(b"new")
     assert (tmp_path / "stdout").is_symlink()
     assert names(tmp_path) == ["fd", "stdout"]

@@ -129,7 +129,7 @@ def test_another_node_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab, 
         lab.kill(es.PROGRAM, other)
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
-    assert f"{name(lab, other)} went down meanwhile" in err
+    assert f"{name(lab, other)} went down unexpectedly" in err
     assert "bdops jobs resume" in err
     now = job_control.restarts(lab, "es", starts)
     assert sum(now.values()) == 1, now

@@ -151,7 +151,7 @@ def test_a_rebalance_under_load_loses_nothing(small: Lab, run: Bdops, clients: l
     with observed(small, clients) as report:
         said = succeeds(run, *REBALANCE, "auto", "--target", "node4", "-v")
     assert_nothing_lost("hdfs rebalance", report)
-    assert "borrowed datanodes balancer bandwidth" in said
+    assert "temporarily set datanodes balancer bandwidth" in said
     assert_clean(small)
     assert_nothing_is_left(small)
     assert_whole(small, files)
@@ -190,7 +190,7 @@ def test_the_hours_of_a_window_hold(small: Lab, run: Bdops) -> None:
     # This is more than the 50 MB that the throttler lets pass after a higher bandwidth.
     disks.make_uneven(small, 24)
     closed = run(*REBALANCE, "10KiB/s", *hours(60, 120))
-    assert (closed.returncode, "outside of the window" in closed.stderr) == (5, True), closed.stderr
+    assert (closed.returncode, "outside the window" in closed.stderr) == (5, True), closed.stderr
     paused = run(*REBALANCE, "10KiB/s", *hours(-5, 2))
     assert (paused.returncode, "paused at the end of the window" in paused.stderr) == (7, True), paused.stderr
     assert_clean(small)

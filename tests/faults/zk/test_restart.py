@@ -107,7 +107,7 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
         _, err = process.communicate(timeout=60)
     assert process.returncode == 7, err
     # Whichever sees it first: the look for disturbances, or the next gate, for want of a vote.
-    assert f"{lab.name}/zk/{other} went down meanwhile" in err or f"{other}: connection refused" in err
+    assert f"{lab.name}/zk/{other} went down unexpectedly" in err or f"{other}: connection refused" in err
     assert "bdops jobs resume" in err
     assert job_control.restarts(lab, "zk", starts) == {first: 1, leader: 0, other: 0}
     assert not job_control.remains(lab)
@@ -167,7 +167,7 @@ def test_one_that_does_not_come_back_pauses_the_job_with_the_end_of_its_log(lab:
         config.write_text(good)
     assert done.returncode == 7, done.stderr
     assert f"{lab.name}/zk/{first} is not back" in done.stderr
-    assert "it has ended" in done.stderr
+    assert "which has exited" in done.stderr
     assert job_control.restarts(lab, "zk", starts) == {h: int(h == first) for h in zk.HOSTS}
     (log,) = (e["lines"] for e in job_control.newest_events(lab) if e["event"] == "log_fetched")
     assert "tickTime" in " ".join(log) or "NumberFormat" in " ".join(log) or "config" in " ".join(log).lower()

@@ -188,7 +188,7 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
         bdops("hdfs", "decommission", "node4", "--yes", *LESS, "-o", "json").json["data"]["job"] for _ in range(2)
     )
     undone = bdops("jobs", "undo", second, "--yes")
-    assert (undone.returncode, "not taken back" in undone.stderr) == (5, True), undone.stderr
+    assert (undone.returncode, "not undone" in undone.stderr) == (5, True), undone.stderr
 
     state = read_state(lab.deployment("hdfs"), timeout_s=30)
     (rest,) = steps.targets(

@@ -109,7 +109,7 @@ def test_a_metastore_is_not_restarted_under_a_long_ddl(
             eventually(lambda: "HIVE_DDL_RUNS" in bdops("hive", "can-stop", "node2", *PATIENT).stdout, 30)
             before = lab.pid(METASTORE, "node2")
             restart = job_control.started(lab, home, "hive", "restart", "node2", "--yes", *PATIENT)
-            assert any("the gate" in line and "slow_ddl" in line for line in restart.stderr or ())
+            assert any("a safety check" in line and "slow_ddl" in line for line in restart.stderr or ())
             assert lab.pid(METASTORE, "node2") == before
         finally:
             hive.sql(lab, f"SELECT pg_terminate_backend(pid) {sleepers}")

@@ -29,7 +29,7 @@ class AnswersWhenAsked(io.StringIO):
         self.keyboard = keyboard
 
     def flush(self) -> None:
-        if "Carry this out?" in self.getvalue():
+        if "Run this plan?" in self.getvalue():
             os.write(self.keyboard, b"no\n")
 
 
@@ -40,4 +40,4 @@ def test_a_yes_that_was_typed_before_the_question_is_no_answer(monkeypatch: pyte
         monkeypatch.setattr(sys, "stdin", stdin)
         monkeypatch.setattr(sys, "stderr", AnswersWhenAsked(keyboard))
         with pytest.raises(UsageError, match="not confirmed"):
-            confirm(Session(), "Carry this out?")
+            confirm(Session(), "Run this plan?")

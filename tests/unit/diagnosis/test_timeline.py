@@ -96,8 +96,8 @@ def test_a_job_without_an_end_was_killed_and_what_it_set_is_still_there() -> Non
 
     events = (BEGAN, *((2 + n, "borrowed", lent(n)) for n in (1, 2, 3)), (6, "restored", lent(1)))
     assert [(h.objects, h.what) for h in merge_events(job(*events), (), ())][1:] == [
-        (("broker 1",), "rate: set for the job, and put back"),
-        (("broker 2", "broker 3"), "rate: set, and not put back yet"),
+        (("broker 1",), "rate: set for the job, and restored"),
+        (("broker 2", "broker 3"), "rate: set, and not yet restored"),
         (("kafka restart",), "was killed after this: bdops jobs resume j1"),
     ]
     assert not [h for h in job(*events, is_running=True) if "killed" in h.what]

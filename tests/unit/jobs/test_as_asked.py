@@ -88,7 +88,7 @@ def stopped(driver: SimActor, session: Session, between: str | None = None) -> B
 
 
 def test_what_fits_is_said_before_the_question(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
-    assert "nobody is there to ask" in stopped(slow, Session(), hours(-1, 2)).message
+    assert "there is no terminal" in stopped(slow, Session(), hours(-1, 2)).message
     assert "2 of 3 waves fit into the window" in capsys.readouterr().err
     assert set(slow.world.starts.values()) == {0}
 
@@ -102,7 +102,7 @@ def test_the_next_night_goes_on_where_this_one_stopped(slow: SimActor, capsys: p
     restart(slow, Session(yes=True, alone=True), hours(-1, 8))
     assert list(slow.world.starts.values()) == [1, 1, 1]
     said = capsys.readouterr().err
-    assert f"this goes on with job {paused.data['job']}" in said
+    assert f"this resumes job {paused.data['job']}" in said
     assert "fit into the window" in said
     assert [job.state().status for job in store().jobs()] == ["done", "done"]
 
@@ -154,7 +154,7 @@ def test_a_late_yes_does_not_move_the_window(slow: SimActor, monkeypatch: pytest
 def test_the_window_of_a_fix_begins_before_hive_is_asked(world: World) -> None:
     """This inventory has no Hive."""
     argv = (sys.executable, "-m", "bdops", "hive", "tables", "--fix", "--between", hours(6, 12))
-    assert "outside of the window" in subprocess.run(argv, capture_output=True, text=True, check=False).stderr
+    assert "outside the window" in subprocess.run(argv, capture_output=True, text=True, check=False).stderr
 
 
 def test_a_night_job_can_be_tried_by_day(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:

@@ -85,7 +85,7 @@ def test_a_drain_tells_what_is_left_and_the_stop_comes_when_nothing_is(tmp_path:
     job = Job(tmp_path)
     assert job.run(counting_down(3, 2, 0)).exit_code is ExitCode.OK
     assert job.is_stopped
-    assert job.waited[0].startswith(f"the drain: {A} still has 3 queries; deadline in ")
+    assert job.waited[0].startswith(f"the drain to finish: {A} still has 3 queries; deadline in ")
     assert "2 queries, about " in job.waited[1]
 
 
@@ -106,7 +106,7 @@ def test_a_server_that_does_not_answer_is_not_empty(tmp_path: Path) -> None:
     job = Job(tmp_path, timeout_s=0.05)
     error = job.run(left).error
     assert error is not None
-    assert "it is not known what is left on sim/sim/a (no answer)" in error.message
+    assert "the remaining work on sim/sim/a is unknown (no answer)" in error.message
     assert not job.is_stopped
 
 
@@ -135,7 +135,7 @@ def test_a_drain_that_a_pause_took_back_gets_its_whole_time_again(tmp_path: Path
     assert job.run(interrupted).exit_code is ExitCode.PAUSED
     job.age(2 * HOUR_S)
     assert job.run(counting_down(2, 1, 0), DRAIN_DEADLINE).exit_code is ExitCode.OK
-    assert "going on" not in job.path.read_text()
+    assert "continuing" not in job.path.read_text()
 
 
 @pytest.mark.parametrize(
@@ -164,7 +164,7 @@ def test_the_gate_is_asked_again_after_a_slow_host(tmp_path: Path, monkeypatch: 
 
 def test_a_file_that_is_gone_since_the_plan_is_named_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     job, gone = Job(tmp_path), StartupCheck(unchecked="no such file")
-    monkeypatch.setattr(BaseDriver, "next_starts", lambda driver, names: dict.fromkeys(names, gone))
+    monkeypatch.setattr(BaseDriver, "check_startup", lambda driver, names: dict.fromkeys(names, gone))
     assert job.run(counting_down(0)).exit_code is ExitCode.OK
     assert job.path.read_text().count("is not checked: no such file") == 1
 
@@ -173,7 +173,7 @@ def test_a_file_that_breaks_during_the_drain_holds_the_stop(tmp_path: Path, monk
     job, broken = Job(tmp_path), StartupCheck(fault="not valid XML")
 
     def left() -> RemainingWork:
-        monkeypatch.setattr(BaseDriver, "next_starts", lambda driver, names: dict.fromkeys(names, broken))
+        monkeypatch.setattr(BaseDriver, "check_startup", lambda driver, names: dict.fromkeys(names, broken))
         return RemainingWork(0)
 
     error = job.run(left).error
@@ -197,4 +197,4 @@ def test_a_server_that_was_started_again_since_its_drain_is_drained_again_with_t
     job.takes_work = is_new
     assert job.run(counting_down(2, 1, 0), DRAIN_DEADLINE).exit_code is ExitCode.OK
     assert job.is_stopped
-    assert sum("the drain:" in text for text in job.waited) == 2 * is_new
+    assert sum("the drain to finish:" in text for text in job.waited) == 2 * is_new

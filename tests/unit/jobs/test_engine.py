@@ -272,7 +272,7 @@ def test_a_process_that_ends_at_once_is_told_when_its_service_manager_says_so(
     assert outcome is not None
     assert outcome.exit_code is ExitCode.PAUSED
     assert outcome.error is not None
-    assert "it has ended" in outcome.error.message
+    assert "which has exited" in outcome.error.message
     assert world.setting == "all"
     assert not [e for e in journal.events if e["event"] == "step_started" and e["instance"] != "sim/sim/a"]
     assert time.monotonic() - began < steps.RestartRules().verify_timeout_s / 10
@@ -346,7 +346,7 @@ def test_a_loan_on_what_is_gone_for_good_is_closed_with_a_note(tmp_path: Path, m
     assert {e["gone"] for e in restored} == {"it was deleted"}
     shown = StringIO()
     JobProgress(plan_of(world), (), shown).event(restored[0])
-    assert shown.getvalue() == "nothing to put back of cluster allocation: it was deleted\n"
+    assert shown.getvalue() == "nothing to restore for cluster allocation: it was deleted\n"
 
 
 def unreachable(*args: object, **more: object) -> None:
@@ -364,7 +364,7 @@ def test_an_instance_whose_stop_failed_is_emptied_again_before_the_next_try(tmp_
     plan = emptying_and_stop(world)
     with simulated_services(world):
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(steps.services, "act_on_service", unreachable)
+            patch.setattr(steps.services, "run_service_action", unreachable)
             carry_out(world, plan, tmp_path / "j")
         assert world.setting == "all"
         _, journal = carry_out(world, plan, tmp_path / "j")
@@ -378,7 +378,7 @@ def test_an_instance_is_emptied_again_after_a_pause_before_its_stop(tmp_path: Pa
     plan = emptying_and_stop(world)
     with simulated_services(world):
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(Context, "borrow", lambda *args, **more: None)
+            patch.setattr(Context, "record_override", lambda *args, **more: None)
             patch.setattr(steps, "pass_gate", unreachable)
             carry_out(world, plan, tmp_path / "j")
         _, journal = carry_out(world, plan, tmp_path / "j")

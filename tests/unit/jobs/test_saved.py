@@ -80,7 +80,7 @@ def test_a_changed_plan_and_another_one_are_refused(plan: Plan, tmp_path: Path) 
 def test_what_is_no_plan_is_told(text: str | None, tmp_path: Path) -> None:
     if text is not None:
         (tmp_path / "plan.json").write_bytes(text.encode("latin-1"))
-    with pytest.raises(BdopsError, match="no plan to start" if text is not None else "cannot read the plan"):
+    with pytest.raises(BdopsError, match="not a saved plan" if text is not None else "cannot read the plan"):
         saved_plan(tmp_path / "plan.json")
 
 
@@ -89,7 +89,7 @@ def test_a_plan_is_begun_once_unless_a_gate_refused_it_at_once(plan: Plan, tmp_p
     begun(store, started, done=0, end="aborted")
     require_unused(plan, store)
     job = begun(store, started, done=1)
-    with pytest.raises(Refused, match="started already") as refusal:
+    with pytest.raises(Refused, match="already started") as refusal:
         require_unused(plan, store)
     assert refusal.value.hint == f"bdops jobs resume {job.id}"
 

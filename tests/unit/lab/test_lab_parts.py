@@ -78,7 +78,7 @@ def test_the_runtime_folder_is_short_and_refused_when_another_users(
     with pytest.raises(ConfigError):
         directories.private_folder(tmp_path / "link")
     monkeypatch.setattr("os.getuid", lambda: 12345)
-    with pytest.raises(ConfigError, match="not a folder of this user"):
+    with pytest.raises(ConfigError, match="not a directory owned by this user"):
         directories.private_folder(private)
 
 

@@ -82,7 +82,7 @@ def test_one_yes_is_enough(host: Host, tmp_path: Path) -> None:
     steps = f"{{approve: 'Is it dead?'}}, {{approve: 'Really?'}}, {touch(tmp_path / 'done')}, {{say: Now sleep.}}"
     argv = ["-m", "bdops", *run(tmp_path, host, steps)]
     child = pexpect.spawn(sys.executable, argv, env=environment(tmp_path), encoding="utf-8", timeout=90, use_poll=True)
-    child.expect_exact("- Is it dead?\r\n- Really?\r\nIf yes to all, carry this out? [y/N]")
+    child.expect_exact("- Is it dead?\r\n- Really?\r\nIf yes to all, run this plan? [y/N]")
     child.sendline("y")
     assert child.expect_exact([pexpect.EOF, "[y/N]"]) == 0
     assert "Now sleep." in child.before
@@ -94,7 +94,7 @@ def test_a_dry_run_finds_what_is_missing_and_does_nothing(host: Host, tmp_path: 
     done = tmp_path / "done"
     (tmp_path / "a file").touch()
     for argv, code, said in (
-        (lambda: run(tmp_path, host, touch(done)), 0, "logins and rights: 2 ok"),
+        (lambda: run(tmp_path, host, touch(done)), 0, "logins and permissions: 2 ok"),
         (lambda: run(tmp_path, host, touch(done), user="stranger"), 4, "needed for: touch it"),
         (lambda: run(tmp_path, host, touch(done), work_dir=tmp_path / "a file/x"), 4, "may not write to"),
         (lambda: run(tmp_path, host, touch(done, ", sudo: true").replace("[touch", "[no-such")), 4, "sudo does not"),

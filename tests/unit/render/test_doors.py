@@ -29,7 +29,7 @@ def hosts(count: int, said: str = "") -> list[ProbeResult]:
 
 def test_300_servers_are_a_line() -> None:
     found = [replace(v, state="open", login="ops") for v in hosts(300)]
-    assert text(found) == "prod/host\n  open  SSH 22  node[1-300]  as ops\n300 doors: all open\n"
+    assert text(found) == "prod/host\n  open  SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
 
 
 def test_unknown_host_keys_are_one_thing_to_say_with_the_hint_of_the_first() -> None:
@@ -37,7 +37,7 @@ def test_unknown_host_keys_are_one_thing_to_say_with_the_hint_of_the_first() -> 
     assert len(lines) == 4
     assert "node[1-300]" in lines[1]
     assert lines[2].strip() == "hint: accept 1 (for node1)"
-    assert lines[3] == "300 of 300 doors are shut"
+    assert lines[3] == "300 of 300 endpoints are unreachable"
 
 
 def test_what_shuts_all_doors_of_a_server_is_said_once_and_last() -> None:
@@ -48,7 +48,7 @@ def test_what_shuts_all_doors_of_a_server_is_said_once_and_last() -> None:
     lines = text([down, replace(down, door="AdminServer", port=8080), *up]).splitlines()
     assert lines[1].split() == ["open", "clients", "2181", "node[1-2]", "ZooKeeper", "3.9"]
     assert lines[2].split()[:6] == ["shut", "clients", "2181,", "AdminServer", "8080", "node3"]
-    assert lines[-1] == "2 of 4 doors are shut"
+    assert lines[-1] == "2 of 4 endpoints are unreachable"
 
 
 def test_more_of_each_server_with_v() -> None:

@@ -49,8 +49,8 @@ def test_each_failure_is_told_once_and_none_is_lost() -> None:
     failed = [{"event": "step_failed", "step": step, "message": f"{step} is not back"} for step in "ab"]
     paused = {"event": "paused", "why": "a is not back"}
     assert [told(*failed, paused).count(f"{step} is not back") for step in "ab"] == [1, 1]
-    assert [told(*failed, paused, tells_why=False).count(f"{step} is not back") for step in "ab"] == [0, 1]
-    assert [told(*failed, tells_why=False).count(f"{step} is not back") for step in "ab"] == [1, 1]
+    assert [told(*failed, paused, show_reason=False).count(f"{step} is not back") for step in "ab"] == [0, 1]
+    assert [told(*failed, show_reason=False).count(f"{step} is not back") for step in "ab"] == [1, 1]
 
 
 def test_a_few_seconds_over_the_forecast_are_not_told(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -117,7 +117,7 @@ def test_columns_are_those_that_were_named_in_their_order_wide_ones_too() -> Non
 def test_a_column_that_no_table_has_is_usage_with_the_likely_one() -> None:
     with pytest.raises(UsageError) as caught:
         with_columns("pth")
-    assert caught.value.hint == "did you mean path?"
+    assert caught.value.hint == "Did you mean path?"
 
 
 def test_names_are_the_first_column_and_nothing_else() -> None:

@@ -102,7 +102,7 @@ def test_from_the_cluster_to_the_log_of_the_broker_that_a_partition_lacks(width:
 def test_a_colon_and_numbers_lead_to_the_lists_of_each_system() -> None:
     async def does(person: Person) -> None:
         await person.sees("prod > es > shards", "UNASSIGNED", after="colon s h enter")
-        await person.sees("only faults", without="STARTED", after="ctrl+z")
+        await person.sees("only problems", without="STARTED", after="ctrl+z")
         await person.sees("prod > kafka > topics", after="ctrl+z colon k a enter 3")
         await person.sees("orders-3", without="__consumer_offsets-0", after="slash o r d enter enter")
         await person.sees("there is no x", after="colon x enter")

@@ -114,8 +114,8 @@ def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
 @pytest.mark.parametrize(
     ("argv", "code", "words"),
     [
-        (["exec", "@broker", "--", "true"], 4, "none of these hosts takes logins"),
-        (["host", "look"], 4, "none of these hosts takes logins"),
+        (["exec", "@broker", "--", "true"], 4, "disables SSH for these hosts"),
+        (["host", "look"], 4, "disables SSH for these hosts"),
         (["kafka", "restart", "--yes"], 3, "managed/kafka/k1 cannot be restarted from here"),
         (["host", "restart", "k1", "--yes"], 3, "managed/kafka/k1 cannot be restarted from here"),
         (

@@ -197,7 +197,7 @@ class TestActor:
         assert actor_of().gate(strict, {}).budgets != actor_of().gate(state, {}).budgets
 
     def test_nothing_is_borrowed_so_that_nothing_can_be_put_back(self) -> None:
-        with pytest.raises(AssertionError, match="lends nothing"):
+        with pytest.raises(AssertionError, match="has no overrides"):
             actor_of().restore(Override(component="zk", object="x", key="y", previous=None, value="z"))
 
 
