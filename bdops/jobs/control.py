@@ -48,12 +48,12 @@ class Control:
         return Paused(f"paused on request ({why})", code="PAUSED_ON_REQUEST")
 
     def wait(self, seconds: float) -> None:
-        """Sleep, but raise LeaveNow as soon as an exit is requested."""
+        """Sleep, but raise ExitRequested as soon as an exit is requested."""
         if self.leave.wait(max(0.0, seconds)):
             raise ExitRequested
 
     def check(self) -> None:
-        """Raise LeaveNow if an exit was requested."""
+        """Raise ExitRequested if an exit was requested."""
         if self.leave.is_set():
             raise ExitRequested
 

@@ -245,7 +245,7 @@ def test_who_has_no_ticket_any_more_is_told_that_and_takes_no_server_for_down(tm
         assert outcome is not None
         assert outcome.exit_code is ExitCode.PAUSED
         assert outcome.error is not None
-        assert (outcome.error.message, outcome.error.hint) == ("the ticket of ann has ended", "kinit")
+        assert (outcome.error.message, outcome.error.hint) == ("the ticket of ann has expired", "kinit")
         world.ticket = Ticket(what="the ticket of ann", left_s=600, remedy="kinit")
         outcome, _ = carry_out(world, plan, tmp_path / "j")
     assert outcome is not None

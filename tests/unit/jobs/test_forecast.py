@@ -53,5 +53,5 @@ def test_a_ticket_that_ends_before_the_job_is_told(tmp_path: Path) -> None:
 
     assert told(300) == []
     (text,) = told(100)
-    assert text.startswith("the ticket of ann ends in 1 m 40 s, and this may take 4 m")
+    assert text.startswith("the ticket of ann expires in 1 m 40 s, and this may take 4 m")
     assert "kinit" in text

@@ -121,7 +121,7 @@ def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
         (
             ["run", "replace-dead-host", "-e", "host=k1", "--yes"],
             4,
-            "it can be reached: the inventory says that none of",
+            "it can be reached: the inventory disables SSH",
         ),
         (["run", "patch-rack", "-e", "hosts=k1", "-e", "command=true", "--yes"], 3, "cannot be restarted from here"),
         (
