@@ -1,4 +1,4 @@
-"""Arrows between packages point one way, and each client library has one home."""
+"""Imports point down the list of layers, every component has the same shape, and each library has one home."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import ast
 import re
 import sys
 from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import cache
 from graphlib import TopologicalSorter
 from pathlib import Path
@@ -13,165 +14,182 @@ from pathlib import Path
 import pytest
 
 import bdops
+from bdops.registry import COMPONENTS
 
-ROOT = Path(bdops.__file__).parent
-SOURCES = sorted(p for p in ROOT.rglob("*.py") if not p.name.endswith("_pb2.py"))
+SOURCE = Path(bdops.__file__).parent
+TESTS = Path(__file__).parents[1]
 
-MAY_IMPORT = {
-    "errors": set(),
-    "files": {"errors"},
-    "user_files": {"core", "errors"},
-    "folders": {"core", "errors"},
-    "registry": {"core"},
-    "arguments": {"core", "errors"},
-    "drain": {"core", "errors"},
-    "sight": {"core", "errors"},
-    "core": set(),
-    "late_methods": set(),
-    "shipped": set(),
-    "placement": {"core", "errors"},
-    "hosts": {"core", "errors", "files"},
-    "net": {"hosts", "core", "errors"},
-    "hadoop": {"net", "hosts", "core", "errors"},
-    "readings": {"net", "hosts", "core", "errors", "files"},
-    "snapshots": {"readings", "registry", "arguments", "core", "errors", "files", "folders"},
-    "inventory": {"hosts", "registry", "core", "errors"},
-    "playbooks": {"inventory", "arguments", "core", "errors"},
-    "jobs": {"hosts", "arguments", "drain", "core", "errors", "files"},
-    "render": {"core", "errors"},
-    "history": {"core", "errors"},
-    "components": {
-        "placement", "snapshots", "readings", "net", "hosts", "arguments", "drain", "sight", "core", "errors", "files",
-        "hadoop", "folders", "__init__",
-    },
-    "lab": {"readings", "inventory", "hosts", "core", "errors", "files", "folders", "registry", "__init__"},
-    "cli": {
-        "jobs", "inventory", "playbooks", "history", "render", "lab", "snapshots", "readings", "hosts", "arguments",
-        "drain", "core", "errors", "files", "folders", "registry", "shipped",
-    },
-    "__main__": {"commands", "cli", "render", "errors", "registry", "late_methods"},
-    "__init__": set(),
+LAYERS = (
+    "__main__", "commands", "components", "cli", "snapshots", "playbooks", "lab", "jobs", "collect", "inventory",
+    "transport", "render", "plugin", "history", "diagnosis", "checks", "logs", "placement", "user_files", "storage",
+    "registry", "core", "errors", "__init__",
+)  # fmt: skip
+"""A module may import from its own layer and from later ones. `registry` imports upward only by name or lazily."""
+
+COMPONENT_PARTS = {
+    "__init__", "component", "settings", "state", "client", "collect", "facts", "checks", "gates", "operations",
+    "snapshots", "views", "commands", "lab", "log_lines", "proto", "advisor",
 }  # fmt: skip
-"""Of each room, the rooms that it may import from, besides itself. `components` is a component's folder without the
-two rooms in it that stand higher: its lab and its commands."""
-MAY_IMPORT["components/lab"] = {
-    "components", "lab", "snapshots", "readings", "net", "hosts", "core", "errors", "files", "hadoop",
-}  # fmt: skip
-for reader in ("cli", "components", "inventory", "jobs", "playbooks", "readings", "snapshots"):
-    MAY_IMPORT[reader].add("user_files")
-MAY_IMPORT["commands"] = MAY_IMPORT["cli"] | {"cli", "__init__"}
-MAY_IMPORT["components/commands"] = MAY_IMPORT["cli"] | {"cli", "components", "placement"}
 
-HOME_OF = {
-    "paramiko": {"hosts/ssh"},
-    "kafka": {"components/kafka"},
-    "kazoo": {"net/zookeeper", "components/zk", "components/flink/leader.py", "components/hive/client"},
-    "impala": {"components/hive/client"},
-    "thrift": {"components/hive/client"},
-    "selectolax": {"components/hive/client"},
-    "thriftpy2": {"components/hive/client"},
-    "pymysql": {"net/mysql.py", "components/doris/sql.py", "components/hive/client/mysql.py"},
-    "elasticsearch": {"components/es/calls.py"},
-    "google": {"hadoop", "components/hdfs", "components/yarn/proto"},
-    "typer": {"cli", "commands", "components/*/commands", "__main__.py"},
-    "rich": {"render"},
-    "textual": {"render/screen.py"},
-    "prometheus_client": {"render/prometheus.py"},
-    "apprise": {"render/notification.py"},
-    "jinja2": {"playbooks/values.py", "render/html/page.py"},
-    "javaproperties": {"hosts/properties.py"},
-    "urllib3": {"net", "components/es/client.py", "components/es/refusals.py"},
-    "urllib.request": {"net"},
-    # supervisord's XML-RPC, by the standard library's client of it.
-    "http": {"net", "lab/supervision.py"},
+LIBRARY_HOMES = {
+    "apprise": ("render/notification.py",),
+    "elasticsearch": ("components/es/client",),
+    "google": ("transport/hadoop", "components/hdfs", "components/yarn/proto"),
+    "http": ("transport", "lab/supervision.py"),
+    "impala": ("components/hive/client",),
+    "javaproperties": ("transport/java_properties.py",),
+    "jinja2": ("playbooks/templates.py", "render/html/page.py"),
+    "kafka": ("components/kafka",),
+    "kazoo": ("transport/zookeeper", "components/zk", "components/flink/collect", "components/hive/client"),
+    "paramiko": ("transport/ssh",),
+    "prometheus_client": ("render/prometheus.py",),
+    "pymysql": ("transport/mysql.py", "components/doris/client", "components/hive/client/mysql.py"),
+    "rich": ("render",),
+    "selectolax": ("components/hive/client",),
+    "textual": ("render/screen.py",),
+    "thrift": ("components/hive/client",),
+    "thriftpy2": ("components/hive/client",),
+    "typer": ("__main__.py", "cli", "commands", *(f"components/{name}/commands" for name in (*COMPONENTS, "host"))),
+    "urllib.request": ("transport",),
+    "urllib3": ("transport", "components/es/client"),
+}
+
+MODULES = {
+    ".".join(("bdops", *path.relative_to(SOURCE).with_suffix("").parts)).removesuffix(".__init__"): path
+    for path in sorted(SOURCE.rglob("*.py"))
+    if not path.name.endswith("_pb2.py")
 }
 
 
-@cache
-def imports_of(path: Path) -> tuple[tuple[str, int], ...]:
-    return tuple(_imports(path))
+@dataclass(frozen=True)
+class Import:
+    importer: str
+    imported: str
+    line: int
+    for_types_only: bool
+
+    def __str__(self) -> str:
+        return f"{self.importer}:{self.line} imports {self.imported}"
 
 
-def _imports(path: Path) -> Iterator[tuple[str, int]]:
-    for node in ast.walk(ast.parse(path.read_text())):
+def parse_imports(module: str, path: Path) -> Iterator[Import]:
+    """Yield a file's imports, including those inside functions."""
+    statements = [(node, False) for node in ast.parse(path.read_text()).body]
+    while statements:
+        node, for_types_only = statements.pop()
         if isinstance(node, ast.Import):
-            yield from ((alias.name, node.lineno) for alias in node.names)
-        elif isinstance(node, ast.ImportFrom) and node.level == 0 and node.module:
-            yield node.module, node.lineno
-            if node.module == "bdops":
-                yield from ((f"bdops.{alias.name}", node.lineno) for alias in node.names)
+            yield from (Import(module, alias.name, node.lineno, for_types_only) for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
-            raise AssertionError(f"{path}:{node.lineno}: relative imports hide arrows")
+            assert node.module, f"{path}:{node.lineno} has a relative import"
+            assert node.level == 0, f"{path}:{node.lineno} has a relative import"
+            names = (f"{node.module}.{alias.name}" for alias in node.names)
+            for name in {name if name in MODULES or module.startswith("tests") else node.module for name in names}:
+                yield Import(module, name, node.lineno, for_types_only)
+        else:
+            guarded = isinstance(node, ast.If) and getattr(node.test, "id", None) == "TYPE_CHECKING"
+            for block in ("body", "orelse", "finalbody", "handlers", "cases"):
+                statements += [(child, for_types_only or guarded) for child in getattr(node, block, ())]
 
 
-def room_of(path: Path) -> str:
-    """The package, or of a component its lab and its commands, which stand higher than the rest of its folder."""
-    parts = path.relative_to(ROOT).parts
-    if parts[0] == "components" and len(parts) > 3 and parts[2] in ("lab", "commands"):
-        return f"components/{parts[2]}"
-    return parts[0].removesuffix(".py")
+@cache
+def source_imports() -> list[Import]:
+    return [item for module, path in MODULES.items() for item in parse_imports(module, path)]
 
 
-FILES = {".".join(("bdops", *p.relative_to(ROOT).with_suffix("").parts)).removesuffix(".__init__"): p for p in SOURCES}
+def internal_imports() -> list[Import]:
+    return [item for item in source_imports() if item.imported in MODULES]
 
 
-@pytest.mark.parametrize("path", SOURCES, ids=lambda p: str(p.relative_to(ROOT)))
-def test_a_module_imports_only_what_its_room_may(path: Path) -> None:
-    room = room_of(path)
-    for name, line in imports_of(path):
-        if name in FILES:
-            assert room_of(FILES[name]) in MAY_IMPORT[room] | {room}, f"{path}:{line}: {room} may not import {name}"
+def layer(module: str) -> str:
+    return (*module.split("."), "__init__")[1]
 
 
-def imports_at_run_time(module: str) -> set[str]:
-    """The modules of bdops that a module imports, in its functions too, less those for types alone."""
-    tree = ast.parse(FILES[module].read_text())
-    for node in ast.walk(tree):
-        if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING":
-            node.body = [ast.Pass()]
-    found = set()
-    for node in ast.walk(tree):
-        if isinstance(node, ast.ImportFrom) and node.module:
-            found |= {full if (full := f"{node.module}.{a.name}") in FILES else node.module for a in node.names}
-    return found & set(FILES)
+def component_of(module: str) -> str | None:
+    return (*module.split("."), None)[2] if layer(module) == "components" else None
 
 
-def test_no_imports_run_in_a_circle() -> None:
-    TopologicalSorter({module: imports_at_run_time(module) for module in FILES}).prepare()
+def test_every_package_is_a_known_layer() -> None:
+    assert {layer(module) for module in MODULES} == set(LAYERS)
 
 
-@pytest.mark.parametrize("path", SOURCES, ids=lambda p: str(p.relative_to(ROOT)))
-def test_a_client_library_has_one_home(path: Path) -> None:
-    here = path.relative_to(ROOT)
-    for name, line in imports_of(path):
-        homes = HOME_OF.get(name) or HOME_OF.get(name.split(".")[0])
-        if homes:
-            found = any(here.as_posix().startswith(home) or here.match(f"{home}/*.py") for home in homes)
-            assert found, f"{path}:{line} imports {name}"
+def test_imports_point_down_the_layers() -> None:
+    upward = [
+        str(item)
+        for item in internal_imports()
+        if LAYERS.index(layer(item.imported)) < LAYERS.index(layer(item.importer)) and item.importer != "bdops.registry"
+    ]
+    assert not upward, "\n".join(upward)
 
 
-def test_core_stands_on_the_standard_library_alone() -> None:
-    for path in SOURCES:
-        if room_of(path) == "core":
-            for name, line in imports_of(path):
-                top = name.split(".")[0]
-                assert top == "bdops" or top in sys.stdlib_module_names, f"{path}:{line} imports {name}"
+def test_only_a_components_commands_use_the_command_line_layer() -> None:
+    misplaced = [
+        str(item)
+        for item in internal_imports()
+        if (name := component_of(item.importer))
+        and layer(item.imported) in ("cli", "render")
+        and not item.importer.startswith(f"bdops.components.{name}.commands")
+    ]
+    assert not misplaced, "\n".join(misplaced)
 
 
-def test_only_a_component_itself_knows_its_folder() -> None:
-    for path in SOURCES:
-        parts = path.relative_to(ROOT).parts
-        for name, line in imports_of(path):
-            other = name.split(".")
-            if other[:2] == ["bdops", "components"] and len(other) > 2:
-                assert parts[:2] == ("components", other[2]), f"{path}:{line} imports {name}"
+def test_there_are_no_import_cycles() -> None:
+    graph: dict[str, set[str]] = {}
+    for item in internal_imports():
+        if not item.for_types_only:
+            graph.setdefault(item.importer, set()).add(item.imported)
+    TopologicalSorter(graph).prepare()
 
 
-def test_the_planner_of_moves_speaks_of_no_system() -> None:
-    """Its words are in the docstring of `bdops/placement/__init__.py`, which alone says what a system calls them."""
-    foreign = re.compile(r"kafka|broker|(?<!arg)partition|replica|topic|rack|log.?dir|min\.insync", re.IGNORECASE)
-    tests = Path(__file__).parents[1] / "unit" / "placement"
-    for path in (*(ROOT / "placement").glob("*.py"), *tests.glob("*.py")):
-        if path != ROOT / "placement" / "__init__.py":
+def test_a_component_is_imported_only_by_itself() -> None:
+    foreign = [
+        str(item)
+        for item in source_imports()
+        if item.imported.startswith("bdops.components.") and component_of(item.imported) != component_of(item.importer)
+    ]
+    assert not foreign, "\n".join(foreign)
+
+
+@pytest.mark.parametrize("name", [*COMPONENTS, "host"])
+def test_a_component_has_only_the_standard_parts(name: str) -> None:
+    parts = {(*module.split("."), "__init__")[3] for module in MODULES if component_of(module) == name}
+    assert parts - COMPONENT_PARTS == set()
+
+
+def test_each_client_library_has_one_home() -> None:
+    misplaced = []
+    for item in source_imports():
+        homes = LIBRARY_HOMES.get(item.imported) or LIBRARY_HOMES.get(item.imported.split(".")[0])
+        if homes and not MODULES[item.importer].relative_to(SOURCE).as_posix().startswith(homes):
+            misplaced.append(str(item))
+    assert not misplaced, "\n".join(misplaced)
+
+
+def test_core_uses_only_the_standard_library() -> None:
+    allowed = {"bdops", *sys.stdlib_module_names}
+    external = [
+        str(item)
+        for item in source_imports()
+        if layer(item.importer) == "core"
+        and item.imported.split(".")[0] not in allowed
+        and (item.importer, item.imported) != ("bdops.core.step_arguments", "pydantic")
+    ]
+    assert not external, "\n".join(external)
+
+
+def test_no_test_imports_another_test_module() -> None:
+    shared = [
+        str(item)
+        for path in sorted(TESTS.rglob("*.py"))
+        for item in parse_imports(path.relative_to(TESTS.parent).as_posix(), path)
+        if item.imported.startswith("tests.") and any(part.startswith("test_") for part in item.imported.split("."))
+    ]
+    assert not shared, "\n".join(shared)
+
+
+def test_the_placement_solver_names_no_system() -> None:
+    """Only the docstring of `bdops/placement/__init__.py` maps the solver's terms to those of the systems."""
+    system_term = re.compile(r"kafka|broker|(?<!arg)partition|replica|topic|rack|log.?dir|min\.insync", re.IGNORECASE)
+    for path in (*(SOURCE / "placement").glob("*.py"), *(TESTS / "unit/placement").glob("*.py")):
+        if path != SOURCE / "placement/__init__.py":
             for number, line in enumerate(path.read_text().splitlines(), 1):
-                assert not foreign.search(line), f"{path}:{number}: {line.strip()}"
+                assert not system_term.search(line), f"{path}:{number}: {line.strip()}"

@@ -108,6 +108,8 @@ def test_what_later_versions_have_added_may_be_absent() -> None:
 
 def test_a_plan_of_another_version_is_told_by_what_it_lacks() -> None:
     step = replace(STEPS["moves of partitions"], args={"slots": "many"})
-    with pytest.raises(ConfigError, match=r"another version of bdops planned this step: throttle: .*; slots: ") as caught:
+    with pytest.raises(
+        ConfigError, match=r"another version of bdops planned this step: throttle: .*; slots: "
+    ) as caught:
         step_arguments(step, Batch)
     assert (caught.value.code, caught.value.where) == ("PLAN_VERSION", step.name)
