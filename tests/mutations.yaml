@@ -109,15 +109,15 @@ Gates:
 - file: bdops/components/hdfs/gates/stop.py
   function: _standby
   change: both NameNodes may go
-  old: able, len(able) - 1,
-  new: able, len(able),
+  old: ready, len(ready) - 1,
+  new: ready, len(ready),
   test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
 - file: bdops/components/hdfs/facts/status.py
   function: HdfsView.why_not_ready
   change: a standby that reads no edits may take over
-  old: if stuck := self.why_reads_nothing(namenode)
+  old: if stuck := self.why_not_tailing(namenode)
   new: if stuck := None
-  test: tests/field/test_hdfs_observers.py::test_a_standby_that_reads_no_edits
+  test: tests/scenarios/test_scenarios.py::test_scenario[hdfs/HDFS_STANDBY_LAG/not_tailing]
 - file: bdops/components/hdfs/gates/stop.py
   function: _journal
   change: two JournalNodes go at a time
@@ -125,7 +125,7 @@ Gates:
   new: min(2, quorum.spare + 1)
   test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
 - file: bdops/components/hdfs/gates/stop.py
-  function: _racks
+  function: _own_facts
   change: DataNodes of two racks go together
   old: domains=(*_failover_pairs(view), *_racks(view))
   new: domains=(*_failover_pairs(view),)
@@ -374,11 +374,11 @@ The order of a restart:
 - file: bdops/components/hdfs/operations/restart.py
   function: _rank
   change: the controller of the active NameNode goes before the failover
-  old: return 40 if leads_now(view, name) else 20
+  old: return 40 if is_active(view, name) else 20
   new: return 20
   test: tests/unit/components/hdfs/test_restart.py::TestOrder::test_journals_standby_failover_former_active_datanodes_by_rack
 - file: bdops/components/hdfs/operations/restart.py
-  function: ACTS
+  function: ACTIONS
   change: the active NameNode stops without a failover
   old: '("namenode", "restart"): ("failover", "restart")'
   new: '("namenode", "restart"): ("restart",)'

@@ -56,10 +56,23 @@ CAUSATION = Causation(
         "HDFS_ACTIVE_NAMENODE": ("HDFS_JOURNAL_QUORUM", "ZK_QUORUM"),
         "HDFS_SAFE_MODE": ("HDFS_MISSING_BLOCKS", "HDFS_DATANODE_DEAD", "HDFS_DATANODE_MISSING"),
     },
+    defers_to={
+        "hdfs.active.namenodes_down": "HDFS_NAMENODE_DOWN",
+        "hdfs.active.safe_mode": "HDFS_SAFE_MODE",
+        "hdfs.blocks.safe_mode": "HDFS_SAFE_MODE",
+        "hdfs.capacity.no_datanodes": "HDFS_DATANODE_DEAD",
+        "hdfs.checkpoint.failed_name_dirs": "HDFS_NAME_DIR_FAILED",
+        "hdfs.checkpoint.standby_in_safe_mode": "HDFS_SAFE_MODE",
+        "hdfs.inventory.same_host": "HDFS_DATANODE_MISSING",
+        "hdfs.leaving.safe_mode": "HDFS_SAFE_MODE",
+        "hdfs.rpc_queue.heap_full": "HDFS_NAMENODE_HEAP",
+        "hdfs.rpc_queue.slow_journals": "HDFS_JOURNAL_LAG",
+        "hdfs.under_replicated.corrupt_replicas": "HDFS_CORRUPT_REPLICAS",
+        "hdfs.unknown.no_active_namenode": "HDFS_ACTIVE_NAMENODE",
+    },
     unseen={
         "hdfs": "Not checked in HDFS: individual files and their permissions (`hdfs fsck PATH -files -blocks`, "
-        "`hdfs dfs "
-        "-ls`), errors in client logs, and whether clients reach the DataNodes"
+        "`hdfs dfs -ls`), errors in client logs, and whether clients reach the DataNodes"
     },
 )
 

@@ -27,7 +27,7 @@ from bdops.components.hdfs.state import (
     instance_of,
     name_of,
 )
-from bdops.core.units import format_duration, plural
+from bdops.core.units import format_duration, format_list, plural
 
 ADMIN_STATE_LABELS = {
     "decommissioning": "decommissioning",
@@ -92,8 +92,9 @@ def check_dead(state: HdfsState, limits: Limits) -> Verdict:
         )
         for d in dead
     )
+    summary = f"{len(dead)} of {plural(total, 'DataNode')} dead"
     return Verdict(
-        f"{len(dead)} of {plural(total, 'DataNode')} dead",
+        f"{summary}: {format_list(f.object for f in findings)}" if dead else summary,
         findings,
         (limits["dead"].metric(len(dead)), limits["dead_share"].metric(round(percent, 1))),
         severity=severity,
@@ -124,7 +125,8 @@ def diagnose_dead(state: HdfsState, dead: Sequence[DataNodeState]) -> list[Advic
             Advice("hdfs.datanode.running_but_dead", nodes=running),
             diagnose_heap(max((d.blocks for d in live), default=0)),
         ]
-    return [diagnose_dead_rack(dead, live)]
+    known = [e.name for d in dead if (e := instance_of(state, d))]
+    return [diagnose_dead_rack(dead, live) or (Advice("hdfs.datanode.dead", instance=known[0]) if known else None)]
 
 
 def _running_datanodes(state: HdfsState, dead: Sequence[DataNodeState]) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
-from bdops.checks.advice import Advice
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.hdfs.checks.common import (
     instance_finding,
@@ -83,8 +83,15 @@ def check_quorum(state: HdfsState, limits: Limits) -> Verdict:
         summarize_quorum(quorum, len(journal.members)),
         (*evaluate_members(journal, Severity.WARNING if quorum.has_majority else Severity.CRITICAL), *diverged),
         (Metric("journalnodes_in_sync", len(quorum.caught_up)), Metric("journalnodes_spare", quorum.spare)),
-        advice=[diagnose_quorum(state, journal, diverged) or diagnose_from_logs(state, journal.errors)],
+        advice=[diagnose_quorum(state, journal, diverged) or diagnose_down(state, journal)],
     )
+
+
+def diagnose_down(state: HdfsState, journal: Journal) -> Advice | Hint | None:
+    if not journal.errors:
+        return None
+    first = min(journal.errors, key=lambda name: name in journal.refused)
+    return diagnose_from_logs(state, journal.errors) or Advice("hdfs.journal.down", instance=first)
 
 
 def summarize_quorum(quorum: Quorum, total: int) -> str:

@@ -147,8 +147,8 @@ def diagnose_down(state: HdfsState) -> list[Advice | Hint | None]:
     if "answered" in kinds:
         return [Advice("hdfs.namenode.returns_error")]
     if not active_namenodes(state):
-        return [Advice("hdfs.namenode.down_without_active"), upgrading]
-    return [upgrading or Advice("hdfs.namenode.standby_down")]
+        return [Advice("hdfs.namenode.down_without_active", instance=failed[0].instance), upgrading]
+    return [upgrading or Advice("hdfs.namenode.standby_down", instance=failed[0].instance)]
 
 
 def check_safe_mode(state: HdfsState, limits: Limits) -> Verdict:
@@ -177,8 +177,9 @@ def check_zkfc(state: HdfsState, limits: Limits) -> Verdict:
     down = [z for z in controllers if z.error]
     severity = Severity.CRITICAL if len(down) == len(controllers) else Severity.WARNING
     findings = tuple(instance_finding(z.instance, severity_of(z, severity), z.error or "") for z in down)
-    logged = diagnose_from_logs(state, (z.instance for z in down if z.error_kind != "refused"))
-    return Verdict(availability_summary(findings, len(controllers), "failover controller"), findings, advice=[logged])
+    stopped = [z.instance for z in down if z.error_kind != "refused"]
+    advice = [diagnose_from_logs(state, stopped) or Advice("hdfs.zkfc.down", instance=stopped[0])] if stopped else []
+    return Verdict(availability_summary(findings, len(controllers), "failover controller"), findings, advice=advice)
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (

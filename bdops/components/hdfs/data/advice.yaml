@@ -34,6 +34,7 @@ hdfs.namenode.returns_error:
   text: The NameNode runs but returns an error. Read the error first. A restart does not fix a wrong user or a slow start.
 hdfs.namenode.down_without_active:
   text: Read the last FATAL or ERROR lines of the NameNode log, then start the NameNode.
+  command: [bdops, logs, "{instance}"]
   warning: Never format the NameNode, which creates an empty file system. `not formatted` means an unmounted disk or a moved directory.
 hdfs.namenode.down_in_rolling_upgrade:
   text: A rolling upgrade is in progress. Read the NameNode log, then start the NameNode with `-rollingUpgrade started`.
@@ -41,7 +42,11 @@ hdfs.namenode.down_in_rolling_upgrade:
   source: HDFS-17396
 hdfs.namenode.standby_down:
   text: Read the NameNode log, then start the NameNode. If it exits with `gap in the edit log`, follow the page of this check.
+  command: [bdops, logs, "{instance}"]
   warning: Do not restart the active NameNode while the standby cannot read the edits. It may not start either.
+hdfs.zkfc.down:
+  text: Find out from its log why the failover controller stopped, then start it with `bdops hdfs start`.
+  command: [bdops, logs, "{instance}"]
 
 # Safe mode
 hdfs.safe_mode.manual:
@@ -159,6 +164,10 @@ hdfs.versions.left_behind:
   text: "Install {version}, the version of the active NameNode, on these servers. Then restart them with `bdops hdfs restart`."
 
 # JournalNodes
+hdfs.journal.down:
+  text: Read the JournalNode log and start it. Then let it rejoin with `hdfs dfsadmin -rollEdits`.
+  command: [bdops, logs, "{instance}"]
+  warning: Do not restart another JournalNode before that.
 hdfs.journal.all_empty:
   text: No JournalNode has edits. Check their mounts. If they are new, stop the NameNodes and run `hdfs namenode -initializeSharedEdits` on the last active one.
   warning: Do not format a NameNode.
@@ -256,6 +265,9 @@ hdfs.pending.deletions:
   warning: Do not delete block files manually.
 
 # DataNodes
+hdfs.datanode.dead:
+  text: Find out from its log why the DataNode stopped, then start it with `bdops hdfs start`.
+  command: [bdops, logs, "{instance}"]
 hdfs.datanode.sigterm:
   text: "The log of {nodes:list} shows a stop by SIGTERM. Start the DataNode unless somebody is working on it. `journalctl` may show who stopped it."
 hdfs.datanode.removed:

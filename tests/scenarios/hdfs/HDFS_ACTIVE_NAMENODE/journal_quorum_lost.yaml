@@ -23,4 +23,4 @@ checks:
   HDFS_JOURNAL_QUORUM:
     severity: critical
     objects: [prod/hdfs/node1/journalnode, prod/hdfs/node2/journalnode]
-    causes: [hdfs.journal_quorum]
+    causes: [hdfs.journal.down]

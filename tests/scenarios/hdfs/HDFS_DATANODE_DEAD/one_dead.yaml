@@ -19,4 +19,4 @@ checks:
   HDFS_DATANODE_DEAD:
     severity: critical
     objects: [batch/hdfs/dn-5/datanode]
-    causes: [hdfs.datanode_dead]
+    causes: [hdfs.datanode.dead]

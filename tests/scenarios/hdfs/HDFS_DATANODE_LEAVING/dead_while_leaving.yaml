@@ -98,7 +98,7 @@ checks:
   HDFS_DATANODE_DEAD:
     severity: critical
     objects: [emr/hdfs/dn3/datanode, emr/hdfs/dn4/datanode]
-    causes: [hdfs.datanode_dead]
+    causes: [hdfs.datanode.dead]
 gate:
   emr/hdfs/nn1/namenode: [ok]
   emr/hdfs/nn1/zkfc: [ok]

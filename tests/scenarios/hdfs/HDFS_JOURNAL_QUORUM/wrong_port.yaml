@@ -13,7 +13,7 @@ checks:
   HDFS_JOURNAL_QUORUM:
     severity: critical
     objects: [batch/hdfs/jn-0/journalnode, batch/hdfs/jn-1/journalnode, batch/hdfs/jn-2/journalnode]
-    causes: [hdfs.journal_quorum]
+    causes: [hdfs.journal.down]
 gate:
   batch/hdfs/nn-0/namenode: [unknown, HDFS_SILENT, HDFS_STRANGER]
   batch/hdfs/nn-0/zkfc: [unknown, HDFS_SILENT, HDFS_STRANGER]

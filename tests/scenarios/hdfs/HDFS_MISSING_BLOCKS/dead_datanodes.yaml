@@ -21,7 +21,7 @@ checks:
   HDFS_DATANODE_DEAD:
     severity: critical
     objects: [batch/hdfs/dn-1/datanode, batch/hdfs/dn-2/datanode, batch/hdfs/dn-3/datanode, batch/hdfs/dn-4/datanode]
-    causes: [hdfs.datanode_dead]
+    causes: [hdfs.datanode.dead]
 gate:
   batch/hdfs/nn-0/namenode: [refuse, HDFS_DATANODE_UNHEARD, HDFS_MISSING]
   batch/hdfs/nn-0/zkfc: [refuse, HDFS_DATANODE_UNHEARD, HDFS_MISSING]

@@ -19,7 +19,7 @@ checks:
   HDFS_ZKFC_DOWN:
     severity: critical
     objects: [prod/hdfs/node1/zkfc, prod/hdfs/node2/zkfc]
-    causes: [hdfs.zkfc_down]
+    causes: [hdfs.zkfc.down]
   HDFS_ACTIVE_NAMENODE:
     severity: critical
     objects: [prod/hdfs/node1/namenode, prod/hdfs/node2/namenode]

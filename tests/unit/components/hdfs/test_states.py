@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import run_checks
 from bdops.collect.state_file import load_state
 from bdops.components.hdfs.client.connect import saved_blocks
 from bdops.components.hdfs.component import COMPONENT, serving
@@ -97,6 +98,7 @@ class TestLists:
 
 
 def test_a_metric_that_is_not_reported_is_not_blamed_on_the_connection(tmp_path: Path) -> None:
-    results = checks_of(state_of({"namenodes.0.heap_used_bytes": None}, tmp_path))
-    (heap,) = (result for result in results.values() if result.severity.value == "unknown")
+    state = state_of({"namenodes.0.heap_used_bytes": None}, tmp_path)
+    results = run_checks(COMPONENT.checks, state, component="hdfs", advise_unknown=COMPONENT.advise_unknown)
+    (heap,) = (result for result in results if result.severity.value == "unknown")
     assert (heap.code, heap.cause) == ("HDFS_NAMENODE_HEAP", "check.not_reported")
