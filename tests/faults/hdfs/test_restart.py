@@ -21,10 +21,9 @@ from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.support import job_control
-from tests.support.hdfs.actions import SHUTDOWN
+from tests.support.hdfs.actions import SHUTDOWN, RecordingContext
 from tests.support.hdfs.jobs import assert_nothing_is_left, compiled_clients, observed
 from tests.support.hdfs.observer import listens
-from tests.unit.components.hdfs.test_acts import RecordingContext
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 

@@ -208,7 +208,7 @@ def obstacles(
 ) -> Iterator[Reason]:
     """Yield the reasons why the balancer must not run now.
 
-    `locked` means that another balancer holds the lock. `found` is the imbalance, if the caller has it.
+    `locked` means that another balancer holds the lock. Pass `imbalance` if it is already measured.
     """
     if locked:
         harm = (

@@ -151,3 +151,15 @@ def test_an_old_namenode_is_not_walked_through_without_end() -> None:
     namenode: Any = SimpleNamespace(open_file_entries=unknown, listing=lambda path, **_: endless)
     with pytest.raises(TimeoutError):
         list(blocks_being_written(namenode, time.monotonic() - 1))
+
+
+def test_a_duplicate_unit_does_not_replace_a_missing_one() -> None:
+    block = pb.LocatedBlockProto(corrupt=False, offset=0, blockIndices=bytes([0, 2, 3, 4, 0]))
+    block.b.numBytes = 6 << 20
+    for number in range(1, 6):
+        node = block.locs.add(adminState="DECOMMISSION_INPROGRESS" if number == 1 else "NORMAL")
+        node.id.ipAddr, node.id.xferPort = f"10.0.{number}.1", 9866
+    blocks = pb.LocatedBlocksProto(fileLength=6 << 20, underConstruction=False, isLastBlockComplete=True)
+    blocks.ecPolicy.id = 2  # RS-3-2
+    group = block_state("/ec/file", 1, blocks, block)
+    assert (group.wanted, group.live, group.leaving, group.under_replicated) == (5, 4, 0, True)

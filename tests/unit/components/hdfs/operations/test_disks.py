@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from bdops.components.hdfs.client.disk_balancer import PlanStatus
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations.decommission.streams import KEYS, values_to_restore
-from bdops.components.hdfs.operations.disks.balance import DiskBalanceArgs, NodeProgress
+from bdops.components.hdfs.operations.disks.balance import BALANCE_VOLUMES, DiskBalanceArgs, DiskBalancer, NodeProgress
 from bdops.components.hdfs.operations.disks.moves import VolumeMove, plan_moves, volumes_report
 from bdops.components.hdfs.operations.disks.rules import (
     entry_directory,
@@ -25,9 +25,11 @@ from bdops.components.hdfs.operations.disks.rules import (
 )
 from bdops.components.hdfs.operations.site_config import set_site_values
 from bdops.components.hdfs.state import BlockState, DataNodeProbe, DataNodeState, VolumeState
+from bdops.core.plan import Step
+from bdops.core.step_arguments import as_json
 from bdops.plugin.driver import Override
 from bdops.transport.hadoop.site_xml import parse_site_xml
-from tests.support.hdfs.states import state_of
+from tests.support.hdfs.states import healthy, state_of, with_namenodes
 
 GB = 1 << 30
 FOURTH = "prod/hdfs/node4/datanode"
@@ -171,3 +173,14 @@ def test_streams_that_somebody_has_changed_since_stay() -> None:
     previous, ours = json.dumps([None, "6", "2"]), json.dumps(["8", "16", "8"])
     override = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
     assert values_to_restore(dict(zip(KEYS, ("8", "16", "50"), strict=True)), override) == {KEYS[0]: None, KEYS[1]: "6"}
+
+
+def test_volumes_are_not_balanced_before_an_upgrade_is_finalized() -> None:
+    args = DiskBalanceArgs(datanodes=(), threshold=10, bytes_per_s=1, name="plan")
+    step = Step(id="1", component="hdfs", name="volumes", acts=(BALANCE_VOLUMES,), args=as_json(args))
+
+    def rules(ha_state: str) -> list[str]:
+        state = with_namenodes(healthy(), ha_state, upgrade_finalized=False)
+        return [reason.rule for reason in DiskBalancer({}, lambda: state).obstacles(step)]
+
+    assert (rules("active"), rules("standby")) == (["HDFS_DISKS_UPGRADE"], [])

@@ -97,3 +97,13 @@ def test_current_is_deleted_later_only_as_the_plan_found_it() -> None:
     ), "it stays"
     assert [args.is_late(seen + timedelta(minutes=n)) for n in (5, 61)] == [False, True]
     assert not planned(replace(then, path=f"{path}/261201000000")).is_late(seen + timedelta(days=9))
+
+
+def test_only_checkpoints_older_than_the_limit_are_due() -> None:
+    checkpoints = tuple(
+        Checkpoint(path=f"/user/a/.Trash/{name}", inode=1, made_at=checkpoint_time(name, UTC))
+        for name in ("261225050000", "261225070000", "Current")
+    )
+    trash = Trash(user="a", path="/user/a/.Trash", checkpoints=checkpoints)
+    due = empty_trash.select_due(trash, datetime(2026, 12, 25, 12, tzinfo=UTC), older_than_s=6 * 3600, current=False)
+    assert due.checkpoints == checkpoints[:1]
