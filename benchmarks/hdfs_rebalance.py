@@ -29,7 +29,7 @@ MIB = 2**20
 
 
 def measure(lab: Lab, who: str, *, by_hand: bool, small_blocks: bool = True) -> bool:
-    """Print a row; whether the requirements are met."""
+    """Print a row, and return whether the requirements are met."""
     disks.make_uneven(lab, FILES)
     usual, state = disks.bandwidth(lab, "node4"), disks.state(lab)
     planned, before = measure_imbalance(state, AIM), disks.live(lab)["node4"].used_bytes

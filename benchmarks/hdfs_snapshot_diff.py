@@ -35,11 +35,11 @@ def client() -> NameNode:
 
 
 def change(changes: int) -> None:
-    """Half of the changes are files that go, half directories that come, a thousand in each folder."""
+    """Delete files and create directories in equal numbers, a thousand in each parent directory."""
     namenode = client()
     namenode.leave_safe_mode()
     files = [path for path, _ in walk(namenode.listing, "/")][: changes // 2]
-    # The folders are there before the snapshot, or the report would have them alone.
+    # The parents exist before the snapshot. Otherwise the diff would list only them.
     for n in range(0, changes // 2, 1000):
         calls.make_directory(namenode, f"/new-{n // 1000:03}", mode=0o755)
     calls.allow_snapshots(namenode, "/")
@@ -62,7 +62,7 @@ def change(changes: int) -> None:
 def measured(
     argv: list[str], needles: tuple[bytes, ...], env: dict[str, str] | None = None
 ) -> tuple[int, float, float]:
-    """Changes told, seconds, and peak memory in MiB of a process."""
+    """Return the number of changes, the seconds, and the peak memory in MiB."""
     started = time.perf_counter()
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, env=env)
     assert process.stdout is not None

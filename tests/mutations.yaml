@@ -63,7 +63,7 @@ Gates:
   change: a DataNode may go before its blocks are copied
   old: d.live and d.blocks and d.admin_state in
   new: d.live and not d.blocks and d.admin_state in
-  test: tests/unit/components/hdfs/gates/test_stop.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 - file: bdops/components/kafka/gates/partitions.py
   function: _classify
   change: a silent broker counts as in sync
@@ -111,7 +111,7 @@ Gates:
   change: both NameNodes may go
   old: ready, len(ready) - 1,
   new: ready, len(ready),
-  test: tests/unit/components/hdfs/gates/test_stop.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 - file: bdops/components/hdfs/facts/status.py
   function: HdfsView.why_not_ready
   change: a standby that reads no edits may take over
@@ -123,13 +123,13 @@ Gates:
   change: two JournalNodes go at a time
   old: min(1, quorum.spare)
   new: min(2, quorum.spare + 1)
-  test: tests/unit/components/hdfs/gates/test_stop.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 - file: bdops/components/hdfs/gates/stop.py
   function: _own_facts
   change: DataNodes of two racks go together
   old: domains=(*_failover_pairs(view), *_racks(view))
   new: domains=(*_failover_pairs(view),)
-  test: tests/unit/components/hdfs/gates/test_stop.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 - file: bdops/components/es/operations/drain/feasibility.py
   function: obstacles
   change: a node that is down is taken for an empty one
@@ -207,7 +207,7 @@ What is not told is not taken for none:
   change: a walk through the files that was not made found nothing
   old: '"rolling_upgrade", "survey",'
   new: '"rolling_upgrade",'
-  test: tests/unit/components/hdfs/gates/test_stop.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 
 Plans and their waves:
 - file: bdops/core/waves.py
@@ -382,7 +382,7 @@ The order of a restart:
   change: the active NameNode stops without a failover
   old: '("namenode", "restart"): ("failover", "restart")'
   new: '("namenode", "restart"): ("restart",)'
-  test: tests/unit/components/hdfs/operations/test_restart.py::TestOrder::test_a_namenode_and_a_controller_fail_over_before_they_go
+  test: tests/unit/components/hdfs/operations/test_restart.py::TestOrder::test_a_namenode_and_a_controller_fail_over_before_they_stop
 - file: bdops/components/kafka/operations/restart.py
   function: _acts
   change: a broker stops with its leaderships

@@ -155,7 +155,7 @@ class ActiveSource:
         files = self.pages.get(parse.NAMESYSTEM_STATE, {}).get("FilesTotal", 0)
         named = self._from_listing() if int(files) <= self.settings.scanned_files else self._from_queues()
         if any(c.corrupt for c in counts):
-            return replace(named, blocks=tuple(self._with_corrupt_copies(list(named.blocks))))
+            return replace(named, blocks=tuple(self._with_corrupt_replicas(list(named.blocks))))
         return named
 
     def _from_queues(self) -> DegradedBlocks:
@@ -186,7 +186,7 @@ class ActiveSource:
         counts = [readings.get("replicated_blocks"), readings.get("ec_groups")]
         return [c for c in counts if c] if all(counts) and not self.safe_mode else []
 
-    def _with_corrupt_copies(self, blocks: list[BlockState]) -> list[BlockState]:
+    def _with_corrupt_replicas(self, blocks: list[BlockState]) -> list[BlockState]:
         """Add the locations of corrupt replicas, which only fsck reports, for the first few files."""
         where: dict[str, tuple[str, ...]] = {}
         for file in islice(dict.fromkeys(b.file for b in blocks), FSCKED_FILES):

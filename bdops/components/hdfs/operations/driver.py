@@ -462,8 +462,10 @@ class HdfsDriver(BaseDriver):
         )
 
     def _copying(self, args: copying.CopyArgs) -> copying.RestoreStep:
-        vault = self._snapshots(args.destination)
-        return copying.RestoreStep(vault.service, vault.web, self._pool, self._deployment, args, vault.require_planned)
+        repository = self._snapshots(args.destination)
+        return copying.RestoreStep(
+            repository.service, repository.web, self._pool, self._deployment, args, repository.require_planned
+        )
 
     def _allow(self, directory: str, step: Step) -> None:
         self.service().on_active(lambda n: allow_snapshots(n, directory))

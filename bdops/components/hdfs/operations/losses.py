@@ -26,7 +26,7 @@ UNDO = "`bdops jobs undo`"
 def effects(
     deployment: Deployment, service: Callable[[], Nameservice], volume_changer: Callable[[], reconfigure.VolumeChanger]
 ) -> Mapping[str, Effect]:
-    """Return the effect of every action. `service` and `changer` are called only to measure a loss."""
+    """Return the effect of every action. `service` and `volume_changer` are called only to measure a loss."""
     return {
         "failover": NoLoss("the standby applies all edits before it becomes active"),
         "shutdown-upgrade": NoLoss("the DataNode keeps its blocks"),

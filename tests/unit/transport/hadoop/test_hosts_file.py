@@ -31,7 +31,9 @@ def allowed(text: str) -> set[str]:
 
 @pytest.mark.parametrize("until", [None, 9000.0])
 @pytest.mark.parametrize("entries", FILES)
-def test_fields_survive_leaving_an_abort_and_a_return(entries: list[dict[str, Any]], until: float | None) -> None:
+def test_fields_survive_a_decommission_an_abort_and_a_recommission(
+    entries: list[dict[str, Any]], until: float | None
+) -> None:
     before = json.dumps(entries)
     out = add_exclusions(before, [DATANODE], combined=True, until=until, aliases={DATANODE: NAMES})
     assert_fields_kept(out)
@@ -42,6 +44,6 @@ def test_fields_survive_leaving_an_abort_and_a_return(entries: list[dict[str, An
         assert bool(allowed(back) & NAMES) == bool(allowed(back)) == bool(allowed(before))
 
 
-def test_a_return_moves_the_fields_to_the_entry_that_stays() -> None:
+def test_a_recommission_moves_the_fields_to_the_remaining_entry() -> None:
     entries = [{"hostName": "dn1"}, {"hostName": "10.0.0.1", "adminState": "DECOMMISSIONED", **FIELDS}]
     assert json.loads(readmitted(json.dumps(entries), NAMES)) == [{"hostName": "dn1", **FIELDS}]

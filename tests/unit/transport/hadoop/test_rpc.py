@@ -1,4 +1,4 @@
-"""Hadoop RPC against tiny servers: what it says, what it makes of errors, and of everything that is not Hadoop RPC."""
+"""Hadoop RPC against small servers: calls, errors, other protocols and failover."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ class TestCalls:
         with serving(once) as port, connection(port) as one:
             assert [NameNode(one).in_safe_mode(), NameNode(one).in_safe_mode()] == [True, True]
 
-    def test_after_a_lost_connection_the_next_call_connects_anew(self) -> None:
+    def test_the_next_call_reconnects_after_a_lost_connection(self) -> None:
         once = hadoop(lambda *_: pb.SetSafeModeResponseProto(result=True), calls=1)
         with serving(once) as port, connection(port) as one:
             assert NameNode(one).in_safe_mode()
@@ -81,7 +81,7 @@ class TestCalls:
 
 
 class TestErrors:
-    def test_what_the_server_throws_has_its_class_and_the_first_line_of_its_text(self) -> None:
+    def test_a_remote_exception_has_its_class_and_first_line(self) -> None:
         thrown = error("java.io.IOException", "no room\n\tat org.example")
         expected = pytest.raises(RemoteError, match=r"^IOException: no room$")
         with serving(hadoop(lambda *_: thrown)) as port, expected as raised:
@@ -93,7 +93,7 @@ class TestErrors:
         with serving(hadoop(lambda *_: denied)) as port, pytest.raises(NotAuthorised, match="user tester may not"):
             ask(port)
 
-    def test_a_server_that_wants_kerberos_is_refused_in_clear_words(self) -> None:
+    def test_a_server_that_requires_kerberos_is_explained(self) -> None:
         text = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
         fatal = error("org.apache.hadoop.security.AccessControlException", text, fatal=True)
         refused = pytest.raises(NotAuthorised, match=r"requires \[TOKEN, KERBEROS\].*has `security: simple`")
@@ -114,7 +114,7 @@ class TestErrors:
             ask(port)
 
     def test_a_refusal_is_read_though_the_server_has_closed_before_all_was_sent(self) -> None:
-        """A server that demands Kerberos refuses the first message: that was told as "down" now and then."""
+        """A server that requires Kerberos rejects the first message. It must not be reported as down."""
         text = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
         fatal = error("org.apache.hadoop.security.AccessControlException", text, fatal=True)
 
@@ -131,8 +131,8 @@ class TestErrors:
         with serving(refuse) as port, refused, Slow("127.0.0.1", port, user="tester", timeout_s=5) as one:
             one.versions(PROTOCOL)
 
-    def test_the_protocol_that_is_asked_about_is_the_connections_own(self) -> None:
-        """With hadoop.security.authorization every ZKFC was "down": the question's own protocol is in no policy."""
+    def test_the_queried_protocol_is_used_for_the_connection(self) -> None:
+        """With hadoop.security.authorization, no policy allows the meta-information protocol itself."""
         opened: list[str] = []
 
         def note(peer: socket.socket) -> None:
@@ -182,7 +182,7 @@ class TestNotHadoop:
             (struct.pack(">I", 0), "garbage"),
         ],
     )
-    def test_other_protocols_and_garbage_are_told_apart(self, data: bytes, words: str) -> None:
+    def test_other_protocols_and_garbage_are_distinguished(self, data: bytes, words: str) -> None:
         with serving(answers(data)) as port, pytest.raises(Unreachable, match=words):
             ask(port)
 
@@ -203,14 +203,14 @@ class TestNotHadoop:
 
     @settings(max_examples=examples(60), deadline=None)
     @given(st.binary(min_size=4, max_size=60))
-    def test_no_garbage_is_more_than_an_error_of_ours(self, data: bytes) -> None:
+    def test_garbage_raises_only_bdops_errors(self, data: bytes) -> None:
         with serving(answers(data)) as port, pytest.raises(BdopsError):
             ask(port, timeout_s=0.5)
 
 
 class TestFraming:
     @given(st.text(max_size=300), st.integers(-(2**31), 2**31 - 1), st.binary(max_size=16))
-    def test_what_goes_into_a_frame_comes_out_of_it(self, name: str, call_id: int, client: bytes) -> None:
+    def test_frames_round_trip(self, name: str, call_id: int, client: bytes) -> None:
         header = ipc.RpcRequestHeaderProto(callId=call_id, clientId=client)
         body = ipc.RequestHeaderProto(methodName=name, declaringClassProtocolName=name, clientProtocolVersion=1)
         data = frame(header, body)
@@ -266,7 +266,7 @@ class TestHighAvailability:
         with serving(hadoop(lambda *_: alone)) as port, connection(port) as one:
             assert NameNode(one).service_status().state == "active"
 
-    def test_without_an_active_one_it_says_what_each_said(self) -> None:
+    def test_without_an_active_namenode_each_response_is_reported(self) -> None:
         with serving(self.respond(2, self.COUNTS)) as first, socket.create_server(("127.0.0.1", 0)) as gone:
             port = gone.getsockname()[1]
             gone.close()

@@ -1,4 +1,4 @@
-"""Logins to Hadoop servers that break off or say garbage, and what is read without one. Kerberos itself is played."""
+"""Interrupted and malformed SASL logins to Hadoop servers, with a fake Kerberos context."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ GARBAGE = b"\0\0\0\x05\x03garb"
 
 
 class Played:
-    """Kerberos that says `yes`, and whose seal is a `*`."""
+    """A Kerberos context whose token is `yes`, and which wraps messages with `*`."""
 
     complete = True
 
@@ -58,7 +58,7 @@ def login(channel: Channel, *about: Any) -> Channel:
 
 
 def says(*messages: ipc.RpcSaslProto | bytes) -> Handler:
-    """A server that answers what it is told with one of these each; then it is silent."""
+    """Return a server that sends one of these responses per request, and then nothing."""
 
     def handle(peer: socket.socket) -> None:
         exact(peer, len(PREAMBLE))
@@ -90,12 +90,12 @@ PRIVACY = challenge(b"*\x04\0\xff\xff")
         ((OFFER, PRIVACY, SUCCESS, Message(state=Message.WRAP, token=b"unsealed")), "not protected"),
     ],
 )
-def test_garbage_in_the_middle_is_an_error_in_words(messages: tuple[Any, ...], why: str) -> None:
+def test_garbage_during_the_login_is_an_error(messages: tuple[Any, ...], why: str) -> None:
     with serving(says(*messages)) as port, pytest.raises(Unreachable, match=why):
         DataNodeServer(Connection("127.0.0.1", port, user="", timeout_s=5, login=login)).info()
 
 
-def test_a_server_that_drips_its_answer_is_late() -> None:
+def test_a_dripping_response_times_out() -> None:
     def drips(peer: socket.socket) -> None:
         exact(peer, len(PREAMBLE))
         for byte in frame(HEADER, OFFER):
@@ -108,7 +108,7 @@ def test_a_server_that_drips_its_answer_is_late() -> None:
     assert time.monotonic() - began < 2
 
 
-def test_after_a_login_that_failed_here_the_next_call_logs_in_anew(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_next_call_logs_in_again_after_a_local_failure(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rpc, "IDLE_LIMIT_S", float("inf"))
     tried = []
 
@@ -132,8 +132,8 @@ def page(status: str, body: str = "") -> Handler:
     return answers(f"HTTP/1.1 {status}\r\nContent-Length: {len(body)}\r\n\r\n{body}")
 
 
-def test_a_journalnode_that_takes_no_login_is_not_well() -> None:
-    """NameNodes cannot log in either. One that only refuses the question obeys them alone, and is."""
+def test_a_journalnode_that_rejects_the_login_has_an_error() -> None:
+    """A rejected login affects NameNodes too. A denied call only means that the JournalNode serves NameNodes alone."""
     refusal = ipc.RpcResponseHeaderProto(
         callId=rpc.SASL_CALL_ID,
         status=ipc.RpcResponseHeaderProto.FATAL,
@@ -147,7 +147,7 @@ def test_a_journalnode_that_takes_no_login_is_not_well() -> None:
     assert "rejected the Kerberos login" in (state.error or "")
 
 
-def test_a_router_is_asked_with_a_ticket(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_router_is_queried_with_a_ticket(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(KerberosLogin, "negotiate", lambda self, host: (f"Negotiate {host}", host))
     bean = '{"beans": [{"RouterStatus": "RUNNING", "Nameservices": "{}"}]}'
 
@@ -172,7 +172,7 @@ def test_a_router_is_asked_with_a_ticket(monkeypatch: pytest.MonkeyPatch) -> Non
         (silent, None),
     ],
 )
-def test_whether_web_hdfs_lets_anybody_in(server: Handler, is_it: bool | None) -> None:
+def test_anonymous_webhdfs_access_is_detected(server: Handler, is_it: bool | None) -> None:
     with serving(server) as port:
         began = time.monotonic()
         assert allows_anonymous(instance(http_port=port), timeout_s=5, until=began + 0.5) is is_it

@@ -76,8 +76,8 @@ class Deviation:
 class Imbalance:
     """The storage beyond the threshold, largest deviation first.
 
-    `givers` and `takers` count the possible sources and targets. `mean_block_bytes` is measured on the sources.
-    `no_taker` means that the targets already hold too many of the blocks to receive what must move.
+    `source_count` and `target_count` count the possible sources and targets. `mean_block_bytes` is measured on the
+    sources. `lacks_targets` means that the targets already hold too many of the blocks to receive what must move.
     """
 
     beyond: tuple[Deviation, ...]

@@ -1,4 +1,4 @@
-"""What the checks and a restart's plan say about DataNodes that were taken out of service."""
+"""The checks and restart warnings for DataNodes that are out of service."""
 
 from __future__ import annotations
 

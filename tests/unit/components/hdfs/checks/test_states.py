@@ -19,7 +19,7 @@ from tests.support.hdfs.states import CASES, state_of
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda c: c["name"])
-def test_a_state_is_judged_as_it_should_be(case: dict[str, Any], tmp_path: Path) -> None:
+def test_check_results(case: dict[str, Any], tmp_path: Path) -> None:
     results = checks_of(state_of(case["set"], tmp_path))
     assert {code: r.severity.value for code, r in results.items() if r.severity.value != "ok"} == case["expect"]
     for code, objects in case.get("objects", {}).items():
@@ -33,24 +33,24 @@ def test_every_check_is_shown_non_ok_by_some_case() -> None:
     assert {check.code for check in COMPONENT.checks} == shown
 
 
-def test_a_state_with_nothing_in_it_is_unknown_throughout(tmp_path: Path) -> None:
+def test_an_empty_state_is_unknown_throughout(tmp_path: Path) -> None:
     file = tmp_path / "bare.json"
     file.write_text('{"component": "hdfs", "cluster": "prod", "taken_at": "2026-11-23T12:00:00Z"}')
     results = checks_of(load_state(file, {"hdfs": HdfsState}))
     assert {r.severity.value for r in results.values()} == {"unknown"}
 
 
-def test_a_misspelt_reading_is_an_error(tmp_path: Path) -> None:
+def test_a_misspelled_field_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="data_nodes"):
         state_of({"data_nodes": []}, tmp_path)
 
 
 class TestServing:
-    def test_each_instance_serves_when_all_is_well(self, tmp_path: Path) -> None:
+    def test_each_instance_of_a_healthy_cluster_serves(self, tmp_path: Path) -> None:
         state = state_of({}, tmp_path)
         assert serving(state) == {e.name: True for e in state.expected or ()}
 
-    def test_a_dead_datanode_and_a_silent_namenode_do_not_serve(self, tmp_path: Path) -> None:
+    def test_a_dead_datanode_and_an_unreachable_namenode_do_not_serve(self, tmp_path: Path) -> None:
         down = {"instance": "prod/hdfs/node2/namenode", "error": "Connection refused"}
         answers = serving(state_of({"datanodes.3.live": False, "namenodes.1": down}, tmp_path))
         assert {name for name, ok in answers.items() if not ok} == {
@@ -58,7 +58,7 @@ class TestServing:
             "prod/hdfs/node4/datanode",
         }
 
-    def test_datanodes_are_unknown_while_no_namenode_tells_of_them(self, tmp_path: Path) -> None:
+    def test_datanodes_are_unknown_without_a_namenode(self, tmp_path: Path) -> None:
         answers = serving(state_of({"datanodes": None}, tmp_path))
         assert answers["prod/hdfs/node1/datanode"] is None
 

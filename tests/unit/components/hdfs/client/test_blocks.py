@@ -1,4 +1,4 @@
-"""Blocks: how a file's are judged, and that a walk holds a page of each folder on its way and no more."""
+"""The state of replicated and erasure-coded blocks, and the paging of a namespace walk."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def test_an_erasure_coded_group_of_rs_6_3(states: list[int], size: int, wanted: 
     assert (b.striped, b.wanted, b.missing) == (True, wanted, missing)
 
 
-def test_a_policy_of_ones_own_is_sent_whole() -> None:
+def test_a_custom_policy_is_read_from_the_response() -> None:
     blocks, block = located([0] * 4, policy_id=64, size=10 * MIB)
     blocks.ecPolicy.cellSize = 4 * MIB
     blocks.ecPolicy.schema.codecName, blocks.ecPolicy.schema.dataUnits, blocks.ecPolicy.schema.parityUnits = "rs", 4, 1
@@ -121,7 +121,7 @@ def test_a_walk_finds_every_file_once_by_its_full_path(tree: dict[str, object]) 
     assert set(paths) == files(tree, "")
 
 
-def test_a_walk_of_one_file_names_it_itself() -> None:
+def test_a_walk_of_one_file_returns_its_path() -> None:
     assert [p for p, _ in walk(lambda _: iter([entry("", "file")]), "/data/x")] == ["/data/x"]
 
 
@@ -139,8 +139,8 @@ def test_a_walk_asks_for_no_page_before_it_is_needed() -> None:
     assert asked == 3
 
 
-def test_an_old_namenode_is_not_walked_through_without_end() -> None:
-    """Hadoop 2.8 does not list open files, and the gate of a decommission is asked again and again."""
+def test_the_walk_of_an_old_namenode_has_a_deadline() -> None:
+    """Hadoop 2.8 cannot list open files, and a decommission repeats this safety check."""
 
     def unknown() -> Any:
         raise RemoteError("org.apache.hadoop.ipc.RpcNoSuchMethodException", "Unknown method listOpenFiles", where="nn")

@@ -23,7 +23,7 @@ FILES: dict[str, bytes] = {}
 
 
 class Hadoop(BaseHTTPRequestHandler):
-    """The role is the server's: `standby`, `datanode`, or where the active NameNode sends to."""
+    """The role is `standby`, `datanode`, or the address that an active NameNode redirects to."""
 
     protocol_version = "HTTP/1.1"
 
@@ -61,7 +61,7 @@ class Hadoop(BaseHTTPRequestHandler):
     do_PUT = do_GET
 
     def log_message(self, format: str, *args: object) -> None:
-        """Nothing."""
+        """Do not log requests."""
 
 
 @contextmanager
@@ -98,7 +98,7 @@ def test_files_are_written_and_read_through_the_datanode_that_is_named(web: WebF
     web.on_active("PUT", "/folder", {"op": "MKDIRS"})
 
 
-def test_what_the_datanode_says_is_told(web: WebFiles) -> None:
+def test_a_datanodes_error_is_reported(web: WebFiles) -> None:
     with pytest.raises(OperationFailed, match=r"GET /none: FileNotFoundException: File does not exist: /none$"):
         list(web.read("/none"))
 

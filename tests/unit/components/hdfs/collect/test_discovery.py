@@ -44,13 +44,13 @@ def discover(monkeypatch: pytest.MonkeyPatch, conf: Mapping[str, str], server: s
 @pytest.mark.parametrize(
     ("default", "port"), [("hdfs://nn1", 8020), ("hdfs://nn1:9000/", 9000), ("hdfs://0.0.0.0:9000", 9000)]
 )
-def test_a_namenode_alone_leaves_out_its_usual_port(monkeypatch: pytest.MonkeyPatch, default: str, port: int) -> None:
+def test_a_single_namenode_omits_the_default_port(monkeypatch: pytest.MonkeyPatch, default: str, port: int) -> None:
     conf = {"fs.defaultFS": default, "dfs.namenode.rpc-address": "", "dfs.nameservices": ""}
     first = discover(monkeypatch, conf, "nn1").servers[0]
     assert (first.address, first.settings["rpc_port"]) == ("nn1", port)
 
 
-def test_the_ports_are_those_of_tls_and_the_journals_the_nameservices_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_tls_ports_and_the_nameservices_own_journals_are_used(monkeypatch: pytest.MonkeyPatch) -> None:
     result = discover(monkeypatch, HA, "https://nn1:9871")
     ports = [(s.address, s.roles[0], s.settings["http_port"]) for s in result.servers]
     assert ports == [

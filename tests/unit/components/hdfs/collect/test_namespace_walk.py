@@ -1,4 +1,4 @@
-"""The walk through all files: what has one copy, how few copies there are, and that it ends."""
+"""The namespace walk: single replicas, the lowest redundancy, and its limits."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ def surveyed(blocks: list[BlockState], *, named: int = 10, files: int = 1000, un
     return survey(files_of(blocks, scanned), scanned, named_blocks=named, files_limit=files, until=until)
 
 
-def test_single_copies_are_counted_by_datanode_and_named_up_to_a_limit() -> None:
+def test_single_replicas_are_counted_by_datanode_and_named_up_to_a_limit() -> None:
     found = surveyed([block(f"/f{n}", 1, 1) for n in range(NAMED_FILES + 50)])
     (single,) = found.single
     assert (single.address, single.blocks, len(single.files)) == ("10.0.0.0:9866", NAMED_FILES + 50, NAMED_FILES)
 
 
-def test_the_fewest_copies_and_the_least_parity_are_found() -> None:
+def test_the_lowest_replication_and_parity_are_found() -> None:
     found = surveyed(
         [block("/a", 3, 3), block("/b", 2, 2), block("/c", 1, 1), block("/e", 9, 9, needed=6, striped=True)]
     )
@@ -56,12 +56,12 @@ def test_degraded_blocks_are_kept_up_to_a_limit_and_it_says_so() -> None:
     assert (len(found.degraded), found.degraded_complete, found.complete) == (3, False, True)
 
 
-def test_missing_blocks_are_named_whatever_else_lacks_copies() -> None:
+def test_missing_blocks_take_priority_over_under_replicated_ones() -> None:
     found = surveyed([*(block(f"/{n}", 3, 2) for n in range(5)), block("/gone", 3, 0)], named=3)
     assert "/gone" in {b.file for b in found.degraded}
 
 
-def test_it_ends_at_its_limits_incomplete() -> None:
+def test_a_walk_that_reaches_a_limit_is_incomplete() -> None:
     blocks = [block(f"/f{n}", 3, 3) for n in range(100)]
     found = surveyed(blocks, files=10)
     assert (found.scanned_files, found.complete) == (10, False)

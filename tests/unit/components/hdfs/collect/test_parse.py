@@ -1,4 +1,4 @@
-"""What is made of the texts of Hadoop's web ports, as captured from servers of version 3.5.0."""
+"""Parsing of JMX, fsck and HTTP responses, as captured from Hadoop 3.5.0."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def info() -> dict[str, object]:
 
 
 class TestBeans:
-    def test_how_far_each_journalnode_is(self, info: dict[str, object]) -> None:
+    def test_the_progress_of_each_journalnode(self, info: dict[str, object]) -> None:
         assert parse.journal_streams(info) == (
             JournalStream(address="127.161.1.1:8485", written_txid=1356),
             JournalStream(address="127.161.2.1:8485", written_txid=1356),
@@ -57,7 +57,7 @@ class TestBeans:
         assert parse.failed_name_dirs({"NameDirStatuses": '{"active":{},"failed":{"/b":"X","/a":"X"}}'}) == ("/a", "/b")
 
     @pytest.mark.parametrize("body", [b"", b"<html>", b"{}", b'{"beans": 3}', b'{"beans": [1]}'])
-    def test_what_is_no_jmx_answer_is_an_error(self, body: bytes) -> None:
+    def test_a_response_that_is_not_jmx_is_an_error(self, body: bytes) -> None:
         with pytest.raises(Unreachable, match="not that of a Hadoop"):
             parse_beans(body, where="x")
 
@@ -68,7 +68,7 @@ class TestBeans:
 
 
 class TestFsck:
-    def test_a_standby_answers_200_and_says_no(self) -> None:
+    def test_a_standby_reports_its_failure_with_status_200(self) -> None:
         lines = (DATA / "fsck_standby.txt").read_text().splitlines()
         problems = [p for p in map(fsck_problem, lines) if p]
         assert problems[0].startswith("Operation category READ is not supported in state standby")
@@ -76,7 +76,7 @@ class TestFsck:
     def test_a_healthy_answer_has_no_problem(self) -> None:
         assert [p for p in map(fsck_problem, (DATA / "fsck_healthy.txt").read_text().splitlines()) if p] == []
 
-    def test_corrupt_copies_are_found_with_their_datanodes(self) -> None:
+    def test_corrupt_replicas_are_found_with_their_datanodes(self) -> None:
         lines = (DATA / "fsck_corrupt.txt").read_text().splitlines()
         assert corrupt_replicas(lines) == {"blk_1073742073_1267": ("127.161.3.1:9866",)}
         assert corrupt_replicas((DATA / "fsck_healthy.txt").read_text().splitlines()) == {}
@@ -121,11 +121,11 @@ class TestHttp:
             one.bean("x")
 
     @pytest.mark.parametrize("data", [b"\x15\x03\x03\x00\x02\x02\x28", b"hello\r\n\r\n", b""])
-    def test_what_is_not_http(self, data: bytes) -> None:
+    def test_a_response_that_is_not_http(self, data: bytes) -> None:
         with serving(answers(data)) as port, http(port) as one, pytest.raises(Unreachable):
             one.bean("x")
 
-    def test_tls_asked_of_a_plain_port(self) -> None:
+    def test_tls_on_a_plain_port(self) -> None:
         with serving(answers(b"HTTP/1.1 400 Bad Request\r\n\r\n")) as port:
             one = HttpServer("127.0.0.1", port, user="tester", timeout_s=5, tls=Tls())
             with one, pytest.raises(Unreachable, match="no TLS") as raised:
@@ -133,6 +133,6 @@ class TestHttp:
         assert raised.value.hint is not None
 
     @given(st.binary(max_size=80))
-    def test_garbage_is_never_more_than_an_error_of_ours(self, data: bytes) -> None:
+    def test_garbage_raises_only_bdops_errors(self, data: bytes) -> None:
         with serving(answers(data)) as port, http(port, 0.5) as one, suppress(BdopsError):
             one.bean("x")

@@ -1,4 +1,4 @@
-"""The safety check on the block lists of single DataNodes, compared with the model of test_gates_random."""
+"""The safety check on the block lists of single DataNodes, compared with an independent model."""
 
 from __future__ import annotations
 

@@ -29,7 +29,7 @@ CASES = json.loads((Path(__file__).parent / "data" / "gates.json").read_text())
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda c: c["name"])
-def test_a_stop_is_judged_as_it_should_be(case: dict[str, Any], tmp_path: Path) -> None:
+def test_stop_verdict(case: dict[str, Any], tmp_path: Path) -> None:
     facts = gate_facts(state_of(case["set"], tmp_path), case.get("baseline"))
     answer = evaluate(facts, [f"prod/hdfs/{name}" for name in case["stop"]], case.get("accept", ()))
     assert (answer.verdict.value, sorted({r.rule for r in answer.reasons})) == (case["verdict"], sorted(case["rules"]))
@@ -42,12 +42,12 @@ def test_every_rule_is_shown_by_some_case_and_described() -> None:
     assert shown == set(RULES) - {"BROKEN_CONFIG"}  # No state has the files.
 
 
-def test_a_state_with_nothing_in_it_lets_nothing_go() -> None:
+def test_an_empty_state_allows_no_stop() -> None:
     state = HdfsState(cluster="prod", taken_at=datetime.now(UTC))
     assert evaluate(gate_facts(state), ["prod/hdfs/node1/datanode"]).verdict is Permission.UNKNOWN
 
 
-def test_300000_degraded_blocks_on_300_datanodes_are_judged_in_seconds() -> None:
+def test_300000_degraded_blocks_on_300_datanodes() -> None:
 
     expected = [
         ExpectedInstance(name="prod/hdfs/nn/namenode", role="namenode", host="nn", address="10.0.0.1", port=8020),

@@ -1,8 +1,4 @@
-"""Random nameservices: whatever a gate lets go together, an independent model of blocks, votes and failover survives.
-
-The model knows every block and every process. The state that the gate sees is derived from it the way a NameNode
-counts and a survey names.
-"""
+"""On random nameservices, no stop that the safety checks allow loses anything in an independent model."""
 
 from __future__ import annotations
 
@@ -20,7 +16,7 @@ EVERYTHING = settings(max_examples=examples(500), deadline=None, suppress_health
 
 @EVERYTHING
 @given(world=worlds(), data=st.data())
-def test_nothing_that_a_gate_lets_go_takes_anything_with_it(world: World, data: st.DataObject) -> None:
+def test_an_allowed_stop_loses_nothing(world: World, data: st.DataObject) -> None:
     facts = gate_facts(state_of(world))
     candidates = data.draw(st.sets(st.sampled_from(sorted(facts.names)), min_size=1, max_size=4))
     if evaluate(facts, candidates).verdict is Permission.OK:
@@ -30,7 +26,7 @@ def test_nothing_that_a_gate_lets_go_takes_anything_with_it(world: World, data: 
 
 @EVERYTHING
 @given(world=worlds(), data=st.data())
-def test_what_the_operator_accepts_costs_that_and_nothing_else(world: World, data: st.DataObject) -> None:
+def test_accepted_risks_lose_only_what_they_name(world: World, data: st.DataObject) -> None:
     facts = gate_facts(state_of(world))
     accepted = ("HDFS_SINGLE_COPY", "HDFS_SURVEY", "HDFS_SILENT", "HDFS_MISSING")
     candidates = data.draw(st.sets(st.sampled_from(sorted(facts.names)), min_size=1, max_size=4))

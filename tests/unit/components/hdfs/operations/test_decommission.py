@@ -95,11 +95,11 @@ def refused(
     return {r.rule: r.acceptable for r in result}
 
 
-def test_a_datanode_may_leave_when_the_others_can_have_all_copies(healthy: HdfsState) -> None:
+def test_a_datanode_may_leave_when_the_others_can_hold_all_replicas(healthy: HdfsState) -> None:
     assert refused(healthy, 4) == {}
 
 
-def test_files_want_no_more_copies_than_datanodes_stay(healthy: HdfsState) -> None:
+def test_enough_datanodes_must_stay_for_the_replication_factor(healthy: HdfsState) -> None:
     assert refused(healthy, 1, 4) == {"HDFS_LEAVE_COPIES": False}
     # It would finish, because dfs.replication is 3, but the files would stay under-replicated.
     assert refused(wanting(healthy, FOUR), 4) == {"HDFS_LEAVE_COPIES": True}
@@ -108,7 +108,7 @@ def test_files_want_no_more_copies_than_datanodes_stay(healthy: HdfsState) -> No
     assert refused(groups, 4) == {"HDFS_LEAVE_COPIES": False}
 
 
-def test_files_that_nobody_has_looked_at_may_want_more(healthy: HdfsState) -> None:
+def test_unexamined_files_may_need_more_replicas(healthy: HdfsState) -> None:
     assert refused(wanting(healthy, complete=False), 4) == {}
     assert refused(wanting(healthy, complete=False), 1, 4) == {"HDFS_LEAVE_COPIES": True}
 
@@ -117,7 +117,7 @@ def test_a_whole_rack_is_named(healthy: HdfsState) -> None:
     assert refused(wanting(healthy, replace(THREE, copies=2)), 3, 4, copies=2) == {"HDFS_LEAVE_RACK": True}
 
 
-def test_what_leaves_must_fit_below_the_mark(healthy: HdfsState) -> None:
+def test_the_data_must_fit_below_the_usage_limit(healthy: HdfsState) -> None:
     assert refused(filled(healthy, 10**12), 4) == {"HDFS_LEAVE_ROOM": True}
     # ARCHIVE replicas have no fallback storage type.
     disks = with_datanode(healthy, 4, volumes=tuple(replace(v, kind="ARCHIVE") for v in healthy.datanodes[3].volumes))  # type: ignore[index]
@@ -135,17 +135,17 @@ def test_a_dead_datanode_may_leave_unless_blocks_are_missing(healthy: HdfsState)
     assert refused(lacking, 4) == {"HDFS_LEAVE_DOWN": True}
 
 
-def test_who_rests_is_taken_out_of_that_first(healthy: HdfsState) -> None:
+def test_maintenance_must_end_before_a_decommission(healthy: HdfsState) -> None:
     assert "HDFS_LEAVE_OTHERWISE" in refused(with_datanode(healthy, 4, admin_state="in_maintenance"), 4)
     assert refused(with_datanode(healthy, 4, admin_state="decommissioning"), 4) == {}
 
 
-def test_few_things_speak_against_a_rest(healthy: HdfsState) -> None:
+def test_maintenance_has_fewer_obstacles(healthy: HdfsState) -> None:
     rest = obstacles(healthy, [NODES[1], NODES[4]], copies=None, written=[written(4)])
     assert [r.rule for r in rest] == ["HDFS_LEAVE_WRITTEN"]
 
 
-def test_a_block_that_is_written_there_alone_is_waited_for(healthy: HdfsState) -> None:
+def test_an_open_block_with_no_other_replica_is_awaited(healthy: HdfsState) -> None:
     assert refused(healthy, 4, blocks=[written(4)]) == {"HDFS_LEAVE_WRITTEN": False}
     assert refused(healthy, 4, blocks=[written(3, 4), written(1)]) == {}
     gone = with_datanode(healthy, 3, admin_state="decommissioned")
@@ -153,11 +153,11 @@ def test_a_block_that_is_written_there_alone_is_waited_for(healthy: HdfsState) -
     assert refused(healthy, 4, blocks=None) == {"HDFS_LEAVE_WRITTEN": True}
 
 
-def test_what_is_not_known_is_no_yes(healthy: HdfsState) -> None:
+def test_unknown_data_allows_no_decommission(healthy: HdfsState) -> None:
     assert refused(replace(healthy, survey=None), 4) == {"HDFS_LEAVE_READING": False}
 
 
-def test_who_has_not_reported_since_a_failover_is_named(healthy: HdfsState) -> None:
+def test_datanodes_without_a_block_report_since_a_failover_are_named(healthy: HdfsState) -> None:
     assert unreported_since_failover(healthy) == ()
     nodes = tuple(replace(n, state_since=healthy.taken_at - timedelta(hours=1)) for n in healthy.namenodes or ())
     late = with_datanode(replace(healthy, namenodes=nodes), 4, block_report_age_s=60.0)
@@ -170,7 +170,7 @@ LISTED = '[{"hostName": "a"}, {"hostName": "b", "port": 9866, "adminState": "DEC
 ALONE = '[{"hostName": "b", "adminState": "DECOMMISSIONED"}]'
 
 
-def test_names_are_added_to_what_is_there_and_taken_out_of_it() -> None:
+def test_hosts_file_entries_are_added_and_removed() -> None:
     before = "a b # old ones\nc"
     after = add_exclusions(before, ["10.0.0.1:9866"], combined=False)
     assert after == "a b # old ones\nc\n10.0.0.1:9866\n"
@@ -196,13 +196,13 @@ def test_maintenance_gets_a_new_end_and_no_second_entry() -> None:
     assert json.loads(readmitted(again, {"10.0.0.1:9866"})) == []
 
 
-def test_who_serves_again_is_still_listed_where_others_are() -> None:
-    """With one entry in service all that are not listed are refused."""
+def test_a_recommissioned_datanode_stays_in_the_include_list() -> None:
+    """With any entry in service, the NameNode rejects all unlisted DataNodes."""
     assert json.loads(readmitted(LISTED, {"b", "b:9866"})) == [{"hostName": "a"}, {"hostName": "b", "port": 9866}]
     assert json.loads(readmitted(ALONE, {"b", "b:9866"})) == []
 
 
-def test_a_text_that_hdfs_would_not_read_is_left_alone() -> None:
+def test_an_invalid_hosts_file_is_not_edited() -> None:
     for text in ("[1]", "[", '[{"adminState": "NORMAL"}]', '{"hostName": "a"}\n{"hostName": "b"}'):
         with pytest.raises(ValueError):
             parse_exclusions(text, 0)
@@ -246,14 +246,14 @@ def test_the_datanodes_of_a_host_leave_and_nothing_else(healthy: HdfsState) -> N
 FOURTH = "prod/hdfs/node4/datanode"
 
 
-def test_it_is_drained_proved_empty_and_stopped(healthy: HdfsState) -> None:
+def test_a_datanode_is_drained_verified_and_stopped(healthy: HdfsState) -> None:
     drain, stop = targets_with_stop(healthy, [FOURTH, "prod/hdfs/node1/namenode"], lambda _: "its host is away")
     assert (drain.acts, stop.acts, stop.instance) == (("gate", "decommission"), ("empty", "stop"), FOURTH)
     assert drain.rank < stop.rank
     assert drain.args[TAKEN_DOWN] == [FOURTH]
 
 
-def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) -> None:
+def test_a_dead_datanode_is_stopped_only_if_its_host_is_reachable(healthy: HdfsState) -> None:
     silent = (DataNodeProbe(instance=FOURTH, error="no answer", error_kind="silent"),)
     dead = replace(with_datanode(healthy, 4, live=False), datanode_probes=silent)
     assert len(targets_with_stop(dead, [FOURTH], lambda _: None)) == 2
@@ -265,7 +265,7 @@ def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) 
     assert describe_wait(forgotten, request.datanodes, forgotten=request.forgotten) is None
 
 
-def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(healthy: HdfsState) -> None:
+def test_replicas_on_a_decommissioned_datanode_do_not_block_its_stop(healthy: HdfsState) -> None:
     def rules(state: HdfsState, *, being_written: int = 0) -> set[str]:
         assert state.survey is not None
         single = (SingleCopies(address=NODES[4], blocks=1, files=("/one",), being_written=being_written),)
@@ -278,7 +278,7 @@ def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(health
     assert rules(done, being_written=1) == {"HDFS_SINGLE_COPY"}
 
 
-def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(healthy: HdfsState) -> None:
+def test_the_plan_reports_only_obstacles_that_outlast_the_decommission(healthy: HdfsState) -> None:
     def rules(state: HdfsState) -> set[str]:
         return {r.rule for r in evaluate(gate_facts(state), [FOURTH]).reasons}
 
@@ -291,7 +291,7 @@ def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(
     assert rules(after_decommission(state, [FOURTH])) == {"HDFS_SURVEY"}
 
 
-def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_datanode_is_empty_when_it_has_no_open_block(monkeypatch: pytest.MonkeyPatch) -> None:
     def waited(*readings: Sequence[BlockState]) -> list[str]:
         messages: list[str] = []
         left = iter(readings)
@@ -309,7 +309,7 @@ def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.Mo
         waited([written(1, 2, 4)])
 
 
-def test_it_is_not_over_before_the_active_namenode_says_so(healthy: HdfsState) -> None:
+def test_only_the_active_namenode_ends_a_decommission(healthy: HdfsState) -> None:
     left = HowFar(low_redundancy=45000)
     leaves = with_datanode(healthy, 4, admin_state="decommissioning", leaving=left)
     assert "45000 blocks to be replicated, about 2.5 TiB" in (describe_wait(leaves, [NODES[4]]) or "")
@@ -356,14 +356,14 @@ def run_decommission(
     return waited
 
 
-def test_a_writer_that_could_not_close_its_file_ends_it(healthy: HdfsState) -> None:
+def test_a_writer_that_cannot_close_its_file_ends_the_wait(healthy: HdfsState) -> None:
     done = with_datanode(healthy, 4, admin_state="decommissioned")
     assert len(run_decommission([done], [Unreachable("a failover"), [written(1, 4)]])) == 1
     with pytest.raises(OperationFailed, match="/log: being written"):
         run_decommission([done], [[written(4)]])
 
 
-def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_stall_is_reported(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "STALLED_S", 0.0)
     monkeypatch.setattr(
         Decommissioner, "obstacles", lambda self, request: obstacles(self.whole(), request.datanodes, copies=3)
@@ -374,7 +374,7 @@ def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPat
         run_decommission([gone], [])
 
 
-def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_other_replications_do_not_hide_a_stall(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "LONG_WAIT_S", 0.0)
     busy = replace(healthy, pending=Pending(reconstruction=3))
     stuck = with_datanode(busy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
@@ -391,7 +391,7 @@ def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, mon
         run_decommission(readings, [])
 
 
-def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreachable_namenode_ends_the_wait(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "LONG_WAIT_S", 0.0)
     blind = replace(healthy, datanodes=None, unread={"datanodes": "refused"})
     done = with_datanode(healthy, 4, admin_state="decommissioned")
@@ -402,7 +402,7 @@ def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatc
 
 
 @pytest.mark.parametrize(("for_s", "ends"), [(3600.0, 1), (0.0, 4)])
-def test_a_rest_gets_a_new_end_while_the_copying_uses_up_its_time(healthy: HdfsState, for_s: float, ends: int) -> None:
+def test_maintenance_is_extended_while_replication_runs(healthy: HdfsState, for_s: float, ends: int) -> None:
     entering = with_datanode(healthy, 4, admin_state="entering_maintenance", leaving=HowFar(low_redundancy=7))
     refreshed: list[None] = []
     messages = run_decommission(
@@ -415,7 +415,7 @@ def block_of(path: str, wanted: int, *, striped: bool = False) -> BlockState:
     return BlockState(file=path, block="b", length_bytes=1, wanted=wanted, live=wanted, striped=striped)
 
 
-def test_only_files_that_want_too_many_copies_get_fewer(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_files_with_too_many_replicas_are_lowered(monkeypatch: pytest.MonkeyPatch) -> None:
     blocks = [block_of("/one", 1), block_of("/usual", 3), block_of("/everywhere", 4), block_of("/ec", 9, striped=True)]
     assert plan_replication_change(blocks, ["/every"], 3, 2) == ReplicationChange(copies=2, files={"/everywhere": 4})
     assert plan_replication_change(blocks, [], 4, 2) is None
@@ -428,7 +428,7 @@ def test_only_files_that_want_too_many_copies_get_fewer(monkeypatch: pytest.Monk
         plan_replication_change(blocks, [], 2, 2)
 
 
-def test_the_proof_counts_on_the_lowered_files_alone(healthy: HdfsState) -> None:
+def test_the_feasibility_check_assumes_only_the_listed_files_are_lowered(healthy: HdfsState) -> None:
     def named(state: HdfsState) -> set[str]:
         fewer = ReplicationChange(copies=3, files={"/everywhere": 4})
         return {

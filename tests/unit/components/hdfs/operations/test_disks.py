@@ -62,7 +62,7 @@ def test_nothing_moves_to_another_storage_type_a_failed_volume_or_the_same_disk(
     assert plan_moves(datanode(volume("a", 40, others=40), volume("b", 40, others=40), volume("c", 0)), 5) == ()
 
 
-def test_what_other_programs_have_stays() -> None:
+def test_non_dfs_data_is_not_moved() -> None:
     assert plan_moves(datanode(volume("a", 5, others=85), volume("b", 10)), 5) == (
         VolumeMove(source="a", target="b", bytes=5 * GB),
     )
@@ -83,7 +83,7 @@ def test_after_the_moves_all_is_within_the_threshold_and_a_second_plan_is_empty(
     assert plan_moves(datanode(*volumes.values()), threshold + 1e-4) == ()
 
 
-def test_a_move_is_planned_from_numbers_that_came_after_the_last_one() -> None:
+def test_a_move_is_planned_from_usage_reported_after_the_last_one() -> None:
     args = DiskBalanceArgs(datanodes=("dn",), threshold=5, bytes_per_s=1, name="ours")
     uneven, course = datanode(volume("a", 90), volume("b", 0)), NodeProgress()
     idle = PlanStatus(id="1", name="ours", running=False)
@@ -107,7 +107,7 @@ def test_a_volume_is_found_however_it_is_written() -> None:
     assert with_entry("/d/1", "[SSD]/d/10", present=True) == "/d/1,[SSD]/d/10"
 
 
-def test_a_new_folder_needs_a_disk_of_its_own() -> None:
+def test_a_new_directory_needs_its_own_disk() -> None:
     assert not list(mount_obstacles("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/d/2"}))
     assert list(mount_obstacles("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/"}))
     assert list(mount_obstacles("/d/2/h", {"/d/1/h": "/d", "/d/2/h": "/d"}))
@@ -119,7 +119,7 @@ def test_enough_volumes_stay_for_the_next_start() -> None:
     ] == [0, 1, 0, 1]
 
 
-def test_a_volume_with_a_last_copy_stays(tmp_path: Path) -> None:
+def test_a_volume_with_a_last_replica_stays(tmp_path: Path) -> None:
     state = state_of({}, tmp_path)
 
     def verdict(*on: str, volumes: tuple[str, ...] | None = ("4a",), **more: Any) -> str | None:

@@ -48,7 +48,7 @@ def driver_for(*instances: Instance) -> HdfsDriver:
     )
 
 
-def test_the_names_of_an_earlier_walk_are_outdated_once_the_count_has_changed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_block_survey_is_outdated_once_the_count_changes(monkeypatch: pytest.MonkeyPatch) -> None:
 
     walks = []
     monkeypatch.setattr(
@@ -105,22 +105,22 @@ class TestShutdown:
         assert [a.forUpgrade for a in asked] == [True]
         assert (context.messages, done) == ([], False)
 
-    def test_one_that_is_down_already_needs_no_telling(self) -> None:
+    def test_a_stopped_datanode_is_left_alone(self) -> None:
         context, _ = self.shut_down(None)
         assert context.messages == []
 
-    def test_one_that_is_at_it_already_is_waited_for(self) -> None:
+    def test_a_shutdown_in_progress_is_awaited(self) -> None:
         context, done = self.shut_down(hadoop(lambda *_: error("java.io.IOException", "Shutdown already in progress.")))
         assert (context.messages, done) == ([], False)
 
-    def test_one_that_denies_it_is_left_to_its_service_manager(self) -> None:
+    def test_a_denied_shutdown_is_left_to_the_service_manager(self) -> None:
         denied = error("org.apache.hadoop.security.AccessControlException", "Superuser privilege is required")
         context, done = self.shut_down(hadoop(lambda *_: denied))
         assert done
         assert "its service manager stops it" in context.messages[0]
         assert "Superuser privilege is required" in context.messages[0]
 
-    def test_one_that_does_not_know_the_call_is_left_to_its_service_manager(self) -> None:
+    def test_an_unsupported_shutdown_is_left_to_the_service_manager(self) -> None:
         unknown = error("org.apache.hadoop.ipc.RpcNoSuchMethodException", "Unknown method shutdownDatanode")
         context, done = self.shut_down(hadoop(lambda *_: unknown))
         assert done
@@ -128,7 +128,7 @@ class TestShutdown:
 
 
 def namenode(state: int) -> Handler:
-    """A NameNode without web pages: its state, no safe mode, no DataNodes."""
+    """Respond as a NameNode without a web server, safe mode or DataNodes."""
 
     def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message | ipc.RpcResponseHeaderProto:
         if header.methodName == "getServiceStatus":
@@ -153,7 +153,7 @@ class TestFailover:
             )
             hdfs.act(FAILOVER, "failover").perform(FAILOVER, context)
 
-    def test_the_controller_of_the_standby_is_asked(self, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_the_standbys_controller_gets_the_request(self, monkeypatch: pytest.MonkeyPatch) -> None:
         asked: list[str] = []
 
         def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message:
@@ -167,7 +167,7 @@ class TestFailover:
         assert asked.count("gracefulFailover") == 1
         assert context.messages == ["failover to prod/hdfs/node2/namenode"]
 
-    def test_a_controller_that_fails_is_not_asked_again(self, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_a_failed_failover_is_not_retried(self, monkeypatch: pytest.MonkeyPatch) -> None:
         def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message | ipc.RpcResponseHeaderProto:
             if header.methodName == "gracefulFailover":
                 return error("org.apache.hadoop.ha.ServiceFailedException", "Unable to become active. Fencing failed")
@@ -177,9 +177,7 @@ class TestFailover:
             self.fail_over(hadoop(respond), RecordingContext(), monkeypatch)
         assert failed.value.code == "HDFS_FAILOVER_FAILED"
 
-    def test_a_controller_that_has_just_started_is_waited_for_within_the_time_of_the_act(
-        self, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
+    def test_a_new_controller_is_retried_until_the_timeout(self, monkeypatch: pytest.MonkeyPatch) -> None:
         def respond(header: ipc.RequestHeaderProto, request: BytesIO) -> Message | ipc.RpcResponseHeaderProto:
             if header.methodName == "gracefulFailover":
                 text = "NameNode at x is not currently healthy. Cannot be failover target"
@@ -201,12 +199,12 @@ class TestErrorKind:
         assert read_zkfc(self.server("zkfc", port)).error_kind == "not_running"
         assert read_journalnode(self.server("journalnode", port), "lab").error_kind == "not_running"
 
-    def test_it_says_nothing(self) -> None:
+    def test_no_response(self) -> None:
         with serving(silent) as port:
             assert read_zkfc(self.server("zkfc", port)).error_kind == "silent"
             assert read_journalnode(self.server("journalnode", port), "lab").error_kind == "silent"
 
-    def test_it_answers_with_an_error(self) -> None:
+    def test_an_error_response(self) -> None:
         with serving(hadoop(lambda *_: error("java.io.IOException", "Journal lab not formatted"))) as port:
             record = read_journalnode(self.server("journalnode", port), "lab")
         assert (record.error_kind, record.error and "not formatted" in record.error) == ("answered", True)

@@ -1,4 +1,4 @@
-"""DataNodes leave, rest and come back one after the other, as the hosts files of NameNodes say; the files are real."""
+"""Successive decommissions and maintenance periods on real hosts files."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ HERE = "10.0.4.1:9866"
 
 
 class Local:
-    """Runs the commands for a host here."""
+    """An SSH pool that runs a host's commands locally."""
 
     def run(self, host: object, argv: Sequence[str], *, stdin: bytes = b"", timeout_s: float) -> Completed:
         done = subprocess.run(argv, input=stdin, capture_output=True, timeout=timeout_s, check=False)
@@ -42,7 +42,7 @@ class Local:
 
 @dataclass(frozen=True, slots=True)
 class Files(HostsFiles):
-    """Those of NameNodes that do not run: nobody reads them again."""
+    """The hosts files of NameNodes that are not running, and so are not refreshed."""
 
     there: tuple[HostsFile, ...] = ()
 
@@ -54,7 +54,7 @@ class Files(HostsFiles):
 
 @dataclass
 class Ledger:
-    """What a job's engine gives its acts, with what they have borrowed."""
+    """An action context that keeps the recorded overrides."""
 
     loans: dict[tuple[str, str], Override] = field(default_factory=dict)
 
@@ -66,7 +66,7 @@ class Ledger:
 
 
 def taken_out(file: Path, state: Any, for_s: float | None) -> Ledger:
-    """Begin to take the fourth DataNode out, and stop before HDFS has let it go."""
+    """Begin to remove the fourth DataNode from service, and stop before HDFS has released it."""
     namenode: Any = SimpleNamespace(name="nn", service=None, host=SimpleNamespace(name="node1"))
     files = Files(Local(), [namenode], (HostsFile(namenode=namenode, path=str(file), combined=True),))  # type: ignore[arg-type]
     ledger = Ledger()
@@ -83,8 +83,8 @@ def taken_out(file: Path, state: Any, for_s: float | None) -> Ledger:
 
 
 @pytest.mark.parametrize("for_s", [None, 60.0])
-def test_a_rest_that_is_over_does_not_keep_a_datanode_from_leaving(tmp_path: Path, for_s: float | None) -> None:
-    """Its entry stays in the file, and means nothing any more: the next job has to write, and to borrow, its own."""
+def test_expired_maintenance_does_not_block_a_decommission(tmp_path: Path, for_s: float | None) -> None:
+    """The expired entry stays in the file, so the next job must write and record its own."""
     file = tmp_path / "hosts.json"
     over = {"hostName": "10.0.4.1", "port": 9866, "adminState": "IN_MAINTENANCE"}
     file.write_text(json.dumps([{**over, "maintenanceExpireTimeInMS": int(1000 * time.time()) - 1}]))

@@ -58,7 +58,7 @@ def of_version(state: HdfsState, version: str) -> HdfsState:
     return replace(state, namenodes=tuple(replace(n, version=version) for n in state.namenodes or ()))
 
 
-def test_what_is_to_move_is_what_the_balancer_says(one_empty: HdfsState) -> None:
+def test_the_bytes_to_move_match_the_balancers_formula(one_empty: HdfsState) -> None:
     """The average is 23.25%, so the empty DataNode needs 18.25% to come within 5 points."""
     imbalance = measure_imbalance(one_empty, FIVE)
     assert imbalance.to_move_bytes == int(0.1825 * 400 * MB)
@@ -73,7 +73,7 @@ def test_the_files_of_other_programs_count_from_hadoop_3_4_on(one_empty: HdfsSta
     assert measure_imbalance(of_version(state, "3.4.0"), FIVE).under == ()
 
 
-def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(one_empty: HdfsState) -> None:
+def test_space_reserved_for_blocks_in_transit_is_not_progress(one_empty: HdfsState) -> None:
     before = of_version(one_empty, "3.5.0")
     *old, new = before.datanodes or ()
     taking = replace(new, volumes=(replace(new.volumes[0], used_bytes=4 * MB, remaining_bytes=280 * MB),))
@@ -82,7 +82,7 @@ def test_room_that_is_kept_for_blocks_on_their_way_makes_nothing_even(one_empty:
     assert measure_imbalance(without_blocks_in_transit(during, before), FIVE).to_move_bytes == 70 * MB
 
 
-def test_it_takes_as_long_as_the_busiest_datanode_needs(one_empty: HdfsState) -> None:
+def test_the_busiest_datanode_determines_the_duration(one_empty: HdfsState) -> None:
     assert measure_imbalance(one_empty, FIVE).seconds(MB) == pytest.approx(73 + 10)
     report = plan_report(one_empty, FIVE, MB, brief=True)
     assert report.facts["_seconds"] == 83
@@ -93,7 +93,7 @@ def test_it_takes_as_long_as_the_busiest_datanode_needs(one_empty: HdfsState) ->
     assert plan_report(one_empty, FIVE, None, brief=True).facts["_seconds"] is None
 
 
-def test_only_those_that_are_named_must_come_within_the_threshold(one_empty: HdfsState) -> None:
+def test_only_selected_datanodes_must_reach_the_threshold(one_empty: HdfsState) -> None:
     source, target = replace(FIVE, sources=(FIRST,)), replace(FIVE, targets=(NEW,))
     assert [b.datanode for b in measure_imbalance(one_empty, source).beyond] == [FIRST]
     assert [b.datanode for b in measure_imbalance(one_empty, target).beyond] == [NEW]
@@ -122,7 +122,7 @@ def with_large_blocks(state: HdfsState) -> HdfsState:
     return replace(state, datanodes=tuple(replace(d, blocks=1) for d in state.datanodes or ()))
 
 
-def test_what_is_not_known_is_not_even(one_empty: HdfsState) -> None:
+def test_unknown_usage_is_not_balanced(one_empty: HdfsState) -> None:
     with pytest.raises(StateUnknown):
         measure_imbalance(replace(one_empty, datanodes=None), FIVE)
     assert [r.rule for r in obstacles(replace(one_empty, datanodes=None), FIVE)] == ["HDFS_BALANCE_READING"]
@@ -130,7 +130,7 @@ def test_what_is_not_known_is_not_even(one_empty: HdfsState) -> None:
     assert list(obstacles(one_empty, FIVE)) == []
 
 
-def test_five_thousand_datanodes_are_planned_in_a_second(one_empty: HdfsState) -> None:
+def test_a_plan_for_5000_datanodes(one_empty: HdfsState) -> None:
     four = one_empty.datanodes or ()
     nodes = tuple(replace(four[n % 4], address=f"dn{n}", volumes=four[n % 4].volumes * 12) for n in range(5000))
     expected = tuple(
@@ -141,7 +141,7 @@ def test_five_thousand_datanodes_are_planned_in_a_second(one_empty: HdfsState) -
     assert len(list(report.tables[0].rows)) == 5000
 
 
-def test_the_bandwidth_is_halved_when_the_cluster_suffers() -> None:
+def test_the_bandwidth_is_halved_under_strain() -> None:
     def after(rate: int, last: tuple[int, int], now: tuple[int, int]) -> int:
         before, then = (Strain(late=late, lacking=lacking) for late, lacking in (last, now))
         return adapt_bandwidth(rate * MB, 100 * MB, first=Strain(late=1, lacking=7), last=before, now=then)[0] // MB
@@ -182,7 +182,7 @@ def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[
     return counted
 
 
-def test_its_numbers_are_told_in_words(one_empty: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_exit_statuses_are_explained(one_empty: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
     locked = (252, "java.io.IOException: Another Balancer is running..  Exiting ...")
     closing = (252, "org.apache.hadoop.hdfs.protocol.RecoveryInProgressException: Failed to APPEND_FILE")
     assert ran(with_large_blocks(one_empty), monkeypatch, [locked, closing, (253, ""), (0, "even")]) == [
@@ -200,7 +200,7 @@ def test_its_numbers_are_told_in_words(one_empty: HdfsState, monkeypatch: pytest
         ran(one_empty, monkeypatch, [locked, locked])
 
 
-def test_it_is_never_done_while_a_datanode_is_beyond_the_threshold(
+def test_the_step_is_not_done_while_a_datanode_is_beyond_the_threshold(
     one_empty: HdfsState, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert len(ran(one_empty, monkeypatch, [(0, ""), (137, ""), (0, "even")])) == 3

@@ -78,14 +78,14 @@ class TestOrder:
             name_of("node2/namenode"): True,
         }
 
-    def test_a_namenode_and_a_controller_fail_over_before_they_go(self, tmp_path: Path) -> None:
+    def test_a_namenode_and_a_controller_fail_over_before_they_stop(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
         acts = {short(t.name): t.acts for t in order.targets(view, sorted(view.names), "restart")}
         assert acts["node1/namenode"] == acts["node2/zkfc"] == ("failover", "restart")
         assert acts["node1/journalnode"] == ("restart", "roll-edits")
         assert acts["node1/datanode"] == ("shutdown-upgrade", "restart")
 
-    def test_what_is_down_is_started_first_in_the_order_that_others_need(self, tmp_path: Path) -> None:
+    def test_stopped_servers_start_first_in_dependency_order(self, tmp_path: Path) -> None:
         view = view_of(
             {
                 "journalnodes.2": {"instance": name_of("node3/journalnode"), **GONE},
@@ -103,7 +103,7 @@ class TestOrder:
         first = order.targets(view, sorted(view.names), "restart")[0]
         assert short(first.name) == "node3/journalnode"
 
-    def test_a_start_brings_up_what_others_need_first(self, tmp_path: Path) -> None:
+    def test_a_start_follows_the_dependency_order(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
         roles = [t.role for t in order.targets(view, sorted(view.names), "start")]
         assert list(dict.fromkeys(roles)) == ["journalnode", "namenode", "zkfc", "datanode"]
@@ -112,7 +112,7 @@ class TestOrder:
         view = view_of({"expected.4": "remove", "namenodes.1": "remove"}, tmp_path)
         assert step_of(view, "node1/namenode").acts == ("restart",)
 
-    def test_who_leads(self, tmp_path: Path) -> None:
+    def test_the_active_namenode_is_identified(self, tmp_path: Path) -> None:
         view = view_of({"namenodes.1": {"instance": name_of("node2/namenode"), **GONE}}, tmp_path)
         result = {n: order.is_active(view, name_of(n)) for n in ("node1/namenode", "node1/zkfc", "node1/datanode")}
         assert result == {"node1/namenode": True, "node1/zkfc": True, "node1/datanode": False}
@@ -123,7 +123,7 @@ class TestOrder:
             view_of({}, tmp_path), ["prod/hdfs/node1/datanode"], "restart"
         )
 
-    def test_what_clients_notice_is_told_with_numbers(self, tmp_path: Path) -> None:
+    def test_the_effects_on_clients_are_quantified(self, tmp_path: Path) -> None:
         single = [{"address": "10.0.4.1:9866", "blocks": 2, "files": ["/tmp/x", "/tmp/y"]}]
         view = view_of({"survey.single": single}, tmp_path)
         lines = order.consequences(view, sorted(view.names), "restart")
@@ -138,7 +138,7 @@ class TestOrder:
 
 
 class TestFailover:
-    def test_it_is_done_when_another_one_alone_is_active(self, tmp_path: Path) -> None:
+    def test_a_failover_is_done_when_only_another_namenode_is_active(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
         assert waiting(view, "node2/namenode", "failover") == ""
         assert waiting(view, "node2/zkfc", "failover") == ""
@@ -146,13 +146,13 @@ class TestFailover:
         nobody = view_of({"namenodes.0.state": "standby"}, tmp_path)
         assert waiting(nobody, "node1/namenode", "failover") == "one active NameNode (0 are)"
 
-    def test_the_heir_is_a_standby_that_is_ready_with_its_controller(self, tmp_path: Path) -> None:
+    def test_the_target_is_a_ready_standby_with_a_running_controller(self, tmp_path: Path) -> None:
         assert order.choose_standby(view_of({}, tmp_path)) == (name_of("node2/namenode"), "")
         name, why = order.choose_standby(view_of({"zkfcs.1": {"instance": name_of("node2/zkfc"), **GONE}}, tmp_path))
         assert name is None
         assert "its failover controller does not respond" in why
 
-    def test_its_target_by_host_id_or_name(self, tmp_path: Path) -> None:
+    def test_the_target_is_selected_by_host_id_or_name(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
         for to in (None, "node2", "nn2", "10.0.2.1", name_of("node2/namenode")):
             (target,) = order.failover_targets(view, to)
@@ -172,7 +172,7 @@ class TestFailover:
             ({"namenodes.0.last_txid": 9_000_000}, "HDFS_STANDBY"),
         ],
     )
-    def test_it_is_refused_while_nobody_could_take_over(
+    def test_a_failover_is_refused_without_a_ready_standby(
         self, changes: dict[str, Any], code: str, tmp_path: Path
     ) -> None:
         with pytest.raises(Refused) as refused:
@@ -181,7 +181,7 @@ class TestFailover:
 
 
 class TestJournalNode:
-    def test_it_is_back_when_it_answers_and_takes_edits_when_the_segment_is_new(self, tmp_path: Path) -> None:
+    def test_a_journalnode_is_in_sync_after_a_new_segment(self, tmp_path: Path) -> None:
         fresh = {"journalnodes.2.txns_written": 0}
         assert waiting(view_of(fresh, tmp_path), "node3/journalnode", "restart") == ""
         assert "during the current edit log segment" in waiting(
@@ -191,11 +191,11 @@ class TestJournalNode:
         before = {"last_txid": 81235}
         assert waiting(view_of(rolled, tmp_path), "node3/journalnode", "roll-edits", before) == ""
 
-    def test_it_lacks_what_was_written_before(self, tmp_path: Path) -> None:
+    def test_missing_earlier_edits(self, tmp_path: Path) -> None:
         view = view_of({"journalnodes.2.txns_written": 1, "journalnodes.2.last_txid": 80000}, tmp_path)
         assert "81235; it has 80000" in waiting(view, "node3/journalnode", "roll-edits", {"last_txid": 81235})
 
-    def test_what_it_has_written_is_not_known(self, tmp_path: Path) -> None:
+    def test_unknown_progress(self, tmp_path: Path) -> None:
         view = view_of({"journalnodes.2.http_error": "HTTP 500"}, tmp_path)
         assert "HTTP 500" in waiting(view, "node3/journalnode", "roll-edits")
 
@@ -212,14 +212,14 @@ class TestNameNode:
             ({"namenodes.0.live_datanodes": 4, "namenodes.1.reported_datanodes": 3}, "3 of 4 live DataNodes"),
         ],
     )
-    def test_it_is_whole(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
+    def test_recovery(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
         result = waiting(view_of(changes, tmp_path), "node2/namenode", "restart")
         assert words in result
         assert bool(words) == bool(result)
 
 
 def running(uptime_s: int = 30, **record: Any) -> dict[str, Any]:
-    """node4's DataNode after a restart: up for so long, with a block report since."""
+    """Return the changes for node4's DataNode after a restart and a block report."""
     probes = [{"instance": name_of("node4/datanode"), "uptime_s": uptime_s}]
     changes = {"block_report_age_s": 20.0, **record}
     return {"datanode_probes": probes, **{f"datanodes.3.{key}": value for key, value in changes.items()}}
@@ -260,24 +260,26 @@ class TestDataNode:
             ({"datanode_probes": [{"instance": name_of("node4/datanode"), **GONE}]}, "Connection refused"),
         ],
     )
-    def test_it_is_whole(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
+    def test_recovery(self, changes: dict[str, Any], words: str, tmp_path: Path) -> None:
         result = waiting(view_of(changes, tmp_path), "node4/datanode", "restart", self.BEFORE)
         assert words in result
         assert bool(words) == bool(result)
 
     @pytest.mark.parametrize(("copying", "words"), [(900, "89100 blocks to be reported; 80000 are"), (0, "")])
-    def test_old_gaps_that_are_filled_hide_no_new_ones(self, copying: int, words: str, tmp_path: Path) -> None:
+    def test_repaired_old_blocks_do_not_hide_newly_under_replicated_ones(
+        self, copying: int, words: str, tmp_path: Path
+    ) -> None:
         before = self.BEFORE | {"low_redundancy": 50000, "pending": 900}
         changes = {"replicated_blocks.low_redundancy": 40000, "pending.reconstruction": copying}
         result = waiting(view_of(running(blocks=80000) | changes, tmp_path), "node4/datanode", "restart", before)
         assert result == words
 
-    def test_it_is_shut_down_when_it_does_not_run(self, tmp_path: Path) -> None:
+    def test_a_datanode_is_shut_down_when_it_does_not_run(self, tmp_path: Path) -> None:
         gone = {"datanode_probes": [{"instance": name_of("node4/datanode"), **GONE}]}
         assert waiting(view_of(gone, tmp_path), "node4/datanode", "shutdown-upgrade") == ""
         assert waiting(view_of(running(), tmp_path), "node4/datanode", "shutdown-upgrade") != ""
 
-    def test_one_that_its_service_manager_has_started_again_is_not_told_to_end_twice(self, tmp_path: Path) -> None:
+    def test_an_automatically_restarted_datanode_is_not_shut_down_twice(self, tmp_path: Path) -> None:
         before = self.BEFORE | baseline(view_of(running(uptime_s=9000), tmp_path))
         assert waiting(view_of(running(), tmp_path), "node4/datanode", "shutdown-upgrade", before) == ""
         unwell = waiting(
@@ -294,7 +296,7 @@ class TestDriver:
         settings = Settings(restart=HdfsRules(standby_lag_txns=5))
         return HdfsDriver(Deployment(cluster="prod", component="hdfs", instances=(), settings=settings), SshPool())
 
-    def test_the_numbers_of_the_inventory_count(self, tmp_path: Path) -> None:
+    def test_the_limits_come_from_the_inventory(self, tmp_path: Path) -> None:
         state = state_of({"namenodes.1.last_txid": 81000}, tmp_path)
         view = self.driver().view(state)
         assert "235 transactions behind, of 5 allowed" in (view.why_not_ready(name_of("node2/namenode")) or "")
@@ -307,7 +309,7 @@ class TestDriver:
         two = {**same, "namenodes.1.cluster_id": "CID-2"}
         assert driver.identity(state_of(two, tmp_path)) == "lab CID-1 CID-2"
 
-    def test_who_is_down_and_why(self, tmp_path: Path) -> None:
+    def test_down_instances_and_their_reasons(self, tmp_path: Path) -> None:
         driver = self.driver()
         assert driver.down(state_of({}, tmp_path)) == {}
         changes = {
@@ -323,7 +325,7 @@ class TestDriver:
         unread = driver.down(state_of({"datanodes": None, "unread": {"datanodes": "no answer"}}, tmp_path))
         assert {short(n) for n in unread} == {f"node{n}/datanode" for n in (1, 2, 3, 4)}
 
-    def test_what_is_measured_before_is_plain_data(self, tmp_path: Path) -> None:
+    def test_the_baseline_is_json_serializable(self, tmp_path: Path) -> None:
         import json
 
         result = self.driver().baseline(state_of(running(), tmp_path))

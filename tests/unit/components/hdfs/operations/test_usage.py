@@ -1,4 +1,4 @@
-"""The age of the trash, and how gently a namespace is gone through."""
+"""The age of trash checkpoints, and the throttling of namespace walks."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_other_names_are_no_checkpoints(name: str) -> None:
     assert checkpoint_time(name, UTC) is None
 
 
-def test_a_slow_answer_brings_a_long_rest_and_nothing_is_counted_after_the_time(
+def test_a_slow_call_causes_a_long_pause_and_the_time_limit_holds(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     clock, rests = [100.0], list[float]()
@@ -48,7 +48,7 @@ def test_a_slow_answer_brings_a_long_rest_and_nothing_is_counted_after_the_time(
     assert gentle.count("/") == NO_TIME
 
 
-def test_a_folder_without_end_does_not_hide_those_behind_it() -> None:
+def test_a_huge_directory_does_not_hide_later_ones() -> None:
     def entry(kind: str) -> Entry:
         return Entry(kind=kind, inode=1, size_bytes=1, modified_ms=0, block_bytes=0, replication=3)
 

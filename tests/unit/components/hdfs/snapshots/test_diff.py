@@ -1,4 +1,4 @@
-"""Changes between snapshots: renames found in any order of pages, sizes looked up, little kept."""
+"""Snapshot diffs: renames across pages, size lookups and totals."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def test_each_kind_of_change() -> None:
     ]
 
 
-def test_what_came_from_outside_is_added_though_it_is_a_reference() -> None:
+def test_a_path_moved_in_from_outside_is_added() -> None:
     assert list(parse_changes([page(created=[entry("in", 9, reference=True)])])) == [Change(kind="added", path="in")]
 
 
@@ -79,7 +79,7 @@ def file(size: int) -> Entry:
 
 
 class Tree:
-    """Directories as the NameNode lists them: in pages, in the order of bytes."""
+    """Directories as the NameNode lists them, in pages and in byte order."""
 
     def __init__(self, folders: dict[str, dict[bytes, Entry]], page_size: int) -> None:
         self.folders, self.page_size, self.calls = folders, page_size, 0
@@ -128,7 +128,7 @@ def test_a_thousand_files_in_order_take_few_calls() -> None:
     assert tree.calls < 30
 
 
-def test_what_was_removed_is_looked_up_in_the_older_state_and_a_directory_with_all_in_it() -> None:
+def test_removed_paths_are_measured_in_the_older_snapshot() -> None:
     directory = Entry(kind="dir", inode=1, size_bytes=0, modified_ms=0, block_bytes=0, replication=0)
     sizes = Tree({"/r/.snapshot/a": {b"x": file(7)}, "/r": {b"x": file(9), b"folder": directory}}, 10).sizes()
     assert sizes.add_size(Change(kind="removed", path="x")).size_bytes == 7

@@ -1,4 +1,4 @@
-"""Where a restore of HDFS goes, what its options may be, and what is told of one that was not carried out."""
+"""The target and options of a restore, and the commands for a manual one."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ONE = SnapshotRecord(
         (RestoreRequest(in_place=True), "/data"),
     ],
 )
-def test_a_path_comes_beside_unless_it_is_told_where(wish: RestoreRequest, target: str) -> None:
+def test_the_default_target_is_beside_the_original(wish: RestoreRequest, target: str) -> None:
     assert wish.target(ONE) == target
 
 
@@ -50,7 +50,7 @@ def test_options_that_contradict_each_other_are_refused(options: dict[str, Any],
         RestoreRequest(**options)
 
 
-def test_names_and_directories_are_as_hdfs_takes_them() -> None:
+def test_names_and_directories_are_validated() -> None:
     assert validate_directory("/data/") == "/data"
     assert validate_directory("/") == "/"
     assert validate_snapshot_name("nightly 1") == "nightly 1"
@@ -61,7 +61,7 @@ def test_names_and_directories_are_as_hdfs_takes_them() -> None:
         validate_directory("data")
 
 
-def test_without_a_host_that_has_hadoop_the_commands_are_told() -> None:
+def test_without_hadoop_on_a_host_the_commands_are_printed() -> None:
     by_hand = RestorePlan(
         source="/s", target="/t", commands=("hadoop fs -ls",), no_host="node1 has no hadoop", pieces=1
     )

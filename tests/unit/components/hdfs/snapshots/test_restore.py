@@ -1,4 +1,4 @@
-"""Restores that the cluster carries out: what is missing, the commands, and the steps."""
+"""Restores inside the cluster: the missing paths, the commands and the steps."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bdops.errors import UsageError
 from bdops.snapshots.record import SnapshotRecord
 
 Tree = dict[str, Any]
-"""A directory: names with their sizes (files) or with what is in them."""
+"""A directory maps each name to a file's size or to a subdirectory."""
 NAMES = st.sampled_from(["a", "b", "ab", "A", "\u00e9", "z" * 3])
 TREES = st.recursive(
     st.dictionaries(NAMES, st.integers(0, 3), max_size=4),
@@ -45,7 +45,7 @@ def listing(tree: Tree) -> Entries:
 
 
 def expected(ours: Tree, theirs: Tree, above: str = "") -> tuple[set[str], set[str]]:
-    """By recursion over both in memory: the topmost paths that are lost, and those that differ."""
+    """Return the topmost missing paths and the differing ones, by plain recursion."""
     lost, differ = set[str](), set[str]()
     for name, one in ours.items():
         path = f"{above}/{name}".lstrip("/")
@@ -60,7 +60,7 @@ def expected(ours: Tree, theirs: Tree, above: str = "") -> tuple[set[str], set[s
 
 
 @given(TREES, TREES)
-def test_what_is_missing_and_what_differs_is_as_by_recursion(ours: Tree, theirs: Tree) -> None:
+def test_missing_and_differing_paths_match_a_recursive_comparison(ours: Tree, theirs: Tree) -> None:
     found = find_missing(listing(ours), listing(theirs))
     lost, differ = expected(ours, theirs)
     assert {p for p, _ in found.lost} == lost
@@ -74,7 +74,7 @@ def test_a_file_that_differs_is_found_where_it_is_named_and_a_directory_is_not()
     assert found.named == ["b", "d"]
 
 
-def test_too_much_is_not_brought_back_piece_by_piece(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_too_many_missing_paths_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "MAX_MISSING", 3)
     with pytest.raises(UsageError, match="missing"):
         find_missing(listing({str(n): 1 for n in range(4)}), listing({}))
@@ -91,7 +91,7 @@ def test_batches_lose_nothing_and_are_no_longer_than_a_command_line(wanted: list
     assert [len(b.items) for b in plan_batches(long)] == [2, 2, 1]
 
 
-def test_the_command_has_paths_as_they_are_and_much_is_copied_by_many() -> None:
+def test_paths_are_passed_literally_and_large_copies_use_distcp() -> None:
     one = copy_argv("/opt/hadoop", "hdfs", "prod", ["/d/.snapshot/s/a[1]*"], "/d/stage", size_bytes=5)
     assert one == (
         "env", "HADOOP_USER_NAME=hdfs", "/opt/hadoop", "fs", "-cp", "-ptopax", r"hdfs://prod/d/.snapshot/s/a\[1\]\*",
@@ -102,7 +102,7 @@ def test_the_command_has_paths_as_they_are_and_much_is_copied_by_many() -> None:
     assert large[-2:] == (r"hdfs://prod/a\[1\]", "hdfs://prod/b[2]"), "distcp takes its target as it is"
 
 
-def test_each_batch_is_a_step_with_a_folder_of_its_own() -> None:
+def test_each_batch_is_a_step_with_its_own_staging_directory() -> None:
     found = plan_batches([("/a", Item(source="/s/x", name="x")), ("/b", Item(source="/s/y", name="y", overwrite=True))])
     record = SnapshotRecord(id="one", destination="/s", what=(), taken_at=datetime.now(UTC), status="complete")
     targets = copy_targets(

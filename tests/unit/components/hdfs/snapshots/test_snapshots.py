@@ -1,4 +1,4 @@
-"""Snapshots of directories, images of the NameNode and plans of copies: what is pure of them."""
+"""Snapshot records, samples, NameNode images, distcp plans and comparisons, without servers."""
 
 from __future__ import annotations
 
@@ -45,14 +45,14 @@ class TestRecords:
         assert (one.id, one.hold, one.status, one.proved_at) == ("new-name", "audit", "complete", None)
         assert (two.by, two.size_bytes, two.proved_at, two.hold) == ("ops", 5, NOON, None)
 
-    def test_what_is_noted_and_gone_does_not_count_and_is_held_by_nobody(self) -> None:
+    def test_a_deleted_snapshot_neither_counts_nor_is_held(self) -> None:
         notes = {3: {"bdops.of": {"name": "b", "taken_at": NOON.isoformat()}, "bdops.hold": {"reason": "audit"}}}
         there, gone = build_records(ROOT, [snapshot("b", 4)], notes)
         assert there.good
         assert (gone.id, gone.good, gone.hold, gone.taken_at) == ("b#3", False, None, NOON)
         assert "deleted outside bdops" in (gone.error or "")
 
-    def test_a_note_that_is_taken_back_is_none(self) -> None:
+    def test_a_cleared_note_is_none(self) -> None:
         (one,) = build_records(
             ROOT, [snapshot("a", 1)], {1: {"bdops.hold": {}, "bdops.needed": {}, "bdops.proved": {}}}
         )
@@ -71,7 +71,7 @@ class TestSample:
         room=st.integers(0, 300),
         seed=st.text(max_size=3),
     )
-    def test_it_fits_and_the_same_seed_chooses_the_same(
+    def test_a_sample_fits_its_limits_and_depends_only_on_the_seed(
         self, sizes: list[int], count: int, room: int, seed: str
     ) -> None:
         def chosen() -> tuple[tuple[str, int], ...]:
@@ -141,20 +141,20 @@ class TestImage:
         pieces = [body[n : n + parts] for n in range(0, len(body), parts)]
         return b"".join(image.verify_stream(pieces, md5, len(body), lambda text: None))
 
-    def test_what_came_whole_is_taken(self) -> None:
+    def test_a_complete_download_is_accepted(self) -> None:
         for parts in (1, 3, 1000):
             assert self.fetched(self.body, hashlib.md5(self.body).hexdigest(), parts) == self.body
 
-    def test_another_md5_than_was_promised_is_refused(self) -> None:
+    def test_a_wrong_md5_is_refused(self) -> None:
         with pytest.raises(OperationFailed, match="MD5"):
             self.fetched(self.body[:-1] + b"\x08", hashlib.md5(self.body).hexdigest())
 
     @pytest.mark.parametrize("body", [b"", b"HDFS", b"x" * 60, body[:-4] + struct.pack(">i", 1000), body[:-6]])
-    def test_what_has_not_the_form_of_an_image_is_refused(self, body: bytes) -> None:
+    def test_data_that_is_not_an_image_is_refused(self, body: bytes) -> None:
         with pytest.raises(OperationFailed, match="not a complete"):
             self.fetched(body, hashlib.md5(body).hexdigest())
 
-    def test_an_offer_is_as_old_as_its_checkpoint(self) -> None:
+    def test_an_available_image_has_the_time_of_its_checkpoint(self) -> None:
         headers = HTTPHeaderDict(
             {"x-image-edits-name": "fsimage_0000000000000000042", "X-MD5-Digest": "ab", "Content-Length": "9"}
         )
@@ -163,7 +163,7 @@ class TestImage:
         offer = image.parse_image_headers(instance, headers, bean)
         assert (offer.txid, offer.size_bytes, offer.checkpoint_at, offer.ahead_txns) == (42, 9, NOON, 8)
 
-    def test_an_answer_without_an_image_is_no_offer(self) -> None:
+    def test_a_response_without_an_image_is_an_error(self) -> None:
         instance: Any = type("I", (), {"name": "nn1"})
         with pytest.raises(Unreachable, match="no image"):
             image.parse_image_headers(instance, {"Content-Type": "text/html"}, {})
@@ -199,13 +199,13 @@ class TestImageFacts:
             ("org.apache.hadoop.io.compress.SnappyCodec", True, None),
         ],
     )
-    def test_an_image_says_what_is_in_it(self, codec: str, packed: bool, inodes: int | None) -> None:
+    def test_an_images_metadata_is_read(self, codec: str, packed: bool, inodes: int | None) -> None:
         facts = image_facts(io.BytesIO(an_image(codec, packed=packed)))
         assert (facts.layout, facts.inodes) == (-66, inodes)
         assert (facts.namespace_id, facts.txid) == ((77, 4711) if inodes else (1, None))
 
     @given(st.binary(max_size=300), st.integers(0, 400))
-    def test_what_is_none_is_told_from_one(self, noise: bytes, at: int) -> None:
+    def test_other_files_are_not_taken_for_images(self, noise: bytes, at: int) -> None:
         for data in (noise, an_image()[:at], an_image()[:at] + noise):
             try:
                 image_facts(io.BytesIO(data))
@@ -255,9 +255,7 @@ class TestCopy:
             (None, {"older": "b"}, None),  # nothing is known of the target
         ],
     )
-    def test_a_condition_that_does_not_hold_is_told(
-        self, target: Any, asked: dict[str, str], holds: bool | None
-    ) -> None:
+    def test_an_unmet_condition_is_reported(self, target: Any, asked: dict[str, str], holds: bool | None) -> None:
         side = self.target(target[0], changed=target[1], allowed=target[2]) if target else None
         assert self.plan(side, **asked).holds is holds
 
@@ -278,7 +276,7 @@ def a_file(size: int) -> FileEntry:
 
 
 def in_walk_order(paths: Iterable[str]) -> list[str]:
-    """As a walk goes: each directory's names by their bytes, a directory's content where its name comes."""
+    """Return the files in walk order, which is depth first and by the bytes of the names."""
     return sorted(paths, key=lambda p: [part.encode() for part in p.split("/")])
 
 
@@ -288,7 +286,7 @@ TREES = st.dictionaries(PATHS, st.integers(0, 3), max_size=20)
 
 class TestRestored:
     @given(TREES, TREES)
-    def test_two_trees_are_told_apart_as_by_a_table(self, ours: dict[str, int], theirs: dict[str, int]) -> None:
+    def test_the_comparison_of_two_trees_matches_a_model(self, ours: dict[str, int], theirs: dict[str, int]) -> None:
         def tree(files: dict[str, int]) -> Files:
             return ((p, a_file(files[p])) for p in in_walk_order(files))
 
