@@ -1,10 +1,10 @@
-"""A snapshot of 200,000 znodes against walks of the tree by a client (kazoo): wall time and peak memory.
+"""Compare the wall time and peak memory of a snapshot of 200,000 znodes with client walks of the tree.
 
     python -m benchmarks.zk_snapshot
 
-It brings up an ensemble of its own, with heaps that so many znodes fit into, and takes it down again. The walks read
-what a snapshot needs of each znode (data, stat, children), as tools do that have no access to the servers: one question
-after the other, and with 64 on their way at once. The requirement: at least 20 times faster than the former.
+The benchmark starts its own ensemble. The walks use kazoo to read each znode's data, stat and children, once
+sequentially and once with 64 requests in flight. The snapshot must be at least 20 times faster than the sequential
+walk.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ DATA = b"x" * 100
 
 
 def fill(lab: Lab, znodes: int) -> None:
-    """Groups of 1,000, each with a parent."""
+    """Create znodes in groups of 1,000, each under its own parent."""
     with session(lab.deployment("zk").instances, timeout_s=60) as client:
         for group in range(znodes // 1000):
             client.ensure_path(f"/bench/g{group:04}")
@@ -48,7 +48,7 @@ def fill(lab: Lab, znodes: int) -> None:
 
 
 def start_from(lab: Lab, tree: Path) -> None:
-    """Have the ensemble start with a snapshot's tree, as from a disk: quicker than to write so many znodes."""
+    """Start the ensemble from a snapshot, which is faster than writing that many znodes."""
     with tree.open("rb") as source:
         zxid = summarize(source).last_zxid
     for host in zk.HOSTS:
@@ -63,7 +63,7 @@ def start_from(lab: Lab, tree: Path) -> None:
 
 
 def walk_one_by_one(hosts: str) -> int:
-    """What burry and the like do: get, get_children, next."""
+    """Walk the tree sequentially, as backup tools such as burry do."""
     with connected(hosts) as client:
         left, seen = ["/"], 0
         while left:
@@ -101,7 +101,7 @@ class connected:
 
 
 def measured(argv: list[str]) -> tuple[float, float, float, str]:
-    """Wall and CPU time in seconds, peak memory in MiB, and what was printed, of a process by itself."""
+    """Run a process and return its wall and CPU seconds, its peak memory in MiB and its output."""
     began = time.perf_counter()
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     assert process.stdout is not None

@@ -78,10 +78,10 @@ Gates:
   test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/rules.py
   function: _full_disk
-  change: a server may go whose disk is full
-  old: folder.available_bytes < needed
-  new: folder.available_bytes < 0
-  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+  change: a server with a full disk may stop
+  old: directory.available_bytes < needed
+  new: directory.available_bytes < 0
+  test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/kafka/gates/stop.py
   function: _quorum
   change: a controller that lags counts
@@ -89,11 +89,11 @@ Gates:
   new: '} - cluster.voteless'
   test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/budgets.py
-  function: quorum
-  change: a server that still synchronizes counts
-  old: now = votes.voters & ask.those(Standing.IN_STEP)
-  new: now = votes.voters & ask.those(Standing.IN_STEP, Standing.JOINING)
-  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+  function: quorum_budgets
+  change: a server that is still syncing counts
+  old: in_sync = votes.voters & view.with_status(SyncStatus.IN_SYNC)
+  new: in_sync = votes.voters & view.with_status(SyncStatus.IN_SYNC, SyncStatus.JOINING)
+  test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/es/facts/shard_copies.py
   function: _Copies._left
   change: the last started copy of a shard may go
@@ -181,21 +181,17 @@ What is not told is not taken for none:
   new: if False
   test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/rules.py
-  function: _leaders_counts
-  change: pending syncs that are not told are none
+  function: _leader_counts
+  change: unreported pending syncs count as zero
   old: for k in ("synced_followers", "pending_syncs")
   new: for k in ("synced_followers",)
-  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+  test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/zk/gates/rules.py
   function: _unread
-  change: a silent server is no reason to wait
-  old: |-
-    ask.those(Standing.UNKNOWN)):
-            yield from
-  new: |-
-    frozenset()):
-            yield from
-  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+  change: an unresponsive server is no reason to wait
+  old: sorted(view.with_status(SyncStatus.UNKNOWN))
+  new: ()
+  test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/es/gates.py
   function: NEEDED
   change: snapshots that were not read are none
@@ -519,44 +515,41 @@ One job at a time for each cluster:
 
 Snapshots that stay:
 - file: bdops/snapshots/retention.py
-  function: decide
-  change: the newest good snapshot of an index goes
-  old: |2
-        _newest_of_each(ordered, gone, reasons)
-  new: ''
-  test: tests/unit/snapshots/test_retention.py::test_three_small_ones_do_not_replace_the_full_one
+  function: _fates
+  change: the newest good snapshot of an index is deleted
+  old: for_deleted = _newest_of_each(ordered, gone, reasons)
+  new: for_deleted = set()
+  test: tests/unit/snapshots/test_retention.py::test_three_small_snapshots_do_not_replace_the_full_one
 - file: bdops/snapshots/retention.py
   function: _newest_of_each
   change: a bad snapshot counts as the newest of an index
-  old: (*(b for b in ordered if b.good), *(b for b in ordered if not b.good))
-  new: ordered
-  test: tests/unit/snapshots/test_retention.py::test_a_bad_one_is_not_the_newest_of_its_index
+  old: '*(candidate for candidate in ordered if candidate.good),'
+  new: '*ordered,'
+  test: tests/unit/snapshots/test_retention.py::test_a_bad_snapshot_is_not_the_newest_of_its_index
 - file: bdops/snapshots/retention.py
-  function: decide
-  change: the newest snapshot that a restore has proved goes
-  old: |2
-        if proved:
-  new: |2
-        if False:
-  test: tests/unit/snapshots/test_retention.py::test_what_is_held_proved_or_needed_stays
+  function: _fates
+  change: the newest snapshot that passed a restore test is deleted
+  old: '*_newest_snapshots(good),'
+  new: '*_newest_snapshots(good[:1]),'
+  test: tests/unit/snapshots/test_retention.py::test_held_tested_and_needed_snapshots_stay
 - file: bdops/snapshots/retention.py
-  function: decide
-  change: a snapshot that somebody holds goes
+  function: _protected_snapshots
+  change: a held snapshot is deleted
   old: 'if snapshot.hold:'
   new: 'if False:'
-  test: tests/unit/snapshots/test_retention.py::test_what_is_held_proved_or_needed_stays
+  test: tests/unit/snapshots/test_retention.py::test_held_tested_and_needed_snapshots_stay
 - file: bdops/snapshots/retention.py
-  function: decide
-  change: a snapshot that the next one needs goes
+  function: _protected_snapshots
+  change: a snapshot that the next one needs is deleted
   old: 'if snapshot.needed:'
   new: 'if False:'
-  test: tests/unit/snapshots/test_retention.py::test_what_is_held_proved_or_needed_stays
+  test: tests/unit/snapshots/test_retention.py::test_held_tested_and_needed_snapshots_stay
 - file: bdops/snapshots/retention.py
-  function: _by_rule
+  function: _fates
   change: bad snapshots count for the days that are kept
-  old: good = [b for b in ordered if b.good]
-  new: good = ordered
-  test: tests/unit/snapshots/test_retention.py::test_what_is_not_good_never_counts_and_goes_when_a_good_one_is_newer
+  old: _by_rule(good, keep, zone, reasons, "")
+  new: _by_rule(ordered, keep, zone, reasons, "")
+  test: tests/unit/snapshots/test_retention.py::test_a_bad_snapshot_never_counts_and_is_deleted_once_a_good_one_is_newer
 
 Plans of moves:
 - file: bdops/placement/capacity.py

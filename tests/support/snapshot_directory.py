@@ -1,3 +1,5 @@
+"""Helpers that fill a real snapshot directory."""
+
 from __future__ import annotations
 
 from dataclasses import replace

@@ -37,7 +37,7 @@ class TableVault(FileRepository):
         )
 
 
-class OpaqueVault(TableVault):
+class OpaqueRepository(TableVault):
     """Like an Elasticsearch repository: only a restore reads the data, so only a restore shows that it is damaged."""
 
     def confirm(self, record: SnapshotRecord) -> None:
@@ -62,27 +62,27 @@ class Shelf:
     path: Path
     kind: type[TableVault] = TableVault
     now: datetime = datetime(2026, 3, 1, 12, tzinfo=UTC)
-    vault: TableVault = field(init=False)
+    repository: TableVault = field(init=False)
 
     def __post_init__(self) -> None:
-        self.vault = self.kind(SnapshotDirectory(self.path, "kafka", "prod"), NO_CLUSTER)
+        self.repository = self.kind(SnapshotDirectory(self.path, "kafka", "prod"), NO_CLUSTER)
 
     def names(self) -> set[str]:
         return {file.stem for file in self.path.glob("*.metadata")}
 
     def create(self, name: str, tables: Tables, **more: Any) -> None:
         def make(asked: SnapshotRecord) -> SnapshotRecord:
-            size, digest = self.vault.files.write_file(f"{name}.metadata", [json.dumps(tables).encode()])
+            size, digest = self.repository.files.write_file(f"{name}.metadata", [json.dumps(tables).encode()])
             counts = {table: [id, len(rows)] for table, (id, rows) in tables.items()}
             state = {FILE: f"{name}.metadata", SHA256: digest, "tables": counts}
             return replace(asked, status="complete", what=("tables",), taken_at=self.now, size_bytes=size, state=state)
 
         def perform(step: Step, context: object) -> None:
-            self.vault.files.create(creation, make)
+            self.repository.files.create(creation, make)
 
         self.now += timedelta(minutes=1)
         creation = CreateArgs(id=name, destination=str(self.path), by="ops", **more)
-        self.vault.creation(perform).perform(_step(name, (), as_json(creation)), CONTEXT)
+        self.repository.creation(perform).perform(_step(name, (), as_json(creation)), CONTEXT)
 
     def fail_restore_test(self, name: str, *limits: str) -> None:
         def restore(step: Step, context: object) -> None:
@@ -90,7 +90,7 @@ class Shelf:
 
         args = self._restore_test(name, limits).args
         try:
-            self.vault.testing(Action(restore)).perform(_step(name, (), args), CONTEXT)
+            self.repository.testing(Action(restore)).perform(_step(name, (), args), CONTEXT)
         except FailedCleanly:
             return
         raise AssertionError("the restore test has passed")
@@ -100,14 +100,14 @@ class Shelf:
 
     def _restore_test(self, name: str, limits: Sequence[str]) -> Target:
         at = datetime.now(UTC) + timedelta(hours=1)
-        return restore_test_target(self.vault.files.existing(name), _drill(name, self.path), "", at, limits=limits)
+        return restore_test_target(self.repository.files.existing(name), _drill(name, self.path), "", at, limits=limits)
 
     def hold(self, name: str, reason: str | None) -> None:
-        self.run(plan_hold(self.vault, name, reason).targets)
+        self.run(plan_hold(self.repository, name, reason).targets)
 
     def plan(self, keep: str = "1y", min_good: int = 1, **options: Any) -> PrunePlan:
         options = {"match": None, "forget_deleted": False, **options}
-        return plan_prune(self.vault, "prod", parse_keep(keep), min_good=min_good, now=self.now, **options)
+        return plan_prune(self.repository, "prod", parse_keep(keep), min_good=min_good, now=self.now, **options)
 
     def prune(self, keep: str = "1y", **options: Any) -> set[str]:
         self.run(self.plan(keep, **options).proposal(str(self.path)).targets)
@@ -117,7 +117,7 @@ class Shelf:
         for target in targets:
             step = _step(target.name, target.acts, target.args)
             for name in step.acts:
-                act = self.vault.act(step, name)
+                act = self.repository.act(step, name)
                 act.perform(step, CONTEXT)
                 assert act.progress is None or act.progress(None, step, {}).done
 

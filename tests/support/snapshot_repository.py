@@ -1,3 +1,5 @@
+"""An in-memory snapshot repository for planning tests."""
+
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +19,7 @@ ONE = SnapshotRecord(id="prod-20261101-040000", destination="s3", what=("a",), t
 
 @dataclass(frozen=True)
 class Saved:
-    """A vault that has these snapshots."""
+    """A repository with fixed records."""
 
     backups: tuple[SnapshotRecord, ...]
     destination: str = "s3"

@@ -1,4 +1,4 @@
-"""A rolling restart of a real ensemble under load, as clients see it that know nothing of bdops; and disturbed ones."""
+"""Rolling restarts of a real ensemble, observed by independent clients, with and without disturbances."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SESSION_S = 10.0
 
 @contextmanager
 def observed(lab: Lab) -> Iterator[job_control.Observed]:
-    """Clients work while this lasts; afterwards the report is there, and nothing in it may be a violation."""
+    """Run clients during the block, and fill the report when it ends."""
     hosts = ",".join(f"{lab.host(h).address}:{zk.CLIENT_PORT}" for h in zk.HOSTS)
     with job_control.observing("zk", hosts, timeout_s=90) as report:
         yield report
@@ -56,7 +56,7 @@ def children_of_root(lab: Lab) -> list[str]:
         client.stop()
 
 
-@pytest.mark.thorough  # Kafka and HDFS are restarted so
+@pytest.mark.thorough  # The Kafka and HDFS tests cover the same path.
 def test_a_full_restart_under_load_loses_nothing_and_no_session(lab: Lab, bdops: Bdops) -> None:
     before, leader = job_control.pids(lab, "zk"), leader_of(lab)
     starts = job_control.spawns(lab, "zk")
@@ -106,7 +106,7 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
         lab.kill(zk.PROGRAM, other)
         _, err = process.communicate(timeout=60)
     assert process.returncode == 7, err
-    # Whichever sees it first: the look for disturbances, or the next gate, for want of a vote.
+    # Either the disturbance check or the next gate notices it first.
     assert f"{lab.name}/zk/{other} went down unexpectedly" in err or f"{other}: connection refused" in err
     assert "bdops jobs resume" in err
     assert job_control.restarts(lab, "zk", starts) == {first: 1, leader: 0, other: 0}
@@ -120,7 +120,7 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
 
 
 @pytest.mark.thorough
-def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) -> None:
+def test_a_paused_server_blocks_every_restart(lab: Lab, bdops: Bdops) -> None:
     starts, victim, other = job_control.spawns(lab, "zk"), *followers_of(lab)
     pid = job_control.pids(lab, "zk")[f"{lab.name}/zk/{victim}"]
     assert pid is not None
@@ -142,7 +142,7 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) ->
 
 
 @pytest.mark.thorough
-def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
+def test_a_restart_starts_dead_servers_first(lab: Lab, bdops: Bdops) -> None:
     starts, victim, leader = job_control.spawns(lab, "zk"), followers_of(lab)[-1], leader_of(lab)
     lab.kill(zk.PROGRAM, victim)
     refused = bdops("zk", "restart", leader, "--yes")
@@ -156,7 +156,7 @@ def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
 
 
 @pytest.mark.thorough
-def test_one_that_does_not_come_back_pauses_the_job_with_the_end_of_its_log(lab: Lab, bdops: Bdops) -> None:
+def test_a_server_that_fails_to_start_pauses_the_job_with_its_log(lab: Lab, bdops: Bdops) -> None:
     first = sorted(followers_of(lab))[0]
     starts, config = job_control.spawns(lab, "zk"), zk.config_file(lab, first)
     good = config.read_text()

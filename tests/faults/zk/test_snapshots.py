@@ -1,4 +1,4 @@
-"""Snapshots of a real ensemble: under writes, killed at any event, damaged, deleted behind bdops' back, restored."""
+"""Snapshots of a real ensemble that are taken under load, interrupted, damaged, deleted and restored."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ EVENTS = {"create": 9, "drill": 20, "restore": 50, "rebuild": 29, "prune": 9}
 
 @pytest.fixture
 def folder(lab: Lab, bdops: Bdops, tmp_path: Path) -> Iterator[Path]:
-    """A destination of its own, in an inventory of its own; afterwards no drill and no open job is left."""
+    """Return a private destination, and check afterwards that no temporary server or open job is left."""
     known = job_control.job_folders(lab)
     yield tmp_path / "backups"
     for job in job_control.job_folders(lab):
@@ -95,7 +95,7 @@ def put(lab: Lab, **values: str) -> None:
 
 @contextmanager
 def written(lab: Lab) -> Iterator[list[int]]:
-    """A client has an ephemeral znode, and writes without end while this lasts."""
+    """Run a client that owns an ephemeral znode and writes continuously."""
     stop, count = threading.Event(), [0]
 
     def write() -> None:
@@ -105,7 +105,7 @@ def written(lab: Lab) -> Iterator[list[int]]:
             while not stop.is_set():
                 client.create(f"{TREE}/w-", b"x" * 100, sequence=True)
                 count[0] += 1
-                stop.wait(0.02)  # the machine is for the job, too
+                stop.wait(0.02)  # Leave CPU time for the job.
 
     thread = threading.Thread(target=write)
     thread.start()
@@ -116,7 +116,7 @@ def written(lab: Lab) -> Iterator[list[int]]:
         thread.join(60)
 
 
-def test_made_under_writes_held_proved_and_pruned(lab: Lab, snapshot: Any, folder: Path) -> None:
+def test_a_snapshot_taken_under_writes_is_held_tested_and_pruned(lab: Lab, snapshot: Any, folder: Path) -> None:
     with written(lab) as count:
         for name in ("one", "two"):
             snapshot("create", "--name", name, "--yes", "--reason", "nightly")
@@ -145,7 +145,7 @@ def test_made_under_writes_held_proved_and_pruned(lab: Lab, snapshot: Any, folde
 
 @pytest.mark.timeout(3600 if job_control.EVERY else 900)
 @pytest.mark.parametrize("verb", some("restore", thorough=("drill", "create", "prune")))
-def test_killed_at_any_event_a_resume_comes_to_the_same_end(
+def test_a_job_killed_at_any_event_resumes_to_the_same_result(
     verb: str, lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
 ) -> None:
     inventory = str(folder.parent / "inventory.yaml")
@@ -195,7 +195,7 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(
 
 @pytest.mark.thorough
 @pytest.mark.parametrize(("verb", "act"), [("create", "snapshot-create"), ("drill", "drill-compare")])
-def test_killed_and_closed_nothing_is_left(
+def test_a_killed_and_aborted_job_leaves_nothing(
     verb: str, act: str, lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
 ) -> None:
     inventory = str(folder.parent / "inventory.yaml")
@@ -213,7 +213,7 @@ def test_killed_and_closed_nothing_is_left(
 
 
 @pytest.mark.thorough  # tests/unit/components/zk has damaged files
-def test_a_damaged_one_is_named_and_does_not_count(lab: Lab, snapshot: Any, folder: Path) -> None:
+def test_a_damaged_snapshot_is_named_and_does_not_count(lab: Lab, snapshot: Any, folder: Path) -> None:
     for name in ("old", "new"):
         snapshot("create", "--name", name, "--yes")
     file = folder / "new.zksnap"
@@ -227,7 +227,7 @@ def test_a_damaged_one_is_named_and_does_not_count(lab: Lab, snapshot: Any, fold
     verified = snapshot("verify", ok=1)
     assert "new" in verified.stdout
     assert (listed(snapshot)["new"]["counts"], listed(snapshot)["old"]["counts"]) == (False, True)
-    # It is no reason to delete the good one, and it is restored by nobody.
+    # The damaged snapshot neither replaces the good one nor can be restored.
     fates = snapshot("prune", "--keep", "1h", "--min-good", "1", "--dry-run", "-o", "json").json["data"]["snapshots"]
     assert {f["snapshot"]: f["fate"] for f in fates}["old"] == "stays"
     assert "SHA-256" in snapshot("restore", "new", "--into-place", "--yes", ok=2).stderr
@@ -271,8 +271,8 @@ def test_a_server_that_is_killed_meanwhile_costs_no_snapshot(lab: Lab, home: Pat
         zk.await_serving(lab)
 
 
-@pytest.mark.thorough  # the restore that is killed above ends so too
-def test_restored_into_place_while_no_client_is_there_and_it_lasts(lab: Lab, snapshot: Any, folder: Path) -> None:
+@pytest.mark.thorough  # The killed restore above has the same result.
+def test_a_restore_waits_for_clients_to_leave_and_survives_restarts(lab: Lab, snapshot: Any, folder: Path) -> None:
     put(lab, kept="old", gone="x")
     snapshot("create", "--name", "base", "--yes")
     with session(lab.deployment("zk").instances, timeout_s=30) as client:
@@ -315,9 +315,7 @@ def test_restored_into_place_while_no_client_is_there_and_it_lasts(lab: Lab, sna
 
 
 @pytest.mark.thorough
-def test_a_restore_that_has_reached_one_server_is_not_closed(
-    lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
-) -> None:
+def test_a_partial_restore_cannot_be_aborted(lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops) -> None:
     inventory = str(folder.parent / "inventory.yaml")
     argv = ("restore", "base", "--into-place", "--yes")
     put(lab, a="1")
@@ -338,7 +336,7 @@ def test_a_restore_that_has_reached_one_server_is_not_closed(
     assert not changes(snapshot, "base")
 
 
-def test_a_subtree_goes_out_as_json_and_comes_back(lab: Lab, snapshot: Any, folder: Path) -> None:
+def test_a_subtree_is_exported_and_imported(lab: Lab, snapshot: Any, folder: Path) -> None:
     file = folder.parent / "out.json"
     with session(lab.deployment("zk").instances, timeout_s=30) as client:
         client.ensure_path(f"{TREE}/app")
@@ -360,7 +358,7 @@ def test_a_subtree_goes_out_as_json_and_comes_back(lab: Lab, snapshot: Any, fold
 
 
 def lose(lab: Lab) -> None:
-    """All data is lost: two servers come up with nothing, the third is down, with files that are not to be lost."""
+    """Wipe two servers and start them. The third stays down, with files that must be preserved."""
     for host in zk.HOSTS:
         lab.stop(zk.PROGRAM, host)
         for folder in zk.data_dirs(lab, host):
@@ -373,9 +371,9 @@ def lose(lab: Lab) -> None:
 
 @pytest.fixture
 def lost(lab: Lab, folder: Path) -> Iterator[Callable[[], None]]:
-    """Loses the data of the ensemble; afterwards all servers serve, and nothing is left beside their data."""
+    """Return a function that loses the data. Afterwards, start all servers and remove the restore's directories."""
     yield lambda: lose(lab)
-    # The one that may have data votes first: two without any would elect one of themselves, and it never join them.
+    # Start the server with data first. Two empty ones would elect a leader that it could never join.
     last = zk.HOSTS[2]
     lab.start(zk.PROGRAM, last)
     lab.wait(f"{last} to vote", lambda: bool(zk.ask(lab, last, "srvr")), 60)
@@ -392,7 +390,7 @@ def beside_data(lab: Lab) -> list[Path]:
 
 
 @pytest.mark.timeout(3600 if job_control.EVERY else 900)
-def test_an_ensemble_that_lost_its_data_is_made_again_whenever_the_job_was_killed(
+def test_a_rebuild_killed_at_any_event_is_resumed(
     lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops, lost: Callable[[], None]
 ) -> None:
     inventory = str(folder.parent / "inventory.yaml")
@@ -424,8 +422,8 @@ def test_an_ensemble_that_lost_its_data_is_made_again_whenever_the_job_was_kille
         assert not left, moment
 
 
-@pytest.mark.thorough  # the test above makes such an ensemble again; this one gives it up
-def test_begun_with_no_server_up_and_closed_before_they_start_all_is_as_it_was(
+@pytest.mark.thorough  # The test above completes a rebuild, and this one aborts it.
+def test_a_rebuild_aborted_before_the_start_is_rolled_back(
     lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops, lost: Callable[[], None]
 ) -> None:
     inventory = str(folder.parent / "inventory.yaml")
@@ -507,7 +505,7 @@ def test_what_is_written_while_a_restore_is_paused_is_saved_too(
 
 def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder: Path, tmp_path: Path) -> None:
     deployment, file = lab.deployment("zk"), tmp_path / "export.json"
-    vault, former = ZkRepository.of(folder, deployment), dict[str, Step]()
+    repository, former = ZkRepository.of(folder, deployment), dict[str, Step]()
     context: Any = SimpleNamespace(
         say=print, waiting=print, wait=time.sleep, accepts=lambda rule: False, previous_step=former.get, attempt=1
     )
@@ -518,9 +516,9 @@ def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder
         return step
 
     put(lab, quiet="old", written="old", guarded="old")
-    planning.export(vault, None, TREE, file)
+    planning.export(repository, None, TREE, file)
     put(lab, quiet="new", written="new", guarded="new")
-    before = planning.snapshot_before_import(vault, file, RequestInfo("anna", None, datetime.now(UTC)))
+    before = planning.snapshot_before_import(repository, file, RequestInfo("anna", None, datetime.now(UTC)))
     save, overwrite = planning.plan_import(file, None, overwrite=True, before=before).targets
     saved = run(save)
     with session(deployment.instances, timeout_s=30) as client:
@@ -536,11 +534,11 @@ def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder
         former[CREATE] = saved
         run(overwrite)
         assert client.get(f"{TREE}/written")[0] == b"old"
-    with vault.nodes(vault.files.existing(f"{before.id}-2")) as nodes:
+    with repository.nodes(repository.files.existing(f"{before.id}-2")) as nodes:
         assert [node.data for node in nodes if node.name == f"{TREE}/written"] == [b"late"]
 
 
-def test_the_live_tree_is_read_from_files_where_no_server_may_be_asked(lab: Lab, folder: Path) -> None:
+def test_the_live_tree_is_read_from_files_without_an_admin_server(lab: Lab, folder: Path) -> None:
     deployment = lab.deployment("zk")
     instances = (replace(i, settings=replace(i.settings, admin_port=None)) for i in deployment.instances)
     put(lab, a="1")

@@ -83,7 +83,7 @@ def test_drain_stops_the_nodemanager_alone_and_undrain_brings_it_back(both: Lab,
     assert (job_control.pids(lab, "hdfs"), servers.unhealthy(lab), job_control.remains(lab)) == (storage, None, [])
 
 
-def test_one_server_tells_of_the_others(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
-    # The active one: no DNS knows the name by which a standby leads to it.
+def test_init_discovers_all_servers_from_one(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
+    # Use the active one, because a standby redirects to a name that DNS cannot resolve.
     first = kit.active(optional_lab).host.address
     assert roles_found(optional_bdops, "yarn", first, tmp_path) == {"resourcemanager": 2, "nodemanager": 4}

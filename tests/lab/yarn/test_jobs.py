@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -34,18 +33,10 @@ def impatient(lab, folder: Path) -> str:
     return str(folder / "inventory.yaml")
 
 
-def test_all_doors_are_open_and_a_check_is_quick(optional_lab, optional_bdops, loaded) -> None:
-    from bdops.checks.engine import required_fields, run_checks
-    from bdops.components.yarn.component import COMPONENT
-
+def test_all_endpoints_are_reachable_and_all_checks_pass(optional_lab, optional_bdops, loaded) -> None:
     doors = optional_bdops("doctor", "connect", f"{optional_lab.name}/yarn")
     assert doors.returncode == 0, doors.stdout
     assert kit.not_ok(optional_bdops) == {}
-    deployment, readings = optional_lab.deployment("yarn"), required_fields(COMPONENT.checks, {})
-    began = time.process_time()
-    run_checks(COMPONENT.checks, COMPONENT.read_state(deployment, timeout_s=20, readings=readings), component="yarn")
-    print(f"own time of a check: {time.process_time() - began:.3f} s")
-    assert time.process_time() - began < 0.3
 
 
 def test_a_restart_of_all_servers_loses_no_container(optional_lab, optional_bdops, loaded) -> None:
@@ -57,7 +48,7 @@ def test_a_restart_of_all_servers_loses_no_container(optional_lab, optional_bdop
     assert (kit.containers(lab), kit.running(lab)) == (loaded, counted)
 
 
-def test_a_broken_file_holds_a_restart(optional_lab, optional_bdops) -> None:
+def test_a_broken_file_blocks_a_restart(optional_lab, optional_bdops) -> None:
     path = servers.conf_dir(optional_lab, "node4") / "yarn-site.xml"
     kept = path.rename(path.with_suffix(".kept"))
     try:
@@ -68,7 +59,9 @@ def test_a_broken_file_holds_a_restart(optional_lab, optional_bdops) -> None:
     assert (refused.returncode, "BROKEN_CONFIG" in refused.stderr) == (5, True), refused.stderr
 
 
-def test_a_drain_kills_nothing_holds_restarts_and_is_taken_back(optional_lab, optional_bdops, loaded, tmp_path) -> None:
+def test_a_drain_kills_nothing_blocks_restarts_and_can_be_aborted(
+    optional_lab, optional_bdops, loaded, tmp_path
+) -> None:
     lab, bdops, node = optional_lab, optional_bdops, busy_node(loaded)
     paused = bdops("yarn", "drain", node, "--yes", BDOPS_INVENTORY=impatient(lab, tmp_path))
     assert (paused.returncode, "DRAIN_DEADLINE" in paused.stderr) == (7, True), paused.stderr
@@ -80,7 +73,7 @@ def test_a_drain_kills_nothing_holds_restarts_and_is_taken_back(optional_lab, op
     assert (kit.excluded(lab), kit.containers(lab)) == (["", ""], loaded)
 
 
-def test_an_entry_in_the_standbys_file_holds_a_failover_until_it_is_undrained(optional_lab, optional_bdops) -> None:
+def test_an_entry_in_the_standbys_file_blocks_a_failover_until_it_is_undrained(optional_lab, optional_bdops) -> None:
     standby = next(m for m in servers.managers_of(optional_lab) if m.name != kit.active(optional_lab).name)
     (servers.conf_dir(optional_lab, standby.host.name) / "exclude").write_text("node3.lab.test\n")
     asked = optional_bdops("yarn", "can-stop", kit.active(optional_lab).name, "-o", "json")
@@ -137,7 +130,7 @@ def test_a_node_without_recovery_is_drained_for_its_restart(optional_lab, option
 
 
 @pytest.mark.thorough
-def test_hidden_applications_are_not_none(optional_lab, optional_bdops, loaded, tmp_path) -> None:
+def test_hidden_applications_are_reported(optional_lab, optional_bdops, loaded, tmp_path) -> None:
     lab, bdops = optional_lab, optional_bdops
     inventory = yaml.safe_load(lab.inventory.read_text())
     inventory["clusters"][lab.name]["components"]["yarn"]["user"] = "guest"

@@ -1,4 +1,4 @@
-"""YARN that wants Kerberos for RPC and for its web pages."""
+"""YARN with Kerberos for RPC and HTTP."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def operator(realm: Lab, home: Path) -> Bdops:
     return partial(against, realm, home=home)
 
 
-def test_with_a_keytab_all_doors_are_open_and_all_checks_are_ok(realm: Lab, operator: Bdops) -> None:
+def test_with_a_keytab_all_endpoints_are_reachable_and_all_checks_pass(realm: Lab, operator: Bdops) -> None:
     doors = operator("doctor", "connect", f"{realm.name}/yarn")
     assert doors.returncode == 0, doors.stdout
     assert lab.not_ok(operator) == {}

@@ -1,4 +1,4 @@
-"""ZooKeeper's reader, lists and checks against the lab's ensemble."""
+"""ZooKeeper's collector, lists and checks against the lab's ensemble."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def servers_of(state: ZkState) -> tuple[Any, ...]:
     return state.servers
 
 
-def test_a_host_that_is_switched_off_does_not_keep_us_from_the_others(
+def test_a_dead_host_does_not_block_a_session_with_the_others(
     deployment: Deployment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("random.shuffle", lambda hosts: None)
@@ -57,24 +57,24 @@ class TestReading:
         state = read_state(deployment, timeout_s=10)
         assert state.unread == {}
         for server in servers_of(state):
-            # No client's session is asked for where the other interfaces tell all.
+            # No session is opened if the other interfaces provide everything.
             optional = {"error", "error_code", "admin_error", "words_error", "session", "session_error"}
-            # Nor are the hosts, while all of them serve.
+            # Hosts are not inspected while all servers are serving.
             optional |= {"changed_file", "election_port"}
-            # Nor who has the connections, or wrote the most, while a server is far from its limits.
+            # Client details are not read while a server is far from its limits.
             optional |= {"busiest_client", "busiest_client_connections", "write_limit_bytes"}
             if server.mode != "leader":
                 optional |= {"largest_write_bytes"}
                 optional |= {"synced_followers", "synced_non_voters", "synced_observers", "pending_syncs"}
             absent = {name for name in server.__dataclass_fields__ if getattr(server, name) is None}
-            # Nobody may have written since the statistics were begun anew.
+            # There may have been no write since the statistics were reset.
             assert absent | {"largest_write_bytes"} == optional | {"largest_write_bytes"}
         leader = ensemble.leader(state)
         assert leader is not None
         assert (leader.synced_followers, leader.pending_syncs) == (2, 0)
         assert {s.leader_id for s in servers_of(state)} == {leader.myid}
 
-    def test_the_words_alone_tell_the_same(self, deployment: Deployment) -> None:
+    def test_four_letter_commands_alone_give_the_same_state(self, deployment: Deployment) -> None:
         both = read_state(deployment, timeout_s=10)
         words = read_state(with_settings(deployment, admin_port=None), timeout_s=10)
         for a, b in zip(servers_of(both), servers_of(words), strict=True):
@@ -87,7 +87,7 @@ class TestReading:
             )
             assert (a.version, a.znodes, a.max_open_files) == (b.version, b.znodes, b.max_open_files)
 
-    def test_without_words_a_client_reads_the_configurations_version(self, deployment: Deployment) -> None:
+    def test_without_four_letter_commands_a_session_reads_the_config_version(self, deployment: Deployment) -> None:
         state = read_state(with_settings(deployment, four_letter_words=False), timeout_s=10)
         for server in servers_of(state):
             assert server.serving
@@ -97,7 +97,7 @@ class TestReading:
             assert server.members is not None
             assert {m.id for m in server.members} == {1, 2, 3}
 
-    def test_a_port_that_is_not_zookeepers_is_told(self, deployment: Deployment) -> None:
+    def test_a_port_of_another_service_is_reported(self, deployment: Deployment) -> None:
         sshd = deployment.instances[0].host.ssh.port
         state = read_state(with_settings(deployment, admin_port=None, client_port=sshd), timeout_s=4)
         for server in servers_of(state):
@@ -105,7 +105,7 @@ class TestReading:
             assert server.error is not None
             assert "ZooKeeper" in server.error or "did not respond" in server.error
 
-    def test_a_state_saved_to_a_file_is_judged_like_the_ensemble(self, bdops, tmp_path: Path) -> None:
+    def test_a_saved_state_gives_the_same_results_as_the_ensemble(self, bdops, tmp_path: Path) -> None:
         file = tmp_path / "state.json"
         assert bdops("zk", "state", "save", str(file)).returncode == 0
         live = bdops("zk", "check", "-o", "json")
@@ -135,13 +135,13 @@ class TestTree:
         assert {"/zookeeper", "/zookeeper/config", "/zookeeper/quota"} <= {row["path"] for row in rows}
         assert all(row["path"].startswith("/zookeeper") for row in rows)
 
-    def test_a_root_that_is_not_there_is_an_error_and_no_traceback(self, bdops) -> None:
+    def test_a_missing_root_is_an_error_without_a_traceback(self, bdops) -> None:
         done = bdops("zk", "tree", "--root", "/no/such/znode")
         assert done.returncode == 1
         assert "/no/such/znode" in done.stderr
         assert "Traceback" not in done.stderr
 
-    def test_ephemerals_are_told_with_their_session(self, bdops, deployment: Deployment) -> None:
+    def test_ephemerals_are_listed_with_their_session(self, bdops, deployment: Deployment) -> None:
         with session(deployment.instances, timeout_s=10) as client:
             client.create("/bdops-test-ephemeral", b"x", ephemeral=True)
             owner = hex(client.client_id[0])
@@ -164,7 +164,7 @@ class TestTree:
         assert "/bdops-test-hidden/child" not in seen
         assert "/zookeeper" in seen
 
-    def test_no_server_that_takes_a_session_is_unreachable(self, deployment: Deployment) -> None:
+    def test_no_available_session_raises_unreachable(self, deployment: Deployment) -> None:
         elsewhere = with_settings(deployment, client_port=1)
         with pytest.raises(Unreachable, match="no server granted a session"), session(elsewhere.instances, timeout_s=1):
             pass
@@ -173,7 +173,7 @@ class TestTree:
         with session(deployment.instances, timeout_s=10) as client, pytest.raises(OperationFailed):
             list(walk(client, "/absent", timeout_s=10))
 
-    def test_a_password_whose_file_is_missing_is_told_and_not_shown(self, deployment: Deployment) -> None:
+    def test_a_missing_password_file_is_reported(self, deployment: Deployment) -> None:
         from bdops.errors import BdopsError
 
         lost = with_settings(deployment, password=SecretRef(file="/no/such/file"))

@@ -1,4 +1,4 @@
-"""The lab's ZooKeeper, and that every fault of it is found by the checks that it names and gone after healing."""
+"""Each ZooKeeper fault of the lab is found by its checks, and clears after healing."""
 
 from __future__ import annotations
 

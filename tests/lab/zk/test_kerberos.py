@@ -1,4 +1,4 @@
-"""An ensemble that answers nobody without a login by Kerberos: bdops against real servers."""
+"""bdops against a real ensemble that requires Kerberos."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ HIDDEN = "/hidden"
 
 @pytest.fixture(scope="module")
 def servers(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
-    """The lab, after a restart of all servers with a setting that shuts out everybody without a login."""
+    """Return the lab after restarting all servers with authentication enforced."""
     load = ("zk", "--factor", "0.02")
     with own_lab("kerberos", ("zk", "--kerberos"), load, home=home, state_dir=new_state_dir()) as one:
         for host in HOSTS:
@@ -57,24 +57,24 @@ def changed(servers: Lab, tmp_path: Path) -> Callable[..., str]:
     return change
 
 
-def test_all_is_well_and_a_server_may_go(run: Callable[..., Ran]) -> None:
+def test_the_checks_pass_and_a_server_may_stop(run: Callable[..., Ran]) -> None:
     checks = run("check", "--timeout", "60s", "-o", "json").json["data"]["checks"]
-    # How fast this machine's disk is says nothing here.
+    # Latency depends on this machine's disk.
     assert not [c for c in checks if c["severity"] != "ok" and c["code"] != "ZK_LATENCY"]
     assert run("can-stop", "node3").returncode == 0
 
 
-@pytest.mark.thorough  # the restart and the other snapshot log in by the same session
-def test_a_snapshot_is_proved_and_put_back(run: Callable[..., Ran]) -> None:
+@pytest.mark.thorough  # The restart and the other snapshot test use the same login.
+def test_a_snapshot_is_tested_and_restored(run: Callable[..., Ran]) -> None:
     for words in (("create", "--name", "base"), ("drill", "base"), ("restore", "base", "--into-place")):
         done = run("snapshot", *words, "--yes")
         assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_a_snapshot_of_an_ensemble_whose_root_is_a_principals_alone(
+def test_a_snapshot_works_if_only_a_principal_may_access_the_root(
     run: Callable[..., Ran], servers: Lab, changed: Callable[..., str], tmp_path: Path
 ) -> None:
-    """The AdminServer knows no principals: the files are copied."""
+    """The AdminServer does not support principals, so the files are copied."""
     with session(servers.deployment("zk").instances, timeout_s=30) as client:
         before, _ = client.get_acls("/")
         client.set_acls("/", [make_acl("sasl", f"{kdc.OPERATOR}@{kdc.REALM}", all=True)])
@@ -87,7 +87,7 @@ def test_a_snapshot_of_an_ensemble_whose_root_is_a_principals_alone(
     assert "its files are copied by SSH instead" in done.stdout + done.stderr
 
 
-def test_what_another_principal_has_is_told_as_hidden(
+def test_another_principals_znode_is_marked_as_hidden(
     run: Callable[..., Ran], servers: Lab, changed: Callable[..., str]
 ) -> None:
     with session(servers.deployment("zk").instances, timeout_s=30) as client:
@@ -119,7 +119,7 @@ REFUSED: dict[str, tuple[Callable[[dict[str, Any]], object], str]] = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_why_there_is_no_session(
+def test_a_failed_login_is_explained(
     name: str, run: Callable[..., Ran], changed: Callable[..., str], tmp_path: Path
 ) -> None:
     change, words = REFUSED[name]
@@ -128,7 +128,7 @@ def test_why_there_is_no_session(
     assert words in done.stderr
 
 
-def test_no_restart_is_begun_without_the_login_that_it_needs(
+def test_a_restart_does_not_start_without_the_required_login(
     run: Callable[..., Ran], changed: Callable[..., str]
 ) -> None:
     done = run("restart", "node3", "--yes", BDOPS_INVENTORY=changed(without_login))

@@ -1,4 +1,4 @@
-"""What a restart of ZooKeeper stands on, against the lab's ensemble: the write, its leftovers, observers, the rules."""
+"""The test write, its leftovers, observers and the gate, against the lab's ensemble."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class TestWrite:
         path = verify_write(deployment.instances[0], under="/zookeeper/quota", timeout_s=10)
         assert path.startswith(f"/zookeeper/quota/{PREFIX}")
 
-    def test_an_acl_that_forbids_it_is_told_with_what_can_be_set(self, deployment: Deployment) -> None:
+    def test_a_forbidding_acl_is_reported_with_the_setting_to_change(self, deployment: Deployment) -> None:
         from kazoo.security import make_digest_acl
 
         nobody = with_settings(deployment, user=None, password=None)
@@ -67,7 +67,7 @@ class TestWrite:
         assert error.code == "ZK_NO_AUTH"
         assert "probe_under" in str(error.hint)
 
-    def test_a_folder_that_is_not_there_and_a_server_that_is_not_are_errors(self, deployment: Deployment) -> None:
+    def test_a_missing_parent_and_a_dead_server_are_errors(self, deployment: Deployment) -> None:
         first = deployment.instances[0]
         assert error_of(lambda: verify_write(first, under="/no/such", timeout_s=10)).code == "ZK_NO_NODE"
         gone = with_settings(deployment, client_port=1).instances[0]
@@ -76,22 +76,22 @@ class TestWrite:
 
 class TestLeftovers:
     def test_a_probe_of_a_live_session_is_found_and_can_be_removed(self, deployment: Deployment) -> None:
-        actor = ZkDriver(deployment, SshPool())
-        state = actor.read(timeout_s=10)
-        assert actor.stale_settings(state) == ()
+        driver = ZkDriver(deployment, SshPool())
+        state = driver.read(timeout_s=10)
+        assert driver.stale_settings(state) == ()
         with session(deployment.instances, timeout_s=10) as client:
             client.create(f"/{PREFIX}left", b"", ephemeral=True)
             owner = f"{client.client_id[0]:#x}"
-            (found,) = actor.stale_settings(state)
+            (found,) = driver.stale_settings(state)
             assert (found.object, found.value, found.fixable) == (f"/{PREFIX}left", f"session {owner}", True)
-            actor.clear(found)
-            assert actor.stale_settings(state) == ()
-            actor.clear(found)
+            driver.clear(found)
+            assert driver.stale_settings(state) == ()
+            driver.clear(found)
 
-    def test_what_cannot_be_read_is_told_and_not_taken_for_nothing(self, deployment: Deployment) -> None:
+    def test_unreadable_probes_are_reported_as_unknown(self, deployment: Deployment) -> None:
         settings = replace(deployment.settings.restart, probe_under="/no/such")
-        actor = ZkDriver(with_settings(deployment, restart=settings), SshPool())
-        (found,) = actor.stale_settings(actor.read(timeout_s=10))
+        driver = ZkDriver(with_settings(deployment, restart=settings), SshPool())
+        (found,) = driver.stale_settings(driver.read(timeout_s=10))
         assert (found.value, found.fixable) == ("unknown", False)
         assert "/no/such" in found.harm
 
@@ -122,7 +122,7 @@ class TestConfig:
 
 @pytest.fixture
 def observer(lab: Lab, eventually: Callable[..., Any]) -> Iterator[str]:
-    """node3 is an observer meanwhile, by the ensemble's own reconfiguration."""
+    """Reconfigure node3 as an observer for the duration of a test."""
     host = "node3"
 
     def become(role: str) -> None:
@@ -138,7 +138,7 @@ def observer(lab: Lab, eventually: Callable[..., Any]) -> Iterator[str]:
 
         def change() -> bool:
             if not has_become():
-                # The answer is lost with the connection where the one that changes its role was the leader.
+                # If the leader changes its role, the response is lost with the connection.
                 with suppress(KazooException, BdopsError), session(lab.deployment("zk").instances, timeout_s=10) as c:
                     c.reconfig(joining=member, leaving=None, new_members=None)
             return has_become()
@@ -150,7 +150,7 @@ def observer(lab: Lab, eventually: Callable[..., Any]) -> Iterator[str]:
     become("participant")
 
 
-@pytest.mark.thorough  # quick tests judge observers, and restarts of voters are tested below
+@pytest.mark.thorough  # Quick tests cover observers, and restarts of voters are tested below.
 def test_an_observer_goes_first_and_two_voters_only_when_that_is_accepted(
     lab: Lab, bdops: Bdops, observer: str, tmp_path: Path
 ) -> None:

@@ -33,7 +33,7 @@ def secured(home: Path, new_state_dir, tmp_path_factory: pytest.TempPathFactory)
 
 @pytest.fixture
 def app(secured: Secured) -> Iterator[str]:
-    """A znode that its own application alone may read, and an ephemeral one in it, of a session that lives on."""
+    """Create a znode that only its application may read, with an ephemeral child of a live session."""
     with session(secured.lab.deployment("zk").instances, timeout_s=30) as client:
         client.create(APP, b"1", acl=[make_digest_acl("shop", "shop-canary", all=True)])
         client.create(f"{APP}/alive", b"me", ephemeral=True)
@@ -41,16 +41,16 @@ def app(secured: Secured) -> Iterator[str]:
         client.delete(APP, recursive=True)
 
 
-def test_all_is_well_without_any_identity(secured: Secured) -> None:
+def test_the_checks_pass_without_an_identity(secured: Secured) -> None:
     """A certificate is all that `check` and `status` need."""
     nobody = secured.with_settings(user=None, password=None)
     checks = secured.run("zk", "check", "-o", "json", code=None, inventory=nobody).json["data"]["checks"]
-    # How fast this machine's disk is says nothing here.
+    # Latency depends on this machine's disk.
     assert {c["code"] for c in checks if c["severity"] != "ok"} <= {"ZK_LATENCY"}
     assert secured.run("zk", "status", "-o", "json", inventory=nobody).json["status"] == "ok"
 
 
-def test_stores_of_javas_own_tools_serve_the_words_the_admin_server_and_a_session(secured: Secured, app: str) -> None:
+def test_java_key_stores_work_for_all_three_interfaces(secured: Secured, app: str) -> None:
     """The servers want a certificate on both ports, and the session is kazoo's."""
     own = security.pem(secured.lab, security.CLIENT).both
     tls = {
@@ -64,7 +64,7 @@ def test_stores_of_javas_own_tools_serve_the_words_the_admin_server_and_a_sessio
 
 
 def logged_in(secured: Secured, **changes: Any) -> Path:
-    """The inventory with a login by DIGEST-MD5, and nothing else that an ACL could ask for."""
+    """Return an inventory whose only identity is a DIGEST-MD5 login."""
     password = {"file": str(security.password_file(secured.lab, security.OPERATOR))}
     sasl = {"mechanism": "DIGEST-MD5", "user": security.OPERATOR, "password": password, **changes}
     return secured.with_settings(sasl=sasl, user=None, password=None)
@@ -95,7 +95,7 @@ def test_a_login_by_password_counts_in_acls(secured: Secured) -> None:
         ({"mechanism": "GSSAPI", "kerberos": {"keytab": "/nowhere"}}, "the keytab cannot be used"),
     ],
 )
-def test_why_a_login_fails(secured: Secured, changes: dict[str, Any], words: str) -> None:
+def test_a_failed_login_is_explained(secured: Secured, changes: dict[str, Any], words: str) -> None:
     done = secured.run("zk", "tree", "--depth", "0", code=None, inventory=logged_in(secured, **changes))
     assert done.returncode in (3, 4)
     assert words in done.stderr
@@ -140,7 +140,7 @@ REFUSED: dict[str, tuple[Callable[[Secured], Path], str]] = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_what_does_not_fit_is_told_as_what_it_is(name: str, secured: Secured) -> None:
+def test_a_tls_mismatch_is_explained(name: str, secured: Secured) -> None:
     change, words = REFUSED[name]
     inventory = change(secured)
     check = secured.run("zk", "check", "--timeout", "4", "-o", "json", code=3, inventory=inventory)
@@ -176,14 +176,14 @@ def test_snapshots_go_over_tls_with_a_certificate_and_a_digest_identity(secured:
         assert client.exists("/services/service-000")
 
 
-def test_servers_that_were_up_are_found_up_again(secured: Secured) -> None:
+def test_lab_up_keeps_running_servers(secured: Secured) -> None:
     before = secured.secrets()
     assert "is up" in secured.run("lab", "up", "zk", "--name", secured.lab.name).stdout
     assert secured.secrets() == before
     assert zk.healthy(secured.lab) is None
 
 
-def test_no_secret_is_in_what_was_said_or_written(secured: Secured) -> None:
+def test_no_secret_is_printed_or_written(secured: Secured) -> None:
     secured.run("zk", "check", "-vv", code=None)
     assert "ZK_" in secured.notified(without_certificate(secured))
     secured.assert_no_secret_got_out()

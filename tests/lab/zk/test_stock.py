@@ -1,4 +1,4 @@
-"""A real ensemble that tells no more than ZooKeeper's and Kafka's own defaults let it."""
+"""A real ensemble that exposes only what ZooKeeper's and Kafka's defaults allow."""
 
 from __future__ import annotations
 

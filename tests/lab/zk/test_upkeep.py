@@ -187,7 +187,7 @@ def test_a_purged_server_recovers_from_the_oldest_snapshot_that_stays(lab: Lab, 
     assert bdops("zk", "purge", "--yes").returncode == 0
 
 
-def test_a_host_that_is_gone_keeps_no_other_from_its_purge(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+def test_a_dead_host_does_not_block_purging_the_others(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
     gone, host, _ = zk.HOSTS
     data = zk.data_dirs(lab, host)[0] / "version-2"
     often = configured(lab, "preAllocSize=1024", "preAllocSize=1024\nsnapCount=20")

@@ -1,4 +1,4 @@
-"""A healthy cluster as a real lab told it, and ways to change it: node2 is active, and 15 containers run on 4 nodes."""
+"""A healthy state recorded from the lab, and ways to change it. node2 is active, and 15 containers run on 4 nodes."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def nm(number: int) -> str:
 
 
 def changed(state: YarnState, reading: str, number: int, /, **fields: Any) -> YarnState:
-    """The state with some fields changed of the first, second, ... of a reading."""
+    """Return the state with some fields changed in the first, second, ... item of a reading."""
     those = list(getattr(state, reading))
     those[number - 1] = replace(those[number - 1], **fields)
     return replace(state, **{reading: tuple(those)})

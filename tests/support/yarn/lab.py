@@ -1,4 +1,4 @@
-"""What the tests of YARN ask of a lab, without bdops where the machine can tell."""
+"""Helpers that inspect the lab's YARN, independently of bdops where possible."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def not_ok(bdops: Bdops) -> dict[str, str]:
 
 
 def done(bdops: Bdops, *argv: str) -> str:
-    """What a job says that must succeed."""
+    """Run a job that must succeed, and return its output."""
     ran = bdops(*argv, "--yes", timeout_s=JOB_S)
     assert ran.returncode == 0, ran.stdout + ran.stderr
     return ran.stdout + ran.stderr

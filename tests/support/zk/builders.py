@@ -1,4 +1,4 @@
-"""Ensembles made up for tests: each server in a condition of its own."""
+"""Builders for ensemble states, with each server in a given condition."""
 
 from __future__ import annotations
 
@@ -39,9 +39,9 @@ def name_of(number: int) -> str:
 
 
 def state_of(*conditions: Condition, missing: int = 5000, rack: str | None = None) -> ZkState:
-    """Servers 1, 2, ... in these conditions; a stranger is a member that the inventory does not have.
+    """Return servers 1, 2, ... in these conditions. A stranger is a member that the inventory lacks.
 
-    The leader counts as in step whoever follows it in the broadcast, as a real one does.
+    Like a real leader, this one counts as synced the followers that are in the broadcast phase.
     """
     members = tuple(
         Member(id=n, role="observer" if c.startswith("observer") else "participant", address=f"10.0.0.{n}:2888:3888")

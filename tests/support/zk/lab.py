@@ -1,3 +1,5 @@
+"""Helpers for tests against the lab's ZooKeeper ensemble."""
+
 from __future__ import annotations
 
 import subprocess
@@ -27,7 +29,7 @@ def inventory_with(lab: Lab, folder: Path, change: Callable[[dict[str, Any]], ob
 
 @contextmanager
 def new_server(lab: Lab, folder: Path, myid: int, role: str = "participant") -> Iterator[None]:
-    """One without data on node4, set up as the refusal says."""
+    """Run a new server without data on node4."""
     address = lab.host("node4").address
     folder.mkdir()
     (folder / "myid").write_text(f"{myid}\n")

@@ -1,3 +1,5 @@
+"""A fake client port for four-letter commands."""
+
 from __future__ import annotations
 
 import socket
@@ -7,7 +9,7 @@ WHITELIST = "{} is not executed because it is not in the whitelist.\n"
 
 
 def words(replies: dict[str, str]) -> Any:
-    """A client port that answers these words, and none other; clients wait there for a session that never comes."""
+    """Return a handler that answers only these commands and never grants a session."""
 
     def handle(connection: socket.socket) -> None:
         word = connection.recv(4).decode(errors="replace")

@@ -39,13 +39,13 @@ def read(one: SnapshotRecord) -> Mapping[str, Any]:
         ([record("good"), record("bad", "failed")], "failed"),
     ],
 )
-def test_what_cannot_be_read_now_is_unknown_and_what_is_damaged_fails(
+def test_an_unreadable_snapshot_is_unknown_and_a_damaged_one_fails(
     records: list[SnapshotRecord], status: str
 ) -> None:
     assert verified_report(records, read).status == status
 
 
-def test_the_newest_is_first_and_those_that_do_not_count_are_not_read() -> None:
+def test_verify_starts_with_the_newest_and_skips_bad_snapshots() -> None:
     def never(one: SnapshotRecord) -> Mapping[str, Any]:
         assert one.good
         return read(one)
@@ -57,7 +57,7 @@ def test_the_newest_is_first_and_those_that_do_not_count_are_not_read() -> None:
 
 
 @pytest.mark.parametrize("folder", ["libs", "lib", "."])
-def test_a_drill_runs_the_jars_of_an_unpacked_server(
+def test_a_restore_test_runs_the_jars_of_an_unpacked_server(
     folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     java = tmp_path / "bin" / "java"

@@ -32,8 +32,8 @@ def left_of(history: Iterable[Sequence[Measurement]], *, forget_deleted: bool = 
     records: dict[str, SnapshotRecord] = {}
     for id in measures:
         records[id] = replace(ONE, id=id, taken_at=NOON + timedelta(hours=int(id)))
-        vault = Measured(tuple(records.values()), measures=measures)
-        plan = plan_prune(vault, "prod", parse_keep("1y"), min_good=1, match="*", forget_deleted=forget_deleted)
+        repository = Measured(tuple(records.values()), measures=measures)
+        plan = plan_prune(repository, "prod", parse_keep("1y"), min_good=1, match="*", forget_deleted=forget_deleted)
         for target in plan.marks:
             records[target.args["id"]] = with_mark(records[target.args["id"]], target.args["mark"])
         for fate in (fate for fate in plan.fates if not fate.stays):

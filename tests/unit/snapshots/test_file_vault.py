@@ -1,4 +1,4 @@
-"""Neither a prune nor a new snapshot takes away a file that cannot be had again."""
+"""Neither a prune nor a new snapshot removes an irreplaceable file."""
 
 from __future__ import annotations
 
@@ -20,119 +20,119 @@ NO_CLUSTER: Any = None
 
 
 @pytest.fixture
-def vault(tmp_path: Path) -> HiveVault:
-    """Three snapshots, of which c counts as the newest."""
+def repository(tmp_path: Path) -> HiveVault:
+    """Return a repository with three snapshots, of which c is the newest."""
     for name in "abc":
         made(folder(tmp_path), name, by="ops")
     return HiveVault(folder(tmp_path), NO_CLUSTER)
 
 
-def fates(vault: HiveVault) -> dict[str, bool]:
-    found = plan_prune(vault, "prod", parse_keep("1d"), min_good=1, match=None, forget_deleted=False)
+def fates(repository: HiveVault) -> dict[str, bool]:
+    found = plan_prune(repository, "prod", parse_keep("1d"), min_good=1, match=None, forget_deleted=False)
     return {fate.snapshot.id: fate.stays for fate in found.fates}
 
 
-def test_no_whole_snapshot_goes_for_a_damaged_one(vault: HiveVault) -> None:
-    assert fates(vault) == {"a": False, "b": False, "c": True}
-    (vault.files.folder / "c.metadata").write_bytes(b"same size!")
+def test_an_intact_snapshot_is_not_deleted_in_favor_of_a_damaged_one(repository: HiveVault) -> None:
+    assert fates(repository) == {"a": False, "b": False, "c": True}
+    (repository.files.folder / "c.metadata").write_bytes(b"same size!")
     with pytest.raises(Refused, match="file of c has changed since it was written"):
-        fates(vault)
+        fates(repository)
     with pytest.raises(OperationFailed):
-        vault.verify(vault.files.existing("c"))
-    assert fates(vault)["b"]
+        repository.verify(repository.files.existing("c"))
+    assert fates(repository)["b"]
 
 
-def test_the_last_one_with_a_thing_is_read_too(vault: HiveVault) -> None:
-    vault.files.write(replace(vault.files.existing("c"), what=("a",)))
-    (vault.files.folder / "b.metadata").write_bytes(b"same size!")
+def test_the_last_copy_of_an_item_is_verified_too(repository: HiveVault) -> None:
+    repository.files.write(replace(repository.files.existing("c"), what=("a",)))
+    (repository.files.folder / "b.metadata").write_bytes(b"same size!")
     with pytest.raises(Refused, match="file of b"):
-        fates(vault)
+        fates(repository)
 
 
 @pytest.mark.parametrize("notes", [b"before the upgrade", b"\xe4nderung"])
-def test_a_dump_with_somebodys_notes_is_not_pruned(vault: HiveVault, notes: bytes) -> None:
-    (vault.files.folder / "hand.metadata").write_text("mine")
-    (vault.files.folder / "hand.json").write_bytes(notes)
-    assert "hand" not in fates(vault)
+def test_a_dump_with_foreign_notes_is_not_pruned(repository: HiveVault, notes: bytes) -> None:
+    (repository.files.folder / "hand.metadata").write_text("mine")
+    (repository.files.folder / "hand.json").write_bytes(notes)
+    assert "hand" not in fates(repository)
 
 
-def test_a_dump_made_by_hand_is_not_replaced(vault: HiveVault) -> None:
-    assert plan_creation(vault, NEW, "").targets
-    (vault.files.folder / "one.metadata").write_text("mine")
+def test_a_dump_made_by_hand_is_not_replaced(repository: HiveVault) -> None:
+    assert plan_creation(repository, NEW, "").targets
+    (repository.files.folder / "one.metadata").write_text("mine")
     with pytest.raises(Refused, match="already exists"):
-        plan_creation(vault, NEW, "")
+        plan_creation(repository, NEW, "")
 
 
-def ended(vault: HiveVault, how: str) -> Path:
-    """The file that somebody makes by hand after a job for the snapshot `one` has ended like this."""
+def ended(repository: HiveVault, how: str) -> Path:
+    """End a job for the snapshot `one` in this way, and return a file that is then made by hand."""
 
     def make(asked: SnapshotRecord) -> SnapshotRecord:
         if "late" in how:
-            vault.files.write_file("one.metadata", [b"of the job"])
+            repository.files.write_file("one.metadata", [b"of the job"])
         raise OperationFailed("no answer") if "failed" in how else KeyboardInterrupt
 
     with pytest.raises((OperationFailed, KeyboardInterrupt)):
-        vault.files.create(NEW, make)
-    return vault.files.folder / "one.metadata"
+        repository.files.create(NEW, make)
+    return repository.files.folder / "one.metadata"
 
 
 ENDS = pytest.mark.parametrize("how", ["killed", "killed late", "failed", "failed late"])
 
 
 @ENDS
-def test_a_dump_made_after_a_job_outlasts_its_resume_its_abort_and_a_prune(vault: HiveVault, how: str) -> None:
-    (dump := ended(vault, how)).write_text("mine")
+def test_a_dump_made_after_a_job_outlasts_its_resume_its_abort_and_a_prune(repository: HiveVault, how: str) -> None:
+    (dump := ended(repository, how)).write_text("mine")
     with pytest.raises(OperationFailed, match="already exists"):
-        vault.files.create(NEW, lambda _: made(vault.files))
-    vault.files.discard_unfinished("one")
+        repository.files.create(NEW, lambda _: made(repository.files))
+    repository.files.discard_unfinished("one")
     for _ in range(2):
-        vault.files.remove("one")
-    assert (dump.read_text(), vault.files.removed("one").done) == ("mine", True)
+        repository.files.remove("one")
+    assert (dump.read_text(), repository.files.removed("one").done) == ("mine", True)
 
 
 @ENDS
-def test_a_job_replaces_its_own_file_and_leaves_nothing_else(vault: HiveVault, how: str) -> None:
-    ended(vault, how)
-    vault.files.create(NEW, lambda _: made(vault.files))
-    assert (vault.files.created("one").done, vault.files.strays()) == (True, ())
+def test_a_job_replaces_its_own_file_and_leaves_nothing_else(repository: HiveVault, how: str) -> None:
+    ended(repository, how)
+    repository.files.create(NEW, lambda _: made(repository.files))
+    assert (repository.files.created("one").done, repository.files.strays()) == (True, ())
 
 
-def test_a_dump_made_while_the_job_writes_stays(vault: HiveVault) -> None:
-    dump = vault.files.folder / "one.metadata"
+def test_a_dump_made_while_the_job_writes_stays(repository: HiveVault) -> None:
+    dump = repository.files.folder / "one.metadata"
     with pytest.raises(OperationFailed, match="already exists"):
-        vault.files.write_file(dump.name, (bytes(dump.write_text("mine")) for _ in range(1)))
+        repository.files.write_file(dump.name, (bytes(dump.write_text("mine")) for _ in range(1)))
     assert dump.read_text() == "mine"
 
 
-def test_a_job_that_was_killed_right_after_its_record_only_tidies_up(vault: HiveVault) -> None:
-    record = made(vault.files)
-    vault.files.write_file("one.metadata", [vault.files.file_of(record).read_bytes()])
-    assert not vault.files.created("one").done
-    assert vault.files.create(NEW, lambda _: pytest.fail("made again")).good
-    assert (vault.files.created("one").done, vault.files.strays()) == (True, ())
+def test_a_job_killed_right_after_its_record_only_cleans_up(repository: HiveVault) -> None:
+    record = made(repository.files)
+    repository.files.write_file("one.metadata", [repository.files.file_of(record).read_bytes()])
+    assert not repository.files.created("one").done
+    assert repository.files.create(NEW, lambda _: pytest.fail("made again")).good
+    assert (repository.files.created("one").done, repository.files.strays()) == (True, ())
 
 
-def test_the_file_of_a_partial_one_stays_its_own_after_a_resume_that_fails(vault: HiveVault) -> None:
-    vault.files.write(replace(made(vault.files), status="partial"))
-    ended(vault, "failed")
-    assert vault.files.create(NEW, lambda _: made(vault.files)).good
+def test_a_partial_snapshot_keeps_its_file_after_a_failed_resume(repository: HiveVault) -> None:
+    repository.files.write(replace(made(repository.files), status="partial"))
+    ended(repository, "failed")
+    assert repository.files.create(NEW, lambda _: made(repository.files)).good
 
 
-def test_a_damaged_record_takes_no_guess_between_two_files(vault: HiveVault) -> None:
-    made(vault.files, suffix=".metadata.gz")
-    (vault.files.folder / "one.json").write_text('{"bdops_backup"')
-    (dump := vault.files.folder / "one.metadata").write_text("mine")
-    vault.files.remove("one")
+def test_a_damaged_record_does_not_guess_between_two_files(repository: HiveVault) -> None:
+    made(repository.files, suffix=".metadata.gz")
+    (repository.files.folder / "one.json").write_text('{"bdops_backup"')
+    (dump := repository.files.folder / "one.metadata").write_text("mine")
+    repository.files.remove("one")
     assert dump.exists()
 
 
-def test_a_partial_one_that_is_made_again_under_another_ending_leaves_no_old_file(vault: HiveVault) -> None:
-    vault.files.write(replace(made(vault.files, suffix=".metadata.gz"), status="partial"))
-    vault.files.create(NEW, lambda asked: written(vault.files, asked))
-    assert sorted(file.name for file in vault.files.folder.glob("*one*")) == WHOLE
+def test_a_partial_snapshot_retaken_with_another_suffix_leaves_no_old_file(repository: HiveVault) -> None:
+    repository.files.write(replace(made(repository.files, suffix=".metadata.gz"), status="partial"))
+    repository.files.create(NEW, lambda asked: written(repository.files, asked))
+    assert sorted(file.name for file in repository.files.folder.glob("*one*")) == WHOLE
 
 
-def test_a_folder_that_cannot_be_listed_is_an_error_in_words(tmp_path: Path) -> None:
+def test_an_unlistable_directory_gives_a_clear_error(tmp_path: Path) -> None:
     where = folder(tmp_path / "new")
     where.folder.parent.mkdir(parents=True, exist_ok=True)
     where.folder.symlink_to(where.folder)
@@ -141,12 +141,12 @@ def test_a_folder_that_cannot_be_listed_is_an_error_in_words(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("named", ["a.metadata", "", None])
-def test_a_record_that_is_wrong_or_damaged_costs_no_file(vault: HiveVault, named: str | None) -> None:
-    record = made(vault.files, suffix=".metadata.gz")
-    vault.files.write(replace(record, status="failed", state={**record.state, "file": named or ""}))
+def test_a_wrong_or_damaged_record_deletes_no_file(repository: HiveVault, named: str | None) -> None:
+    record = made(repository.files, suffix=".metadata.gz")
+    repository.files.write(replace(record, status="failed", state={**record.state, "file": named or ""}))
     if named is None:
-        (vault.files.folder / "one.json").write_text("")
-    before = set(vault.files.folder.iterdir())
+        (repository.files.folder / "one.json").write_text("")
+    before = set(repository.files.folder.iterdir())
     with pytest.raises(OperationFailed, match="left as it is") if named is None else nullcontext():
-        vault.files.create(NEW, lambda asked: written(vault.files, asked))
-    assert before <= set(vault.files.folder.iterdir())
+        repository.files.create(NEW, lambda asked: written(repository.files, asked))
+    assert before <= set(repository.files.folder.iterdir())

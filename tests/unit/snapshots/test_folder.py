@@ -1,4 +1,4 @@
-"""A folder of snapshots: nothing half written counts, what is damaged or gone is seen, others' files are left alone."""
+"""The snapshot directory: partial writes do not count, damage is detected, and foreign files are left alone."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ def seen(act: Action, of: Step) -> bool:
     return act.progress(None, of, {}).done
 
 
-def test_what_is_written_is_read_again_by_another_machine(tmp_path: Path) -> None:
+def test_another_machine_reads_what_was_written(tmp_path: Path) -> None:
     record = made(folder(tmp_path), hold="audit", proved_at=AT, proof="how", by="ops", reason="nightly", duration_s=1.5)
     assert folder(tmp_path).records() == (record,)
     folder(tmp_path).verify(record)
 
 
-def test_others_files_are_not_seen(tmp_path: Path) -> None:
+def test_foreign_files_are_ignored(tmp_path: Path) -> None:
     made(folder(tmp_path))
     made(folder(tmp_path, "test"), "two")
     (tmp_path / "backups" / "package.json").write_text("{")
@@ -52,7 +52,7 @@ def test_others_files_are_not_seen(tmp_path: Path) -> None:
     assert [r.id for r in folder(tmp_path).records()] == ["one"]
 
 
-def test_no_folder_has_no_snapshots_and_a_closed_one_is_named(tmp_path: Path) -> None:
+def test_a_missing_directory_is_empty_and_an_unreadable_one_is_an_error(tmp_path: Path) -> None:
     where = folder(tmp_path)
     assert where.records() == ()
     where.folder.write_text("a file")
@@ -74,7 +74,7 @@ def test_a_file_that_is_gone_or_shorter_does_not_count(tmp_path: Path) -> None:
     assert not where.created("one").done
 
 
-def test_a_bit_that_flipped_is_found_by_the_digest(tmp_path: Path) -> None:
+def test_a_flipped_bit_is_found_by_the_digest(tmp_path: Path) -> None:
     where = folder(tmp_path)
     record = made(where)
     where.file_of(record).write_bytes(b"some bytez")
@@ -105,14 +105,14 @@ def test_a_write_that_fails_leaves_nothing(tmp_path: Path) -> None:
     assert list(where.folder.iterdir()) == []
 
 
-def test_files_are_the_owners_alone(tmp_path: Path) -> None:
+def test_only_the_owner_can_read_the_files(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     for file in where.folder.iterdir():
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
 
-def test_marks_are_noted_and_seen(tmp_path: Path) -> None:
+def test_marks_are_stored_and_read_back(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     hold, proof = {"kind": "hold", "reason": "audit"}, {"kind": "proved", "at": AT.isoformat(), "how": "restored"}
@@ -135,7 +135,7 @@ def test_marks_are_noted_and_seen(tmp_path: Path) -> None:
         ({}, "SNAPSHOT_LAST"),
     ],
 )
-def test_what_must_stay_since_the_plan_was_made_is_not_deleted(
+def test_a_snapshot_protected_after_the_plan_is_not_deleted(
     meanwhile: dict[str, Any], code: str, tmp_path: Path
 ) -> None:
     where = folder(tmp_path)
@@ -155,7 +155,7 @@ def test_what_must_stay_since_the_plan_was_made_is_not_deleted(
     assert where.find("one") is None
 
 
-def test_a_removal_that_was_cut_off_is_finished_and_spares_the_others(tmp_path: Path) -> None:
+def test_an_interrupted_deletion_is_finished_and_spares_the_others(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     made(where, "one-more")
@@ -168,7 +168,7 @@ def test_a_removal_that_was_cut_off_is_finished_and_spares_the_others(tmp_path: 
     assert ([r.id for r in where.records()], where.strays()) == (["one-more"], ())
 
 
-def test_what_is_unfinished_is_discarded_and_what_is_whole_stays(tmp_path: Path) -> None:
+def test_unfinished_snapshots_are_discarded_and_complete_ones_stay(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     (where.folder / ".one.metadata.0123456789ab.partial").write_bytes(b"ha")
@@ -180,14 +180,14 @@ def test_what_is_unfinished_is_discarded_and_what_is_whole_stays(tmp_path: Path)
 
 
 @pytest.mark.parametrize("name", ["", "a.b", "../x", "-x", "a b", "x" * 300])
-def test_names_are_fit_for_files(name: str) -> None:
+def test_names_must_be_valid_file_names(name: str) -> None:
     with pytest.raises(UsageError):
         validate_name(name)
 
 
 @pytest.mark.parametrize("component", ["kafka", "zk"])
-def test_what_is_anothers_is_never_written_over_nor_discarded(component: str, tmp_path: Path) -> None:
-    """Two clusters, or two components of one, in one folder, and a snapshot of the same name."""
+def test_another_owners_snapshot_is_never_overwritten_or_discarded(component: str, tmp_path: Path) -> None:
+    """Two clusters, or two components, share a directory and use the same snapshot name."""
     theirs = folder(tmp_path)
     made(theirs)
     mine = SnapshotDirectory(theirs.folder, component, "test" if component == "kafka" else "prod")
@@ -204,7 +204,7 @@ def test_what_is_anothers_is_never_written_over_nor_discarded(component: str, tm
     assert {p.name: p.read_bytes() for p in theirs.folder.iterdir()} == before
 
 
-def test_what_a_drill_has_put_here_goes_with_its_end_and_with_its_job(tmp_path: Path) -> None:
+def test_restore_test_files_are_removed_when_it_or_its_job_ends(tmp_path: Path) -> None:
     where = folder(tmp_path)
     server = {"folder": str(tmp_path / "drill"), "java": "java", "class_path": ""}
     drilled = replace(step(**server), acts=(RESTORE_TEST, COMPARE, MARK, CLEAN_UP))
@@ -219,7 +219,7 @@ def test_what_a_drill_has_put_here_goes_with_its_end_and_with_its_job(tmp_path: 
         assert where.existing("one")
 
 
-def test_files_of_others_with_the_same_name_stay(tmp_path: Path) -> None:
+def test_foreign_files_with_the_same_name_stay(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     others = ("one.tar.gz", "one.zksnap", ".one.zksnap.0123456789ab.partial", "odd.zksnap")
@@ -245,7 +245,7 @@ def test_a_file_that_cannot_be_read_now_is_not_damaged(tmp_path: Path) -> None:
     assert raised.value.code == "DESTINATION_UNREADABLE"
 
 
-def test_damage_is_noted_and_what_was_noted_meanwhile_stays(tmp_path: Path) -> None:
+def test_recording_damage_keeps_concurrent_marks(tmp_path: Path) -> None:
     where = folder(tmp_path)
     record = made(where)
     where.mark("one", {"kind": "hold", "reason": "audit"})
@@ -265,7 +265,7 @@ def test_damage_is_noted_and_what_was_noted_meanwhile_stays(tmp_path: Path) -> N
     assert (found.good, found.error, found.hold) == (False, "a bit flipped", "audit")
 
 
-def test_one_reading_is_held_against_the_digest_however_far_it_went(tmp_path: Path) -> None:
+def test_a_partial_read_is_still_checked_against_the_digest(tmp_path: Path) -> None:
     where = folder(tmp_path)
     record = made(where)
     for size in (0, 4, -1):
@@ -287,7 +287,7 @@ def test_one_reading_is_held_against_the_digest_however_far_it_went(tmp_path: Pa
         read(4, KeyError("somebody else's"))
 
 
-def test_that_there_was_to_be_one_is_noted_and_a_resume_makes_it(tmp_path: Path) -> None:
+def test_an_intended_snapshot_is_recorded_and_a_resume_creates_it(tmp_path: Path) -> None:
     where = folder(tmp_path)
 
     def fails(asked: SnapshotRecord) -> SnapshotRecord:
@@ -305,34 +305,34 @@ def test_that_there_was_to_be_one_is_noted_and_a_resume_makes_it(tmp_path: Path)
 
 def vault_with_one(component: str, path: Path, content: bytes) -> Any:
     deployment = Deployment(cluster="prod", component=component, instances=(), settings=None)
-    vault: Any = (KafkaVault if component == "kafka" else ImageRepository).of(path / "backups", deployment)
-    made(vault.files, data=content, suffix=settings(component).snapshot_files[0])
-    return vault
+    repository: Any = (KafkaVault if component == "kafka" else ImageRepository).of(path / "backups", deployment)
+    made(repository.files, data=content, suffix=settings(component).snapshot_files[0])
+    return repository
 
 
 @pytest.mark.parametrize("component", ["kafka", "hdfs"])
 @pytest.mark.parametrize("written", [b"no backup", b"other bytes than were written"])
-def test_damage_that_a_vault_finds_is_noted_in_the_catalogue(component: str, written: bytes, tmp_path: Path) -> None:
-    vault = vault_with_one(component, tmp_path, b"no backup".ljust(len(written)))
-    (record,) = vault.files.records()
+def test_damage_found_by_a_repository_is_recorded(component: str, written: bytes, tmp_path: Path) -> None:
+    repository = vault_with_one(component, tmp_path, b"no backup".ljust(len(written)))
+    (record,) = repository.files.records()
     assert record.good
-    vault.files.file_of(record).write_bytes(written)
+    repository.files.file_of(record).write_bytes(written)
     with pytest.raises(OperationFailed) as raised:
-        vault.load(record) if component == "kafka" else vault.verify(record, NO_PROGRESS)
+        repository.load(record) if component == "kafka" else repository.verify(record, NO_PROGRESS)
     assert raised.value.code == "BACKUP_DAMAGED"
-    (found,) = vault.files.records()
+    (found,) = repository.files.records()
     assert (found.good, found.error) == (False, raised.value.message)
 
 
-def test_one_that_a_later_bdops_has_written_is_not_damaged(tmp_path: Path) -> None:
-    vault = vault_with_one("kafka", tmp_path, b'{"bdops_kafka_metadata": 99}')
-    (record,) = vault.records()
+def test_a_record_of_a_newer_bdops_is_not_damage(tmp_path: Path) -> None:
+    repository = vault_with_one("kafka", tmp_path, b'{"bdops_kafka_metadata": 99}')
+    (record,) = repository.records()
     with pytest.raises(ConfigError, match="version 99"):
-        vault.load(record)
-    assert vault.records() == (record,)
+        repository.load(record)
+    assert repository.records() == (record,)
 
 
-def test_a_proof_is_not_noted_of_another_snapshot_of_that_name(tmp_path: Path) -> None:
+def test_a_passed_test_is_not_recorded_for_another_snapshot_of_that_name(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     (planned,) = where.records()
@@ -345,32 +345,32 @@ def test_a_proof_is_not_noted_of_another_snapshot_of_that_name(tmp_path: Path) -
     assert where.records()[0].proved_at == AT
 
 
-def test_a_failed_drill_is_noted_until_one_succeeds(tmp_path: Path) -> None:
+def test_a_failed_restore_test_is_recorded_until_one_passes(tmp_path: Path) -> None:
     def differ(step: Step, context: object) -> None:
         raise OperationFailed("it differs")
 
-    vault = vault_with_one("hdfs", tmp_path, b"ten bytes.")
+    repository = vault_with_one("hdfs", tmp_path, b"ten bytes.")
     (server := tmp_path / "server").mkdir()
     context: Any = SimpleNamespace(say=print)
     with pytest.raises(FailedCleanly):
-        vault.testing(Action(differ)).perform(step(java="", class_path="", folder=str(server)), context)
-    (row,) = records_report(vault.records(), AT, "").tables[0].rows
+        repository.testing(Action(differ)).perform(step(java="", class_path="", folder=str(server)), context)
+    (row,) = records_report(repository.records(), AT, "").tables[0].rows
     assert (row["counts"], row["error"], server.exists()) == (False, "its last restore test failed: it differs", False)
-    vault.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
-    assert vault.files.existing("one").trusted
+    repository.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
+    assert repository.files.existing("one").trusted
 
 
-def test_a_folder_that_is_not_there_is_not_called_whole(tmp_path: Path) -> None:
+def test_a_missing_directory_is_not_reported_as_intact(tmp_path: Path) -> None:
     assert verification_report(folder(tmp_path), None, lambda record: {}, ()).status == "unknown"
 
 
 @pytest.mark.parametrize(("size", "hold", "is_told"), [(5, None, False), (4, None, True), (4, "audit", False)])
 def test_the_last_image_before_a_loss_is_held(size: int, hold: str | None, is_told: bool, tmp_path: Path) -> None:
-    vault = vault_with_one("hdfs", tmp_path, b"ten bytes.")
-    vault.files.mark("one", {"kind": "hold", "reason": hold})
-    made(vault.files, "two", b"x" * size, ".fsimage", by="ops")
-    vault.files.write(replace(vault.files.existing("one"), by="ops"))
+    repository = vault_with_one("hdfs", tmp_path, b"ten bytes.")
+    repository.files.mark("one", {"kind": "hold", "reason": hold})
+    made(repository.files, "two", b"x" * size, ".fsimage", by="ops")
+    repository.files.write(replace(repository.files.existing("one"), by="ops"))
     said: list[str] = []
-    hold_before_losses(vault, said.append)
+    hold_before_losses(repository, said.append)
     fall = "the last snapshot before a loss: the snapshot has 10 bytes in one, and 4 in two" if is_told else None
-    assert (bool(said), vault.files.existing("one").hold) == (is_told, hold or fall)
+    assert (bool(said), repository.files.existing("one").hold) == (is_told, hold or fall)

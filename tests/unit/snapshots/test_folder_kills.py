@@ -1,4 +1,4 @@
-"""A process is ended before each of its calls to the file system in turn. The next one finishes the work."""
+"""A process is killed before each of its file system calls in turn, and the next process must finish the work."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def is_killed(work: Work, where: SnapshotDirectory, at: int) -> bool:
         (remove_on_a_full_disk, remove, [[]]),
     ],
 )
-def test_nothing_is_left(first: Work, then: Work, ends: list[list[str]], tmp_path: Path) -> None:
+def test_no_leftovers_remain_after_a_kill(first: Work, then: Work, ends: list[list[str]], tmp_path: Path) -> None:
     for at in count():
         where = folder(tmp_path / str(at))
         made(where, "other" if first is create else "one")

@@ -1,4 +1,4 @@
-"""What a prune keeps beside its rule, and what it deletes all the same."""
+"""What a prune keeps beyond its retention rule, and what it still deletes."""
 
 from __future__ import annotations
 
@@ -109,19 +109,22 @@ def test_a_snapshot_made_by_a_wrong_clock_does_not_change_which_is_the_newest(sh
     shelf.now -= timedelta(days=days)
     create(shelf, last=3)
     assert "last" in shelf.prune("1d")
-    assert newest_good(shelf.vault.records()) == shelf.vault.files.find("last")
+    assert newest_good(shelf.repository.records()) == shelf.repository.files.find("last")
 
 
-def test_a_failed_restore_test_keeps_the_snapshot_before_and_is_reported_until_a_newer_passes(shelf: Shelf) -> None:
+def test_a_failed_restore_test_keeps_the_previous_snapshot_until_a_newer_one_passes(shelf: Shelf) -> None:
     create(shelf, intact=5, damaged=5)
     shelf.fail_restore_test("damaged")
     assert shelf.prune() == {"intact", "damaged"}
     passed = {"kind": "proved", "at": "2100-01-01T00:00:00+00:00", "how": "restored"}
-    shelf.vault.mark("intact", passed)
-    assert unresolved_failure(shelf.vault.records()) == "the restore test of damaged failed: the restored copy differs"
+    shelf.repository.mark("intact", passed)
+    assert (
+        unresolved_failure(shelf.repository.records())
+        == "the restore test of damaged failed: the restored copy differs"
+    )
     create(shelf, newer=5)
-    shelf.vault.mark("newer", passed)
-    assert unresolved_failure(shelf.vault.records()) is None
+    shelf.repository.mark("newer", passed)
+    assert unresolved_failure(shelf.repository.records()) is None
 
 
 @pytest.mark.parametrize("tested", ["damaged", "newer"])
@@ -146,8 +149,8 @@ def test_only_a_restore_test_that_covers_a_failure_clears_it(
     for limits in failures:
         shelf.fail_restore_test("damaged", *limits)
     shelf.pass_restore_test(tested, *passed)
-    assert (unresolved_failure(shelf.vault.records()) is None) == cleared
-    assert shelf.vault.files.existing("damaged").trusted == (cleared and tested == "damaged")
+    assert (unresolved_failure(shelf.repository.records()) is None) == cleared
+    assert shelf.repository.files.existing("damaged").trusted == (cleared and tested == "damaged")
 
 
 def test_a_limited_restore_test_does_not_replace_a_full_one(shelf: Shelf) -> None:
@@ -181,6 +184,6 @@ def test_nothing_is_deleted_for_a_snapshot_that_cannot_be_confirmed(shelf: Shelf
             raise StateUnknown("no access")
 
     create(shelf, old=5, new=5)
-    shelf.vault = OutOfReach(shelf.vault.files, shelf.vault.deployment)
+    shelf.repository = OutOfReach(shelf.repository.files, shelf.repository.deployment)
     with pytest.raises(Refused, match="cannot confirm that the kept snapshot new exists"):
         shelf.plan()

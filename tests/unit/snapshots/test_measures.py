@@ -1,4 +1,4 @@
-"""What each system's vault tells the retention rule about its snapshots."""
+"""What each system's repository reports to the retention rule about its snapshots."""
 
 from __future__ import annotations
 
@@ -109,9 +109,9 @@ def test_a_kafka_topic_is_lost_only_if_all_topics_were_read(unread: dict[str, st
 
 
 def test_a_dropped_hive_database_shows_in_records_that_only_count_rows(tmp_path: Path) -> None:
-    vault = HiveVault.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
+    repository = HiveVault.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
     records = [replace(ONE, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
-    assert [(drop.snapshot, drop.definite) for drop in drops(vault.census(records))] == [("with-50", True)]
+    assert [(drop.snapshot, drop.definite) for drop in drops(repository.census(records))] == [("with-50", True)]
 
 
 @pytest.mark.parametrize("size", [None, 10, 30_000])
@@ -152,11 +152,13 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
 
 @pytest.mark.parametrize(("topic", "cleared"), [("orders", False), ("*", True), (None, True)])
 def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, topic: str, cleared: bool) -> None:
-    vault = kafka_vault.KafkaVault.of(tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None))
+    repository = kafka_vault.KafkaVault.of(
+        tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None)
+    )
     topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}
     metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
-    vault.files.write(replace(vault._written(ONE, metadata, 0), failed_drill="audit differs"))
-    server = TempServerArgs(id="one", destination=vault.destination, java="", class_path="", folder="")
-    (target,) = kafka_drill(vault, "one", topic, NOON, lambda record: server).targets
-    vault.mark("one", target.args["mark"])
-    assert vault.files.existing("one").trusted == cleared
+    repository.files.write(replace(repository._written(ONE, metadata, 0), failed_drill="audit differs"))
+    server = TempServerArgs(id="one", destination=repository.destination, java="", class_path="", folder="")
+    (target,) = kafka_drill(repository, "one", topic, NOON, lambda record: server).targets
+    repository.mark("one", target.args["mark"])
+    assert repository.files.existing("one").trusted == cleared

@@ -1,4 +1,4 @@
-"""What a command does with snapshots: names, refusals, what a prune looks at."""
+"""Planning snapshot commands: names, refusals, and the scope of a prune."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def aged(**days: int) -> tuple[SnapshotRecord, ...]:
     return tuple(replace(ONE, id=id, by="anna", taken_at=NOON - timedelta(days=d)) for id, d in days.items())
 
 
-def test_a_new_one_notes_who_asked_and_why_and_takes_no_name_that_is_taken() -> None:
+def test_a_new_snapshot_records_the_request_and_needs_an_unused_name() -> None:
     (target,) = create(Saved((ONE,)), ASKED.dated("prod"), ASKED, "all to").targets
     assert target.name == "prod-20261126-120000"
     assert target.note == "all to s3"
@@ -32,7 +32,7 @@ def test_a_new_one_notes_who_asked_and_why_and_takes_no_name_that_is_taken() -> 
         create(Saved((ONE,)), ONE.id, ASKED, "all to")
 
 
-def test_a_hold_has_its_reason_and_a_release_none() -> None:
+def test_a_hold_has_a_reason_and_a_release_clears_it() -> None:
     held, released = (plan_hold(Saved((ONE,)), "prod", reason).targets[0] for reason in ("audit", None))
     assert held.args["mark"] == {"kind": "hold", "reason": "audit"}
     assert released.args["mark"] == {"kind": "hold"}
@@ -52,7 +52,7 @@ def test_ages_are_limits_on_both_sides() -> None:
     assert [r.id for r in of_age(known, NOON, day, 10 * day)] == ["week"]
 
 
-def test_a_prune_leaves_alone_what_others_made_unless_they_are_named() -> None:
+def test_a_prune_ignores_foreign_snapshots_unless_they_are_named() -> None:
     known = (*aged(new=0, old=1, older=2), replace(ONE, id="curator-1", taken_at=NOON - timedelta(days=3)))
     rule = parse_keep("1d")
     found = plan_prune(Saved(known), "prod", rule, min_good=1, match=None, forget_deleted=False)
@@ -63,3 +63,15 @@ def test_a_prune_leaves_alone_what_others_made_unless_they_are_named() -> None:
     assert "1 that bdops did not make" in report.facts["left alone"]
     named = plan_prune(Saved(known), "prod", rule, min_good=1, match="*", forget_deleted=False)
     assert (named.going, named.others) == (3, 0)
+
+
+class OrderedOnly(Saved):
+    def deletion_order_constraint(self) -> str | None:
+        return "an out-of-order deletion may delete live files"
+
+
+@pytest.mark.parametrize(("kind", "deleted"), [(Saved, "bcef"), (OrderedOnly, "ef")])
+def test_an_order_constraint_keeps_everything_newer_than_a_kept_snapshot(kind: type[Saved], deleted: str) -> None:
+    records = tuple(replace(r, hold="audit" if r.id == "d" else None) for r in aged(a=1, b=2, c=3, d=4, e=5, f=6))
+    plan = plan_prune(kind(records), "prod", parse_keep("1d"), min_good=1, match="*", forget_deleted=False)
+    assert sorted(fate.snapshot.id for fate in plan.fates if not fate.stays) == list(deleted)

@@ -18,7 +18,7 @@ TENANTS = [f"/tenant-{n}" for n in range(WHAT_MAX + 5)]
 
 
 class OfAll(Saved):
-    """A vault whose snapshots are always of all there is."""
+    """A repository whose snapshots are always full."""
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return left_out_since(records)
@@ -64,5 +64,5 @@ def test_snapshots_with_the_same_subtrees_in_any_order_replace_each_other() -> N
     assert staying(tree(0, TENANTS), tree(1, reversed(TENANTS))) == ["day0"]
 
 
-def test_a_snapshot_of_which_nothing_tells_the_subtrees_stays() -> None:
+def test_a_snapshot_with_unknown_subtrees_stays() -> None:
     assert staying(*(replace(tree(n, TENANTS), state={}) for n in range(3))) == ["day0", "day1", "day2"]

@@ -14,7 +14,7 @@ from tests.support.snapshot_records import CONTEXT
 
 
 @pytest.mark.parametrize(("args", "is_prune"), [({}, True), ({"mark": {"kind": "proved"}}, False)])
-def test_only_a_prune_without_room_names_the_way_around_its_test(args: dict[str, Any], is_prune: bool) -> None:
+def test_only_a_prune_without_space_suggests_skipping_its_test(args: dict[str, Any], is_prune: bool) -> None:
     def restore(step: Step, context: object) -> None:
         raise OperationFailed("no node may take it", code="RESTORE_NOT_ALLOCATED")
 

@@ -32,7 +32,7 @@ keeps = st.dictionaries(st.sampled_from(list(UNITS)), st.integers(1, 12), min_si
 
 
 @given(backups, keeps, st.integers(0, 8), contents)
-def test_whatever_is_in_a_good_snapshot_is_in_one_after_a_prune(found, keep, min_good, gone) -> None:  # type: ignore[no-untyped-def]
+def test_every_item_of_a_good_snapshot_survives_a_prune(found, keep, min_good, gone) -> None:  # type: ignore[no-untyped-def]
     staying = [f.snapshot for f in decide(found, keep, min_good=min_good, zone=BERLIN, gone=gone) if f.stays]
     for thing in frozenset[str]().union(*(b.content for b in found)):
         having = [b for b in found if thing in b.content]
@@ -44,7 +44,7 @@ def test_whatever_is_in_a_good_snapshot_is_in_one_after_a_prune(found, keep, min
 
 
 @given(backups, keeps, st.integers(0, 8), contents, st.randoms())
-def test_never_too_few_and_the_same_in_any_order_and_again(found, keep, min_good, gone, random) -> None:  # type: ignore[no-untyped-def]
+def test_retention_keeps_the_minimum_and_is_stable_and_order_independent(found, keep, min_good, gone, random) -> None:  # type: ignore[no-untyped-def]
     fates = decide(found, keep, min_good=min_good, zone=BERLIN, gone=gone)
     staying = [f.snapshot for f in fates if f.stays]
     good = [b for b in found if b.good]
@@ -74,8 +74,8 @@ def test_every_unit_keeps_one_of_each_of_its_last_buckets(found, keep) -> None: 
             assert staying & {b.id for b in mine}
 
 
-def test_three_small_ones_do_not_replace_the_full_one() -> None:
-    """Curator's way: one snapshot an index. The rule is applied to each index by itself."""
+def test_three_small_snapshots_do_not_replace_the_full_one() -> None:
+    """Curator takes one snapshot per index, so the rule applies to each index separately."""
 
     def of(id: str, day: int, *content: str) -> Candidate:
         return Candidate(id=id, taken_at=datetime(2026, 12, day, 12, tzinfo=UTC), good=True, content=frozenset(content))
@@ -101,7 +101,7 @@ def kept(found: list[Candidate], keep: str, min_good: int = 0) -> list[str]:
     return [f.snapshot.id for f in decide(found, parse_keep(keep), min_good=min_good, zone=BERLIN) if f.stays]
 
 
-def test_the_hour_that_comes_twice_is_two_hours_and_the_one_that_is_skipped_is_none() -> None:
+def test_daylight_saving_repeats_one_hour_and_skips_another() -> None:
     autumn = hourly(datetime(2026, 10, 24, 22, tzinfo=UTC), 6)
     assert kept(autumn, "6h") == ["005", "004", "003", "002", "001", "000"]
     spring = hourly(datetime(2026, 3, 28, 22, tzinfo=UTC), 6)
@@ -115,7 +115,7 @@ def test_a_day_of_23_or_25_hours_is_one_day() -> None:
         assert len(kept(hourly(first, hours + 1), "7d")) == 2
 
 
-def test_without_a_zone_days_begin_where_this_machine_is_in_summer_and_in_winter(
+def test_days_default_to_the_local_time_zone(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("TZ", "Europe/Berlin")
@@ -133,7 +133,7 @@ def test_without_a_zone_days_begin_where_this_machine_is_in_summer_and_in_winter
     assert [f.snapshot.id for f in fates if f.stays] == ["2026-12-02T22:30", "2026-07-02T21:30"]
 
 
-def test_months_end_where_they_end() -> None:
+def test_month_boundaries_are_exact() -> None:
     ends = [
         Candidate(id=f"{m:02}-{d}", taken_at=datetime(2026, m, d, 12, tzinfo=UTC), good=True)
         for m, last in ((1, 31), (2, 28), (3, 31), (4, 30))
@@ -151,7 +151,7 @@ def test_years_of_iso_weeks_and_of_the_calendar_differ() -> None:
     assert kept(eve, "4y") == ["jan1", "dec31"]
 
 
-def test_what_is_not_good_never_counts_and_goes_when_a_good_one_is_newer() -> None:
+def test_a_bad_snapshot_never_counts_and_is_deleted_once_a_good_one_is_newer() -> None:
     found = hourly(datetime(2026, 6, 1, tzinfo=UTC), 3)
     bad = [
         Candidate(id=f"bad{n}", taken_at=b.taken_at + timedelta(minutes=30), good=False) for n, b in enumerate(found)
@@ -161,13 +161,13 @@ def test_what_is_not_good_never_counts_and_goes_when_a_good_one_is_newer() -> No
     assert kept(bad, "1h") == ["bad2", "bad1", "bad0"]
 
 
-def test_what_is_held_proved_or_needed_stays() -> None:
+def test_held_tested_and_needed_snapshots_stay() -> None:
     old, proved, held, needed, newest = hourly(datetime(2026, 6, 1, tzinfo=UTC), 5)
     found = [old, replace(proved, proved=True), replace(held, hold="audit"), replace(needed, needed="004"), newest]
     assert kept(found, "1h") == ["004", "003", "002", "001"]
 
 
-def test_a_bad_one_is_not_the_newest_of_its_index() -> None:
+def test_a_bad_snapshot_is_not_the_newest_of_its_index() -> None:
     at = datetime(2026, 6, 1, tzinfo=UTC)
     good, bad, other = (
         Candidate(id=id, taken_at=at + timedelta(days=n), good=id != "bad", content=frozenset({index}))
@@ -179,10 +179,10 @@ def test_a_bad_one_is_not_the_newest_of_its_index() -> None:
 @pytest.mark.parametrize(
     ("text", "words"), [("7", "'7'"), ("7d 3d", "twice"), ("0d", "nothing"), ("", "nothing"), ("-1d", "'-1d'")]
 )
-def test_a_grammar_that_is_wrong_says_what_is_wrong(text: str, words: str) -> None:
+def test_an_invalid_rule_is_explained(text: str, words: str) -> None:
     with pytest.raises(ValueError, match=words):
         parse_keep(text)
 
 
-def test_it_is_written_as_it_is_read() -> None:
+def test_a_rule_round_trips_through_text() -> None:
     assert str(parse_keep("12m,4w 24h  7d")) == "24h 7d 4w 12m"

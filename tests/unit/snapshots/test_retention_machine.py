@@ -17,7 +17,7 @@ import pytest
 from bdops.errors import OperationFailed, Refused
 from bdops.snapshots.directory import FILE
 from bdops.snapshots.pre_restore import pre_restore_reason
-from tests.support.snapshot_records import OpaqueVault, Shelf, TableVault
+from tests.support.snapshot_records import OpaqueRepository, Shelf, TableVault
 
 SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
 
@@ -47,7 +47,7 @@ class Machine:
         self.random.choices(list(weights), list(weights.values()))[0]()
 
     def any_intact(self) -> str:
-        readable = {record.id for record in self.shelf.vault.records() if record.status != "unknown"}
+        readable = {record.id for record in self.shelf.repository.records() if record.status != "unknown"}
         names = [name for name in self.restorable if name in readable]
         return self.random.choice(names[-3:] if self.random.random() < 0.6 else names) if names else self.create()
 
@@ -107,7 +107,7 @@ class Machine:
 
     def rename(self) -> None:
         """As HDFS does it: the snapshot gets the time of the rename."""
-        old, new, files = self.any_intact(), f"r{next(self.numbers):05}x", self.shelf.vault.files
+        old, new, files = self.any_intact(), f"r{next(self.numbers):05}x", self.shelf.repository.files
         record = files.existing(old)
         files.write(replace(record, id=new, taken_at=self.shelf.now, state={**record.state, FILE: f"{new}.metadata"}))
         self.file(old).rename(self.file(new))
@@ -167,7 +167,7 @@ class Machine:
         assert rows - self.released <= self.rows()
 
     def verify(self) -> None:
-        files = self.shelf.vault.files
+        files = self.shelf.repository.files
         for record in (record for record in files.records() if record.good):
             with suppress(OperationFailed), files.noting(record):
                 files.verify(record)
@@ -178,7 +178,7 @@ class Machine:
 
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_the_last_restorable_copy_is_never_deleted(seed: int, tmp_path: Path) -> None:
-    machine = Machine(tmp_path, seed, OpaqueVault if seed % 2 else TableVault)
+    machine = Machine(tmp_path, seed, OpaqueRepository if seed % 2 else TableVault)
     for _ in range(STEPS):
         machine.step()
     machine.verify()

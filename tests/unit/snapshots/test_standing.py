@@ -1,4 +1,4 @@
-"""What the checks say of the snapshots that the inventory asks for: the same for every component that has a folder."""
+"""The backup checks that all components with a snapshot directory share."""
 
 from __future__ import annotations
 
@@ -48,14 +48,14 @@ of_each = pytest.mark.parametrize("name", STATES)
         (SnapshotStatus(folder="/backup", error="Permission denied"), ["unknown", "unknown", "unknown"]),
     ],
 )
-def test_how_they_stand(name: str, backups: SnapshotStatus, expected: list[str]) -> None:
+def test_the_status_gives_the_expected_severities(name: str, backups: SnapshotStatus, expected: list[str]) -> None:
     state = STATES[name](cluster="prod", taken_at=AT, backups=backups)
     found = {r.code: r.severity.value for r in run_checks(component(name).checks, state, component=name)}
     assert [found[f"{name.upper()}_BACKUP_{code}"] for code in ("AGE", "FAILED", "PROVED_AGE")] == expected
 
 
 @of_each
-def test_it_is_read_from_the_folder_of_the_inventory(name: str, tmp_path: Path) -> None:
+def test_the_status_is_read_from_the_inventorys_directory(name: str, tmp_path: Path) -> None:
     def standing(path: Path | None) -> SnapshotStatus:
         mine = settings(name).type(snapshot_dir=str(path) if path else None, snapshot_max_age_h=5)
         return read_snapshots(Deployment(cluster="prod", component=name, instances=(), settings=mine), timeout_s=20)
@@ -97,7 +97,7 @@ def test_it_is_read_from_the_folder_of_the_inventory(name: str, tmp_path: Path) 
     assert "Not a directory" in (standing(tmp_path / "file").error or "")
 
 
-def test_images_stand_as_old_as_their_checkpoints_and_the_last_is_the_one_that_was_made_last(tmp_path: Path) -> None:
+def test_an_image_is_as_old_as_its_checkpoint_and_the_last_is_the_latest_made(tmp_path: Path) -> None:
     def standing() -> SnapshotStatus:
         mine = settings("hdfs").type(image_dir=str(tmp_path), image_max_age_h=5, backup_proved_max_age_d=7)
         return image_snapshots(Deployment(cluster="prod", component="hdfs", instances=(), settings=mine), timeout_s=20)

@@ -1,4 +1,4 @@
-"""What is asked of a snapshot before anything is done with it, and whether a mark is noted."""
+"""The preconditions of snapshot actions, and the verification of marks."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ONE = SnapshotRecord(id="nightly-1", destination="s3", what=(), taken_at=NOON, s
 TWO = replace(ONE, id="nightly-2", taken_at=NOON + timedelta(days=1), status="failed", error="disk full")
 
 
-def test_without_a_name_it_is_the_newest_good_one_and_a_bad_one_by_name_says_why() -> None:
+def test_the_default_is_the_newest_good_snapshot_and_a_bad_one_is_explained() -> None:
     assert find_good([TWO, ONE], None) is ONE
     assert find_record([TWO, ONE], "nightly-2") is TWO
     with pytest.raises(UsageError, match="disk full"):
@@ -28,14 +28,14 @@ def test_without_a_name_it_is_the_newest_good_one_and_a_bad_one_by_name_says_why
         find_good([TWO, ONE], "nightly")
 
 
-def test_a_name_that_is_taken_is_refused_whatever_became_of_the_snapshot() -> None:
+def test_a_used_name_is_refused_whatever_its_snapshots_status() -> None:
     require_new([ONE, TWO], "nightly")
     for record in (ONE, TWO):
         with pytest.raises(Refused):
             require_new([ONE, TWO], record.id)
 
 
-def test_what_is_held_or_needed_or_the_last_or_another_one_must_not_go() -> None:
+def test_a_held_needed_last_or_replaced_snapshot_is_not_deleted() -> None:
     planned = DeleteArgs(id="one", destination="s3", taken_at=NOON.isoformat())
     good = replace(TWO, status="complete")
     require_unneeded(ONE, [ONE, good], planned)
@@ -69,13 +69,13 @@ def test_what_is_held_or_needed_or_the_last_or_another_one_must_not_go() -> None
         ),
     ],
 )
-def test_a_mark_is_noted_when_the_record_says_just_that(noted: Any, wanted: dict[str, str], done: bool) -> None:
+def test_a_mark_is_verified_against_the_record(noted: Any, wanted: dict[str, str], done: bool) -> None:
     assert mark_progress(replace(ONE, **noted), wanted).done is done
     assert mark_progress(None, wanted).done
 
 
-def test_a_snapshot_of_all_there_is_stays_for_what_newer_ones_have_no_more() -> None:
-    """ZooKeeper: an application's znodes are deleted by mistake, and missed a month later."""
+def test_a_full_snapshot_stays_for_items_that_newer_ones_lack() -> None:
+    """An application's znodes may be deleted by mistake and only missed a month later."""
     old = replace(ONE, what=("kafka", "hbase"))
     new = replace(ONE, id="nightly-3", what=("kafka",), taken_at=NOON + timedelta(days=30))
     gone = left_out_since([old, new])
@@ -84,7 +84,7 @@ def test_a_snapshot_of_all_there_is_stays_for_what_newer_ones_have_no_more() -> 
     assert [b.content for b in for_retention([old, new], gone, forget_deleted=True)] == [{"kafka"}, {"kafka"}]
 
 
-def test_how_many_there_are_is_no_content_and_what_is_not_whole_is_another_thing() -> None:
+def test_a_count_is_not_content_and_a_partial_item_differs_from_a_full_one() -> None:
     kafka = replace(ONE, what=("12 topics", "3 offsets"), state={IN_PART: ["offsets"]})
     assert kafka.content == {"topics", "offsets (in part)"}
     assert replace(kafka, status="failed").content == frozenset()
@@ -100,7 +100,7 @@ def test_how_many_there_are_is_no_content_and_what_is_not_whole_is_another_thing
         ("other-20261126-120000", None, False),
     ],
 )
-def test_one_of_bdops_is_known_by_its_note_or_its_name(id: str, by: str | None, ours: bool) -> None:
+def test_a_bdops_snapshot_is_recognized_by_its_note_or_name(id: str, by: str | None, ours: bool) -> None:
     assert replace(ONE, id=id, by=by).made_by_bdops("shop") is ours
 
 
@@ -113,7 +113,7 @@ def test_a_doubtful_snapshot_does_not_push_out_a_sound_one(doubt: dict[str, Any]
     assert [fate.stays for fate in fates] == [True, bool(doubt)]
 
 
-def test_a_failed_drill_makes_nothing_go_and_an_older_proof_stay() -> None:
+def test_a_failed_restore_test_deletes_nothing_and_keeps_an_older_tested_snapshot() -> None:
     def staying(*changes: dict[str, Any]) -> list[str]:
         records = [
             replace(ONE, id=str(n), what=("a",), taken_at=NOON + timedelta(hours=n), **one)

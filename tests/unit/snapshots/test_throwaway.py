@@ -1,4 +1,4 @@
-"""A throw-away server is found by its folder alone, and nothing else is ever taken for it. Real processes."""
+"""A temporary server is identified only by its directory, and no other process is mistaken for it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ STUBBORN = "import signal; signal.signal(signal.SIGTERM, signal.SIG_IGN); " + SL
 
 
 class Context:
-    """What a job's engine does with an act that waits."""
+    """A minimal action context that waits as the job engine does."""
 
     timeout_s = 60.0
 
@@ -45,7 +45,7 @@ def argv(folder: Path, code: str) -> list[str]:
     return [sys.executable, "-c", code, temp_server.marker(folder)]
 
 
-def test_it_is_seen_as_soon_as_it_was_started_and_gone_after_its_end(folder: Path) -> None:
+def test_a_server_is_found_once_started_and_gone_once_stopped(folder: Path) -> None:
     child = temp_server.launch(folder, argv(folder, SLEEP))
     assert temp_server.processes(folder) == [child.pid]
     assert not temp_server.removal_progress(folder).done
@@ -55,7 +55,7 @@ def test_it_is_seen_as_soon_as_it_was_started_and_gone_after_its_end(folder: Pat
     temp_server.remove(folder)
 
 
-def test_one_that_does_not_end_by_itself_is_killed(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_server_that_does_not_exit_is_killed(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(temp_server, "END_S", 0.5)
     child = temp_server.launch(folder, argv(folder, STUBBORN))
     while "up" not in temp_server.log_tail(folder):
@@ -64,8 +64,8 @@ def test_one_that_does_not_end_by_itself_is_killed(folder: Path, monkeypatch: py
     assert child.wait(10) == -signal.SIGKILL
 
 
-def test_a_neighbour_is_left_alone(folder: Path, tmp_path: Path) -> None:
-    """Another drill whose folder's name begins alike, and a command that merely speaks of this one."""
+def test_similar_processes_are_left_alone(folder: Path, tmp_path: Path) -> None:
+    """One has a directory with the same prefix, and the other only mentions this directory."""
     other = tmp_path / "drill-2"
     other.mkdir()
     child = temp_server.launch(other, argv(other, SLEEP))
@@ -81,7 +81,7 @@ def test_a_neighbour_is_left_alone(folder: Path, tmp_path: Path) -> None:
         temp_server.remove(other)
 
 
-def test_one_that_serves_is_waited_for(folder: Path) -> None:
+def test_the_start_waits_until_the_server_serves(folder: Path) -> None:
     temp_server.launch(folder, argv(folder, "import time; time.sleep(0.3); print('up', flush=True); time.sleep(600)"))
     context = Context()
     temp_server.wait_until_serving(
@@ -102,9 +102,7 @@ def test_one_that_serves_is_waited_for(folder: Path) -> None:
         (SLEEP, 0.5, "after 0 s"),
     ],
 )
-def test_one_that_does_not_serve_is_named_with_the_end_of_its_log(
-    code: str, timeout_s: float, says: str, folder: Path
-) -> None:
+def test_a_failed_start_is_reported_with_the_log(code: str, timeout_s: float, says: str, folder: Path) -> None:
     temp_server.launch(folder, argv(folder, code))
     with pytest.raises(OperationFailed) as raised:
         temp_server.wait_until_serving(
@@ -119,6 +117,6 @@ def test_one_that_does_not_serve_is_named_with_the_end_of_its_log(
     assert says in raised.value.message
 
 
-def test_a_program_that_is_not_there_is_named(folder: Path) -> None:
+def test_a_missing_program_is_named(folder: Path) -> None:
     with pytest.raises(ConfigError, match="no-such-java"):
         temp_server.launch(folder, ["no-such-java", temp_server.marker(folder)])

@@ -29,7 +29,7 @@ class EnsembleView:
         return frozenset(s.name for s in ensemble.all_servers(self.state))
 
     @cached_property
-    def standing(self) -> Mapping[str, SyncStatus]:
+    def statuses(self) -> Mapping[str, SyncStatus]:
         return sync_statuses(self.state)
 
     @cached_property
@@ -50,7 +50,7 @@ class EnsembleView:
         return frozenset(e.name for e in self.state.expected or () if e.role == "observer")
 
     def with_status(self, *statuses: SyncStatus) -> frozenset[str]:
-        return frozenset(name for name, status in self.standing.items() if status in statuses)
+        return frozenset(name for name, status in self.statuses.items() if status in statuses)
 
     @cached_property
     def alive(self) -> frozenset[str]:

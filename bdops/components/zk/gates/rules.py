@@ -213,7 +213,7 @@ def _verified_by_sessions(view: EnsembleView, leader: Server) -> bool:
 def _recovering(view: EnsembleView) -> Iterator[Obstacle]:
     """Block a server that is itself recovering or lagging."""
     for name in sorted(view.with_status(SyncStatus.JOINING, SyncStatus.BEHIND)):
-        joining = view.standing[name] is SyncStatus.JOINING
+        joining = view.statuses[name] is SyncStatus.JOINING
         yield Obstacle(
             rule="ZK_RECOVERING" if joining else "ZK_LAGGING",
             object=short_name(name),

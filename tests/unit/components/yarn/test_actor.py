@@ -1,4 +1,4 @@
-"""What a job of YARN sees before it acts: a wrong port, a drain of somebody else, an exclude file that is HDFS's."""
+"""What the YARN driver detects before it acts: wrong ports, other drains and exclude files shared with HDFS."""
 
 from __future__ import annotations
 
@@ -40,15 +40,15 @@ DRAINING = changed(HEALTHY, "nodes", 4, state="DECOMMISSIONING")
 RESTART = Step(id="1", component="yarn", name=nm(4), instance=nm(4), acts=TARGET.acts, args=TARGET.args)
 
 
-def test_servers_that_only_a_shut_port_lets_go_are_told_to_the_plan() -> None:
+def test_the_plan_names_servers_that_are_only_assumed_down_from_a_closed_port() -> None:
     state = changed(changed(HEALTHY, "managers", 1, ha_state=None, **GONE), "nodemanagers", 4, **GONE)
     assert list(ACTOR.presumed_down(state)) == [rm(1), nm(4)]
-    # One that is drained shuts its ports long before it ends.
+    # A drained node closes its ports long before it exits.
     assert list(ACTOR.presumed_down(changed(state, "nodes", 4, state="DECOMMISSIONED"))) == [rm(1)]
     assert SERVER_RUNS in COMPONENT.gate_rules
 
 
-def test_a_saved_restart_is_outdated_by_a_drain_that_it_would_take_back() -> None:
+def test_a_saved_restart_is_stale_if_it_would_undo_a_drain() -> None:
     assert not any(ACTOR.outdated(HEALTHY, [RESTART]).values())
     assert "node4" in ACTOR.outdated(DRAINING, [RESTART])["1"][0]
     assert not any(ACTOR.outdated(DRAINING, [replace(RESTART, acts=(restart.COUNT, "restart"))]).values())
@@ -57,9 +57,7 @@ def test_a_saved_restart_is_outdated_by_a_drain_that_it_would_take_back() -> Non
 @pytest.mark.parametrize(
     ("ours", "accepted", "refused"), [(False, False, True), (True, False, False), (False, True, False)]
 )
-def test_a_restart_under_way_does_not_take_back_a_drain_of_somebody_else(
-    ours: bool, accepted: bool, refused: bool
-) -> None:
+def test_a_running_restart_does_not_undo_another_drain(ours: bool, accepted: bool, refused: bool) -> None:
     drained = changed(changed(HEALTHY, "nodes", 4, state="DECOMMISSIONED"), "nodemanagers", 4, **GONE)
     context: Any = SimpleNamespace(accepts=lambda rule: accepted, has_override=lambda object, key: ours)
     drainer = Drainer(NO_POOL, DEPLOYMENT, lambda: drained)
@@ -76,7 +74,7 @@ def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., obj
         yield one
 
 
-def test_an_exclude_file_that_is_a_namenode_s_too_is_found_also_by_a_link(host: Host, tmp_path: Path) -> None:
+def test_an_exclude_file_shared_with_a_namenode_is_found_through_a_link(host: Host, tmp_path: Path) -> None:
     ours, link, other = (tmp_path / name for name in ("exclude", "link", "other"))
     ours.touch()
     other.touch()
@@ -99,14 +97,14 @@ def test_an_exclude_file_that_is_a_namenode_s_too_is_found_also_by_a_link(host: 
     assert [list(found(far, path)) for path in (ours, other, None)] == [["doubt"], [], []]
 
 
-def test_no_node_is_drained_by_a_shared_file_and_a_doubt_is_in_the_plan() -> None:
+def test_a_shared_file_blocks_a_drain_and_a_possible_one_is_in_the_plan() -> None:
     assert "namenode" in str(facts.drain_obstacle(changed(HEALTHY, "excluded", 1, shared="namenode")))
     state = changed(HEALTHY, "excluded", 1, doubt="it may be shared")
     assert facts.drain_obstacle(state) is None
     assert "it may be shared" in restart.drain_targets(state, [nm(4)])[0].note
 
 
-def test_namenodes_tell_their_hosts_files() -> None:
+def test_namenodes_report_their_hosts_files() -> None:
     conf = {"properties": [{"key": "dfs.hosts.exclude", "value": "/etc/exclude"}, {"key": "dfs.hosts", "value": ""}]}
     assert HDFS.kept_files
     with servers.serving(servers.http({"conf": json.dumps(conf)})) as port:
@@ -116,7 +114,7 @@ def test_namenodes_tell_their_hosts_files() -> None:
     assert [(file.path, bool(file.error)) for file in HDFS.kept_files(hdfs, 20)] == [(None, True)]
 
 
-def test_a_drain_by_the_namenode_s_file_is_refused_on_the_command_line(host: Host, tmp_path: Path) -> None:
+def test_the_command_line_refuses_a_drain_through_the_namenodes_file(host: Host, tmp_path: Path) -> None:
     (exclude := tmp_path / "exclude").touch()
     keys = {"dfs.hosts.exclude": str(exclude), facts.EXCLUDE_PATH: str(exclude)}
     pages = {name: (DATA / "server" / f"{name}.json").read_text() for name in ("info", "nodes", "metrics", "apps")}
@@ -141,7 +139,7 @@ ADDED = Override(
 
 
 @pytest.mark.parametrize("file", ["excluded", "included"])
-def test_an_abort_has_no_files_read_that_would_throw_another_node_out(file: str) -> None:
+def test_an_abort_does_not_refresh_files_that_would_exclude_another_node(file: str) -> None:
     def aborted(state: YarnState) -> None:
         if file == "excluded":
             state = changed(state, "excluded", 2, names=("node3.lab.test",))
@@ -156,7 +154,7 @@ def test_an_abort_has_no_files_read_that_would_throw_another_node_out(file: str)
     aborted(HEALTHY)
 
 
-def test_an_undo_leaves_a_drain_that_was_there_before() -> None:
+def test_an_undo_keeps_an_earlier_drain() -> None:
     steps: Any = restart.drain_targets(DRAINING, [nm(3), nm(4)])
     assert restart.drained_by(DRAINING, steps) == ({nm(3)}, {nm(4)})
     assert restart.drained_by(HEALTHY, steps) == ({nm(3)}, set())

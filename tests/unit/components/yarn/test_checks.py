@@ -1,4 +1,4 @@
-"""The checks and lists of YARN, on a real healthy state with one thing changed."""
+"""YARN's checks and lists, on a recorded healthy state with one change."""
 
 from __future__ import annotations
 
@@ -89,14 +89,14 @@ CASES = {
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_change_is_shown_by_its_check_and_no_other(name: str) -> None:
+def test_a_change_affects_only_its_own_check(name: str) -> None:
     state, wanted = CASES[name]
     assert not_ok(state) == wanted
     for report in (reports.status, reports.nodes, reports.queues, reports.apps, reports.waiting_apps):
         assert report(state).summary
 
 
-def test_what_was_not_read_is_unknown_and_no_list() -> None:
+def test_an_unread_field_is_unknown_rather_than_empty() -> None:
     empty = YarnState(cluster="prod", taken_at=HEALTHY.taken_at)
     assert set(not_ok(empty).values()) == {U}
     with pytest.raises(StateUnknown):
@@ -121,7 +121,7 @@ FULL = replace(HEALTHY, nodes=tuple(replace(n, free_mb=0) for n in HEALTHY.nodes
         (replace(waits(diagnostics=""), nodes=None, queues=None), Reason.UNKNOWN),
     ],
 )
-def test_why_an_application_waits(state: YarnState, why: Reason) -> None:
+def test_the_reason_for_a_wait_is_found(state: YarnState, why: Reason) -> None:
     assert PendingAnalysis(state).app_reason((state.apps or ())[0]) is why
 
 
@@ -133,7 +133,7 @@ def test_failures_blame_the_node_of_all_their_masters() -> None:
     assert results(failing(10, 10, "node3.lab.test"))["YARN_APPS_FAILING"].objects[0].blames == (nm(3),)
 
 
-def test_applications_are_chosen_by_a_queue_that_there_is() -> None:
+def test_applications_are_filtered_by_an_existing_queue() -> None:
     assert reports.apps(HEALTHY, "batch").summary == "1 running, 0 waiting"
     assert reports.apps(HEALTHY, "root").summary == "3 running, 0 waiting"
     with pytest.raises(UsageError):
@@ -149,19 +149,19 @@ def test_a_short_name_that_two_hosts_share_matches_neither() -> None:
     assert [(w.name, w.state) for w in found] == [("w1.east", "RUNNING"), ("w1.west", None), ("w1.north", "RUNNING")]
 
 
-def test_thousands_of_nodes_and_applications_are_judged_quickly() -> None:
+def test_thousands_of_nodes_and_applications_are_checked() -> None:
     nodes = tuple(Node(id=f"w{n}:1", state="RUNNING", free_mb=0) for n in range(2000))
     assert not_ok(replace(waits(count=5000), nodes=nodes, expected=()))["YARN_PENDING"] == W
 
 
-def test_a_log_tells_why_a_node_has_ended() -> None:
+def test_a_log_explains_why_a_node_exited() -> None:
     line = "WARN NodeStatusUpdaterImpl: Message from ResourceManager: Disallowed NodeManager nodeId"
     assert (found := find_exit_cause([line], LOG_RULES))
     assert "undrain" in found[0].advice
 
 
 def told(state: YarnState, *details: str) -> tuple[Explanation, ...]:
-    """What `why` says, with a finding of the service of the first, second, ... NodeManager, and of its disk."""
+    """Return the result of `why`, given a finding about each NodeManager's service and its disk."""
     problems = list(find_problems(results(state).values()))
     for n, detail in enumerate(details, 1):
         problems.append(Problem("prod/host", "HOST_SERVICE", f"yarn/node{n}", Severity.CRITICAL, detail, (nm(n),)))
@@ -175,7 +175,7 @@ ALL_GONE = replace(HEALTHY, nodemanagers=tuple(replace(n, **GONE) for n in HEALT
 NODES = ("node1", "node2", "node3", "node4")
 
 
-def test_why_tells_one_fault_of_all_nodes_once() -> None:
+def test_why_reports_a_common_fault_once() -> None:
     (lost,) = told(ALL_GONE, *(f"{node} failed at 10:0{n}" for n, node in enumerate(NODES)))
     (service,) = lost.because
     (disk,) = service.because
@@ -187,13 +187,13 @@ def test_why_keeps_nodes_with_other_causes_apart() -> None:
     assert sorted(one.objects for one in found) == [("node1", "node2"), ("node3",), ("node4",)]
 
 
-def test_all_nodes_and_not_one_of_them_are_why_applications_wait() -> None:
+def test_waiting_applications_blame_all_nodes_rather_than_one() -> None:
     ill = replace(HEALTHY, nodes=tuple(replace(n, state="UNHEALTHY", health="bad") for n in HEALTHY.nodes or ()))
     (waiting,) = told(changed(ill, "apps", 1, state="ACCEPTED", age_s=1800))
     assert [cause.objects for cause in waiting.because] == [NODES]
 
 
-def test_a_node_of_streams_is_not_broken_while_its_containers_are_not_told() -> None:
+def test_a_streaming_node_is_not_broken_while_its_containers_are_unknown() -> None:
     started_at = HEALTHY.taken_at - timedelta(days=60)
     streams = tuple(
         replace(n, completed=0, failed=12, killed=0, started_at=started_at) for n in HEALTHY.nodemanagers or ()

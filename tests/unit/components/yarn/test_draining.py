@@ -1,4 +1,4 @@
-"""Drains on clusters that are not as the lab's: what is refused before a file or a server is touched."""
+"""Drains that must be refused before any file or server is changed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def against(state: YarnState, instance: str) -> list[str]:
     return [r.rule for r in evaluate(gates.restart_facts(state, YarnRules()), [instance]).reasons]
 
 
-def test_no_plain_line_goes_into_the_standbys_xml_file() -> None:
+def test_a_plain_line_is_not_added_to_the_standbys_xml_file() -> None:
     state = with_setting(HEALTHY, "managers", 1, facts.EXCLUDE_PATH, "/etc/hadoop/exclude.xml")
     assert "is XML" in str(facts.drain_obstacle(state))
 
@@ -32,7 +32,7 @@ def test_a_namesake_in_another_domain_is_not_taken_for_the_node() -> None:
     assert [w.node.host for w in facts.workers(state) if w.node and w.instance == nm(4)] == ["node4.lab.test"]
 
 
-def test_an_entry_by_address_holds_a_failover() -> None:
+def test_an_entry_by_address_blocks_a_failover() -> None:
     state = changed(changed(HEALTHY, "excluded", 1, names=("10.0.0.3",)), "nodes", 3, addresses=("10.0.0.3",))
     assert against(state, rm(2)) == [gates.EXCLUDE_DIFFERS]
 
@@ -45,7 +45,7 @@ def test_a_draining_node_without_recovery_is_not_restarted() -> None:
         restart.targets(changed(DRAINING, "nodemanagers", 4, settings={}), [nm(4)], "restart", {})
 
 
-def test_a_wrong_web_port_does_not_make_working_nodes_dead_ones() -> None:
+def test_a_wrong_web_port_does_not_make_live_nodes_count_as_dead() -> None:
     assert against(changed(HEALTHY, "nodemanagers", 4, **GONE), nm(4)) == []
     state = replace(HEALTHY, nodemanagers=tuple(replace(n, **GONE) for n in HEALTHY.nodemanagers or ()))
     assert against(state, nm(4)) == [gates.UNREAD]
@@ -68,8 +68,8 @@ def test_a_drain_is_ended_early_only_where_no_container_would_be_hit() -> None:
     assert drain.empty_drains(changed(empty, "excluded", 2, error="no login")) == []
 
 
-def test_no_timeout_of_0_while_the_file_of_the_active_one_was_not_read() -> None:
-    """So it is when that one has not told its settings: any node may be in the file."""
+def test_no_zero_timeout_is_used_if_the_active_exclude_file_is_unread() -> None:
+    """If the active ResourceManager has not reported its settings, any node may be in the file."""
     empty = changed(LISTED, "nodes", 4, containers=0)
     assert drain.empty_drains(replace(empty, excluded=(empty.excluded or ())[:1])) == []
     assert drain.force_obstacle(replace(empty, excluded=None), [nm(4)])
@@ -83,7 +83,7 @@ def test_a_node_that_may_hide_applications_is_not_idle(states: list[str], by_use
     assert containers.all_finished(states, by_user) == idle
 
 
-def test_entries_of_others_that_a_refresh_would_put_in_force() -> None:
+def test_other_entries_that_a_refresh_would_apply_are_found() -> None:
     assert drain.bystanders(LISTED, [nm(4)]) == ["node3"]
     assert drain.bystanders(LISTED, [nm(3), nm(4)]) == []
 
@@ -92,6 +92,6 @@ def test_entries_of_others_that_a_refresh_would_put_in_force() -> None:
     ("now", "was_listed", "wanted"),
     [("RUNNING", True, False), ("DECOMMISSIONED", False, True), ("SHUTDOWN", True, True), ("LOST", False, False)],
 )
-def test_a_node_that_is_away_may_be_shut_out_too(now: str, was_listed: bool, wanted: bool) -> None:
+def test_a_lost_node_may_be_excluded_too(now: str, was_listed: bool, wanted: bool) -> None:
     worker = facts.Worker(node=Node(id="node4:8041", state=now))
     assert drain.needs_refresh(worker, was_listed=was_listed) is wanted

@@ -1,4 +1,4 @@
-"""What may go down, in which order, and when it is back."""
+"""What may stop, in which order, and when it has recovered."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def no_file(state: YarnState) -> YarnState:
         (no_file(FRAGILE), [nm(4)], [gates.WORK_LOST]),
     ],
 )
-def test_the_gate_of_a_restart(state: YarnState, going: list[str], rules: list[str]) -> None:
+def test_the_restart_gate_gives_the_expected_reasons(state: YarnState, going: list[str], rules: list[str]) -> None:
     assert [r.rule for r in evaluate(gates.restart_facts(state, YarnRules()), going).reasons] == rules
 
 
@@ -83,7 +83,7 @@ def test_can_stop_and_a_drain_agree(state: YarnState, rules: list[str]) -> None:
     assert [r.rule for r in gates.drain_reasons(state, [nm(4)])] == rules
 
 
-def test_a_drain_does_not_put_in_force_what_somebody_else_has_written() -> None:
+def test_a_drain_does_not_apply_entries_written_by_others() -> None:
     state = changed(HEALTHY, "excluded", 2, names=("node3.lab.test",))
     assert [r.rule for r in gates.drain_reasons(state, [nm(4)])] == [gates.EXCLUDE_DIFFERS]
     assert gates.drain_reasons(state, [nm(3)]) == ()
@@ -113,18 +113,18 @@ def test_a_host_is_drained_before_its_resourcemanager_stops_and_undrained_after_
     assert waves(HEALTHY, [rm(2), nm(2)], "start") == [[rm(2)], ["undrain node2"], [nm(2)]]
 
 
-def test_a_node_whose_containers_would_end_is_drained_for_its_restart() -> None:
+def test_a_node_without_recovery_is_drained_for_its_restart() -> None:
     acts = {t.name: t.acts[0] for t in restart.targets(FRAGILE, ALL, "restart", {nm(1): "KillMode"})}
     assert [acts[nm(n)] for n in (1, 2, 4)] == [restart.DRAIN, restart.COUNT, restart.DRAIN]
 
 
-def test_a_node_is_not_back_before_its_new_process_is_heard() -> None:
+def test_a_node_has_not_recovered_before_its_new_process_reports() -> None:
     later = HEALTHY.taken_at + timedelta(minutes=1)
     assert restart.node_recovered(HEALTHY, nm(4), {}).done
     assert not restart.node_recovered(changed(HEALTHY, "nodemanagers", 4, started_at=later), nm(4), {}).done
 
 
-def test_a_manager_is_back_when_nodes_and_running_applications_are() -> None:
+def test_a_manager_has_recovered_when_nodes_and_applications_are_back() -> None:
     before = restart.baseline(HEALTHY)
     recovered = changed(HEALTHY, "apps", 1, state="ACCEPTED", diagnostics="Attempt recovered after RM restart")
     assert restart.manager_recovered(HEALTHY, rm(1), before).done
@@ -146,7 +146,7 @@ def test_containers_that_complete_meanwhile_are_no_loss() -> None:
     assert not is_loss(4, 1, {"completed": 0})
 
 
-def test_a_kill_says_whose_it_is_and_takes_no_name_for_an_id() -> None:
+def test_a_kill_names_the_owner_and_accepts_only_ids() -> None:
     app = (HEALTHY.apps or ())[0]
     (target,) = kill.targets(HEALTHY, [app.id], "")
     assert target.note == "load-orders of yarn in root.default: running for 16 s, 5 containers with 768.0 MiB"

@@ -44,7 +44,7 @@ ALL = tuple(f"node{n}.lab.test" for n in (1, 2, 3, 4))
     ],
     ids=["empty", "whole", "one lacks", "the drained one lacks", "by address", "by a short name", "in capitals"],
 )
-def test_a_drain_throws_out_no_node_that_the_include_file_lacks(names: tuple[str, ...], is_refused: bool) -> None:
+def test_a_drain_shuts_down_no_node_that_the_include_file_lacks(names: tuple[str, ...], is_refused: bool) -> None:
     reasons = gates.drain_reasons(including(*names), [nm(4)])
     assert [r.rule for r in reasons] == [gates.EXCLUDE_DIFFERS] * is_refused
     assert (drain.force_obstacle(including(*names), [nm(4)]) is not None) is is_refused

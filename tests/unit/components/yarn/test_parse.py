@@ -1,4 +1,4 @@
-"""What real servers of Hadoop 3.5 have said, and the forms that other versions and schedulers have."""
+"""Parsing responses of real Hadoop 3.5 servers, and the formats of other versions and schedulers."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def said(name: str) -> Any:
     return json.loads((DATA / "server" / f"{name}.json").read_text())
 
 
-def test_servers_tell_who_they_are() -> None:
+def test_server_identities_are_parsed() -> None:
     manager, node = parse.manager("a", said("info")), parse.nodemanager("b", said("node-info"))
     assert (manager.ha_state, manager.version, node.node_id) == ("active", "3.5.0", "node4.lab.test:8041")
     assert parse.totals(said("metrics")).total_mb == 8192
@@ -31,7 +31,7 @@ def test_nodes_come_in_order_with_their_health() -> None:
 
 
 @pytest.mark.parametrize("page", [said("no-nodes"), {"nodes": None}, {"nodes": {"node": []}}])
-def test_no_nodes_are_none_in_any_spelling(page: Any) -> None:
+def test_every_form_of_an_empty_node_list_is_parsed(page: Any) -> None:
     assert parse.nodes(page) == ()
 
 
@@ -49,7 +49,7 @@ def test_the_leaves_of_the_capacity_scheduler_have_their_limits() -> None:
 
 
 @pytest.mark.parametrize("wrapped", [lambda leaf: {"queue": [leaf]}, lambda leaf: [leaf], lambda leaf: leaf])
-def test_the_fair_scheduler_has_its_children_in_three_ways(wrapped: Any) -> None:
+def test_all_three_child_formats_of_the_fair_scheduler_are_parsed(wrapped: Any) -> None:
     leaf = {"queueName": "root.etl", "clusterResources": {"memory": 1000}, "usedResources": {"memory": 250}}
     root = {"queueName": "root", "childQueues": wrapped(leaf)}
     (queue,) = parse.queues({"scheduler": {"schedulerInfo": {"type": "fairScheduler", "rootQueue": root}}})
@@ -68,7 +68,7 @@ def test_garbage_does_not_count_as_heap() -> None:
     assert parse.heap_percent([]) is None
 
 
-def test_a_master_that_ends_with_an_error_is_told_by_its_exit_code() -> None:
+def test_a_failed_master_is_identified_by_its_exit_code() -> None:
     (failed,) = (parse.app(a) for a in parse.items(said("apps"), "apps", "app") if a["state"] == "FAILED")
     assert failure_cause(failed) == "exited with exitCode: 3"
 
@@ -85,7 +85,7 @@ def test_a_master_that_ends_with_an_error_is_told_by_its_exit_code() -> None:
         ("", "no diagnostics"),
     ],
 )
-def test_failures_are_told_by_what_they_share(diagnostics: str, cause: str) -> None:
+def test_failures_are_grouped_by_their_cause(diagnostics: str, cause: str) -> None:
     assert cause in failure_cause(App(id="a", state="FAILED", diagnostics=diagnostics))
 
 

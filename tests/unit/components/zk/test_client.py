@@ -1,4 +1,4 @@
-"""The clients against real sockets that refuse, hang, speak the wrong protocol, or talk garbage."""
+"""The clients, against real sockets that refuse, hang, use the wrong protocol or send garbage."""
 
 from __future__ import annotations
 
@@ -90,11 +90,11 @@ def tls(tmp_path: Path) -> tuple[Tls, ssl.SSLContext]:
 
 
 class TestFourLetterWords:
-    def test_an_answer_is_what_the_server_says_until_it_closes(self) -> None:
+    def test_the_response_is_read_until_the_server_closes(self) -> None:
         with serving(answers(SRVR)) as port:
             assert ask(port) == SRVR
 
-    def test_a_word_that_is_not_whitelisted_is_named_with_what_to_do(self) -> None:
+    def test_a_command_that_is_not_whitelisted_has_a_hint(self) -> None:
         with serving(words({})) as port:
             error = error_of(lambda: ask(port))
         assert error.code == "ZK_WORD_NOT_WHITELISTED"
@@ -105,20 +105,20 @@ class TestFourLetterWords:
     def test_nothing_listening_is_connection_refused(self) -> None:
         assert error_of(lambda: ask(unused_port())).code == "ZK_REFUSED"
 
-    def test_a_port_that_accepts_and_never_answers_is_silent_by_the_deadline(self) -> None:
+    def test_a_silent_port_times_out_at_the_deadline(self) -> None:
         with serving(silent) as port:
             started = time.monotonic()
             error = error_of(lambda: ask(port))
         assert error.code == "ZK_SILENT"
         assert time.monotonic() - started < 2
 
-    def test_a_server_that_drips_bytes_is_held_to_the_deadline_as_well(self) -> None:
+    def test_a_dripping_server_times_out_at_the_deadline(self) -> None:
         with serving(drips) as port:
             started = time.monotonic()
             assert error_of(lambda: ask(port)).code == "ZK_GARBAGE"
         assert time.monotonic() - started < 2
 
-    def test_an_answer_that_stops_half_way_is_zookeepers_and_too_slow(self) -> None:
+    def test_a_partial_response_is_a_timeout(self) -> None:
         def stalls(connection: socket.socket) -> None:
             answers("zk_version\t3.9.5\nzk_avg_lat")(connection)
             silent(connection)
@@ -138,19 +138,19 @@ class TestFourLetterWords:
         assert error.code == "ZK_GARBAGE"
         assert "SSH-2.0" in error.message
 
-    def test_a_connection_that_closes_without_a_word_is_no_answer(self) -> None:
+    def test_an_empty_response_is_an_error(self) -> None:
         with serving(lambda connection: None) as port:
             assert error_of(lambda: ask(port)).code == "ZK_CLOSED"
 
-    def test_bytes_that_are_no_text_are_garbage(self) -> None:
+    def test_a_binary_response_is_invalid(self) -> None:
         with serving(answers(b"\xff\xfe\x00\x80")) as port:
             assert error_of(lambda: ask(port)).code == "ZK_GARBAGE"
 
-    def test_text_that_is_not_zookeepers_is_garbage(self) -> None:
+    def test_a_response_of_another_protocol_is_invalid(self) -> None:
         with pytest.raises(BdopsError, match="not from ZooKeeper"):
             four_letter.expect("HTTP/1.1 400", "Zookeeper version", word="srvr", where="here")
 
-    def test_tls_works_with_the_authority_that_signed(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
+    def test_tls_works_with_the_signing_authority(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
         ours, theirs = tls
         with serving(answers(SRVR), tls=theirs) as port:
             assert ask(port, tls_context(ours)) == SRVR
@@ -184,7 +184,7 @@ class TestFourLetterWords:
 
 
 def gives_a_session(connection: socket.socket) -> None:
-    """Answers a client's first words (ConnectRequest) as a server does, and hangs up at the next ones."""
+    """Accept a ConnectRequest as a server does, and disconnect at the next request."""
     stream = connection.makefile("rb")
     stream.read(struct.unpack(">i", stream.read(4))[0])
     answer = struct.pack(">iiqi16s?", 0, 10_000, 1, 16, b"", False)
@@ -192,8 +192,8 @@ def gives_a_session(connection: socket.socket) -> None:
     stream.read(4)
 
 
-def test_a_session_trusts_and_shows_what_the_settings_say(tls: tuple[Tls, ssl.SSLContext], tmp_path: Path) -> None:
-    """By itself kazoo knows PEM files alone, and trusts the system's authorities too."""
+def test_a_session_uses_the_configured_certificates(tls: tuple[Tls, ssl.SSLContext], tmp_path: Path) -> None:
+    """By default, kazoo reads only PEM files and also trusts the system's authorities."""
     ours, theirs = tls
     assert ours.ca
     store = str(pkcs12_truststore(tmp_path / "trust.p12", Path(ours.ca)))
@@ -237,16 +237,16 @@ class TestAdminServer:
             assert error_of(lambda: ask_admin(port)).code == "ZK_COMMAND_FAILED"
 
     @pytest.mark.parametrize("body", ["", "<html>", "[]", "null", '{"no": "command"}', '{"command": '])
-    def test_a_body_that_is_not_an_admin_servers_is_garbage(self, body: str) -> None:
+    def test_a_body_that_is_not_from_an_admin_server_is_invalid(self, body: str) -> None:
         with serving(http({"monitor": body})) as port:
             assert error_of(lambda: ask_admin(port)).code == "ZK_GARBAGE"
 
     @pytest.mark.parametrize("bytes_", [b"\x00\x01\x02\r\n\r\n", b"SSH-2.0-OpenSSH\r\n", b"HTTP/1.1 abc\r\n\r\n"])
-    def test_what_is_not_http_is_garbage(self, bytes_: bytes) -> None:
+    def test_a_response_that_is_not_http_is_invalid(self, bytes_: bytes) -> None:
         with serving(answers(bytes_)) as port:
             assert error_of(lambda: ask_admin(port)).code == "ZK_GARBAGE"
 
-    def test_another_web_server_is_garbage_with_its_status(self) -> None:
+    def test_another_web_server_is_reported_with_its_status(self) -> None:
         with serving(http({})) as port:
             error = error_of(lambda: ask_admin(port))
         assert error.code == "ZK_GARBAGE"
@@ -255,24 +255,24 @@ class TestAdminServer:
     def test_an_admin_server_that_is_off_is_connection_refused(self) -> None:
         assert error_of(lambda: ask_admin(unused_port())).code == "ZK_REFUSED"
 
-    def test_one_that_never_answers_is_silent(self) -> None:
+    def test_a_silent_admin_server_times_out(self) -> None:
         with serving(silent) as port:
             assert error_of(lambda: ask_admin(port)).code == "ZK_SILENT"
 
-    def test_https_works_with_the_authority_that_signed(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
+    def test_https_works_with_the_signing_authority(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
         with serving(http(ADMIN), tls=tls[1]) as port:
             assert ask_admin(port, tls_context(tls[0]))["znode_count"] == 5
 
 
 class TestReading:
-    def test_both_interfaces_together_tell_all(self) -> None:
+    def test_both_interfaces_together_fill_every_field(self) -> None:
         with serving(http(ADMIN)) as admin, serving(words({"conf": CONF})) as client:
             server = read_one(client_port=client, admin_port=admin)
         assert (server.serving, server.error, server.admin_error, server.words_error) == (True, None, None, None)
         assert (server.mode, server.zxid, server.leader_id, server.znodes) == ("follower", "0x5", 3, 5)
         assert (server.myid, server.config_version) == (2, "a")
 
-    def test_the_words_stand_in_for_an_admin_server_that_is_off(self) -> None:
+    def test_four_letter_commands_replace_a_disabled_admin_server(self) -> None:
         with serving(words({"srvr": SRVR, "conf": CONF, "isro": "rw"})) as client:
             server = read_one(client_port=client, admin_port=unused_port())
         assert server.serving
@@ -282,7 +282,7 @@ class TestReading:
         assert "mntr" in server.words_error
         assert server.zxid == "0x100000005"
 
-    def test_the_admin_server_stands_in_for_words_that_are_not_whitelisted(self) -> None:
+    def test_the_admin_server_replaces_commands_that_are_not_whitelisted(self) -> None:
         with serving(http(ADMIN)) as admin, serving(words({})) as client:
             server = read_one(client_port=client, admin_port=admin)
         assert server.serving
@@ -290,7 +290,7 @@ class TestReading:
         assert server.words_error is not None
         assert "conf is not in the whitelist" in server.words_error
 
-    def test_words_that_the_inventory_gives_up_on_are_not_missed(self) -> None:
+    def test_commands_disabled_in_the_inventory_are_no_error(self) -> None:
         with serving(http(ADMIN)) as admin, serving(words({})) as client:
             server = read_one(client_port=client, admin_port=admin, four_letter_words=False)
         assert server.words_error is None
@@ -310,7 +310,7 @@ class TestReading:
         assert server.error is not None
         assert "did not respond" in server.error
 
-    def test_a_server_that_speaks_something_else_is_unknown_rather_than_down(self) -> None:
+    def test_another_protocol_is_unknown_rather_than_down(self) -> None:
         with serving(answers("HTTP/1.1 400 Bad Request\r\n\r\n")) as client:
             server = read_one(client_port=client, admin_port=None)
         assert server.serving is None

@@ -21,7 +21,7 @@ from bdops.components.zk.snapshots.format import Damaged, summarize
 from bdops.core.model import Host, Instance
 from bdops.errors import Unreachable
 from tests.support.servers import Handler, http, serving
-from tests.unit.components.zk.test_snapshot_format import node, written
+from tests.support.zk.snapshots import node, written
 
 pytestmark = pytest.mark.timeout(60)
 CONNECTED = struct.pack(">iiiqi16s?", 37, 0, 4000, 7, 16, bytes(16), False)

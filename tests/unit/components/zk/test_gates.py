@@ -1,4 +1,4 @@
-"""What may be stopped: one hand-made state for every rule, and random ensembles against a model by brute force."""
+"""The stop gate: one hand-made state for each rule, and random ensembles against a brute-force model."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def ask(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> GateRe
 
 
 def told(answer: GateResult) -> set[tuple[str, str, bool]]:
-    """Rule, verdict and whether it may be accepted, of every reason."""
+    """Return each reason's rule, verdict and whether it can be accepted."""
     return {(r.rule, r.verdict.value, r.acceptable) for r in answer.reasons}
 
 
@@ -61,7 +61,7 @@ def lost_data() -> ZkState:
     return change(replace(state, servers=tuple(replace(s, znodes=50) for s in state.servers or ())), 3, znodes=5)
 
 
-# State, who is asked about, and every reason against it.
+# Each case has a state, the servers to stop, and all expected reasons.
 TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, str, bool]]]] = {
     "a follower of three": (lambda: saved("healthy"), (1,), set()),
     "the leader of three": (lambda: saved("healthy"), (3,), set()),
@@ -285,23 +285,23 @@ TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, st
 
 
 @pytest.mark.parametrize("case", TABLE)
-def test_a_state_is_judged_as_expected(case: str) -> None:
+def test_the_gate_gives_the_expected_reasons(case: str) -> None:
     make, numbers, expected = TABLE[case]
     assert told(ask(make(), *numbers)) == expected
 
 
-def test_every_rule_has_a_state_that_shows_it() -> None:
+def test_every_rule_has_a_case() -> None:
     shown = {rule for _, _, reasons in TABLE.values() for rule, _, _ in reasons}
     assert shown == set(RULES)
 
 
-def test_a_refusal_names_the_numbers_who_is_missing_and_why() -> None:
+def test_a_refusal_has_the_counts_and_the_missing_servers() -> None:
     (reason,) = ask(saved("follower_down"), 1).reasons
     assert "2 of 3 voters in sync, 2 needed, none may stop" in reason.harm
     assert "node2: connection refused" in reason.harm
 
 
-def test_no_saved_state_breaks_the_gate_and_what_is_down_costs_nothing() -> None:
+def test_the_gate_handles_every_saved_state_and_allows_stopping_a_dead_server() -> None:
     for file in DATA.glob("*.json"):
         state = saved(file.stem)
         facts = gate_facts(state)
@@ -311,7 +311,7 @@ def test_no_saved_state_breaks_the_gate_and_what_is_down_costs_nothing() -> None
                 assert evaluate(facts, [server.name]).verdict is Permission.OK, file.stem
 
 
-def test_the_component_asks_the_same_gate() -> None:
+def test_the_component_uses_the_same_gate() -> None:
     assert COMPONENT.gate is not None
     assert COMPONENT.gate(saved("follower_down")) == gate_facts(saved("follower_down"))
 
@@ -333,7 +333,7 @@ def candidates(conditions: list[Condition]) -> list[int]:
 
 
 def votes_left(conditions: list[Condition], gone: tuple[int, ...]) -> int:
-    """The model: voters known to be in step with a leader that is known, once `gone` are down."""
+    """Return the voters that are known to be in sync with a known leader once `gone` are down."""
     if "leader" not in conditions:
         return 0
     return sum(c in ("leader", "follower") for n, c in enumerate(conditions, start=1) if n not in gone)
@@ -344,26 +344,26 @@ def voters_of(conditions: list[Condition]) -> int:
 
 
 def takes_a_vote(conditions: list[Condition], gone: tuple[int, ...]) -> bool:
-    """Whether a voter's process is among those that go."""
+    """Return whether a running voter is among the servers to stop."""
     return any(conditions[n - 1] != "refused" and not conditions[n - 1].startswith("observer") for n in gone)
 
 
 @settings(deadline=None)
 @given(ensembles(), st.booleans())
 @example(["looking", "stranger"], True)
-def test_what_is_ok_never_takes_the_quorum_whatever_risks_are_accepted(
+def test_an_allowed_stop_keeps_the_quorum_whatever_risks_are_accepted(
     conditions: list[Condition], accepts: bool
 ) -> None:
     facts = gate_facts(state_of(*conditions))
     everyone = candidates(conditions)
-    # Ensembles without a spare by design are accepted with ZK_NO_SPARE, and then do lose their quorum.
+    # An ensemble without a spare voter does lose its quorum once ZK_NO_SPARE is accepted.
     accepted = tuple(set(ALL_RULES) - {"ZK_NO_SPARE"}) if accepts else ()
     majority = voters_of(conditions) // 2 + 1
     for size in range(1, len(everyone) + 1):
         for gone in combinations(everyone, size):
             if evaluate(facts, [name_of(n) for n in gone], accepted).verdict is not Permission.OK:
                 continue
-            # One that looks for a leader tells no configuration, so strangers are not known. No quorum is left to lose.
+            # A server in an election reports no configuration, so unlisted members are unknown. The quorum is gone.
             known = voters_of(conditions) - conditions.count("stranger")
             only_voter_serves_nothing = known == 1 and "looking" in conditions
             if takes_a_vote(conditions, gone) and not (accepts and only_voter_serves_nothing):
@@ -372,10 +372,10 @@ def test_what_is_ok_never_takes_the_quorum_whatever_risks_are_accepted(
 
 @settings(deadline=None)
 @given(ensembles())
-def test_what_is_not_known_forbids_stopping_anyone_else(conditions: list[Condition]) -> None:
+def test_an_unknown_server_blocks_stopping_the_others(conditions: list[Condition]) -> None:
     facts = gate_facts(state_of(*conditions))
     told = not all(c in ERRORS or c in ("stranger", "observer refused") for c in conditions)
-    # That there is a stranger is known as long as anyone tells the configuration.
+    # An unlisted member is known as long as any server reports the configuration.
     doubtful = ("silent", "garbage", "zxid missing", *(("stranger",) if told else ()))
     unknown = {n for n, c in enumerate(conditions, start=1) if c in doubtful}
     for n in candidates(conditions):
@@ -385,7 +385,7 @@ def test_what_is_not_known_forbids_stopping_anyone_else(conditions: list[Conditi
 
 @settings(deadline=None)
 @given(st.integers(3, 9), st.integers(0, 4))
-def test_of_a_healthy_ensemble_as_many_may_stop_as_are_to_spare_and_no_more(voters: int, down: int) -> None:
+def test_exactly_the_spare_voters_of_a_healthy_ensemble_may_stop(voters: int, down: int) -> None:
     spare = voters - down - (voters // 2 + 1)
     conditions: list[Condition] = ["leader", *["follower"] * (voters - 1 - down), *["refused"] * down]  # type: ignore[list-item]
     if len(conditions) != voters:

@@ -45,7 +45,7 @@ def test_members_id_and_directories_come_from_the_running_config() -> None:
     assert running.folders[0].held_bytes == 128 * 1024
 
 
-def test_a_file_changed_after_the_start_is_not_what_runs() -> None:
+def test_a_file_changed_after_the_start_is_not_the_running_config() -> None:
     (running,) = host_files.parse_processes(SCRIPT_OUTPUT.replace("@config 900000", "@config 999999"))
     assert running.changed
     assert running.membership() == {}
@@ -72,7 +72,7 @@ ALL, LOOPBACK = "00000000000000000000000000000000:0F30", "0000000000000000FFFF00
 
 
 def test_a_loopback_election_port_is_fine_behind_a_sidecar() -> None:
-    """Each pod has a sidecar for TLS, and knows the others by a port of that one."""
+    """Each pod has a TLS sidecar, and reaches the others through its ports."""
     members = "server.1=127.0.0.1:28880:38880\nserver.2=zk-1.zk:2888:3888\nserver.3=127.0.0.1:28882:38882"
     (result,) = host_files.parse_processes(host(members, 2).replace("@end", f"@listens 00000000:0885 {LOOPBACK}\n@end"))
     assert result.election_port == "to all"
@@ -89,21 +89,21 @@ THREE = lines(1, 2, 3)
 
 
 def test_elections_without_tcp_have_no_port() -> None:
-    """`electionAlg=0` of ZooKeeper 3.4, whose `server.N` lines may have one port alone."""
+    """With `electionAlg=0` in ZooKeeper 3.4, a `server.N` line may have only one port."""
     for text in (THREE.replace(":3888", ""), f"electionAlg=0\n{THREE}"):
         (result,) = host_files.parse_processes(host(text, 1).replace("@end", "@listens 00000000:0885\n@end"))
         assert result.election_port is None
 
 
 def dynamic(number: int, *, name: str = "zoo.cfg.dynamic", changed: bool = False) -> str:
-    """The host of a server whose members are in a file of their own, with `0.0.0.0` for itself."""
+    """Return the host of a server whose dynamic configuration has `0.0.0.0` as its own address."""
     members = lines(1, 2, 3).replace(f"=node{number}:", "=0.0.0.0:")
     output = "".join(f"+{line}\n" for line in members.splitlines())
     says = host(f"reconfigEnabled=true\ndynamicConfigFile=/conf/{name}", number)
     return says.replace("@myid", f"@members {999999 if changed else 900000} /conf/{name}\n{output}@myid")
 
 
-def test_a_dynamic_file_that_zookeeper_wrote_is_what_runs() -> None:
+def test_a_dynamic_file_written_by_zookeeper_is_the_running_config() -> None:
     """ZooKeeper puts the version in the file's name. A file without one may have been edited by hand."""
     (own,) = host_files.parse_processes(dynamic(1, name="zoo.cfg.dynamic.1000000b4", changed=True))
     assert (own.membership()["config_version"], own.changed_members_file) == ("1000000b4", None)

@@ -1,4 +1,4 @@
-"""Sessions that have to log in, at servers that refuse them in each of their ways."""
+"""SASL logins, and the ways in which servers refuse them."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Answers = Callable[[int, bytes], Answer | None]
 
 
 def zookeeper(answers: Answers) -> Handler:
-    """A server that gives everybody a session, and has logins of its own kind. Nothing but `getData` is asked of it."""
+    """Return a server that grants every session, handles logins as specified, and supports only `getData`."""
 
     def handle(connection: socket) -> None:
         stream = connection.makefile("rb")
@@ -65,7 +65,7 @@ def zookeeper(answers: Answers) -> Handler:
 
 
 def well(said: int, token: bytes) -> Answer:
-    """A server that knows bob by `secret`."""
+    """Act as a server that accepts the user bob with the password `secret`."""
     if said == 0:
         return OK, CHALLENGE
     own = DigestMd5("bob", "secret", DIGEST_SERVICE, DIGEST_HOST)
@@ -89,7 +89,7 @@ def secret(folder: Path, text: str) -> SecretRef:
 
 @contextmanager
 def servers(sasl: Sasl | None, *handlers: Answers) -> Iterator[list[Instance]]:
-    """An ensemble with these servers, each at an address of its own."""
+    """Start these servers, each on its own address."""
     with ExitStack() as stack:
         addresses = [f"127.0.0.{n}" for n, _ in enumerate(handlers, start=1)]
         ports = [
@@ -116,20 +116,20 @@ def refused(sasl: Sasl, *handlers: Answers) -> BdopsError:
     return raised.value
 
 
-def test_a_login_by_password(bob: Sasl) -> None:
+def test_a_password_login_succeeds(bob: Sasl) -> None:
     with servers(bob, well) as ensemble, session(ensemble, timeout_s=8) as client:
         assert client.connected
 
 
-def test_an_address_of_ipv6(bob: Sasl) -> None:
+def test_an_ipv6_address_works(bob: Sasl) -> None:
     with servers(bob, well) as (one,):
         named = replace(one, host=replace(one.host, address="::1"))
         with pytest.raises(Unreachable, match="no server granted a session"), session([named], timeout_s=1):
             pass
 
 
-def test_a_name_with_capitals(bob: Sasl) -> None:
-    """kazoo has them all in small letters."""
+def test_a_host_name_with_capitals_works(bob: Sasl) -> None:
+    """Kazoo converts host names to lowercase."""
     with servers(bob, well) as (one,):
         named = replace(one, host=replace(one.host, address="LocalHost"))
         with session([named], timeout_s=4) as client:
@@ -146,7 +146,7 @@ def test_a_name_with_capitals(bob: Sasl) -> None:
         (lambda said, _: (OK, CHALLENGE) if said == 0 else (OK, None), "with this password", "sasl.user"),
     ],
 )
-def test_why_a_server_refuses(bob: Sasl, answers: Answers, message: str, hint: str) -> None:
+def test_a_refusal_is_reported_with_its_reason(bob: Sasl, answers: Answers, message: str, hint: str) -> None:
     error = refused(bob, answers)
     assert isinstance(error, NotAuthorised)
     assert message in error.message
@@ -154,8 +154,8 @@ def test_why_a_server_refuses(bob: Sasl, answers: Answers, message: str, hint: s
     assert error.where == "t/zk/node1"
 
 
-def test_a_connection_that_is_cut_at_the_login_is_tried_again(bob: Sasl) -> None:
-    """So refuse old servers, and so does one that has just lost its leader."""
+def test_a_connection_closed_during_the_login_is_retried(bob: Sasl) -> None:
+    """Old servers refuse this way, and so does one that has just lost its leader."""
     cut = [True, True]
     with servers(bob, lambda *said: None if cut and cut.pop() else well(*said)) as one, session(one, timeout_s=8) as it:
         assert it.connected
@@ -167,26 +167,26 @@ def test_a_connection_that_is_cut_at_the_login_is_tried_again(bob: Sasl) -> None
         pass
 
 
-def test_a_wrong_password(bob: Sasl, tmp_path: Path) -> None:
+def test_a_wrong_password_is_reported(bob: Sasl, tmp_path: Path) -> None:
     wrong = Sasl(mechanism="DIGEST-MD5", user="bob", password=secret(tmp_path, "canary"))
     error = refused(wrong, well, well)
     assert error.message == "the server does not know user 'bob' with this password"
     assert "canary" not in error.message.replace(str(tmp_path), "")
 
 
-def test_no_password_and_no_keytab() -> None:
+def test_missing_credentials_are_reported() -> None:
     assert isinstance(refused(Sasl(mechanism="DIGEST-MD5", user="bob"), well), ConfigError)
     keytab = Sasl(kerberos=Kerberos(keytab="/nowhere"))
     assert "the keytab cannot be used" in refused(keytab, well, well).message
 
 
-def test_one_server_that_refuses_costs_nothing_while_another_one_takes_us(bob: Sasl) -> None:
-    for _ in range(4):  # whichever comes first
+def test_one_refusing_server_is_skipped_if_another_accepts(bob: Sasl) -> None:
+    for _ in range(4):  # The order must not matter.
         with servers(bob, well, lambda said, _: (AUTH_FAILED, None)) as ensemble, session(ensemble, timeout_s=8) as one:
             assert one.connected
 
 
-def test_a_server_that_wants_a_login_says_so() -> None:
+def test_a_server_that_requires_a_login_is_reported() -> None:
     from bdops.components.zk.client.session import ensemble_config
 
     with servers(None, well) as ensemble, pytest.raises(Unreachable) as raised:

@@ -1,4 +1,4 @@
-"""ZooKeeper's answers, as a 3.9.5 server gave them, in terms of the state."""
+"""Parsing the responses of a real 3.9.5 server."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ server.10=[2001:db8::3]:2888:3888:observer;[2001:db8::3]:2181
 version=10000000a"""
 
 
-def test_mntr_gives_numbers_in_our_units() -> None:
+def test_mntr_values_are_converted_to_the_states_units() -> None:
     fields = parse.mntr_fields(MNTR)
     assert fields["version"] == "3.9.5"
     assert fields["mode"] == "leader"
@@ -60,17 +60,17 @@ def test_mntr_gives_numbers_in_our_units() -> None:
     assert (fields["synced_followers"], fields["pending_syncs"]) == (2, 0)
 
 
-def test_a_key_that_is_missing_is_left_out_and_not_zero() -> None:
+def test_a_missing_key_is_omitted_rather_than_zero() -> None:
     without = "\n".join(line for line in MNTR.splitlines() if "pending_syncs" not in line)
     assert "pending_syncs" not in parse.mntr_fields(without)
 
 
 @pytest.mark.parametrize("value", ["", "nonsense", "-1", None, True, [1]])
-def test_a_metric_that_is_no_count_is_left_out(value: object) -> None:
+def test_a_metric_that_is_not_a_count_is_omitted(value: object) -> None:
     assert "open_files" not in parse.monitor_fields({"open_file_descriptor_count": value})
 
 
-def test_the_admin_servers_monitor_is_read_as_the_words_are() -> None:
+def test_the_admin_servers_monitor_is_parsed_like_mntr() -> None:
     as_json = {key.removeprefix("zk_"): value for key, value in (line.split("\t") for line in MNTR.splitlines())}
     assert parse.monitor_fields(as_json) == parse.mntr_fields(MNTR)
 
@@ -102,17 +102,17 @@ def test_conf_gives_the_membership_with_roles_several_addresses_and_the_version(
 
 
 @pytest.mark.parametrize("line", ["group.1=1:2:10", "weight.2=0"])
-def test_conf_tells_a_quorum_that_is_no_plain_majority(line: str) -> None:
+def test_conf_reports_a_weighted_quorum(line: str) -> None:
     assert parse.conf_fields(CONF)["weighted"] is False
     assert parse.conf_fields(f"{CONF}\n{line}\n")["weighted"] is True
 
 
-def test_conf_of_a_server_that_stands_alone_has_no_membership() -> None:
+def test_conf_of_a_standalone_server_has_no_membership() -> None:
     alone = "".join(line for line in CONF.splitlines(keepends=True) if not line.startswith(("server.", "version=")))
     assert "members" not in parse.conf_fields(alone)
 
 
-def test_the_voting_view_gives_the_voters_as_conf_does_and_leaves_observers_open() -> None:
+def test_the_voting_view_gives_the_voters_but_not_the_observers() -> None:
     view = {
         "current_config": {
             "1": {
@@ -135,7 +135,7 @@ def test_server_stats_give_the_zxid_in_hex_and_count_the_znodes() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "\x00\x01", "zk_", "a=b", "server.x=1", "Mode: king", "zk_avg_latency"])
-def test_what_is_not_an_answer_gives_no_fields(text: str) -> None:
+def test_an_invalid_response_gives_no_fields(text: str) -> None:
     assert not parse.srvr_fields(text)
     assert not parse.mntr_fields(text)
     assert not parse.conf_fields(text)
@@ -147,7 +147,7 @@ def test_what_is_not_an_answer_gives_no_fields(text: str) -> None:
         ("0x500000010", "0x500000010", 0),
         ("0x500000010", "0x50000001a", 10),
         ("0x50000001a", "0x500000010", 0),
-        # A new leader that has written nothing yet: its followers are still in the epoch before, and in step.
+        # A new leader has written nothing yet, so followers in the previous epoch are in sync.
         ("0x4000009ff", "0x500000000", 0),
         ("0x0", "0x100000000", 0),
         # Behind by at least what the new leader has written.
@@ -160,7 +160,7 @@ def test_lag_is_counted_within_an_epoch(follower: str, leader: str, behind: int)
     assert Zxid.of(follower).behind(Zxid.of(leader)) == behind
 
 
-def test_conf_tells_the_group_and_the_weight_of_each_voter() -> None:
+def test_conf_gives_the_group_and_weight_of_each_voter() -> None:
     more = "".join(f"server.{n}=10.0.0.{n}:2888:3888:participant\n" for n in (3, 4))
     told = f"{CONF}\n{more}group.1=1:2\ngroup.7=3:4\nweight.1=12\nweight.2=0\nweight.4=2\n"
     found = {m.id: (m.group, m.weight) for m in parse.conf_fields(told)["members"] if m.role == "participant"}

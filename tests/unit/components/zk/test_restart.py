@@ -1,4 +1,4 @@
-"""The order of a restart, what clients notice, and when a server is whole again; on made-up and saved ensembles."""
+"""The order of a restart, its effect on clients, and when a server has recovered."""
 
 from __future__ import annotations
 
@@ -39,13 +39,13 @@ def ordered(state: ZkState, verb: str = "restart") -> list[str]:
 
 
 def whole(state: ZkState, number: int) -> str:
-    """What is waited for; nothing when the server is whole."""
+    """Return what the server still waits for, or nothing if it has recovered."""
     progress = restart.recovery_progress(state, name_of(number))
     assert progress.done == (not progress.waiting_for)
     return progress.waiting_for
 
 
-def actor_of(rules: ZkRestartRules | None = None) -> ZkDriver:
+def driver_of(rules: ZkRestartRules | None = None) -> ZkDriver:
     settings = Settings(restart=rules or ZkRestartRules())
     host = Host(name="node1", address="127.0.0.1")
     instance = Instance(
@@ -64,16 +64,16 @@ class TestOrder:
         state = change(state, 4, zxid="0x30000fff8")
         assert ordered(state) == [name_of(n) for n in (3, 4, 2, 1)]
 
-    def test_one_that_synchronizes_keeps_its_place_and_one_that_finds_no_leader_goes_first(self) -> None:
+    def test_a_syncing_server_keeps_its_place_and_one_without_a_leader_goes_first(self) -> None:
         assert ordered(state_of("leader", "joining", "follower", "looking")) == [name_of(n) for n in (4, 2, 3, 1)]
         assert ordered(state_of("looking", "looking", "refused")) == [name_of(n) for n in (3, 1, 2)]
 
-    def test_voters_are_asked_again_who_leads_and_observers_are_not(self) -> None:
+    def test_leadership_is_rechecked_for_voters_but_not_observers(self) -> None:
         state = state_of("leader", "follower", "follower", "observer")
         found = restart.targets(state, names(state), "restart", verify_write=True)
         assert {(t.role, t.leader_last) for t in found} == {("voter", True), ("observer", False)}
 
-    def test_a_write_follows_a_restart_and_a_start_and_no_stop(self) -> None:
+    def test_a_test_write_follows_a_restart_or_start_but_not_a_stop(self) -> None:
         state = state_of("leader", "follower", "follower")
         acts = {
             (verb, write): {
@@ -87,7 +87,7 @@ class TestOrder:
         assert acts["restart", False] == {("restart",)}
         assert acts["stop", True] == {("stop",)}
 
-    def test_five_voters_go_two_by_two_and_the_leader_by_itself(self) -> None:
+    def test_five_voters_restart_in_pairs_and_the_leader_alone(self) -> None:
         state = state_of("leader", *["follower"] * 4)
         found = restart.targets(state, names(state), "restart", verify_write=True)
         waves = steps_in_waves("zk", found, gate_facts(state))
@@ -99,7 +99,7 @@ class TestOrder:
 
     @settings(deadline=None)
     @given(st.permutations(["leader", *VOTERS[:1], *VOTERS[3:]]), st.lists(st.sampled_from(OBSERVERS), max_size=2))
-    def test_whatever_the_ensemble_everyone_has_one_place_and_who_leads_the_last(
+    def test_every_server_restarts_once_and_the_leader_last(
         self, voters: list[Condition], observers: list[Condition]
     ) -> None:
         state = state_of(*voters, *observers)
@@ -110,7 +110,7 @@ class TestOrder:
 
 
 class TestLeader:
-    def test_who_leads_is_told_and_unknown_stays_unknown(self) -> None:
+    def test_an_unknown_leader_is_reported_as_unknown(self) -> None:
         healthy = saved("healthy")
         assert [restart.leads(healthy, name_of(n)) for n in (1, 2, 3)] == [False, False, True]
         paused = saved("leader_paused")
@@ -120,39 +120,39 @@ class TestLeader:
 
 
 class TestDown:
-    def test_those_without_an_answer_are_down_and_those_in_an_election_are_not(self) -> None:
+    def test_unresponsive_servers_are_down_but_electing_ones_are_not(self) -> None:
         down = restart.down(state_of("leader", "refused", "silent", "garbage", "looking", "joining"))
         assert set(down) == {name_of(2), name_of(3), name_of(4)}
         assert "connection refused" in down[name_of(2)]
 
-    def test_one_that_is_missing_from_the_state_is_down(self) -> None:
+    def test_a_server_missing_from_the_state_is_down(self) -> None:
         state = saved("healthy")
         assert restart.down(replace(state, servers=(state.servers or ())[1:])) == {name_of(1): "not in the state"}
 
 
 class TestWhole:
     @pytest.mark.parametrize("number", [1, 2, 3])
-    def test_a_server_in_step_is_whole(self, number: int) -> None:
+    def test_a_server_in_sync_has_recovered(self, number: int) -> None:
         assert whole(saved("healthy"), number) == ""
         assert whole(saved("new_epoch_nothing_written"), number) == ""
 
-    def test_what_is_missing_yet_is_said_with_numbers(self) -> None:
+    def test_the_pending_condition_is_reported_with_numbers(self) -> None:
         assert "connection refused" in whole(state_of("leader", "follower", "refused"), 3)
         assert "following - synchronization" in whole(state_of("leader", "follower", "joining"), 3)
         assert "5000 transactions behind node1" in whole(state_of("leader", "follower", "behind"), 3)
         assert "read-only" in whole(saved("read_only"), 1)
         assert whole(saved("leader_paused"), 1) == "a leader"
 
-    def test_a_server_that_follows_another_or_has_another_version_is_not_whole(self) -> None:
+    def test_a_server_with_another_leader_or_config_version_has_not_recovered(self) -> None:
         state = state_of("leader", "follower", "follower")
         assert "follows server 9" in whole(change(state, 3, leader_id=9), 3)
         assert "version 100000000; it has 200000000" in whole(change(state, 3, config_version="200000000"), 3)
 
-    def test_the_leader_must_count_it(self) -> None:
+    def test_the_leader_must_count_the_server_as_synced(self) -> None:
         state = change(state_of("leader", "follower", "follower"), 1, synced_followers=1)
         assert whole(state, 3) == "the leader node1 to count 2 followers in sync; it counts 1"
 
-    def test_another_server_that_is_down_does_not_keep_one_from_being_whole(self) -> None:
+    def test_another_dead_server_does_not_block_recovery(self) -> None:
         assert whole(state_of("leader", "follower", "refused"), 2) == ""
 
 
@@ -160,49 +160,49 @@ class TestConsequences:
     def said(self, state: ZkState, verb: str, *numbers: int) -> str:
         return "\n".join(restart.consequences(state, [name_of(n) for n in numbers], verb))
 
-    def test_clients_that_move_are_counted_and_an_election_is_told(self) -> None:
+    def test_the_plan_reports_moving_clients_and_an_election(self) -> None:
         state = state_of("leader", "follower", "follower")
         said = self.said(state, "restart", 1, 2)
         assert "30 client connections will move to another server (node1 10, node2 20)" in said
         assert "node1 is the leader and stops last: one election" in said
         assert "election" not in self.said(state, "restart", 2, 3)
 
-    def test_what_stays_after_a_stop_is_told_and_a_start_costs_nothing(self) -> None:
+    def test_the_plan_reports_what_remains_after_a_stop(self) -> None:
         state = state_of("leader", "follower", "follower")
         assert "2 of 3 voters in sync, 2 needed: 0 more may fail" in self.said(state, "stop", 2)
         assert self.said(state, "start", 2) == ""
         assert "votes" not in self.said(state_of("leader", "follower", "follower", "observer"), "stop", 4)
 
-    def test_one_that_stands_alone_is_an_outage(self) -> None:
+    def test_restarting_a_standalone_server_is_an_outage(self) -> None:
         assert "nothing is served until it is back" in self.said(saved("standalone"), "restart", 1)
 
 
-class TestActor:
+class TestDriver:
     step = Step(id="0001", component="zk", name=name_of(1), acts=("restart", "verify-write"), instance=name_of(1))
 
-    def test_the_identity_is_the_voters_and_not_known_without_an_answer(self) -> None:
-        actor = actor_of()
-        healthy = actor.identity(saved("healthy"))
+    def test_the_identity_is_the_set_of_voters_or_unknown(self) -> None:
+        driver = driver_of()
+        healthy = driver.identity(saved("healthy"))
         assert healthy == "1=10.0.0.1:2888:3888 2=10.0.0.2:2888:3888 3=10.0.0.3:2888:3888"
-        assert actor.identity(saved("follower_down")) == healthy
-        assert actor.identity(saved("member_unknown_to_the_inventory")) != healthy
-        assert actor.identity(saved("quorum_lost")) is None
-        assert actor.identity(saved("standalone")) == "standalone prod/zk/node1"
+        assert driver.identity(saved("follower_down")) == healthy
+        assert driver.identity(saved("member_unknown_to_the_inventory")) != healthy
+        assert driver.identity(saved("quorum_lost")) is None
+        assert driver.identity(saved("standalone")) == "standalone prod/zk/node1"
 
-    def test_the_limit_that_the_state_brings_from_the_settings_counts(self) -> None:
+    def test_the_limit_from_the_settings_applies(self) -> None:
         state = state_of("leader", "follower", "behind", missing=50)
         strict = replace(state, max_behind=10)
-        assert actor_of().verify_started(state, replace(self.step, instance=name_of(3)), "restart", {}).done
-        assert not actor_of().verify_started(strict, replace(self.step, instance=name_of(3)), "restart", {}).done
-        assert actor_of().gate(strict, {}).budgets != actor_of().gate(state, {}).budgets
+        assert driver_of().verify_started(state, replace(self.step, instance=name_of(3)), "restart", {}).done
+        assert not driver_of().verify_started(strict, replace(self.step, instance=name_of(3)), "restart", {}).done
+        assert driver_of().gate(strict, {}).budgets != driver_of().gate(state, {}).budgets
 
-    def test_nothing_is_borrowed_so_that_nothing_can_be_put_back(self) -> None:
+    def test_the_driver_overrides_no_settings(self) -> None:
         with pytest.raises(AssertionError, match="has no overrides"):
-            actor_of().restore(Override(component="zk", object="x", key="y", previous=None, value="z"))
+            driver_of().restore(Override(component="zk", object="x", key="y", previous=None, value="z"))
 
 
 class TestConfig:
-    def test_equal_copies_are_ok_and_the_numbers_are_told(self) -> None:
+    def test_equal_configurations_are_ok(self) -> None:
         report = reports.config(saved("observer"))
         assert report.status == "ok"
         assert report.facts["voters"] == 3
@@ -210,7 +210,7 @@ class TestConfig:
         assert report.facts["needed"] == 2
         assert [row["role"] for row in report.tables[0].rows][-1] == "observer"
 
-    def test_a_copy_that_differs_is_shown_beside_the_leaders(self) -> None:
+    def test_a_different_configuration_is_shown_next_to_the_leaders(self) -> None:
         report = reports.config(saved("other_voters"))
         assert report.status == "warning"
         assert report.facts["differences"] == 1
@@ -220,7 +220,7 @@ class TestConfig:
         older = {row["server"]: row for row in reports.config(saved("older_configuration")).tables[1].rows}
         assert "version" in older["node2"]["note"]
 
-    def test_members_and_instances_that_know_nothing_of_each_other_are_told(self) -> None:
+    def test_mismatches_between_members_and_inventory_are_reported(self) -> None:
         report = reports.config(saved("member_unknown_to_the_inventory"))
         rows = {row["server"]: row for row in report.tables[0].rows}
         assert rows["server.5"]["note"] == "in the configuration, not in the inventory"
@@ -230,9 +230,9 @@ class TestConfig:
         rows = {row["server"]: row for row in report.tables[0].rows}
         assert rows["node9"]["note"] == "in the inventory, not in the configuration"
 
-    def test_a_server_that_was_not_read_is_no_difference_but_not_ok_either(self) -> None:
+    def test_an_unread_server_is_neither_a_difference_nor_ok(self) -> None:
         report = reports.config(saved("follower_down"))
         assert (report.status, report.facts["differences"], report.facts["unread"]) == ("warning", 0, ["node2"])
 
-    def test_nothing_read_is_unknown(self) -> None:
+    def test_no_readable_server_is_unknown(self) -> None:
         assert reports.config(saved("quorum_lost")).status == "unknown"

@@ -1,4 +1,4 @@
-"""A tree that is put together from a server's own files: those of a real one (3.9.5), whose snapshot it must equal."""
+"""Building a snapshot from a real 3.9.5 server's files. The result must equal that server's own snapshot."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def tree(*logs: bytes, until: int, snapshot: bytes | None = None, since: int = 0
 
 
 def log(*entries: Transaction) -> bytes:
-    """A log with these transactions."""
+    """Return a transaction log with these transactions."""
     parts = [b"ZKLG" + struct.pack(">iq", 2, 0)]
     for entry in entries:
         body = struct.pack(">qiqqi", entry.session, 0, entry.zxid, entry.time_ms, entry.kind) + entry.body
@@ -65,8 +65,8 @@ def nodes(snapshot: bytes) -> dict[str, Node]:
     return {n.name: n for n in SnapshotReader(io.BytesIO(snapshot))}
 
 
-def test_the_tree_has_the_digest_that_the_server_says() -> None:
-    """Written, deleted, made anew, sequential, ephemeral, guarded, in transactions that held and that did not."""
+def test_the_merged_tree_has_the_servers_digest() -> None:
+    """The logs cover writes, deletions, sequential and ephemeral znodes, ACLs, and successful and failed multis."""
     told, mine = (
         summarize(io.BytesIO((FILES / "told.zksnap").read_bytes())),
         summarize(io.BytesIO(tree(*LOGS, until=LAST))),
@@ -76,8 +76,8 @@ def test_the_tree_has_the_digest_that_the_server_says() -> None:
 
 
 @pytest.mark.parametrize("at", [0x100000003, 0x100000009, 0x100000013, 0x10000001E])
-def test_what_a_snapshot_has_already_may_be_played_again(at: int) -> None:
-    """A server writes its snapshot while clients write: it has some of what came after it was begun."""
+def test_transactions_already_in_the_snapshot_can_be_replayed(at: int) -> None:
+    """A snapshot contains some of the writes made after it started."""
     whole = tree(*LOGS, until=LAST)
     for since in (at, at - 3):
         found = summarize(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
@@ -87,35 +87,35 @@ def test_what_a_snapshot_has_already_may_be_played_again(at: int) -> None:
 @pytest.mark.parametrize(
     ("until", "data"), [(0x100000003, b"v1"), (0x10000000A, b"v2"), (0x10000000B, b"v3"), (LAST, b"v4")]
 )
-def test_no_transaction_after_the_last_is_in_it(until: int, data: bytes) -> None:
+def test_later_transactions_are_excluded(until: int, data: bytes) -> None:
     assert nodes(tree(*LOGS, until=until))["/app"].data == data
 
 
-def test_the_ephemerals_of_a_session_are_there_until_it_ends() -> None:
-    """b1 and b2 are of one session, which ended last; a1 of one that its client left open."""
+def test_ephemerals_exist_until_their_session_ends() -> None:
+    """b1 and b2 belong to the session that ended last, and a1 to one that was left open."""
     before = nodes(tree(*LOGS, until=0x10000000A))
     assert before["/app/locks/b1"].ephemeral
     assert "/app/locks/b1" not in nodes(tree(*LOGS, until=LAST))
 
 
-def test_the_tree_of_a_new_server_is_in_its_logs_alone() -> None:
-    """3.4 writes its first snapshot after many transactions. (The files are of 3.9, which has one znode more.)"""
+def test_a_new_servers_tree_comes_from_its_logs_alone() -> None:
+    """ZooKeeper 3.4 writes its first snapshot late. These files are from 3.9, which has one more znode."""
     found, whole = nodes(tree(*LOGS, until=LAST, snapshot=new_tree())), nodes(tree(*LOGS, until=LAST))
     assert set(whole) - set(found) == {"/zookeeper/config"}
     assert found["/app"] == whole["/app"]
 
 
-def test_a_missing_log_is_no_small_tree() -> None:
+def test_a_missing_last_log_is_an_error() -> None:
     with pytest.raises(Damaged, match="its logs end at transaction 0x100000009, but the server is at 0x100000027"):
         tree(LOGS[0], until=LAST)
 
 
-def test_an_election_after_the_last_transaction_is_no_gap() -> None:
+def test_an_election_after_the_last_transaction_is_not_a_gap() -> None:
     assert tree(*LOGS, until=0x200000000) == tree(*LOGS, until=LAST)
 
 
 @pytest.mark.parametrize("cut", [1, 30, 100])
-def test_a_transaction_that_is_being_written_is_none_yet(cut: int) -> None:
+def test_a_partly_written_transaction_is_ignored(cut: int) -> None:
     whole = LOGS[1].rstrip(b"\0")
     read = list(transactions(io.BytesIO(whole[:-cut])))
     assert read == list(transactions(io.BytesIO(whole)))[: len(read)]
@@ -123,7 +123,7 @@ def test_a_transaction_that_is_being_written_is_none_yet(cut: int) -> None:
 
 
 class FewBytes(io.BytesIO):
-    """A stream that gives less than it is asked for, as those over a network do."""
+    """A stream that returns fewer bytes than requested, as a socket does."""
 
     def read(self, size: int | None = -1, /) -> bytes:
         return super().read(50)
@@ -134,12 +134,12 @@ def test_a_transaction_may_come_in_several_parts() -> None:
         assert list(transactions(FewBytes(whole))) == list(transactions(io.BytesIO(whole)))
 
 
-def test_a_file_that_is_no_log_is_damage() -> None:
+def test_a_file_that_is_not_a_log_is_damage() -> None:
     with pytest.raises(Damaged, match="not a ZooKeeper transaction log"):
         list(transactions(io.BytesIO(b"PK\3\4" + bytes(60))))
 
 
-def test_the_newest_whole_snapshot_and_the_logs_that_go_on_from_it() -> None:
+def test_the_newest_complete_snapshot_and_its_logs_are_chosen() -> None:
     folder = "/var/lib/zookeeper/version-2"
     files = parse_listing(
         "\n".join(
@@ -157,10 +157,10 @@ def test_the_newest_whole_snapshot_and_the_logs_that_go_on_from_it() -> None:
     )
     assert [f.name for f in choose_files(files)] == ["snapshot.10000000f", "log.100000010", "log.200000001"]
     logs = [f for f in files if not f.is_snapshot]
-    assert next(f.name for f in choose_files(logs)) == "log.100000001"  # all there ever were: a new server of 3.4
+    assert next(f.name for f in choose_files(logs)) == "log.100000001"  # All logs of a new 3.4 server.
     assert choose_files(logs[1:]) == ()
-    assert choose_files(logs[3:]) == ()  # an epoch's first transaction, and not the ensemble's
-    assert choose_files(files[2:]) == ()  # a snapshot that is being written
+    assert choose_files(logs[3:]) == ()  # The first transaction of a later epoch.
+    assert choose_files(files[2:]) == ()  # A snapshot that is being written.
 
 
 def test_a_log_that_was_open_when_the_snapshot_began_counts() -> None:
@@ -176,12 +176,12 @@ def test_a_log_that_was_open_when_the_snapshot_began_counts() -> None:
         ("3.8.4", 8080, False), ("3.9.5", None, False), ("3.9.0", 8080, False), ("3.9.3-c26634f", 8080, False),
     ],
 )  # fmt: skip
-def test_who_can_be_asked_for_a_snapshot(version: str | None, admin_port: int | None, sends: bool) -> None:
+def test_only_safe_versions_are_asked_for_a_snapshot(version: str | None, admin_port: int | None, sends: bool) -> None:
     assert sends_snapshots(version, Settings(admin_port=admin_port)) is sends
 
 
-def test_the_root_is_written_and_guarded_too() -> None:
-    """A log calls it `/`, a snapshot nothing."""
+def test_changes_to_the_root_are_applied() -> None:
+    """The root's path is `/` in a log, and empty in a snapshot."""
     path = struct.pack(">i", 1) + b"/"
     acl = struct.pack(">iii", 1, 1, 5) + b"world" + struct.pack(">i", 6) + b"anyone"
     guarded = Transaction(zxid=1, session=1, time_ms=7, kind=SET_ACL, body=path + acl + struct.pack(">i", 1))
@@ -197,13 +197,13 @@ def test_a_log_that_is_missing_in_the_middle_is_damage() -> None:
         tree(LOGS[0], log(*every[15:]), until=LAST)
 
 
-def test_a_snapshot_that_was_begun_later_is_not_the_tree_of_before() -> None:
+def test_a_snapshot_newer_than_the_server_is_rejected() -> None:
     with pytest.raises(Damaged, match="started after transaction 0x100000020, but the server is at 0x100000010"):
         tree(*LOGS, until=0x100000010, since=0x100000020)
 
 
-def test_ephemerals_of_a_server_with_a_high_number_go_with_their_session() -> None:
-    """A session's highest byte is the server's myid: above 127 it is negative."""
+def test_ephemerals_of_a_high_myid_end_with_their_session() -> None:
+    """A session ID starts with the server's myid, so it is negative above 127."""
     session = (131 << 56) - (1 << 64) + 5
     path, acl = struct.pack(">i", 2) + b"/e", struct.pack(">i", -1)
     created = Transaction(
@@ -219,7 +219,7 @@ NOW: Any = {"sent_at": 0.0, "answered_at": None}
 
 
 class ThisMachine:
-    """Runs what is for a host here."""
+    """Runs a host's commands on this machine."""
 
     def run(self, host: object, argv: Sequence[str], *, on_output: OnOutput | None = None, **_: object) -> Completed:
         done = subprocess.run(argv, capture_output=True, check=False)
@@ -230,10 +230,8 @@ class ThisMachine:
         )
 
 
-def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """What clients wrote while it was written is in it in part; and a log that is begun meanwhile counts."""
+def test_the_zxid_is_read_after_the_snapshot_is_complete(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The snapshot has some of the concurrent writes, and a log that started meanwhile must be included."""
     version_2, copies = tmp_path / "data" / "version-2", tmp_path / "copies"
     version_2.mkdir(parents=True)
     copies.mkdir()
@@ -255,7 +253,7 @@ def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
     assert summarize(io.BytesIO(found)).digest == summarize(io.BytesIO(tree(*LOGS, until=LAST))).digest
 
 
-def test_copies_of_two_clusters_in_one_folder_are_apart_and_killed_ones_go_with_their_snapshot(tmp_path: Path) -> None:
+def test_copies_of_two_clusters_are_separate_and_abandoned_ones_are_removed(tmp_path: Path) -> None:
     one, other = (SnapshotDirectory(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
     with one.copies("a") as mine, other.copies("a") as theirs:
         (mine / "snapshot.0").write_bytes(b"1")
@@ -267,8 +265,8 @@ def test_copies_of_two_clusters_in_one_folder_are_apart_and_killed_ones_go_with_
     assert not list(one.folder.iterdir())
 
 
-def test_of_the_thousands_of_files_that_nobody_purges_the_newest_are_looked_at(tmp_path: Path) -> None:
-    """ZooKeeper deletes none by itself, and to look at each takes longer than there is time."""
+def test_only_the_newest_of_thousands_of_files_are_listed(tmp_path: Path) -> None:
+    """ZooKeeper does not purge by default, and inspecting every file would time out."""
     for number in range(1, 301):
         for name in (f"log.{number:x}", f"snapshot.{number:x}"):
             (tmp_path / name).write_bytes(b"x")

@@ -1,4 +1,4 @@
-"""Exports, answers of the AdminServer, and the order in which servers are asked."""
+"""Exports, AdminServer responses, and the choice of the server to snapshot."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from hypothesis import given
 
 from bdops.components.zk.client.transfer import Endpoint, RateLimited, refusal, retry_rate_limited, snapshot_stream
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots.format import Damaged, SnapshotReader, summarize
+from bdops.components.zk.snapshots.format import Damaged, Node, SnapshotReader, summarize
 from bdops.components.zk.snapshots.logical import check_export, read_export, write_new
 from bdops.components.zk.snapshots.repository import (
     Tee,
@@ -35,8 +35,8 @@ from bdops.core.model import Deployment
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable, UsageError
 from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory
 from bdops.snapshots.record import SnapshotRecord
-from tests.support.zk.snapshots import exported
-from tests.unit.components.zk.test_snapshot_format import SMALL, Node, node, trees
+from tests.support.zk.builders import state_of
+from tests.support.zk.snapshots import SMALL, exported, node, trees
 
 
 @given(trees())
@@ -77,7 +77,7 @@ def test_a_damaged_export_is_refused_before_anything_is_created(damage: object, 
         check_export(file)
 
 
-def test_an_export_replaces_no_file_and_leaves_no_half_of_one(tmp_path: Path) -> None:
+def test_an_export_is_atomic_and_replaces_no_file(tmp_path: Path) -> None:
     file = tmp_path / "x.json"
     write_new(file, [b"{}"])
     with pytest.raises(UsageError, match="already exists"):
@@ -103,7 +103,7 @@ def test_an_export_replaces_no_file_and_leaves_no_half_of_one(tmp_path: Path) ->
         (404, "ZK_COMMAND_FAILED", "HTTP 404"),
     ],
 )
-def test_refusals_of_the_admin_server(status: int, code: str, says: str) -> None:
+def test_admin_server_refusals_are_explained(status: int, code: str, says: str) -> None:
     body = b'{"command": "snapshot", "error": "Auth info is missing for the command"}' if status == 401 else b"<html>"
     error = refusal("snapshot", status, body, "here")
     assert error.code == code
@@ -112,11 +112,11 @@ def test_refusals_of_the_admin_server(status: int, code: str, says: str) -> None
     assert isinstance(error, BdopsError)
 
 
-def test_a_password_is_in_no_text() -> None:
+def test_the_password_is_never_printed() -> None:
     assert "secret" not in repr(Endpoint(address=("h", 1), identity="super:secret"))
 
 
-def test_the_most_advanced_server_is_asked_first_and_of_equals_one_that_does_not_lead() -> None:
+def test_the_most_current_server_is_preferred_and_then_a_follower() -> None:
     def server(name: str, zxid: str | None, mode: str, serving: bool = True) -> Server:
         return Server(name=name, zxid=zxid, mode=mode, serving=serving)  # type: ignore[arg-type]
 
@@ -134,7 +134,7 @@ def test_the_most_advanced_server_is_asked_first_and_of_equals_one_that_does_not
     assert [s.name for s in source_servers(state)] == ["equal", "leader", "behind"]
 
 
-def test_bytes_are_passed_on_as_they_are_while_they_are_read() -> None:
+def test_bytes_pass_through_unchanged_while_they_are_parsed() -> None:
     class Stream(io.BytesIO):
         started_zxid = size_bytes = None
 
@@ -147,7 +147,7 @@ def test_bytes_are_passed_on_as_they_are_while_they_are_read() -> None:
     assert sorted(top.names) == ["/app", "/queue", "/zookeeper"]
 
 
-def test_a_record_knows_whether_another_reading_found_the_same() -> None:
+def test_a_record_detects_a_different_summary() -> None:
     found = summarize(io.BytesIO(SMALL))
     record = SnapshotRecord(
         id="x", destination="/d", what=(), taken_at=datetime.now(UTC), status="complete", state=facts(found)
@@ -159,16 +159,16 @@ def test_a_record_knows_whether_another_reading_found_the_same() -> None:
 
 
 @pytest.fixture
-def vault(tmp_path: Path) -> ZkRepository:
-    """With one snapshot."""
+def repository(tmp_path: Path) -> ZkRepository:
+    """Return a repository with one snapshot."""
     deployment = Deployment(cluster="prod", component="zk", instances=(), settings=Settings())
-    vault = ZkRepository.of(tmp_path, deployment)
-    size, digest = vault.files.write_file("one.zksnap", [SMALL])
+    repository = ZkRepository.of(tmp_path, deployment)
+    size, digest = repository.files.write_file("one.zksnap", [SMALL])
     state = {FILE: "one.zksnap", SHA256: digest, **facts(summarize(io.BytesIO(SMALL)))}
-    vault.files.write(
+    repository.files.write(
         SnapshotRecord(
             id="one",
-            destination=vault.destination,
+            destination=repository.destination,
             what=(),
             taken_at=datetime.now(UTC),
             status="complete",
@@ -176,62 +176,62 @@ def vault(tmp_path: Path) -> ZkRepository:
             state=state,
         )
     )
-    return vault
+    return repository
 
 
-def test_a_damaged_one_counts_no_more_and_is_still_held(vault: ZkRepository) -> None:
-    (record,) = vault.records()
-    assert vault.verify(record).znodes == 14
-    file = vault.files.file_of(record)
+def test_a_damaged_snapshot_stops_counting_but_stays_held(repository: ZkRepository) -> None:
+    (record,) = repository.records()
+    assert repository.verify(record).znodes == 14
+    file = repository.files.file_of(record)
     damaged = bytearray(SMALL)
     damaged[500] ^= 1
     file.write_bytes(damaged)
-    # Somebody holds it while it is read.
-    vault.files.mark("one", {"kind": "hold", "reason": "audit"})
+    # A hold is placed while the snapshot is being read.
+    repository.files.mark("one", {"kind": "hold", "reason": "audit"})
     with pytest.raises(OperationFailed, match="SHA-256"):
-        vault.verify(record)
-    (found,) = vault.records()
+        repository.verify(record)
+    (found,) = repository.records()
     assert (found.good, found.hold) == (False, "audit")
 
 
-def test_one_whose_record_tells_something_else_is_damaged(vault: ZkRepository) -> None:
-    (record,) = vault.records()
-    vault.files.write(replace(record, state={**record.state, "znodes": 15}))
+def test_a_snapshot_that_differs_from_its_record_is_damaged(repository: ZkRepository) -> None:
+    (record,) = repository.records()
+    repository.files.write(replace(record, state={**record.state, "znodes": 15}))
     with pytest.raises(OperationFailed, match="znodes is 14, and was 15"):
-        vault.verify(vault.records()[0])
-    assert not vault.records()[0].good
+        repository.verify(repository.records()[0])
+    assert not repository.records()[0].good
 
 
-def test_one_that_cannot_be_read_now_still_counts(vault: ZkRepository) -> None:
-    (record,) = vault.records()
-    file = vault.files.file_of(record)
+def test_a_temporarily_unreadable_snapshot_still_counts(repository: ZkRepository) -> None:
+    (record,) = repository.records()
+    file = repository.files.file_of(record)
     file.unlink()
     file.mkdir()
     with pytest.raises(ConfigError):
-        vault.verify(record)
+        repository.verify(record)
     file.rmdir()
     file.write_bytes(SMALL)
-    assert vault.records() == (record,)
+    assert repository.records() == (record,)
 
 
-def test_only_what_reading_raises_is_told_of_the_snapshot(vault: ZkRepository) -> None:
-    """A pipe that is closed while differences are printed is no damage."""
-    (record,) = vault.records()
+def test_only_read_errors_are_blamed_on_the_snapshot(repository: ZkRepository) -> None:
+    """A pipe that closes while differences are printed is not damage."""
+    (record,) = repository.records()
 
     def print_first() -> None:
-        with vault.nodes(record) as nodes:
+        with repository.nodes(record) as nodes:
             assert next(nodes).name == "/"
             raise BrokenPipeError
 
     with pytest.raises(BrokenPipeError):
         print_first()
-    vault.files.file_of(record).write_bytes(SMALL[:-20])
-    with pytest.raises(OperationFailed) as raised, vault.nodes(record) as nodes:
+    repository.files.file_of(record).write_bytes(SMALL[:-20])
+    with pytest.raises(OperationFailed) as raised, repository.nodes(record) as nodes:
         list(nodes)
     assert raised.value.code == "BACKUP_DAMAGED"
 
 
-def test_a_server_that_says_too_early_is_asked_again() -> None:
+def test_a_rate_limited_request_is_retried() -> None:
     told: list[str] = []
     context = SimpleNamespace(waiting=told.append, wait=lambda seconds: None)
     answers = iter((RateLimited("too early"), RateLimited("too early"), "taken"))
@@ -246,7 +246,7 @@ def test_a_server_that_says_too_early_is_asked_again() -> None:
     assert told == ["node1 to take another: its rate is limited"] * 2
 
 
-def test_clients_of_the_admin_servers_answer() -> None:
+def test_clients_are_parsed_from_the_admin_servers_response() -> None:
     answer = {"connections": [{"remote_socket_address": "/10.0.0.1:5000"}], "secure_connections": [{}]}
     assert parse_clients(answer) == ["10.0.0.1:5000", "?"]
     assert parse_clients({"connections": [], "secure_connections": None}) == []
@@ -254,7 +254,7 @@ def test_clients_of_the_admin_servers_answer() -> None:
 
 @contextmanager
 def admin_server(status: int, body: bytes, announced: int) -> Iterator[Endpoint]:
-    """A server that announces so many bytes, sends what there is, and hangs up."""
+    """Start a server that announces a length, sends what it has, and disconnects."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -279,7 +279,7 @@ def admin_server(status: int, body: bytes, announced: int) -> Iterator[Endpoint]
         server.server_close()
 
 
-def test_a_server_that_stops_in_the_middle_leaves_no_file(tmp_path: Path) -> None:
+def test_an_interrupted_download_leaves_no_file(tmp_path: Path) -> None:
     folder = SnapshotDirectory(tmp_path, "zk", "prod")
     for end in (0, 100, len(SMALL) - 1):
         with (
@@ -295,3 +295,14 @@ def test_a_server_that_stops_in_the_middle_leaves_no_file(tmp_path: Path) -> Non
         assert stream.started_zxid == "0xe"
         folder.write_file("x.zksnap", chunks(SnapshotReader(tee := Tee(stream)), tee, TopLevelZnodes(), lambda n: None))
     assert (tmp_path / "x.zksnap").read_bytes() == SMALL
+
+
+def test_standalone_servers_are_not_saved_as_one_ensemble(
+    repository: ZkRepository, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    servers = tuple(Server(name=f"prod/zk/node{n}", mode="standalone", zxid=f"{n:#x}") for n in (1, 2, 3))
+    state = replace(state_of("leader", "follower", "follower"), servers=servers)
+    monkeypatch.setattr("bdops.components.zk.snapshots.repository.read_state", lambda *_, **__: state)
+    with pytest.raises(OperationFailed) as caught, repository.nodes(None):
+        pass
+    assert caught.value.code == "ZK_NO_ENSEMBLE"

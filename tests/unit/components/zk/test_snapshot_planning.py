@@ -1,4 +1,4 @@
-"""The order in which a snapshot takes the place of an ensemble's tree, and how an export comes back."""
+"""The plans for restores and imports."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.zk.builders import state_of
 from tests.support.zk.snapshots import ASKED, ONE
 
 
-def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -> None:
+def test_a_restore_saves_replaces_restarts_and_compares_in_that_order() -> None:
     restarts = [Target(name=f"node{n}", acts=("restart",), rank=n, role="server", note="") for n in range(3)]
     found = plan_restore(ONE, "prod", restarts, ASKED)
     assert found.replaces == "all data of prod"
@@ -58,10 +58,10 @@ def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -
         ("3.8.4", 8080, "{}", True),
     ],
 )
-def test_without_a_way_to_a_snapshot_no_job_is_made(
+def test_no_job_is_planned_without_a_snapshot_source(
     version: str, admin_port: int | None, ssh: str, way: bool, tmp_path: Path
 ) -> None:
-    """Such as a ZooKeeper 3.8 on Kubernetes."""
+    """An example is ZooKeeper 3.8 on Kubernetes."""
     file = tmp_path / "inventory.yaml"
     port = "null" if admin_port is None else admin_port
     zk = f"{{hosts: '*', admin_port: {port}}}"
@@ -75,7 +75,7 @@ def test_without_a_way_to_a_snapshot_no_job_is_made(
         require_snapshot_source(state, cluster.deployments[0].instances, accepted=[REPLAYS_LOG])
 
 
-def test_an_export_goes_where_it_was_or_where_it_is_told_to(tmp_path: Path) -> None:
+def test_an_import_goes_to_the_exports_root_unless_another_is_given(tmp_path: Path) -> None:
     file = tmp_path / "config.json"
     file.write_bytes(b"".join(export_lines([], "/config", "live", Exported())))
     (target,) = plan_import(file, None, overwrite=False).targets

@@ -1,4 +1,4 @@
-"""An ensemble that is made again: who may be overwritten, where its data is, and what clients have changed since."""
+"""Rebuilding an ensemble: the gate, the data directories, and the comparison afterwards."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from bdops.components.zk.snapshots.rebuild import (
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
 from tests.support.zk.builders import state_of
-from tests.unit.components.zk.test_snapshot_format import node, written
+from tests.support.zk.snapshots import node, written
 
 STOPPED = ServiceProcess(ServiceStatus("stopped", "STOPPED"), None)
 RUNNING = ServiceProcess(ServiceStatus("running", "RUNNING"), object())  # type: ignore[arg-type]
@@ -57,7 +57,7 @@ PLACED, BEGUN = (DirectoryContents(placed=True, aside=True),), (DirectoryContent
         (ServerInspection(), UNKNOWN),
     ],
 )
-def test_only_what_is_down_or_empty_or_ours_already_may_be_overwritten(one: ServerInspection, rule: str | None) -> None:
+def test_only_a_stopped_empty_or_rebuilt_server_may_be_overwritten(one: ServerInspection, rule: str | None) -> None:
     assert violated_rule(one) == rule
 
 
@@ -69,12 +69,12 @@ def test_only_what_is_down_or_empty_or_ours_already_may_be_overwritten(one: Serv
         ("dataLogDir: /b\ndataDir: /a\n", "/a", "/b"),
     ],
 )
-def test_the_folders_are_as_zoo_cfg_and_conf_say(text: str, data: str, log: str) -> None:
+def test_the_directories_come_from_zoo_cfg_or_conf(text: str, data: str, log: str) -> None:
     assert parse_directories(text) == DataDirectories(data=data, log=log)
 
 
 @pytest.mark.parametrize("text", ["", "dataDir=relative\n", "dataLogDir=/b\n", "conf is not executed"])
-def test_what_names_no_folder_is_not_known(text: str) -> None:
+def test_a_config_without_directories_gives_none(text: str) -> None:
     assert parse_directories(text) is None
 
 
@@ -85,7 +85,7 @@ def sh(script: str, *words: object) -> str:
 
 @pytest.fixture
 def server(tmp_path: Path) -> Path:
-    """A server's dataDir and dataLogDir with files in them."""
+    """Create a dataDir and a dataLogDir with some files."""
     for name, file in (("data", "snapshot.1"), ("log", "log.1")):
         (tmp_path / name / "version-2").mkdir(parents=True)
         (tmp_path / name / "version-2" / file).write_text(file)
@@ -95,7 +95,7 @@ def server(tmp_path: Path) -> Path:
 
 
 def placed(server: Path, file: str = "new") -> str:
-    """Put a file in place as `data_folders.place` does, by its scripts."""
+    """Install a file with the scripts that `install_snapshot` runs."""
     data, log = server / "data", server / "log"
     assert sh(data_directories._PREPARE, "S", data, log) == "ok\n"
     new = data / "bdops-new-S"
@@ -111,7 +111,7 @@ def files(folder: Path) -> dict[str, str]:
     return {str(p.relative_to(folder)): p.read_text() for p in sorted(folder.rglob("*")) if p.is_file()}
 
 
-def test_the_file_takes_the_place_of_all_and_all_is_kept_and_goes_back(server: Path) -> None:
+def test_the_snapshot_replaces_the_data_and_can_be_rolled_back(server: Path) -> None:
     before = files(server)
     for _ in range(2):
         assert placed(server) == "ok\n"
@@ -131,12 +131,12 @@ def test_the_file_takes_the_place_of_all_and_all_is_kept_and_goes_back(server: P
     assert not list(server.glob("*/bdops-*"))
 
 
-def test_another_file_is_not_put_in_place(server: Path) -> None:
+def test_a_file_with_the_wrong_checksum_is_not_installed(server: Path) -> None:
     assert "checksum" in placed(server, "damaged on its way")
     assert (server / "data" / "version-2" / "snapshot.1").exists()
 
 
-def test_what_a_server_wrote_between_two_attempts_is_kept_as_well(server: Path) -> None:
+def test_data_written_between_two_attempts_is_kept_too(server: Path) -> None:
     data = server / "data"
     assert sh(data_directories._PREPARE, "S", data, server / "log") == "ok\n"
     (data / "version-2").rename(data / "bdops-aside-S" / "version-2")
@@ -147,7 +147,7 @@ def test_what_a_server_wrote_between_two_attempts_is_kept_as_well(server: Path) 
     assert (data / "bdops-aside-S" / "version-2" / "snapshot.1").exists()
 
 
-def test_tidied_up_nothing_is_left_but_what_was_moved_aside(server: Path) -> None:
+def test_cleanup_leaves_only_the_old_data(server: Path) -> None:
     placed(server)
     assert sh(data_directories._CLEAN_UP, "S", server / "data", server / "log") == "ok\n"
     assert [p.name for p in (server / "data" / "version-2").iterdir()] == ["snapshot.5"]
@@ -166,12 +166,12 @@ def held(nodes: list[Any]) -> tuple[int, list[str]]:
     return found.newer, found.unexplained
 
 
-def test_the_same_tree_is_the_same_and_what_clients_did_since_is_told_from_what_is_wrong() -> None:
+def test_later_writes_are_distinguished_from_errors() -> None:
     assert held(OLD) == (0, [])
     root, system, a, b, c = OLD
     assert held([root, system, replace(a, data=b"x", mzxid=11), b, c]) == (1, [])
     assert held([root, system, replace(a, data=b"x"), b, c]) == (0, ["/a: data"])
-    # Set to what it was, as a failover controller of HDFS does with its breadcrumb: its version is another one.
+    # Rewritten with the same data, as HDFS's failover controller does with its breadcrumb. Only the version changes.
     assert held([root, system, replace(a, mzxid=11, version=7), b, c]) == (1, [])
     config = node("/zookeeper/config", mzxid=11)
     assert held([root, system, config, a, b, c, node("/e", owner=5, mzxid=11)]) == (0, [])
@@ -187,7 +187,7 @@ def test_the_same_tree_is_the_same_and_what_clients_did_since_is_told_from_what_
     assert "lasting 5 instead of 1" in str(compare(ours, theirs, zxid=10).wrong(wanted))
 
 
-def test_a_zipped_snapshot_is_named_so_that_the_server_unzips_it(tmp_path: Path) -> None:
+def test_a_compressed_snapshot_gets_the_gz_suffix(tmp_path: Path) -> None:
     for content, name in ((b"ZKSN", "snapshot.1f"), (b"\x1f\x8bxx", "snapshot.1f.gz")):
         (tmp_path / "file").write_bytes(content)
         assert data_directories.file_name(tmp_path / "file", 0x1F) == name
@@ -201,7 +201,7 @@ def test_a_zipped_snapshot_is_named_so_that_the_server_unzips_it(tmp_path: Path)
         (("follower", "follower", "follower"), "one leader"),
     ],
 )
-def test_all_serve_behind_one_leader_or_it_is_said_who_does_not(conditions: Any, missing: str | None) -> None:
+def test_servers_that_are_not_serving_are_named(conditions: Any, missing: str | None) -> None:
     assert rebuild.missing_for_quorum(state_of(*conditions)) == missing
 
 
@@ -214,16 +214,12 @@ def test_all_serve_behind_one_leader_or_it_is_said_who_does_not(conditions: Any,
         (("refused", "refused", "stranger"), []),
     ],
 )
-def test_a_member_that_the_inventory_does_not_have_is_found_as_long_as_anybody_tells(
-    conditions: Any, found: list[str]
-) -> None:
+def test_an_unlisted_member_is_found_if_any_server_reports_it(conditions: Any, found: list[str]) -> None:
     assert ensemble.unlisted_members(state_of(*conditions)) == found
 
 
-def test_a_folder_without_transactions_is_not_all_that_a_server_has(
-    server: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """What the inventory says alone is believed as far as it can be: logs elsewhere would be played on top."""
+def test_a_single_directory_without_logs_is_not_trusted(server: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Logs in another directory would be replayed over the snapshot."""
     monkeypatch.setattr(data_directories, "run_script", lambda pool, instance, script, words: sh(script, *words))
     both = str(server / "data"), str(server / "log")
 

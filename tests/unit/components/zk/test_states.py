@@ -1,4 +1,4 @@
-"""Saved states, written by hand, and what the checks say of each: `bdops zk check --state FILE`."""
+"""The results of `bdops zk check --state FILE` for hand-written states."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ COMPARED = {
 """Left out where nobody is in step or leads, which others say, or where no server tells its limit or version."""
 ALL = {c.code for c in COMPONENT.checks if "_BACKUP_" not in c.code} - OF_HOSTS - COMPARED
 
-# State -> every check that is not OK, with its severity and the objects that it names.
+# For each state, every check that is not OK, with its severity and objects.
 EXPECTED: dict[str, dict[str, tuple[str, set[str]]]] = {
     "healthy": {},
     "new_epoch_nothing_written": {},
@@ -130,7 +130,7 @@ def test_every_state_file_is_expected_and_every_expectation_has_a_file() -> None
 
 
 @pytest.mark.parametrize("name", EXPECTED)
-def test_a_state_is_judged_as_expected_and_otherwise_found_well(name: str) -> None:
+def test_each_state_has_exactly_the_expected_problems(name: str) -> None:
     found = {
         code: (r.severity.value, {f.object for f in r.objects})
         for code, r in results_of(name).items()
@@ -145,7 +145,7 @@ def test_no_check_breaks_on_any_state() -> None:
             assert "the check itself failed" not in result.summary, (name, result.code, result.summary)
 
 
-def test_the_leaders_own_count_is_told_where_the_voters_could_not_be_read() -> None:
+def test_the_leaders_count_is_used_if_the_voters_are_unreadable() -> None:
     assert "the leader counts 3 including itself" in results_of("voters_unreadable")["ZK_QUORUM"].summary
 
 
@@ -156,7 +156,7 @@ def test_a_lagging_followers_finding_has_both_zxids_and_blames_the_instance() ->
     assert finding.blames == ("prod/zk/node2",)
 
 
-def test_a_check_that_is_not_ok_tells_what_to_do() -> None:
+def test_every_problem_has_advice() -> None:
     for name in EXPECTED:
         for result in results_of(name).values():
             assert (result.hint is None) == (result.severity.value == "ok"), (name, result.code)
@@ -172,7 +172,7 @@ def test_a_standalone_server_is_not_compared_with_the_ensembles_zxids() -> None:
     assert results_of("instance_without_a_vote")["ZK_ZXID_LAG"].severity.value == "ok"
 
 
-def test_serving_tells_yes_no_and_unknown_apart() -> None:
+def test_serving_distinguishes_yes_no_and_unknown() -> None:
     assert COMPONENT.serving(state_of("follower_down")) == {
         "prod/zk/node1": True,
         "prod/zk/node2": False,
@@ -206,7 +206,7 @@ def test_an_unknown_key_in_a_server_is_an_error_that_names_it(tmp_path: Path) ->
         load_state(tmp_path / "state.json", {"zk": ZkState})
 
 
-def test_status_has_a_row_for_every_server_and_says_who_may_stop() -> None:
+def test_status_lists_every_server_and_whether_it_may_stop() -> None:
     report = reports.status(state_of("follower_down"))
     rows = {row["server"]: row for row in report.tables[0].rows}
     assert rows["node2"]["mode"] == "down"

@@ -1,4 +1,4 @@
-"""What speaks against a change of the members, and which files a purge removes."""
+"""The gate for membership changes, and the files that a purge removes."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.zk.builders import Condition, change, state_of
 
 
 def with_outsider(*conditions: Condition) -> tuple[ZkState, Member]:
-    """The last server is no member yet."""
+    """Return a state whose last server is not a member yet."""
     state = state_of(*conditions)
     *inside, outsider = members.members_of(state)
     servers = tuple(replace(s, members=tuple(inside)) if s.members else s for s in state.servers or ())
@@ -41,7 +41,7 @@ def test_a_removal_needs_a_quorum_after_it() -> None:
     assert rules(state_of("leader", "follower", "behind"), leaves="node2") == ["QUORUM"]
 
 
-def test_a_server_joins_only_in_step() -> None:
+def test_a_server_joins_only_when_in_sync() -> None:
     assert rules(*with_outsider("leader", "follower", "follower", "follower")) == []
     assert rules(*with_outsider("leader", "follower", "stranger", "follower"), leaves="3") == []
     assert rules(*with_outsider("leader", "follower", "follower", "behind")) == ["JOINER", "NO_SPARE"]
@@ -54,7 +54,7 @@ def test_the_id_of_a_member_is_not_taken_over() -> None:
         rules(state, elsewhere, leaves="3")
 
 
-def test_a_plan_for_other_members_is_refused_and_one_that_was_carried_out_is_not() -> None:
+def test_a_plan_for_other_members_is_refused_unless_it_is_already_applied() -> None:
     five = state_of("leader", *["follower"] * 4)  # type: ignore[arg-type]
     planned = members.plan_change(five, None, members.member_named(five, "5"))
     assert [r.rule for r in members.change_obstacles(state_of("leader", "follower", "follower"), planned)] == [
@@ -64,7 +64,7 @@ def test_a_plan_for_other_members_is_refused_and_one_that_was_carried_out_is_not
 
 
 @pytest.mark.parametrize("fields", [{"version": "3.4.14"}, {"weighted": True}, {"mode": "standalone"}])
-def test_some_ensembles_cannot_be_changed_like_this(fields: dict[str, object]) -> None:
+def test_unsupported_ensembles_are_refused(fields: dict[str, object]) -> None:
     with pytest.raises(Refused):
         members.members_of(change(state_of("leader", "follower", "follower"), 1, **fields))
 
@@ -79,8 +79,8 @@ def test_the_log_that_was_open_at_the_oldest_snapshot_stays(oldest: int, gone: l
     assert [file.path for file in unneeded_files(parse_listing(listing), oldest)] == [f"/a b/{name}" for name in gone]
 
 
-def test_a_sound_gzip_file_with_half_a_snapshot_is_not_whole(tmp_path: Path) -> None:
-    """A server that fails while it writes, as for lack of heap, still closes the file."""
+def test_a_valid_gzip_file_with_half_a_snapshot_is_incomplete(tmp_path: Path) -> None:
+    """A server that fails while writing, such as from lack of heap, still closes the file."""
     whole = gzip.compress(b"ZKSN\0\0\0\1/")
     files = {"half.gz": gzip.compress(b"ZKSN"), "cut.gz": whole[:-4], "whole.gz": whole}
     for name, content in files.items():
@@ -92,7 +92,7 @@ def test_a_sound_gzip_file_with_half_a_snapshot_is_not_whole(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize(("new", "old"), [("", "node3"), ("node4", "")])
-def test_an_empty_name_does_not_make_half_a_replacement(new: str, old: str) -> None:
+def test_an_empty_name_does_not_cause_half_a_replacement(new: str, old: str) -> None:
     """`zk members replace node3 "$NEW" --yes`, where NEW is not set."""
     session: Any = None
     with pytest.raises(UsageError, match="empty"):

@@ -1,4 +1,4 @@
-"""Quorums of votes with weights and groups, against ZooKeeper's own rule by brute force; one answer everywhere."""
+"""Weighted and hierarchical quorums, compared by brute force with ZooKeeper's own rule."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ SAVED = sorted(
 
 
 def is_quorum(groups: list[dict[str, int]], up: set[str]) -> bool:
-    """QuorumHierarchical.containsQuorum, word by word."""
+    """Apply the rule of QuorumHierarchical.containsQuorum."""
     counted = [g for g in groups if sum(g.values())]
     held = [g for g in counted if sum(w for n, w in g.items() if n in up) > sum(g.values()) // 2]
     return len(held) > len(counted) // 2
 
 
 @given(st.lists(st.lists(st.integers(0, 3), min_size=1, max_size=3), min_size=1, max_size=3), st.data())
-def test_so_many_may_go_as_the_quorum_survives_whoever_they_are(weights: list[list[int]], data: st.DataObject) -> None:
+def test_the_spare_count_is_the_most_that_can_always_fail(weights: list[list[int]], data: st.DataObject) -> None:
     groups = [{f"{g}-{n}": weight for n, weight in enumerate(group)} for g, group in enumerate(weights)]
     votes = Votes(tuple(groups))
     everyone = sorted(name for group in groups for name in group)
@@ -52,7 +52,7 @@ def test_so_many_may_go_as_the_quorum_survives_whoever_they_are(weights: list[li
 
 
 def weighted(*weights: int, conditions: tuple[Condition, ...] = ("leader", "follower", "follower")) -> ZkState:
-    """An ensemble with one group and these weights, as every server tells it."""
+    """Return an ensemble with one group and these weights."""
     state = state_of(*conditions)
     told = tuple(
         replace(s, weighted=True, members=tuple(replace(m, group=1, weight=weights[m.id - 1]) for m in s.members or ()))
@@ -76,7 +76,7 @@ def test_a_voter_of_weight_0_is_no_spare() -> None:
     assert answers(state, 1, accepted=("ZK_NO_SPARE",)) == (Permission.OK, set())
 
 
-def test_the_heavy_one_holds_the_quorum_and_the_light_ones_may_go() -> None:
+def test_light_voters_may_stop_if_the_heavy_one_holds_the_quorum() -> None:
     state = weighted(3, 1, 1)
     assert answers(state, 1) == (Permission.REFUSE, {"ZK_NO_SPARE"})
     assert answers(state, 2, 3) == (Permission.OK, set())
@@ -91,12 +91,12 @@ def test_a_weighted_ensemble_with_a_spare_needs_no_override() -> None:
 
 
 def beside_a_slow_one(*weights: int) -> ZkState:
-    """The last one is slow."""
+    """Return an ensemble whose last server is slow."""
     state = weighted(*weights, conditions=("leader", *["follower"] * (len(weights) - 1)))
     return change(state, len(weights), latency_avg_ms=900, requests_received=5000)
 
 
-def test_light_voters_may_go_where_the_quorum_would_need_a_slow_one_without_the_heavy_one() -> None:
+def test_light_voters_may_stop_although_a_slow_server_is_present() -> None:
     state = beside_a_slow_one(2, 1, 1, 1, 1)
     assert answers(state, 1) == (Permission.REFUSE, {"ZK_LATENCY"})
     assert answers(state, 2) == (Permission.OK, set())
@@ -108,7 +108,7 @@ def test_status_counts_no_slow_server_as_a_spare() -> None:
 
 
 @pytest.mark.parametrize("file", SAVED, ids=lambda p: p.stem)
-def test_status_check_and_gate_give_one_answer_on_every_saved_state(file: Path) -> None:
+def test_status_check_and_gate_agree_on_every_saved_state(file: Path) -> None:
     state = load_state(file, {"zk": ZkState})
     facts = gate_facts(state)
     status = reports.status(state).facts

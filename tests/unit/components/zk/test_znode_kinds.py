@@ -11,8 +11,7 @@ import pytest
 from bdops.components.zk.snapshots.format import CONTAINER, Acl, summarize
 from bdops.components.zk.snapshots.logical import read_export
 from bdops.errors import ConfigError
-from tests.support.zk.snapshots import exported
-from tests.unit.components.zk.test_snapshot_format import node, written
+from tests.support.zk.snapshots import exported, node, written
 
 TTL_OF_5_S = -(1 << 56) + 5000
 
