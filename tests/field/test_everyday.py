@@ -33,7 +33,7 @@ from bdops.errors import UsageError
 from tests.field.test_reports_hdfs_datanodes import cluster
 from tests.support.answers import check_of
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 NOW, DAY_S, MIB = datetime(2026, 12, 25, 12, tzinfo=UTC), 86400, 2**20
 RUNS = Group(name="g", state="Stable", protocol="consumer")

@@ -31,7 +31,7 @@ from tests.support.es import states as es
 from tests.support.kafka.builders import cluster, partition, topic
 from tests.unit.components.kafka import test_losses as losses
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 RUNNING = replace(STOPPED, group=Group(name="g", state="Stable", protocol="consumer"))
 STALE, EMPTY = "`bdops kafka leaders elect-stale t-0 --dry-run`", "`bdops kafka leaders elect-empty t-0 --dry-run`"

@@ -29,7 +29,7 @@ from tests.support.es import states as es
 from tests.support.zk.builders import state_of
 from tests.unit.components.kafka import test_losses as losses
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 NOW, GB = datetime(2026, 12, 25, 12, tzinfo=UTC), 10**9
 ALL = ("t-0", "t-1", "u-0")

@@ -27,7 +27,7 @@ from tests.field.test_everyday_limits_and_copies import NOW, STOPPED
 from tests.field.test_everyday_unread_and_undated import going
 from tests.support.kafka.builders import cluster, partition, topic
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 ONE_SHORT = Pace(lag=1, behind_s=DAY_S, written_per_s=0, read_per_s=0)
 

@@ -31,7 +31,7 @@ from tests.support.es import states as es
 from tests.support.kafka.builders import cluster, partition, topic
 from tests.support.zk.builders import state_of
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 
 def test_one_partition_is_set_to_a_time() -> None:

@@ -34,7 +34,7 @@ from tests.field.test_reports_hdfs_datanodes import cluster
 from tests.support.answers import check_of
 from tests.support.es import states as es
 from tests.unit.components.kafka import test_topics_file as topics
-from tests.unit.components.zk import test_maintenance as upkeep
+from tests.unit.components.zk import test_upkeep as upkeep
 
 
 def test_a_partition_that_a_member_holds_and_never_committed_is_named() -> None:

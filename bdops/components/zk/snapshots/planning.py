@@ -58,7 +58,7 @@ def require_snapshot_source(state: ZkState, instances: Sequence[Instance], accep
         )
     if REPLAYS_LOG not in accepted:
         raise ConfigError(
-            "no server sends snapshots without risk to its tree (ZOOKEEPER-4872), and no host allows an SSH login",
+            "no server can send snapshots without risk to its tree (ZOOKEEPER-4872), and no host allows an SSH login",
             hint=f"Upgrade to ZooKeeper 3.9.4, or stop all writes and add --accept-risk {REPLAYS_LOG}.",
             code="ZK_NO_WAY_TO_SNAPSHOTS",
         )

@@ -300,7 +300,7 @@ def test_an_interrupted_download_leaves_no_file(tmp_path: Path) -> None:
 def test_standalone_servers_are_not_saved_as_one_ensemble(
     repository: ZkRepository, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    servers = tuple(Server(name=f"prod/zk/node{n}", mode="standalone", zxid=f"{n:#x}") for n in (1, 2, 3))
+    servers = tuple(Server(name=f"prod/zk/node{n}", mode="standalone", serving=True, zxid=f"{n:#x}") for n in (1, 2, 3))
     state = replace(state_of("leader", "follower", "follower"), servers=servers)
     monkeypatch.setattr("bdops.components.zk.snapshots.repository.read_state", lambda *_, **__: state)
     with pytest.raises(OperationFailed) as caught, repository.nodes(None):
