@@ -25,4 +25,4 @@ checks:
   ZK_QUORUM:
     severity: unknown
     objects: [node1, node2, node3]
-    causes: [zk.invalid_magic_number]
+    causes: [zk.data_corrupt]

@@ -17,8 +17,8 @@ checks:
   ZK_SERVER_LOG:
     severity: critical
     objects: [node1]
-    causes: [zk.no_snapshot_found_there_log_entries]
+    causes: [zk.snapshot_missing]
   ZK_SERVER_DOWN:
     severity: critical
     objects: [node1]
-    causes: [zk.no_snapshot_found_there_log_entries]
+    causes: [zk.snapshot_missing]
