@@ -547,8 +547,8 @@ Snapshots that stay:
 - file: bdops/snapshots/retention.py
   function: _fates
   change: bad snapshots count for the days that are kept
-  old: _by_rule(good, keep, zone, reasons, "")
-  new: _by_rule(ordered, keep, zone, reasons, "")
+  old: good = [candidate for candidate in ordered if candidate.good]
+  new: good = ordered
   test: tests/unit/snapshots/test_retention.py::test_a_bad_snapshot_never_counts_and_is_deleted_once_a_good_one_is_newer
 
 Plans of moves:

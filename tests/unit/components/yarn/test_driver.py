@@ -130,7 +130,9 @@ def test_the_command_line_refuses_a_drain_through_the_namenodes_file(host: Host,
         cluster = {"ssh": ssh, "hosts": {"node1": {"address": host.address}}, "components": components}
         (file := tmp_path / "inventory.yaml").write_text(json.dumps({"version": 1, "clusters": {"prod": cluster}}))
         done = bdops("yarn", "drain", "node1", "--dry-run", "-i", str(file), "-o", "json", home=tmp_path)
-    assert (done.returncode, "prod/hdfs/node1/namenode uses the same exclude file" in done.stdout) == (5, True), done.stdout
+    assert (done.returncode, "prod/hdfs/node1/namenode uses the same exclude file" in done.stdout) == (5, True), (
+        done.stdout
+    )
 
 
 ADDED = Override(
