@@ -39,9 +39,7 @@ def read(one: SnapshotRecord) -> Mapping[str, Any]:
         ([record("good"), record("bad", "failed")], "failed"),
     ],
 )
-def test_an_unreadable_snapshot_is_unknown_and_a_damaged_one_fails(
-    records: list[SnapshotRecord], status: str
-) -> None:
+def test_an_unreadable_snapshot_is_unknown_and_a_damaged_one_fails(records: list[SnapshotRecord], status: str) -> None:
     assert verified_report(records, read).status == status
 
 

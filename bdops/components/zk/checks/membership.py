@@ -13,7 +13,7 @@ from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.ensemble import short_name
 from bdops.components.zk.facts.servers import SyncStatus, sync_statuses, wildcard_address_fault
 from bdops.components.zk.state import ExpectedServer, Server, ZkState
-from bdops.core.units import plural
+from bdops.core.units import format_list, plural
 
 
 def check_config(state: ZkState, limits: Limits) -> Verdict:
@@ -29,10 +29,8 @@ def check_config(state: ZkState, limits: Limits) -> Verdict:
     )
     version = source.config_version or "unknown"
     if findings:
-        summary = (
-            f"{plural(len(findings), 'difference')} from the configuration of {short_name(source.name)} "
-            f"(version {version})"
-        )
+        affected = format_list(dict.fromkeys(finding.object for finding in findings))
+        summary = f"membership mismatch on {affected}, compared with {short_name(source.name)} (version {version})"
         return Verdict(summary, findings, advice=_diagnose(state, source, servers))
     removed = Advice("zk.config.removed_members", servers=[*map(short_name, state.removed)]) if state.removed else None
     summary = f"all servers and the inventory agree on {plural(len(source.members), 'member')} (version {version})"

@@ -98,7 +98,7 @@ def check_interfaces(state: ZkState, limits: Limits) -> Verdict:
     findings = [finding for s in serving for finding in _interface_findings(s, disabled)]
     findings += [unread_finding(s) for s in ensemble.all_servers(state) if s.serving is None]
     if findings:
-        summary = f"{plural(len(findings), 'admin interface')} not responding"
+        summary = f"an admin interface does not respond on {format_list(dict.fromkeys(f.object for f in findings))}"
         return Verdict(summary, tuple(findings), advice=[_diagnose_whitelist(state)])
     if len(disabled) == 2:
         return Verdict(f"only `srvr` is enabled on {plural(len(serving), 'server')}; checks that need more are skipped")
