@@ -130,7 +130,7 @@ Gates:
   old: domains=(*_failover_pairs(view), *_racks(view))
   new: domains=(*_failover_pairs(view),)
   test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
-- file: bdops/components/es/operations/drain/feasibility.py
+- file: bdops/components/es/facts/drain_feasibility.py
   function: obstacles
   change: a node that is down is taken for an empty one
   old: if gone := away(state, nodes)

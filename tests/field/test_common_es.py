@@ -19,10 +19,10 @@ from bdops.checks.model import Severity
 from bdops.components.es.checks.hot_spots import crowded
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect import mappings, parse
+from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.collect.cluster_state import STATE_PATH, VERSION_PATH
 from bdops.components.es.collect.collector import read_state
 from bdops.components.es.collect.lifecycle import lifecycle, managed_by_ism
-from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.planning import pick, require_whole
 from bdops.components.es.state import (
     ClusterSettings,

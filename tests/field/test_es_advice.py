@@ -21,11 +21,11 @@ import pytest
 
 from bdops import registry
 from bdops.components.es.client.http import Node
+from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.components.es.collect import parse
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import registration
 from bdops.components.es.snapshots import repository as vault
-from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import (
     Breaker,
     ClusterSettings,
@@ -128,7 +128,8 @@ def test_a_heap_that_is_full_is_told_from_a_request_that_would_fill_it(rest: str
 ALONE = (
     "[2025-04-04T06:38:48,212][WARN ][o.o.c.c.ClusterFormationFailureHelper] [os02] cluster-manager not "
     "discovered or elected yet, an election requires a node with id [9tukJ6SzSb6O5naDEQ0P6Q], have "
-    "discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
+    "discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery "
+    "will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
 )
 ITSELF = "{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}"
 HERE = "127.0.0.1:9300, [::1]:9300, 127.0.1.1:9300"

@@ -9,9 +9,9 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.components.es.collect import parse
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import Decision, EsState, Explanation, Unassigned
 from bdops.logs.matcher import explain
 from tests.support.answers import check_of

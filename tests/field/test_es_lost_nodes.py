@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from bdops.checks.model import Severity
+from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations import restart
-from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.planning import pick
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index
 from bdops.core.gate import Permission

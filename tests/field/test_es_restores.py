@@ -10,8 +10,9 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.client.http import Node
+from bdops.components.es.collect import snapshot_records
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.snapshots import parse, planning
+from bdops.components.es.snapshots import planning
 from bdops.components.es.snapshots.replacement import require_not_newer
 from bdops.components.es.snapshots.repository import EsVault
 from bdops.components.es.state import Disk, Repository
@@ -236,7 +237,7 @@ def test_a_snapshot_of_a_newer_version_is_refused_before_anything_is_closed(
 
     https://github.com/elastic/elasticsearch/pull/55225
     """
-    (record,) = parse.records("s3", {"snapshots": [taken("s", 1, "orders", version=made_by)]})
+    (record,) = snapshot_records.records("s3", {"snapshots": [taken("s", 1, "orders", version=made_by)]})
     if refused:
         with pytest.raises(Refused, match="which cannot restore it"):
             require_not_newer(record, cluster)

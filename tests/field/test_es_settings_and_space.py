@@ -33,9 +33,9 @@ from dataclasses import replace
 import pytest
 
 from bdops.checks.model import Severity
+from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations.driver import EsActor
-from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import Breaker, ClusterSettings, Disk, EsState, Index, ShardSize
 from bdops.errors import OperationFailed
 from tests.field.test_common_es import by_path

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bdops.components.es.snapshots import parse
+from bdops.components.es.collect import snapshot_records
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, UsageError
@@ -33,7 +33,7 @@ def snapshot(name: str, days_old: float, *indices: str, state: str = "SUCCESS", 
 
 
 def recorded(*snapshots: dict[str, Any]) -> tuple[SnapshotRecord, ...]:
-    return parse.records("s3", {"snapshots": list(snapshots)})
+    return snapshot_records.records("s3", {"snapshots": list(snapshots)})
 
 
 CURATOR = recorded(
@@ -48,7 +48,7 @@ def pruned(
     known: tuple[SnapshotRecord, ...], live: set[str], *, match: str | None = "*", forget_deleted: bool = False
 ) -> tuple[Fate, ...]:
     chosen = to_prune(known, "shop", match)
-    gone = parse.gone(chosen, live)
+    gone = snapshot_records.gone(chosen, live)
     backups = for_retention(chosen, gone, forget_deleted=forget_deleted)
     return decide(backups, parse_keep("1d"), min_good=1, zone=ZoneInfo("UTC"), gone=gone)
 
@@ -103,18 +103,20 @@ def test_half_an_index_is_no_reason_to_delete_a_whole_one() -> None:
     half = snapshot("half", 1, "orders", "customers", state="PARTIAL", metadata=allowed, failures=failures)
     known = recorded(snapshot("whole", 5, "orders", "customers"), half)
     assert going(pruned(known, {"orders", "customers"})) == []
-    assert parse.newest_of(known, None, ["orders"]).id == "whole"
-    assert parse.newest_of(known, None, ["customers"]).id == "half"
+    assert snapshot_records.newest_of(known, None, ["orders"]).id == "whole"
+    assert snapshot_records.newest_of(known, None, ["customers"]).id == "half"
 
 
 def test_a_restore_of_an_index_takes_the_newest_snapshot_that_has_it() -> None:
-    assert parse.newest_of(CURATOR, None, ["orders"]).id == "weekly"
-    assert parse.newest_of(CURATOR, None, ["cust*"]).id == "customers-3"
-    assert parse.newest_of(CURATOR, None, None).id == "customers-3"
-    assert parse.newest_of(CURATOR, "customers-1", ["orders"]).id == "customers-1", "who names one gets that one"
-    assert parse.left_behind(CURATOR[3], CURATOR, ["*", "-logs-*"]) == ["orders"]
+    assert snapshot_records.newest_of(CURATOR, None, ["orders"]).id == "weekly"
+    assert snapshot_records.newest_of(CURATOR, None, ["cust*"]).id == "customers-3"
+    assert snapshot_records.newest_of(CURATOR, None, None).id == "customers-3"
+    assert snapshot_records.newest_of(CURATOR, "customers-1", ["orders"]).id == "customers-1", (
+        "who names one gets that one"
+    )
+    assert snapshot_records.left_behind(CURATOR[3], CURATOR, ["*", "-logs-*"]) == ["orders"]
     with pytest.raises(UsageError, match="no good snapshot has an index like invoices"):
-        parse.newest_of(CURATOR, None, ["invoices"])
+        snapshot_records.newest_of(CURATOR, None, ["invoices"])
 
 
 @pytest.mark.parametrize("forget_deleted", [False, True])

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from bdops.components.es.client.snapshot_errors import DAMAGED, mended_by
 from bdops.components.es.collect.schedules import retentions, undeleted
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.snapshots.failures import DAMAGED, mended_by
 from bdops.components.es.state import (
     Lifecycle,
     Repository,

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from pydantic import TypeAdapter
 
-from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import obstacles
 from bdops.components.es.state import (
     Decision,
     Disk,

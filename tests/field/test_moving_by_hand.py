@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.moves import obstacles as against_moves
 from bdops.components.es.operations.reroute import plan

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.goals import Asked
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.plan import planned

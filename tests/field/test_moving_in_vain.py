@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import obstacles
 from bdops.components.es.operations.rebalance.goals import Asked
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.plan import planned

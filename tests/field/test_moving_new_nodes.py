@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 
 from bdops.checks.model import Severity
+from bdops.components.es.facts.drain_feasibility import obstacles
 from bdops.components.es.operations.drain import exclusion
-from bdops.components.es.operations.drain.feasibility import obstacles
 from bdops.components.es.operations.rebalance.goals import Asked
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.plan import planned

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from bdops.collect.state_file import save_state
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.goals import Asked
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.plan import planned, refused_by_rules

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.es.collect import parse
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.pools import pools
 from bdops.components.es.state import (

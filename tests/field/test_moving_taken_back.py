@@ -9,9 +9,9 @@ from pathlib import Path
 from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import Severity
 from bdops.collect.state_file import save_state
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations.drain.exclusion import DRAIN, taken_back, target
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Index, Unassigned
 from bdops.components.hdfs.state import HdfsState

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.collect.state_file import load_state, save_state
-from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
 from bdops.components.es.operations.rebalance.goals import Asked
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.rebalance.moves import obstacles as against_moves

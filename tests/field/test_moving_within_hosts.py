@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.collect.state_file import save_state
-from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import obstacles
 from bdops.components.es.state import EsState, Index, Lifecycle, Shard, StuckIndex
 from bdops.components.kafka.operations.planner.files import layout_of
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment

@@ -12,8 +12,8 @@ import pytest
 
 from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
+from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.operations.restart import targets
-from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import mounts_in
 from bdops.components.es.snapshots.repository import with_mounts
 from bdops.core.gate import Permission, evaluate

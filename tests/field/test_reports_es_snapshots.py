@@ -14,12 +14,12 @@ import pytest
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.components.es.client.errors import trust_hint
+from bdops.components.es.client.snapshot_errors import asked_again
 from bdops.components.es.collect import parse
+from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.collect.repositories import NEWEST_FIRST, described
-from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.es.snapshots.registration import asked_again
 from bdops.components.es.snapshots.replacement import Replacement, policy_notes
 from bdops.components.es.snapshots.restore import requests_over, without_aliases
 from bdops.components.es.state import Breaker, EsState, Repository, RunningSnapshot, SnapshotPolicy

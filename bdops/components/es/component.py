@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from bdops.checks.pages import with_texts
-from bdops.components.es.causation import CAUSATION, silence
 from bdops.components.es.checks import CHECKS
+from bdops.components.es.checks.causation import CAUSATION, silence
 from bdops.components.es.client.permissions import missing_right
 from bdops.components.es.collect.endpoints import DOORS
+from bdops.components.es.facts.drain_feasibility import RULES as DRAIN_RULES
 from bdops.components.es.facts.nodes import serving
 from bdops.components.es.gates import NEEDED, RULES, can_stop_facts
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.operations.drain.feasibility import RULES as DRAIN_RULES
 from bdops.components.es.operations.rebalance.moves import RULES as MOVE_RULES
 from bdops.components.es.operations.reroute.plan import RULES as REROUTE_RULES
 from bdops.components.es.operations.retention.rules import RULES as INDEX_RULES

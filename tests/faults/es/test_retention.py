@@ -10,11 +10,11 @@ import pytest
 
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect.repositories import RepositoryReader
+from bdops.components.es.collect.snapshot_records import is_mark
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
 from bdops.components.es.snapshots import repository as vault
 from bdops.components.es.snapshots.document_counts import CLOCK_LAG
-from bdops.components.es.snapshots.parse import is_mark
 from bdops.lab.lab import Lab
 from bdops.snapshots.record import RESTORE_TEST
 from tests.conftest import Bdops

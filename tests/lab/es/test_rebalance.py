@@ -11,11 +11,11 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
+from bdops.components.es.collect import recoveries
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
-from bdops.components.es.operations import recoveries
 from bdops.components.es.operations.rebalance.weights import BALANCE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops

@@ -13,8 +13,8 @@ from uuid import UUID
 
 import pytest
 
+from bdops.components.es.collect import snapshot_records
 from bdops.components.es.snapshots import document_counts as es_census
-from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.confirmation import BATCH_BYTES, Files, restore_tests
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.flink.snapshots.presence import require_present
@@ -46,7 +46,7 @@ def test_the_document_counts_of_many_indices_fit_into_marks() -> None:
     live = {name: LiveIndex(uuid=name, history=None, closed=False, shards=1) for name in documents}
     marks = [{"of": record.id, **mark} for mark in es_census.contents_marks(record, 1, live, documents)]
     assert max(len(json.dumps({"bdops": mark})) for mark in marks) < 1024
-    answer = {"snapshots": [listed(parse.mark_name(record.id, mark["kind"], NOON), mark) for mark in marks]}
+    answer = {"snapshots": [listed(snapshot_records.mark_name(record.id, mark["kind"], NOON), mark) for mark in marks]}
     measures = es_census.censuses([record], answer, live)[record.id].measures
     assert {m.object.removeprefix("index "): m.amount for m in measures} == pytest.approx(documents, rel=0.0003)
 
@@ -71,14 +71,14 @@ def test_an_index_is_refilled_if_half_of_its_documents_were_deleted(then: int, n
         marks = [*es_census.deletes_marks(record, [old], answer, {"orders": deletes})]
         for mark in (*marks, *es_census.contents_marks(record, 1, {}, {"orders": 100})):
             answer["snapshots"].append(
-                listed(parse.mark_name(record.id, mark["kind"], NOON), {"of": record.id, **mark})
+                listed(snapshot_records.mark_name(record.id, mark["kind"], NOON), {"of": record.id, **mark})
             )
     assert [drop.kind for drop in drops(es_census.censuses([old, new], answer, {}))] == ["refilled"] * refilled
 
 
 def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:
-    mark = listed(parse.mark_name("one", "lock", NOON), {"version": 2})
-    found = parse.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
+    mark = listed(snapshot_records.mark_name("one", "lock", NOON), {"version": 2})
+    found = snapshot_records.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
     assert [record.status for record in found] == ["unknown", "complete"]
 
 

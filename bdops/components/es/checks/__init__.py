@@ -4,32 +4,32 @@ from __future__ import annotations
 
 from bdops.checks.model import Check
 from bdops.components.es.checks import (
-    capacity,
+    backups,
     contexts,
+    disk,
+    excludes,
     expiry,
     followers,
     hot_spots,
     indices,
-    leftovers,
+    lifecycle,
     nodes,
-    policies,
     recoveries,
-    shards,
-    snapshots,
+    unassigned,
 )
 from bdops.components.es.state import EsState
 
 CHECKS: tuple[Check[EsState], ...] = (
     *nodes.CHECKS,
-    *shards.CHECKS,
+    *unassigned.CHECKS,
     *recoveries.CHECKS,
-    *capacity.CHECKS,
+    *disk.CHECKS,
     *contexts.CHECKS,
     *hot_spots.CHECKS,
     *indices.CHECKS,
-    *leftovers.CHECKS,
-    *snapshots.CHECKS,
-    *policies.CHECKS,
+    *excludes.CHECKS,
+    *backups.CHECKS,
+    *lifecycle.CHECKS,
     *followers.CHECKS,
     *expiry.CHECKS,
 )

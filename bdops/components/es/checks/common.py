@@ -7,9 +7,8 @@ from collections.abc import Iterable
 from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Finding, Severity
 from bdops.components.es.facts.lookups import instances_by_node
-from bdops.components.es.facts.nodes import numbers, unread_part, versions
+from bdops.components.es.facts.nodes import missing_nodes, unread_part
 from bdops.components.es.state import EsState, Server
-from bdops.core.indexes import per_state
 from bdops.core.units import format_list
 
 LOST = "what no snapshot has of them is lost"
@@ -24,29 +23,10 @@ def instances(state: EsState, names: Iterable[str | None]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(known[name] for name in names if name and name in known))
 
 
-@per_state
-def missing_nodes(state: EsState) -> tuple[str, ...]:
-    """Names of the inventory's nodes that the cluster does not count as members; none when that is not known."""
-    if state.members is None or state.expected is None:
-        return ()
-    present = {m.name for m in state.members}
-    return tuple(n.name for n in state.expected if n.name not in present)
-
-
 def outside(state: EsState) -> frozenset[str]:
     """The nodes of the inventory whose process runs and answers, and that the cluster does not count as members."""
     answering = {s.name for s in state.servers or () if s.error is None}
     return frozenset(missing_nodes(state)) & answering
-
-
-def before_7(state: EsState) -> bool:
-    """Whether a node runs Elasticsearch 5 or 6. OpenSearch, from version 1 on, came later."""
-    return any(numbers(v)[0] in (5, 6) for v in versions(state).values())
-
-
-def is_opensearch(state: EsState) -> bool:
-    """It began to count at version 1, when Elasticsearch was at 7."""
-    return any(numbers(v)[0] < 5 for v in versions(state).values())
 
 
 def short_of_heap(state: EsState) -> tuple[str, ...]:

@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.es.checks.common import instances, is_opensearch
-from bdops.components.es.facts.nodes import age, numbers, versions
+from bdops.components.es.checks.common import instances
+from bdops.components.es.facts.indices import is_internal
+from bdops.components.es.facts.nodes import age, is_opensearch, numbers, versions
 from bdops.components.es.facts.stale_settings import archived
-from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.state import EsState, Index
 from bdops.core.units import format_duration, format_list, plural
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.components.es.checks.common import is_opensearch
+from bdops.components.es.facts.nodes import is_opensearch
 from bdops.components.es.state import EsState, Follower
 from bdops.core.units import format_list, plural
 

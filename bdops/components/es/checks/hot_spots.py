@@ -8,8 +8,8 @@ from statistics import median
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import instances
-from bdops.components.es.collect.mappings import newest_of_series
 from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.indices import newest_of_series
 from bdops.components.es.facts.lookups import shards_by_index
 from bdops.components.es.facts.nodes import Roles, data_roles, holds_data, roles
 from bdops.components.es.facts.snapshot_coverage import to_back_up

@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator
 from datetime import timedelta
 
-from bdops.components.es.checks.elections import lacks_votes
 from bdops.components.es.facts.nodes import may_lead, not_joined, roles
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import EsState
@@ -82,3 +81,8 @@ def _reasons() -> list[LogRule]:
     """What can keep a node out; its own faults before those of finding others, which follow from them."""
     told = (*LOG_RULES.group("not_joining"), *(t for t in LOG_RULES.nonfatal if t.id == UNHEALTHY))
     return sorted((t for t in told if t.id not in NO_REASON), key=lambda t: t.needs_peers_up)
+
+
+def lacks_votes(waits_for: str) -> bool:
+    """Whether a node without a master waits for the votes of others that it does not find."""
+    return "non-quorum" in waits_for or "not a quorum" in waits_for

@@ -8,20 +8,19 @@ from datetime import timedelta
 
 from bdops.checks.engine import ABSENT
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
-from bdops.components.es.checks.common import before_7, instances, missing_nodes
-from bdops.components.es.checks.elections import (
+from bdops.components.es.checks.common import instances
+from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, lacks_votes, waited_for
+from bdops.components.es.checks.master import (
     MINIMUM,
     busy_with_moves,
-    lacks_votes,
     why_busy,
     why_none,
     why_none_before_7,
     why_stuck,
     wrong_minimum,
 )
-from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, waited_for
 from bdops.components.es.collect.overload import BUSY_TASKS, BUSY_WAIT_S
-from bdops.components.es.facts.nodes import ages, elsewhere, may_lead, not_joined, roles
+from bdops.components.es.facts.nodes import ages, before_7, elsewhere, may_lead, missing_nodes, not_joined, roles
 from bdops.components.es.facts.shard_copies import unassigned_since
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 from urllib.parse import quote
+
+if TYPE_CHECKING:  # The checks come by here, and need no client for a saved state.
+    pass
 
 NAMES_CHARS = 2000
 """Elasticsearch refuses request lines of more than 4 kB (`http.max_initial_line_length`)."""
@@ -30,3 +34,6 @@ def name_batches(names: Iterable[str]) -> list[list[str]]:
 def name_lists(names: Iterable[str]) -> list[str]:
     """The same as parts of paths: escaped, and separated by commas."""
     return [",".join(map(escape, batch)) for batch in name_batches(names)]
+
+
+LEASE_PREFIX = "bdops-lease-"

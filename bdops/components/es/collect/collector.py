@@ -19,7 +19,7 @@ from typing import Any
 from bdops.collect.parallel import describe_error, read_all
 from bdops.components.es.client.errors import CONNECTION_REFUSED, PROXY
 from bdops.components.es.client.http import Node, TooManyRequestsError, node_name
-from bdops.components.es.collect import followers, mappings, overload, parse, policies
+from bdops.components.es.collect import followers, mappings, overload, parse, policies, recoveries
 from bdops.components.es.collect.cluster_state import (
     STATE_PARAMS,
     STATE_PATH,
@@ -32,7 +32,6 @@ from bdops.components.es.collect.cluster_state import (
 from bdops.components.es.collect.repositories import RepositoryReader
 from bdops.components.es.facts.nodes import SIZELESS, may_lead, not_joined, numbers, roles, zen_voters
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.operations import recoveries
 from bdops.components.es.settings import Settings
 from bdops.components.es.state import (
     MASTER_HANGS,

@@ -2,26 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
-from datetime import UTC, datetime
 from typing import Any
 
 from bdops.components.es.client.names import name_lists
+from bdops.components.es.facts.indices import newest_of_series
 from bdops.components.es.state import Index
 
 MOST = 40
 """A mapping of a thousand fields has 100 kB."""
-_NEVER = datetime.fromtimestamp(0, UTC)
-
-
-def newest_of_series(indices: Iterable[Index]) -> list[Index]:
-    """The newest index of each series (`logs-*`), the newest series first: these are written to, as a rule."""
-    newest: dict[str, Index] = {}
-    for index in sorted(indices, key=lambda i: (i.created_at or _NEVER, i.name)):
-        if index.open and not index.from_snapshot:
-            newest[re.sub(r"\d+", "#", index.name)] = index
-    return sorted(newest.values(), key=lambda i: i.created_at or _NEVER, reverse=True)
 
 
 def written_to(indices: Iterable[Index]) -> str:

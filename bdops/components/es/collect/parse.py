@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from bdops.components.es.collect.followers import followers
 from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.collect.schedules import Retention, retentions
+from bdops.components.es.collect.snapshot_records import in_part_of, is_mark
 from bdops.components.es.facts.allocation import TIER_PREFERENCE
-from bdops.components.es.snapshots.parse import in_part_of, is_mark
 from bdops.components.es.state import (
     Breaker,
     Certificate,

@@ -9,10 +9,10 @@ from typing import Any
 
 from bdops.collect.parallel import describe_error, read_all
 from bdops.components.es.client.names import escape
+from bdops.components.es.client.snapshot_errors import asked_again
 from bdops.components.es.collect import parse
+from bdops.components.es.collect.snapshot_records import FAILED_MARKS, PROVED_MARKS, drill_results
 from bdops.components.es.facts.snapshot_coverage import read_enough, to_back_up
-from bdops.components.es.snapshots.parse import FAILED_MARKS, PROVED_MARKS, drill_results
-from bdops.components.es.snapshots.registration import asked_again
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.errors import BdopsError, StateUnknown
 from bdops.snapshots.record import SnapshotRecord

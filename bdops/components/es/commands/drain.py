@@ -66,13 +66,14 @@ def _carry_out(
 def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[str, ...], *, stopped: bool) -> None:
     """The proof and the plan of a drain from a saved state."""
     from bdops.cli.saved_plan import show_plan
+    from bdops.components.es.facts import drain_feasibility
     from bdops.components.es.gates import gate_facts
-    from bdops.components.es.operations.drain import exclusion, feasibility, preview, stop
+    from bdops.components.es.operations.drain import exclusion, preview, stop
     from bdops.core.gate import evaluate
 
     state = session.state("es", None, file)
     nodes = preview.named(state, words)
-    reasons = feasibility.obstacles(state, nodes)
+    reasons = drain_feasibility.obstacles(state, nodes)
     steps: Sequence[Target] = [exclusion.target(state, nodes, exclusion.DRAIN)]
     if stopped:
         instances = [n.instance for n in state.expected or () if n.name in nodes]

@@ -148,8 +148,8 @@ def _move(
 
 def _give_up(session: Session, act: str, index: str, shard: int, node: str | None, risks: list[str] | None) -> None:
     from bdops.cli.job_runner import confirm_by_name
+    from bdops.components.es.collect.recoveries import Recoveries
     from bdops.components.es.operations.rebalance.requests import answering
-    from bdops.components.es.operations.recoveries import Recoveries
     from bdops.components.es.operations.reroute import plan
 
     state = session.state("es", None, None, _READINGS | {"repositories"})

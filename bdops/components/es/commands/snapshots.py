@@ -29,7 +29,7 @@ Index = Annotated[
 
 def _if_none(repository: str) -> str:
     from bdops.components.es.client.names import escape
-    from bdops.components.es.snapshots.failures import IF_NONE
+    from bdops.components.es.client.snapshot_errors import IF_NONE
 
     return IF_NONE.format(escape(repository))
 

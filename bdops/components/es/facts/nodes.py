@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from bdops.components.es.state import NOT_INITIALIZED, Coordination, EsState, Server
+from bdops.core.indexes import per_state
 
 MASTER = "master"
 INGEST = "ingest"
@@ -195,3 +196,22 @@ class Nodes:
     def named(self, names: Iterable[str]) -> frozenset[str]:
         """The inventory's instances among these nodes."""
         return frozenset(self.instances[n] for n in names if n in self.instances)
+
+
+@per_state
+def missing_nodes(state: EsState) -> tuple[str, ...]:
+    """Names of the inventory's nodes that the cluster does not count as members; none when that is not known."""
+    if state.members is None or state.expected is None:
+        return ()
+    present = {m.name for m in state.members}
+    return tuple(n.name for n in state.expected if n.name not in present)
+
+
+def before_7(state: EsState) -> bool:
+    """Whether a node runs Elasticsearch 5 or 6. OpenSearch, from version 1 on, came later."""
+    return any(numbers(v)[0] in (5, 6) for v in versions(state).values())
+
+
+def is_opensearch(state: EsState) -> bool:
+    """It began to count at version 1, when Elasticsearch was at 7."""
+    return any(numbers(v)[0] < 5 for v in versions(state).values())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from bdops.components.es.snapshots.parse import is_internal
+from bdops.components.es.facts.indices import is_internal
 from bdops.components.es.state import EsState, Index, Repository, Snapshot, SnapshotPolicy
 
 GOOD, PARTIAL = "SUCCESS", "PARTIAL"

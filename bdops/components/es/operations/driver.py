@@ -14,15 +14,15 @@ from bdops.components.es.client.names import name_batches
 from bdops.components.es.collect.cluster_state import StateCache
 from bdops.components.es.collect.collector import read_own, read_through, with_own
 from bdops.components.es.collect.parse import Own
-from bdops.components.es.facts import filter_changes
+from bdops.components.es.collect.recoveries import Recoveries
+from bdops.components.es.facts import drain_feasibility, filter_changes
 from bdops.components.es.facts.stale_settings import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
 from bdops.components.es.facts.stale_settings import stale_settings as find_leftovers
 from bdops.components.es.gates import NEEDED, gate_facts
 from bdops.components.es.operations import losses, restart
-from bdops.components.es.operations.drain import exclusion, feasibility, stop
+from bdops.components.es.operations.drain import exclusion, stop
 from bdops.components.es.operations.job_marker import Templates
 from bdops.components.es.operations.rebalance import execute, moves, requests
-from bdops.components.es.operations.recoveries import Recoveries
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.operations.reroute.execute import Rerouter
 from bdops.components.es.operations.retention import steps as ageing
@@ -189,7 +189,7 @@ class EsActor(BaseDriver):
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
-            exclusion.DRAIN: lambda: feasibility.obstacles(
+            exclusion.DRAIN: lambda: drain_feasibility.obstacles(
                 self._with_sizes(), step_arguments(step, exclusion.Excluded).nodes
             ),
             moves.MOVE: lambda: self._against_moves(step, job),

@@ -8,12 +8,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bdops.components.es.client.names import LEASE_PREFIX
 from bdops.errors import StateUnknown
 
 if TYPE_CHECKING:  # The checks come by here, and need no client for a saved state.
     from bdops.components.es.client.http import Node
 
-PREFIX = "bdops-lease-"
 CALL_S = 10.0
 
 
@@ -31,7 +31,7 @@ class Templates:
         return int(times[0])
 
     def read(self) -> dict[int, str]:
-        answer = self.node.request("GET", f"_component_template/{PREFIX}*", timeout_s=CALL_S)
+        answer = self.node.request("GET", f"_component_template/{LEASE_PREFIX}*", timeout_s=CALL_S)
         if answer.status == 404:
             return {}
         if answer.status >= 400:
@@ -39,15 +39,17 @@ class Templates:
         return {
             int(number): str(one["component_template"].get("_meta", {}).get("lease"))
             for one in answer.body["component_templates"]
-            if (number := one["name"].removeprefix(PREFIX)).isdecimal()
+            if (number := one["name"].removeprefix(LEASE_PREFIX)).isdecimal()
         }
 
     def write(self, number: int, note: str, *, new: bool) -> None:
         cluster = self.node.calls(timeout_s=CALL_S).cluster
-        cluster.put_component_template(name=f"{PREFIX}{number}", template={}, meta={"lease": note}, create=new or None)
+        cluster.put_component_template(
+            name=f"{LEASE_PREFIX}{number}", template={}, meta={"lease": note}, create=new or None
+        )
 
     def delete(self, number: int) -> None:
-        self.node.calls(timeout_s=CALL_S).cluster.delete_component_template(name=f"{PREFIX}{number}")
+        self.node.calls(timeout_s=CALL_S).cluster.delete_component_template(name=f"{LEASE_PREFIX}{number}")
 
     def removal(self, number: int) -> str:
-        return f"DELETE _component_template/{PREFIX}{number}"
+        return f"DELETE _component_template/{LEASE_PREFIX}{number}"

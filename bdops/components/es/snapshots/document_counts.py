@@ -6,6 +6,8 @@ bytes per index, as the metadata of a mark has at most 1,024 bytes.
 
 from __future__ import annotations
 
+from bdops.components.es.facts.indices import is_internal
+
 import base64
 import hashlib
 import math
@@ -15,7 +17,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from typing import Any
 
-from bdops.components.es.snapshots import parse
+from bdops.components.es.collect import snapshot_records
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.snapshots.loss_detection import Measurement, Measurements, is_refilled, short_digest
 from bdops.snapshots.record import SnapshotRecord, oldest_first
@@ -40,7 +42,7 @@ def contents_marks(
         chunk = names[first : first + PER_MARK]
         data = b"".join(_packed(live.get(name), documents.get(name)) for name in chunk)
         yield {
-            "kind": f"{parse.CONTENTS}-{number}",
+            "kind": f"{snapshot_records.CONTENTS}-{number}",
             "sequence": sequence,
             "names": _digest(chunk),
             "data": base64.b85encode(data).decode(),
@@ -54,7 +56,7 @@ def deletes_marks(
 
     A counter starts at 0 again when its shard is opened on a node.
     """
-    marks, left, counters = parse.marks_by_snapshot(answer), {name for name, n in deletes.items() if n}, {}
+    marks, left, counters = snapshot_records.marks_by_snapshot(answer), {name for name, n in deletes.items() if n}, {}
     for earlier in (r for r in reversed(oldest_first(known)) if left and r.good and r.id != record.id):
         counted, before = _unpacked(earlier, marks.get(earlier.id, {})), _counters(marks.get(earlier.id, {}))
         for name in left.intersection(counted):
@@ -79,16 +81,16 @@ def censuses(
 
     A snapshot that bdops has not counted is judged by its size, and by whether it is older than the live index.
     """
-    marks = parse.marks_by_snapshot(answer)
+    marks = snapshot_records.marks_by_snapshot(answer)
     details = {s["snapshot"]: s.get("index_details") or {} for s in answer.get("snapshots", ())}
     uncounted: set[str] = set()
     found = {}
     for record in records:
         counted, measures = _unpacked(record, marks.get(record.id, {})), []
         counters = _counters(marks.get(record.id, {}))
-        for name in parse.whole_ones(record, _indices(record)):
+        for name in snapshot_records.whole_ones(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
-            thing, internal = f"index {name}", parse.is_internal(name)
+            thing, internal = f"index {name}", is_internal(name)
             refilled = bool(counters) and counters.get(short_digest(name), 0) < 0
             measures.append(
                 Measurement(thing, "documents", count, identity, part=internal, thing=name, refilled=refilled)
@@ -112,7 +114,7 @@ def _incarnation(record: SnapshotRecord, index: LiveIndex | None) -> str | None:
 
 
 def _indices(record: SnapshotRecord) -> list[str]:
-    return sorted(parse.indices_of(record))
+    return sorted(snapshot_records.indices_of(record))
 
 
 def _digest(names: Sequence[str]) -> str:
@@ -131,7 +133,7 @@ def _unpacked(
     """Return the identity and document count of each index that a mark describes."""
     names, found = _indices(record), {}
     for number, first in enumerate(range(0, len(names), PER_MARK), 1):
-        chunk, mark = names[first : first + PER_MARK], marks.get(f"{parse.CONTENTS}-{number}", {})
+        chunk, mark = names[first : first + PER_MARK], marks.get(f"{snapshot_records.CONTENTS}-{number}", {})
         if mark.get("names") == _digest(chunk):
             for name, (identity, steps) in zip(chunk, _ENTRY.iter_unpack(base64.b85decode(mark["data"])), strict=True):
                 count = round(2 ** ((steps - 1) / _STEPS)) - 1 if steps else None

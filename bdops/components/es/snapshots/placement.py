@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.components.es.checks.shards import open_copies, shard_limit
+from bdops.components.es.checks.unassigned import open_copies, shard_limit
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.state import EsState
 from bdops.core.gate import Permission, Reason

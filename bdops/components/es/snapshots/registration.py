@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.components.es.client.http import Node
-from bdops.components.es.snapshots.failures import mended_by
+from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.core.plan import Target
 from bdops.core.redaction import redact_setting
 from bdops.core.report import Column, Report, Table
@@ -50,20 +50,6 @@ class CleanUp:
     """What a step is told that cleans the repository `destination` up."""
 
     destination: str
-
-
-def asked_again(repository: str, params: Mapping[str, str | int], error: str) -> dict[str, str | int] | None:
-    """The parameters for the same question about snapshots, as the server can answer it; None: there are none.
-
-    OpenSearch, and Elasticsearch before 7.14, neither sort nor page. One damaged snapshot, which is named in the error
-    as `[repository:snapshot/id]`, hides all others until it is left out.
-    """
-    if "unrecognized parameter" in error:
-        known = {key: value for key, value in params.items() if f"[{key}]" not in error}
-        return known if len(known) < len(params) else None
-    if f"[{repository}:" in error and "ignore_unavailable" not in params:
-        return {**params, "ignore_unavailable": "true"}
-    return None
 
 
 def registered(node: Node) -> dict[str, Definition]:

@@ -12,9 +12,11 @@ from typing import Any
 from bdops.components.es.client.errors import JsonResponse, reason_of
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
-from bdops.components.es.snapshots import confirmation, document_counts, parse, registration, restore, restore_test
+from bdops.components.es.client.snapshot_errors import mended_by
+from bdops.components.es.collect import snapshot_records
+from bdops.components.es.collect.snapshot_records import IndexSize
+from bdops.components.es.snapshots import confirmation, document_counts, registration, restore, restore_test
 from bdops.components.es.snapshots.difference import Side
-from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.snapshots.global_state import Noted, read_global_state
 from bdops.components.es.snapshots.indices import (
     CALL_S,
@@ -25,7 +27,6 @@ from bdops.components.es.snapshots.indices import (
     sizes,
     visible_indices,
 )
-from bdops.components.es.snapshots.parse import IndexSize
 from bdops.components.es.snapshots.primaries import current_documents, read_primaries, sequence_numbers
 from bdops.components.es.snapshots.progress import INTERVAL_S, Pace, seen
 from bdops.components.es.snapshots.replacement import Replacement
@@ -94,7 +95,7 @@ def safety_snapshot(
     """Return the held snapshot of what a restore replaces. `partial` saves the available shards of red indices."""
     reason = pre_restore_reason(restored.id)
     ours = {"by": by, "reason": reason, "partial_allowed": partial}
-    body = parse.create_body(list(indices) or ["-*"], ours, global_state=global_state, partial=partial)
+    body = snapshot_records.create_body(list(indices) or ["-*"], ours, global_state=global_state, partial=partial)
     # An index that has been deleted since the plan was made needs no saving.
     body |= {"feature_states": ["none"], "ignore_unavailable": True}
     return NewSnapshot(id=id, destination=restored.destination, by=by, reason=reason, hold=reason, body=body)
@@ -111,15 +112,15 @@ class EsVault:
 
     def records(self) -> tuple[SnapshotRecord, ...]:
         answer = self._read("_all")
-        known = parse.records(self.destination, answer)
+        known = snapshot_records.records(self.destination, answer)
         if answer[SKIPPED]:
             names = self.entry().get(f"{self._path}/_all", {"verbose": "false"}, timeout_s=request_timeout(CALL_S))
             unread = {s["snapshot"] for s in names["snapshots"]} - {s["snapshot"] for s in answer["snapshots"]}
-            known = parse.with_unreadable(known, unread)
+            known = snapshot_records.with_unreadable(known, unread)
         return with_mounts(known, mounts(self.entry()))
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
-        names = {name for record in records for name in parse.indices_of(record)}
+        names = {name for record in records for name in snapshot_records.indices_of(record)}
         return document_counts.censuses(records, self._read("_all", details=True), self.live(names))
 
     def confirm(self, record: SnapshotRecord) -> None:
@@ -151,10 +152,10 @@ class EsVault:
 
     def _one(self, id: str) -> SnapshotRecord | None:
         """One snapshot, without what marks say of it."""
-        return _of(parse.records(self.destination, self._read(escape(id))), id)
+        return _of(snapshot_records.records(self.destination, self._read(escape(id))), id)
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return parse.gone(records, all_names(self.entry()))
+        return snapshot_records.gone(records, all_names(self.entry()))
 
     def deletion_order_constraint(self) -> str | None:
         return None
@@ -180,7 +181,9 @@ class EsVault:
             # OpenSearch tells shards only here. That reads a file for each, and may take too long.
             with suppress(BdopsError):
                 only = {"filter_path": "snapshots.indices.*.shards_stats.total"}
-                sizes |= parse.shards_by_status(node.get(f"{self._path}/{escape(id)}/_status", only, timeout_s=CALL_S))
+                sizes |= snapshot_records.shards_by_status(
+                    node.get(f"{self._path}/{escape(id)}/_status", only, timeout_s=CALL_S)
+                )
         return Replacement(
             indices=wanted,
             live=live,
@@ -193,16 +196,16 @@ class EsVault:
 
     def sizes(self, id: str) -> dict[str, IndexSize]:
         """The indices of a snapshot, with their shards and bytes as far as they are noted in it."""
-        return parse.index_sizes(self._read(escape(id), details=True), id)
+        return snapshot_records.index_sizes(self._read(escape(id), details=True), id)
 
     def side(self, record: SnapshotRecord) -> Side:
         """A snapshot, to be compared."""
-        answer = self._read(escape(record.id), parse.marks_like(record.id), details=True)
+        answer = self._read(escape(record.id), snapshot_records.marks_like(record.id), details=True)
         without = not record.state.get("global_state")
         return Side(
             name=record.id,
-            indices=parse.index_sizes(answer, record.id),
-            state=None if without else parse.noted_state(answer, record.id),
+            indices=snapshot_records.index_sizes(answer, record.id),
+            state=None if without else snapshot_records.noted_state(answer, record.id),
             without=without,
             why_not=f"of {record.id} no global state is noted: `create --global-state` of this bdops notes it",
         )
@@ -263,19 +266,21 @@ class EsVault:
     def _created(self, step: Step) -> Progress:
         new = step_arguments(step, NewSnapshot)
         id = new.id
-        answer = self._read(escape(id), parse.marks_like(id))
-        record = _of(parse.records(self.destination, answer), id)
+        answer = self._read(escape(id), snapshot_records.marks_like(id))
+        record = _of(snapshot_records.records(self.destination, answer), id)
         if record is None or record.status == "running":
             return pending("the snapshot to end")
         _require_good(record)
         if new.hold and not record.hold:
             return pending("its hold to be recorded")
-        noted = not new.body[GLOBAL] or parse.noted_state(answer, id)
+        noted = not new.body[GLOBAL] or snapshot_records.noted_state(answer, id)
         return DONE if noted else pending("its global state to be noted")
 
     def _deleted(self, step: Step) -> Progress:
         id = step_arguments(step, SnapshotArgs).id
-        return pending("it to be gone") if self._read(escape(id), parse.marks_like(id))["snapshots"] else DONE
+        return (
+            pending("it to be gone") if self._read(escape(id), snapshot_records.marks_like(id))["snapshots"] else DONE
+        )
 
     def _marked(self, step: Step) -> Progress:
         wanted = step_arguments(step, MarkArgs)
@@ -368,8 +373,10 @@ class EsVault:
             self._delete_marks(id)  # of an earlier snapshot of this name
             node = self.entry()
             if body[GLOBAL]:
-                metadata = body["metadata"][parse.METADATA] | {parse.STATE: read_global_state(node).digest}
-                body = body | {"metadata": {parse.METADATA: metadata}}
+                metadata = body["metadata"][snapshot_records.METADATA] | {
+                    snapshot_records.STATE: read_global_state(node).digest
+                }
+                body = body | {"metadata": {snapshot_records.METADATA: metadata}}
             snapshots = node.calls(timeout_s=CALL_S).snapshot
             snapshots.create(repository=self.destination, snapshot=id, **body, wait_for_completion=False)
         self._watch(id, context)
@@ -395,7 +402,7 @@ class EsVault:
         live: Mapping[str, LiveIndex] = {}
         counted: dict[str, Any] = {}
         try:
-            live = self.live(parse.indices_of(record))
+            live = self.live(snapshot_records.indices_of(record))
             for names in name_lists(live):
                 stats = self.entry().get(f"{names}/_stats/docs,indexing", _DOCUMENTS, timeout_s=request_timeout(CALL_S))
                 if not stats["_shards"]["failed"]:
@@ -404,7 +411,7 @@ class EsVault:
             context.say(f"the documents of {record.id} could not be counted: {e.message}")
         documents = {name: found["docs"]["count"] for name, found in counted.items()}
         deletes = {name: found.get("indexing", {}).get("delete_total", 0) for name, found in counted.items()}
-        known = parse.records(self.destination, answer := self._read("_all"))
+        known = snapshot_records.records(self.destination, answer := self._read("_all"))
         for mark in (
             *document_counts.deletes_marks(record, known, answer, deletes),
             *document_counts.contents_marks(record, next_sequence(known), live, documents),
@@ -442,8 +449,10 @@ class EsVault:
             context.wait(INTERVAL_S)
 
     def _note_state(self, id: str) -> None:
-        half = parse.marks_of(self._read(parse.marks_like(id, f"{parse.STATE}-*")), id)
-        for name, content in parse.state_marks(id, read_global_state(self.entry()), datetime.now(UTC)).items():
+        half = snapshot_records.marks_of(self._read(snapshot_records.marks_like(id, f"{snapshot_records.STATE}-*")), id)
+        for name, content in snapshot_records.state_marks(
+            id, read_global_state(self.entry()), datetime.now(UTC)
+        ).items():
             self._put_mark(name, content)
         # What a run that was killed has noted of it.
         for name in half:
@@ -459,8 +468,8 @@ class EsVault:
             self._delete_marks(planned.id)
 
     def _delete_marks(self, id: str) -> None:
-        if self._read(parse.marks_like(id))["snapshots"]:
-            self._delete_one(parse.marks_like(id))
+        if self._read(snapshot_records.marks_like(id))["snapshots"]:
+            self._delete_one(snapshot_records.marks_like(id))
 
     def _mark(self, step: Step, context: ActionContext) -> None:
         planned = step_arguments(step, MarkArgs)
@@ -479,18 +488,20 @@ class EsVault:
         self._replace_mark(id, kind, None if kind == "hold" and not mark.get("reason") else content)
 
     def _with_marks(self, id: str) -> SnapshotRecord | None:
-        return _of(parse.records(self.destination, self._read(escape(id), parse.marks_like(id))), id)
+        return _of(
+            snapshot_records.records(self.destination, self._read(escape(id), snapshot_records.marks_like(id))), id
+        )
 
     def _replace_mark(self, id: str, kind: str, content: Mapping[str, Any] | None) -> None:
         """Write the new mark, if any, before the old ones are deleted: in between, the newer one counts."""
-        old = parse.marks_of(self._read(parse.marks_like(id, kind)), id, kind)
+        old = snapshot_records.marks_of(self._read(snapshot_records.marks_like(id, kind)), id, kind)
         if content is not None:
-            self._put_mark(parse.mark_name(id, kind, datetime.now(UTC)), {"of": id, **content})
+            self._put_mark(snapshot_records.mark_name(id, kind, datetime.now(UTC)), {"of": id, **content})
         for name in old:
             self._delete_one(name)
 
     def _put_mark(self, name: str, content: Mapping[str, Any]) -> None:
-        body: dict[str, Any] = parse.create_body(("-*",), content) | {"feature_states": ["none"]}
+        body: dict[str, Any] = snapshot_records.create_body(("-*",), content) | {"feature_states": ["none"]}
         snapshots = self.entry().calls(timeout_s=CALL_S).snapshot
         snapshots.create(repository=self.destination, snapshot=name, **body, wait_for_completion=True)
 

@@ -16,7 +16,7 @@ from typing import Any
 
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import name_batches, name_lists
-from bdops.components.es.operations.recoveries import Recoveries
+from bdops.components.es.collect.recoveries import Recoveries
 from bdops.components.es.snapshots.indices import CALL_S, LiveIndex, health, live_indices
 from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.primaries import read_primaries

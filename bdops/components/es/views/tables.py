@@ -7,13 +7,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches
 from typing import Any
 
-from bdops.components.es.checks.shards import meaning
+from bdops.components.es.checks.unassigned import meaning
 from bdops.components.es.client.names import escape
 from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.drain_feasibility import emptying
 from bdops.components.es.facts.nodes import duties, roles
 from bdops.components.es.facts.shard_copies import by_shard
 from bdops.components.es.facts.stale_settings import to_be_emptied
-from bdops.components.es.operations.drain.feasibility import emptying
 from bdops.components.es.state import EsState, Explanation, Server, Shard
 from bdops.core.patterns import matcher
 from bdops.core.report import Column, Report, Status, Table

@@ -19,6 +19,7 @@ from urllib.parse import parse_qsl
 import pytest
 
 from bdops.components.es.client.http import Node
+from bdops.components.es.collect.snapshot_records import create_body
 from bdops.components.es.facts.stale_settings import ENABLE
 from bdops.components.es.operations import driver
 from bdops.components.es.operations.driver import EsActor
@@ -26,7 +27,6 @@ from bdops.components.es.operations.job_marker import Templates
 from bdops.components.es.operations.restart import ALLOCATION_PRIMARIES
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import registration, restore, restore_test
-from bdops.components.es.snapshots.parse import create_body
 from bdops.components.es.snapshots.repository import EsVault
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from bdops.components.es.facts.drain_feasibility import RULES, obstacles
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.operations.drain import exclusion, stop
 from bdops.components.es.operations.drain.exclusion import (
@@ -18,7 +19,6 @@ from bdops.components.es.operations.drain.exclusion import (
     with_names,
     without_names,
 )
-from bdops.components.es.operations.drain.feasibility import RULES, obstacles
 from bdops.components.es.state import (
     ClusterSettings,
     Coordination,

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from bdops.components.es.collect.recoveries import Arrival, Meter
 from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.operations.rebalance import execute
 from bdops.components.es.operations.rebalance.execute import Mover
@@ -25,7 +26,6 @@ from bdops.components.es.operations.rebalance.moves import (
     targets,
     way_back,
 )
-from bdops.components.es.operations.recoveries import Arrival, Meter
 from bdops.components.es.state import ClusterSettings, EsState, RunningSnapshot, Shard, ShardSize, Unassigned
 from bdops.core.plan import Step, Target
 from bdops.core.step_arguments import as_json, step_arguments

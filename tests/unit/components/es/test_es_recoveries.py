@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.operations.recoveries import LONG_S, compared
+from bdops.components.es.collect.recoveries import LONG_S, compared
 from bdops.components.es.state import Recovery
 
 OLD = Recovery(index="logs", shard=0, node="node1", stage="INDEX", running_s=LONG_S, copied_bytes=5, total_bytes=9)

@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.components.es.client.names import name_lists
-from bdops.components.es.snapshots import parse
-from bdops.components.es.snapshots.parse import IndexSize
+from bdops.components.es.collect import snapshot_records
+from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots.restore_test import Comparison, judge
 
 AT = 1_764_000_000_000
@@ -23,7 +23,7 @@ def snapshot(name: str, state: str = "SUCCESS", **more: Any) -> dict[str, Any]:
 
 
 def mark(of: str, kind: str, made: int = AT, **more: Any) -> dict[str, Any]:
-    body = snapshot(parse.mark_name(of, kind, datetime.fromtimestamp(made / 1000, UTC)))
+    body = snapshot(snapshot_records.mark_name(of, kind, datetime.fromtimestamp(made / 1000, UTC)))
     return {**body, "start_time_in_millis": made, "metadata": {"bdops": {"of": of, "kind": kind, **more}}}
 
 
@@ -40,7 +40,7 @@ def mark(of: str, kind: str, made: int = AT, **more: Any) -> dict[str, Any]:
     ],
 )
 def test_only_what_is_whole_counts(state: str, metadata: Any, status: str, good: bool) -> None:
-    (record,) = parse.records("s3", {"snapshots": [snapshot("n1", state, metadata=metadata)]})
+    (record,) = snapshot_records.records("s3", {"snapshots": [snapshot("n1", state, metadata=metadata)]})
     assert (record.status, record.good) == (status, good)
 
 
@@ -56,28 +56,28 @@ def test_marks_say_what_a_snapshot_cannot_and_are_none_themselves() -> None:
             mark("gone", "hold", reason="x"),
         ]
     }
-    one, two = parse.records("s3", answer)
+    one, two = snapshot_records.records("s3", answer)
     assert (one.what, one.hold, one.proof) == (("orders", "data stream logs"), "audit", "compared")
     assert one.proved_at == datetime(2026, 11, 20, tzinfo=UTC)
     assert (two.hold, two.proved_at) == ("newer", None)
-    assert len(parse.marks_of(answer, "n1")) == 2, parse.marks_of(answer, "n1")
-    assert len(parse.marks_of(answer, "n1", "hold")) == 1
-    assert [r.proved_at for r in parse.drill_results(answer)] == [datetime(2026, 11, 20, tzinfo=UTC)]
+    assert len(snapshot_records.marks_of(answer, "n1")) == 2, snapshot_records.marks_of(answer, "n1")
+    assert len(snapshot_records.marks_of(answer, "n1", "hold")) == 1
+    assert [r.proved_at for r in snapshot_records.drill_results(answer)] == [datetime(2026, 11, 20, tzinfo=UTC)]
 
 
 def test_system_indices_are_not_restored_by_name_but_with_their_feature() -> None:
     features = [{"feature_name": "tasks", "indices": [".tasks"]}]
     body = snapshot("n1", indices=["orders", ".tasks"], data_streams=["logs"], feature_states=features)
     body["index_details"] = {"orders": {"shard_count": 2, "size_in_bytes": 7}, ".tasks": {"shard_count": 1}}
-    (record,) = parse.records("s3", {"snapshots": [body]})
+    (record,) = snapshot_records.records("s3", {"snapshots": [body]})
     assert record.what == ("orders", "data stream logs", "feature tasks")
-    assert parse.indices_of(record) == ["orders"]
-    assert parse.index_sizes({"snapshots": [body]}, "n1") == {"orders": IndexSize(shards=2, size_bytes=7)}
+    assert snapshot_records.indices_of(record) == ["orders"]
+    assert snapshot_records.index_sizes({"snapshots": [body]}, "n1") == {"orders": IndexSize(shards=2, size_bytes=7)}
 
 
 def test_why_one_failed_is_kept() -> None:
     failures = [{"index": "orders", "reason": "IOException[disk]"}]
-    (record,) = parse.records("s3", {"snapshots": [snapshot("n1", "PARTIAL", failures=failures)]})
+    (record,) = snapshot_records.records("s3", {"snapshots": [snapshot("n1", "PARTIAL", failures=failures)]})
     assert record.error == "orders: IOException[disk]"
 
 

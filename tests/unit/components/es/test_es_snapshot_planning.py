@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.snapshots import parse, placement, planning
+from bdops.components.es.collect import snapshot_records
+from bdops.components.es.snapshots import placement, planning
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.planning import Part, Wish, index_part, pick, replacing, state_part, wish_of
 from bdops.components.es.snapshots.replacement import SHOWN, Replacement
@@ -38,8 +39,8 @@ def test_a_new_one_notes_who_asked_and_why_and_has_a_name_that_servers_take() ->
     vault: Any = SimpleNamespace(destination="s3", records=lambda: ())
     (made,) = planning.create(vault, "new", None, ASKED, global_state=False, allow_partial=False).targets
     assert (made.name, made.note) == ("new", "* to s3")
-    assert made.args["body"]["metadata"][parse.METADATA] == {"by": "anna", "reason": "audit"}
-    for name in ("Upper", f"{parse.MARK_PREFIX}x"):
+    assert made.args["body"]["metadata"][snapshot_records.METADATA] == {"by": "anna", "reason": "audit"}
+    for name in ("Upper", f"{snapshot_records.MARK_PREFIX}x"):
         with pytest.raises(UsageError, match="lower case"):
             planning.checked_name(name)
 

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bdops.components.es.collect.snapshot_records import IndexSize, asked_for
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.es.snapshots.parse import IndexSize, asked_for
 from bdops.components.es.snapshots.progress import Pace
 from bdops.components.es.snapshots.replacement import SHOWN, Replacement, require_no_data_stream, shown
 from bdops.errors import Refused

@@ -10,7 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.es.snapshots import parse
+from bdops.components.es.collect import snapshot_records
+from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots.difference import INDICES, Side, differences
 from bdops.components.es.snapshots.global_state import (
     ALL,
@@ -25,7 +26,6 @@ from bdops.components.es.snapshots.global_state import (
     global_differences,
     noted_part,
 )
-from bdops.components.es.snapshots.parse import IndexSize
 
 AT = datetime(2026, 11, 26, 1, 2, 3, tzinfo=UTC)
 names = st.text(min_size=1, max_size=40)
@@ -59,7 +59,7 @@ def test_too_many_things_are_noted_as_whole_parts_and_still_compared() -> None:
 
 @given(st.text(alphabet="abc-é", min_size=1, max_size=200).filter(lambda t: len(t.encode()) <= 255))
 def test_each_mark_fits_into_what_a_snapshot_may_have_of_metadata(snapshot: str) -> None:
-    for content in parse.state_marks(snapshot, big(300), AT).values():
+    for content in snapshot_records.state_marks(snapshot, big(300), AT).values():
         assert len(json.dumps({"bdops": content}, ensure_ascii=False).encode()) < 1024
 
 
@@ -102,7 +102,7 @@ def answer(state: GlobalState, begun: str, *generations: datetime, without: int 
                 "start_time_in_millis": at.timestamp() * 1000,
                 "metadata": {"bdops": content},
             }
-            for name, content in parse.state_marks("n1", state, at).items()
+            for name, content in snapshot_records.state_marks("n1", state, at).items()
         ]
         snapshots += found[without:]
     return {"snapshots": snapshots}
@@ -111,20 +111,20 @@ def answer(state: GlobalState, begun: str, *generations: datetime, without: int 
 def test_the_noted_state_is_whole_or_none() -> None:
     state = big(300)
     assert len(encode(state)) > 2
-    assert parse.noted_state(answer(state, state.digest, AT), "n1") == Noted(state=state)
-    assert parse.noted_state(answer(state, "another", AT), "n1") == Noted(state=state, changed=True)
-    assert parse.noted_state(answer(state, state.digest, AT, without=1), "n1") is None
-    assert parse.noted_state(answer(state, state.digest), "n1") is None
+    assert snapshot_records.noted_state(answer(state, state.digest, AT), "n1") == Noted(state=state)
+    assert snapshot_records.noted_state(answer(state, "another", AT), "n1") == Noted(state=state, changed=True)
+    assert snapshot_records.noted_state(answer(state, state.digest, AT, without=1), "n1") is None
+    assert snapshot_records.noted_state(answer(state, state.digest), "n1") is None
     # A run was killed between the first and the second mark; the next one has noted all of it anew.
     killed = answer(state, state.digest, AT)
     killed["snapshots"] = killed["snapshots"][:2] + answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:]
-    found = parse.noted_state(killed, "n1")
+    found = snapshot_records.noted_state(killed, "n1")
     assert found is not None
     assert found.state == state
     # And one was killed in the middle of noting it again: halves of two are none.
     mixed = answer(state, state.digest, AT)
     mixed["snapshots"] += answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:2]
-    assert parse.noted_state(mixed, "n1") is None
+    assert snapshot_records.noted_state(mixed, "n1") is None
 
 
 def side(name: str, state: GlobalState | None, size: int = 1000, **more: Any) -> Side:

@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.components.es.checks.shards import limit_without
+from bdops.components.es.checks.unassigned import limit_without
+from bdops.components.es.collect.recoveries import Arrival, Meter, watching
 from bdops.components.es.facts.allocation import GIVEN_UP
+from bdops.components.es.facts.drain_feasibility import away, held, left_words, obstacles
 from bdops.components.es.facts.pinned_shards import lost
 from bdops.components.es.facts.shard_copies import copy_sizes
 from bdops.components.es.facts.stale_settings import (
@@ -22,9 +24,7 @@ from bdops.components.es.facts.stale_settings import (
     to_be_emptied,
 )
 from bdops.components.es.facts.suggestions import why_command
-from bdops.components.es.operations.drain.feasibility import away, held, left_words, obstacles
 from bdops.components.es.operations.overrides import Change, lend
-from bdops.components.es.operations.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState, Shard
 from bdops.core.gate import describe
 from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone

@@ -7,9 +7,9 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from bdops.components.es.facts.devices import devices
+from bdops.components.es.facts.drain_feasibility import emptying, held
 from bdops.components.es.facts.movement import bytes_per_s, slowed
 from bdops.components.es.facts.pinned_shards import held_by_snapshot
-from bdops.components.es.operations.drain.feasibility import emptying, held
 from bdops.components.es.state import EsState
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_list, format_size, plural

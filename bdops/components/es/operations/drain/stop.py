@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
+from bdops.components.es.facts.drain_feasibility import held
 from bdops.components.es.facts.nodes import may_lead, roles
 from bdops.components.es.operations import restart
 from bdops.components.es.operations.drain.exclusion import DRAIN, EXCLUDE, Excluded, names_in, nodes_of, target
-from bdops.components.es.operations.drain.feasibility import held
 from bdops.components.es.state import EsState
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.quorum import Quorum

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from bdops.components.es.collect.recoveries import Arrival, Meter, watching
 from bdops.components.es.facts.stale_settings import CLUSTER, REBALANCE, THRESHOLD
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.overrides import Change, lend, level_of
@@ -23,7 +24,6 @@ from bdops.components.es.operations.rebalance.moves import (
     held_by_snapshots,
     stands,
 )
-from bdops.components.es.operations.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.core.moves import startable
 from bdops.core.plan import Step

@@ -10,16 +10,15 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.components.es.checks.capacity import hidden_by_sums
-from bdops.components.es.checks.common import is_opensearch, missing_nodes
-from bdops.components.es.checks.disk_usage import INTO_A_NODE, USUAL_AT_ONCE, overfilled
+from bdops.components.es.checks.awareness_causes import against_zones
+from bdops.components.es.checks.disk import hidden_by_sums
+from bdops.components.es.checks.disk_causes import INTO_A_NODE, USUAL_AT_ONCE, overfilled
 from bdops.components.es.checks.hot_spots import crowded
 from bdops.components.es.checks.recoveries import AFTER_FAILED_MOVES, failing_moves
-from bdops.components.es.checks.zones import against_zones
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.facts.devices import devices
 from bdops.components.es.facts.movement import AT_ONCE, SNAPSHOT, Movement, balancer_stands, kept, slowed
-from bdops.components.es.facts.nodes import MOUNTING, holds_data, roles
+from bdops.components.es.facts.nodes import MOUNTING, holds_data, is_opensearch, missing_nodes, roles
 from bdops.components.es.facts.pinned_shards import held_by_snapshot
 from bdops.components.es.facts.shard_copies import copy_sizes, settled_shards
 from bdops.components.es.facts.stale_settings import THRESHOLD, switched_off

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from bdops.components.es.checks.capacity import hidden_by_sums
+from bdops.components.es.checks.disk import hidden_by_sums
 from bdops.components.es.facts.devices import devices
 from bdops.components.es.facts.movement import balancer_stands, bytes_per_s
 from bdops.components.es.facts.stale_settings import THRESHOLD

@@ -9,10 +9,10 @@ from typing import Any
 
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect import parse
+from bdops.components.es.collect.recoveries import Recoveries, watching
 from bdops.components.es.facts.nodes import holds_data, roles
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.rebalance.requests import reroute
-from bdops.components.es.operations.recoveries import Recoveries, watching
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.operations.reroute.plan import CANCEL, EMPTY, RETRY, STALE, Order, Retry
 from bdops.components.es.state import EsState, Shard

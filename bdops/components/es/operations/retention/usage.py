@@ -12,9 +12,9 @@ from bdops.components.es.client.errors import reason_of
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
 from bdops.components.es.collect.lifecycle import policies_of_ism
+from bdops.components.es.facts.indices import is_internal
 from bdops.components.es.operations.job_marker import Templates
 from bdops.components.es.operations.retention.dates import require_majority_time, require_same_time
-from bdops.components.es.snapshots.parse import is_internal
 from bdops.errors import NotAuthorised, StateUnknown
 
 Json = Mapping[str, Any]

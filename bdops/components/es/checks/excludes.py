@@ -9,10 +9,11 @@ from datetime import timedelta
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.common import LOST, instances
-from bdops.components.es.checks.elections import busy_with_moves
+from bdops.components.es.checks.master import busy_with_moves
 from bdops.components.es.client.names import escape
-from bdops.components.es.collect.mappings import newest_of_series
 from bdops.components.es.facts.allocation import GIVEN_UP, Allocation, No
+from bdops.components.es.facts.drain_feasibility import emptying
+from bdops.components.es.facts.indices import newest_of_series
 from bdops.components.es.facts.lookups import shards_by_index
 from bdops.components.es.facts.movement import CURES, slowed
 from bdops.components.es.facts.nodes import holds_data, roles
@@ -39,7 +40,6 @@ from bdops.components.es.facts.stale_settings import (
     to_be_emptied,
 )
 from bdops.components.es.facts.watermarks import watermarks
-from bdops.components.es.operations.drain.feasibility import emptying
 from bdops.components.es.state import EsState, Shard
 from bdops.core.units import format_list, plural
 

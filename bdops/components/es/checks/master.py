@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from bdops.checks.model import Finding, Severity
+from bdops.components.es.checks.joining import lacks_votes
 from bdops.components.es.client.names import escape
 from bdops.components.es.state import EsState, PendingTask, PendingTasks
 from bdops.core.quorum import majority
@@ -21,11 +22,6 @@ _SEEDS = (
 
 _LOG = "the log of each master-eligible node says every 10 s what it waits for (`master not discovered`)"
 _OLD_DISKS = "Never `elasticsearch-node unsafe-bootstrap` while such a disk may come back: it can lose data"
-
-
-def lacks_votes(waits_for: str) -> bool:
-    """Whether a node without a master waits for the votes of others that it does not find."""
-    return "non-quorum" in waits_for or "not a quorum" in waits_for
 
 
 def _finds_all(waits_for: str, masters: Sequence[str]) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 SAME_PLACE = "writes to the same place as"
 DAMAGED = "one snapshot in it cannot be read"
 _GONE = (
@@ -206,3 +208,17 @@ def mended_by(failure: str) -> str | None:
 
 def _first(hints: dict[str, str], failure: str) -> str | None:
     return next((hint for sign, hint in hints.items() if sign in failure), None)
+
+
+def asked_again(repository: str, params: Mapping[str, str | int], error: str) -> dict[str, str | int] | None:
+    """The parameters for the same question about snapshots, as the server can answer it; None: there are none.
+
+    OpenSearch, and Elasticsearch before 7.14, neither sort nor page. One damaged snapshot, which is named in the error
+    as `[repository:snapshot/id]`, hides all others until it is left out.
+    """
+    if "unrecognized parameter" in error:
+        known = {key: value for key, value in params.items() if f"[{key}]" not in error}
+        return known if len(known) < len(params) else None
+    if f"[{repository}:" in error and "ignore_unavailable" not in params:
+        return {**params, "ignore_unavailable": "true"}
+    return None

@@ -7,8 +7,11 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.es.checks.common import before_7, instances
+from bdops.components.es.checks.common import instances
 from bdops.components.es.client.names import escape
+from bdops.components.es.client.snapshot_errors import DAMAGED, IF_NONE, NEW_PLACE, SAME_PLACE, mended_by
+from bdops.components.es.facts.indices import is_internal
+from bdops.components.es.facts.nodes import before_7
 from bdops.components.es.facts.snapshot_coverage import (
     GOOD,
     holds_something,
@@ -17,8 +20,6 @@ from bdops.components.es.facts.snapshot_coverage import (
     of_this_cluster,
     to_back_up,
 )
-from bdops.components.es.snapshots.failures import DAMAGED, IF_NONE, NEW_PLACE, SAME_PLACE, mended_by
-from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.state import EsState, Repository, Snapshot, SnapshotPolicy
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural

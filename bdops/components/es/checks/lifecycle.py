@@ -7,12 +7,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.components.es.checks.advice import asking_for_too_many, fewer_copies
+from bdops.components.es.checks.unassigned_causes import asking_for_too_many, fewer_copies
 from bdops.components.es.client.names import escape
+from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.components.es.collect.lifecycle import FOR_SNAPSHOT, ROLLS_OVER
 from bdops.components.es.facts.allocation import INDEX, SAME_HOST, Allocation
 from bdops.components.es.facts.movement import CURES, Movement
-from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import EsState, Lifecycle, StuckIndex
 from bdops.core.units import format_duration, format_list, plural
 

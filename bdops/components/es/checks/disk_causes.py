@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterator
 
-from bdops.components.es.checks.common import LOST, is_opensearch
+from bdops.components.es.checks.common import LOST
 from bdops.components.es.facts.devices import devices
 from bdops.components.es.facts.lookups import bytes_by_node, shard_holders, shards_by_node
 from bdops.components.es.facts.movement import SNAPSHOT, Movement, kept
-from bdops.components.es.facts.nodes import data_roles, holds_data, not_joined, only_frozen, roles
+from bdops.components.es.facts.nodes import data_roles, holds_data, is_opensearch, not_joined, only_frozen, roles
 from bdops.components.es.facts.shard_copies import bytes_to_come
 from bdops.components.es.facts.stale_settings import ENABLE, cluster_filters
 from bdops.components.es.facts.suggestions import cancel_command

@@ -8,10 +8,10 @@ from datetime import timedelta
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import LOST, instances, silent
-from bdops.components.es.checks.data_paths import lopsided, uneven_paths
-from bdops.components.es.checks.disk_usage import filled_by_moves, make_room, overfilled
-from bdops.components.es.checks.files import open_files
+from bdops.components.es.checks.disk_causes import filled_by_moves, make_room, overfilled
 from bdops.components.es.checks.hot_spots import crowded
+from bdops.components.es.checks.open_files import open_files
+from bdops.components.es.facts.data_paths import lopsided, uneven_paths
 from bdops.components.es.facts.nodes import (
     SIZELESS,
     Roles,

@@ -9,14 +9,14 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.es.checks.advice import advice, asked_for, too_many_copies
-from bdops.components.es.checks.common import LOST, before_7, bring_back, instances, missing_nodes, short_of_heap
-from bdops.components.es.checks.disk_usage import small_shards
-from bdops.components.es.checks.failures import known_from_logs, mended_by
-from bdops.components.es.checks.zones import against_zones
+from bdops.components.es.checks.awareness_causes import against_zones
+from bdops.components.es.checks.common import LOST, bring_back, instances, short_of_heap
+from bdops.components.es.checks.disk_causes import small_shards
+from bdops.components.es.checks.shard_failures import known_from_logs, mended_by
+from bdops.components.es.checks.unassigned_causes import advice, asked_for, too_many_copies
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.facts.movement import Movement, balancer_stands, kept
-from bdops.components.es.facts.nodes import MOUNTING, data_roles, holds_data, not_loaded, roles
+from bdops.components.es.facts.nodes import MOUNTING, before_7, data_roles, holds_data, missing_nodes, not_loaded, roles
 from bdops.components.es.facts.shard_copies import by_shard, unassigned_since, wanted_by_writes
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Member, Shard
 from bdops.core.indexes import per_state

@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
+from bdops.components.es.facts.indices import is_internal
 from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
 from bdops.snapshots.record import (
     GLOBAL_STATE,
@@ -30,8 +31,6 @@ from bdops.snapshots.record import (
 from bdops.snapshots.targets import find_good
 
 MARK_PREFIX = "bdops-mark-"
-BACKING = ".ds-"
-"""How the names of the indices behind a data stream begin."""
 PROVED_MARKS = f"{MARK_PREFIX}proved-*"
 FAILED_MARKS = f"{MARK_PREFIX}failed-*"
 CONTENTS = "contents"
@@ -238,11 +237,6 @@ def kept_out(record: SnapshotRecord, patterns: Sequence[str] | None) -> list[str
 def whole_ones(record: SnapshotRecord, indices: Iterable[str]) -> list[str]:
     """Those of these indices of which the snapshot has every shard."""
     return [i for i in indices if i not in record.state.get(IN_PART, ())]
-
-
-def is_internal(index: str) -> bool:
-    """Whether Elasticsearch or Kibana has made an index for itself. One of a data stream is not, unless that is."""
-    return index.removeprefix("data stream ").removeprefix(BACKING).startswith(".")
 
 
 def gone(records: Iterable[SnapshotRecord], live: Collection[str]) -> dict[str, bool]:

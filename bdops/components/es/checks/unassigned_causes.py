@@ -8,12 +8,12 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
-from bdops.components.es.checks.common import bring_back, missing_nodes, short_of_heap
-from bdops.components.es.checks.failures import is_of_restore, known_from_logs, mended_by
-from bdops.components.es.checks.zones import more_zones
+from bdops.components.es.checks.awareness_causes import more_zones
+from bdops.components.es.checks.common import bring_back, short_of_heap
+from bdops.components.es.checks.shard_failures import is_of_restore, known_from_logs, mended_by
 from bdops.components.es.facts.allocation import MAX_RETRIES, TOTAL, Allocation
 from bdops.components.es.facts.movement import CURES
-from bdops.components.es.facts.nodes import holds_data, may_mount_in_part, numbers, roles, versions
+from bdops.components.es.facts.nodes import holds_data, may_mount_in_part, missing_nodes, numbers, roles, versions
 from bdops.components.es.facts.stale_settings import ENABLE, cluster_filters
 from bdops.components.es.facts.suggestions import cancel_command
 from bdops.components.es.state import EsState, Explanation, Index, Shard
