@@ -29,7 +29,7 @@ from bdops.components.es.collect.cluster_state import (
 )
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.servers import HOSTS, PROGRAM
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.lab import operations
 from bdops.lab.lab import Lab
 from benchmarks.check_cost import counting_traffic, cpu_s_of, run_check
@@ -94,7 +94,7 @@ def measure(lab: Lab, runs: int) -> float:
     pids = {host: pid for host in HOSTS if (pid := lab.pid(PROGRAM, host))}
     deployment, masters_s = lab.deployment("es"), {}
     print(f"{'':36}{'master CPU':>12}{'all nodes':>12}{'requests':>10}{'bytes':>12}")
-    with counting_traffic() as traffic, closing(EsActor(deployment)) as actor:
+    with counting_traffic() as traffic, closing(EsDriver(deployment)) as actor:
         actions: dict[str, Callable[[], object]] = {
             "cluster state, asked of the master": partial(
                 node_of(lab, master).get, STATE_PATH, STATE_PARAMS, timeout_s=CALL_S

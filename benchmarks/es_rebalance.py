@@ -18,9 +18,9 @@ from typing import Any
 
 from bdops.collect.state_file import save_state
 from bdops.components.es.lab.servers import home
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.moves import ShardMove
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.components.es.operations.rebalance.weights import BALANCE
 from bdops.components.es.state import EsState
 from bdops.lab.lab import Lab
@@ -71,10 +71,10 @@ def outcome(state: EsState, moves: Sequence[ShardMove]) -> str:
 def compare(name: str, folder: Path, balancer: Balancer | None) -> list[str]:
     """Print the rows of a case; returns the bars that are not met."""
     state = cluster(**CASES[name])
-    found, ours, swapped = timed(state, folder), planned(state, Asked()).moves, swaps(state)
+    found, ours, swapped = timed(state, folder), plan_rebalance(state, Goal()).moves, swaps(state)
     bars = {
         "bytes": found["moved_bytes"] <= size_of(swapped),
-        "second plan": not planned(after(state, ours), Asked()).moves,
+        "second plan": not plan_rebalance(after(state, ours), Goal()).moves,
         "time": name != MAIN or found["cpu_s"] <= MOST_S,
         "gap": name != MAIN or (found["gap"] is not None and found["gap"] <= MOST_GAP),
     }

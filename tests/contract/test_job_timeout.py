@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from bdops.__main__ import run
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.core.timeouts import request_timeout, using_timeout
 from bdops.core.units import parse_duration
 from bdops.errors import ExitCode, Unreachable
@@ -59,7 +59,7 @@ def test_a_long_timeout_extends_the_collection_and_each_request(
 
     for variable in ("HOME", "XDG_CONFIG_HOME", "BDOPS_STATE_DIR"):
         monkeypatch.setenv(variable, str(tmp_path))
-    monkeypatch.setattr(EsActor, "read", read)
+    monkeypatch.setattr(EsDriver, "read", read)
     code = run(["es", "restart", "--yes", "--timeout", "10m", "-i", inventory(tmp_path, "es", {"port": 2})])
     assert (code, deadlines, request_timeout(2)) == (ExitCode.UNREACHABLE, [(600, 600)], 2)
 

@@ -13,7 +13,7 @@ import pytest
 
 from bdops.checks.model import Severity
 from bdops.components.es.collect import mappings, parse
-from bdops.components.es.collect.collector import with_own
+from bdops.components.es.collect.collector import with_node_reports
 from bdops.components.es.collect.lifecycle import managed_by_ism
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Lifecycle
@@ -205,7 +205,7 @@ def test_a_policy_that_is_to_be_tried_again_has_failed(told: dict[str, Any], rea
 def told_of(*paths: dict[str, Any]) -> EsState:
     own = parse.own({"nodes": {"a": {"host": "h", "roles": ["data"], "fs": {"total": {}, "data": list(paths)}}}})
     state = cluster(["node1"], copies("logs", 0, ["node1"]))
-    return with_own(state, {instance("node1"): own})
+    return with_node_reports(state, {instance("node1"): own})
 
 
 SHARE = {"path": "//nas/es/nodes/0"}

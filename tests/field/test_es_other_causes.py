@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.es.checks.joining import DEPOSED, NO_REASON, UNHEALTHY
+from bdops.components.es.checks.joining import _NOT_CAUSES, DEPOSED, UNHEALTHY
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, Explanation, Index, Repository, Snapshot, Unassigned
 from bdops.logs.matcher import UNKNOWN, explain
@@ -117,4 +117,4 @@ def test_the_log_leads_to_the_cause(log: str, advice: str) -> None:
 
 def test_each_message_that_a_check_picks_has_its_key_once() -> None:
     keys = [t.key for t in (*LOG_RULES.ends, *LOG_RULES.others) if t.key]
-    assert sorted(keys) == sorted({DEPOSED, UNHEALTHY, UNKNOWN, *NO_REASON})
+    assert sorted(keys) == sorted({DEPOSED, UNHEALTHY, UNKNOWN, *_NOT_CAUSES})

@@ -35,7 +35,7 @@ import pytest
 from bdops.checks.model import Severity
 from bdops.components.es.client.snapshot_errors import mended_by
 from bdops.components.es.facts.stale_settings import stale_settings
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.es.state import Breaker, ClusterSettings, Disk, EsState, Index, ShardSize
 from bdops.errors import OperationFailed
 from tests.field.test_common_es import by_path
@@ -85,7 +85,7 @@ def test_a_read_only_cluster_with_such_settings_takes_one_request_for_both() -> 
 def test_a_restart_that_cannot_set_anything_says_what_is_in_the_way() -> None:
     refused = {"error": {"reason": f"unknown setting [{ISM}.template_migration.control]"}}
     with serving(by_path({"/_cluster/state/master_node": {"master_node": "a"}}, refused)) as port:
-        actor = EsActor(deployment(instance(port)))
+        actor = EsDriver(deployment(instance(port)))
         with pytest.raises(OperationFailed, match="unknown setting") as caught:
             actor._set("persistent", "cluster.routing.allocation.enable", "primaries", 5)
     assert "`bdops doctor --fix`" in (caught.value.hint or "")

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.collector import with_own
+from bdops.components.es.collect.collector import with_node_reports
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.operations import restart
 from bdops.components.es.state import ClusterSettings, EsState
@@ -50,7 +50,7 @@ def read(version: str, *, available: int = 900, told: tuple[str, ...] = NAMES, *
     """The state that comes of these answers; `told`: the nodes that tell about themselves."""
     found = parse.cluster_state(cluster_state())
     state = cluster(members=found.members, **changed)
-    return with_own(state, {instance(n): parse.own(node_stats(n, ROLES[version], available)) for n in told})
+    return with_node_reports(state, {instance(n): parse.own(node_stats(n, ROLES[version], available)) for n in told})
 
 
 @pytest.mark.parametrize("version", ROLES)

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from pydantic import TypeAdapter
 
-from bdops.components.es.facts.drain_feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
 from bdops.components.es.state import (
     Decision,
     Disk,
@@ -220,7 +220,7 @@ def test_each_new_history_of_a_single_node_asks_for_a_replica() -> None:
 
 def test_no_copy_moves_to_the_other_node_of_its_host() -> None:
     """https://github.com/opensearch-project/OpenSearch/issues/11438"""
-    assert "a move within one host" in obstacles(two_on_a_host(), ["node1"])[0].harm
+    assert "a move within one host" in drain_obstacles(two_on_a_host(), ["node1"])[0].harm
 
 
 def test_a_few_slow_primaries_keep_the_others_waiting() -> None:
@@ -241,7 +241,7 @@ def test_a_mark_for_removal_without_the_id_empties_no_node(given: str) -> None:
     said = check_of(state, "ES_ALLOCATION_EXCLUDES").summary
     assert "no node's id" in said
     assert "move away" not in said
-    assert not obstacles(state, ["node1"])
+    assert not drain_obstacles(state, ["node1"])
 
 
 def test_the_mark_of_a_node_that_has_left_is_no_finding() -> None:
@@ -269,14 +269,16 @@ def test_the_master_does_not_try_again_after_a_node_has_left() -> None:
 
 def test_a_node_that_is_just_back_is_not_empty() -> None:
     """https://github.com/elastic/cloud-on-k8s/issues/8705"""
-    assert [r.rule for r in obstacles(back_and_empty(), ["node3"])] == ["ES_DRAIN_LOST"]
+    assert [r.rule for r in drain_obstacles(back_and_empty(), ["node3"])] == ["ES_DRAIN_LOST"]
     assert "keep the disks of node3" in hint(back_and_empty(), "ES_ALLOCATION_EXCLUDES")
 
 
 def test_the_node_of_a_replica_is_not_empty_while_that_of_the_primary_is_gone() -> None:
     def rules(*nodes: None) -> list[str]:
         state = whole(THREE, copies("logs", 0, nodes), "8.11.0")
-        return [r.rule for r in obstacles(waiting(state, "NODE_LEFT", "no_valid_shard_copy", last="id-4"), ["node3"])]
+        return [
+            r.rule for r in drain_obstacles(waiting(state, "NODE_LEFT", "no_valid_shard_copy", last="id-4"), ["node3"])
+        ]
 
     assert rules(None, None) == ["ES_DRAIN_LOST"]
     assert rules(None) == []

@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.collect.state_file import save_state
-from bdops.components.es.facts.drain_feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index, Recovery, Shard
 from bdops.components.hdfs.state import HdfsState
@@ -152,7 +152,7 @@ def test_allocation_is_still_off_after_a_restart() -> None:
 
 def test_two_of_five_nodes_may_leave() -> None:
     """https://openillumi.com/elasticsearch-node-remove-no-downtime"""
-    assert not obstacles(five(), ["node4", "node5"])
+    assert not drain_obstacles(five(), ["node4", "node5"])
 
 
 def test_shards_are_copied_while_two_nodes_have_not_started() -> None:

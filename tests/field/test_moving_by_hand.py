@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.moves import obstacles as against_moves
+from bdops.components.es.operations.rebalance.moves import move_obstacles as against_moves
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Decision, EsState, Explanation, Index
 from bdops.components.hdfs.operations.decommission import steps

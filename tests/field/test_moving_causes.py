@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Disk, EsState, Index, Recovery, Shard, ShardSize

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.components.es.operations.rebalance.report import plan_report as es_plan
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, ShardSize
 from bdops.components.hdfs.operations.decommission.feasibility import obstacles as against_leaving
@@ -66,13 +66,13 @@ def test_one_full_data_path_is_not_hidden_by_the_others() -> None:
     even = {f"logs{n}": (990, f"node{n}") for n in (1, 2, 3)}
     state = holding(even, [990, 0], [500, 490], [500, 490])
     assert "node1:/grid/0" in why_uneven(state, None).summary
-    report = es_plan(planned(state, Asked()), state, keep=False)
+    report = es_plan(plan_rebalance(state, Goal()), state, keep=False)
     assert report.status == "warning"
     assert "node1:/grid/0" in report.tables[-1].rows[0]["note"]
     assert report.summary != "nothing to do"
     well = holding(even, [700, 290], [500, 490], [500, 490])
     assert "/grid" not in why_uneven(well, None).summary
-    assert es_plan(planned(well, Asked()), well, keep=False).summary == "nothing to do"
+    assert es_plan(plan_rebalance(well, Goal()), well, keep=False).summary == "nothing to do"
 
 
 def test_as_many_shards_on_each_node_and_the_large_ones_on_one() -> None:
@@ -80,7 +80,7 @@ def test_as_many_shards_on_each_node_and_the_large_ones_on_one() -> None:
     indices = {f"i{n}{k}": (100 if n == 1 else 1, f"node{n}") for n in (1, 2, 3) for k in range(6)}
     state = holding(indices, [600], [6], [6])
     assert "content with that" in why_uneven(state, None).summary
-    rows = es_plan(planned(state, Asked()), state, keep=False).tables[0].rows
+    rows = es_plan(plan_rebalance(state, Goal()), state, keep=False).tables[0].rows
     assert {(row["shards_after"], row["disk_after"]) for row in rows} == {(6, 20.4)}
 
 

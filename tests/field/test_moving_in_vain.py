@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.facts.drain_feasibility import obstacles
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.plan import planned
-from bdops.components.es.operations.rebalance.pools import pools
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
+from bdops.components.es.operations.rebalance.pools import build_pools
 from bdops.components.es.state import EsState, Index, PendingTask, PendingTasks, Shard
 from bdops.components.hdfs.state import Leaving
 from bdops.registry import component
@@ -163,14 +163,14 @@ def with_frozen(*on: str) -> EsState:
 
 def test_a_plan_gives_no_mounted_shard_to_a_node_without_a_cache() -> None:
     state = with_frozen("f")
-    assert [pool.names for pool in pools(state)] == [tuple(NODES)]
-    assert {move.index for move in planned(state, Asked()).moves} == {"live"}
+    assert [pool.names for pool in build_pools(state)] == [tuple(NODES)]
+    assert {move.index for move in plan_rebalance(state, Goal()).moves} == {"live"}
 
 
 def test_a_frozen_node_is_emptied_only_onto_nodes_that_are_known_to_have_a_cache() -> None:
-    (reason,) = obstacles(with_frozen("f"), ["f"])
+    (reason,) = drain_obstacles(with_frozen("f"), ["f"])
     assert (reason.rule, reason.acceptable) == ("ES_DRAIN_NO_CACHE", True)
-    assert obstacles(with_frozen("f", "n2"), ["f"]) == ()
+    assert drain_obstacles(with_frozen("f", "n2"), ["f"]) == ()
 
 
 def test_the_unknown_error_at_the_end_of_a_log_is_in_json_too(tmp_path: Path) -> None:

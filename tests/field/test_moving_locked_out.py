@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index, Shutdown
 from bdops.components.hdfs.facts.status import HdfsView

@@ -9,11 +9,11 @@ from datetime import timedelta
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.es.facts.drain_feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
 from bdops.components.es.operations.drain import exclusion
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.components.es.state import Disk, EsState, ShardSize
 from tests.field.test_moving_data import GB, holding
 from tests.field.test_moving_uneven import plan_of
@@ -78,7 +78,7 @@ def test_an_upgrade_is_taken_back_by_a_drain() -> None:
     """https://github.com/elastic/elasticsearch/issues/24339"""
     state = built([500] * 4, {"app": [(5, [4, 1])]})
     members = (replace(m, version="7.17.15" if m.name == "n4" else "7.17.14") for m in state.members or ())
-    assert "older version" in obstacles(replace(state, members=tuple(members)), ["n4"])[0].harm
+    assert "older version" in drain_obstacles(replace(state, members=tuple(members)), ["n4"])[0].harm
 
 
 def test_the_same_shards_take_twice_the_room_on_one_node() -> None:
@@ -94,7 +94,7 @@ def test_one_node_has_shards_of_all_busy_indices() -> None:
     state = built([1000] * 6, {name: [(30, [1, n])] for n, name in enumerate(("commons", "en", "fr"), 2)})
     state = replace(state, servers=tuple(replace(s, load=3 if s.name == "n1" else 0.3) for s in state.servers or ()))
     assert "n1 is much busier" in check_of(state, "ES_HOT_SPOT").summary
-    assert not obstacles(state, ["n1"])
+    assert not drain_obstacles(state, ["n1"])
 
 
 def test_old_servers_are_banned_until_a_large_index_has_too_few() -> None:
@@ -102,16 +102,16 @@ def test_old_servers_are_banned_until_a_large_index_has_too_few() -> None:
     state = built([1000] * 10, {"en": spread(8, 4, 30)})
     one_each = {"index.routing.allocation.total_shards_per_node": "1"}
     state = replace(state, indices=tuple(replace(i, allocation=one_each) for i in state.indices or ()))
-    assert not obstacles(state, ["n1", "n2"])
-    assert "total_shards_per_node" in obstacles(state, ["n1", "n2", "n3"])[0].harm
+    assert not drain_obstacles(state, ["n1", "n2"])
+    assert "total_shards_per_node" in drain_obstacles(state, ["n1", "n2", "n3"])[0].harm
 
 
-@pytest.mark.parametrize("asked", [Asked(), Asked(balance=("count",)), Asked(until=0.83)])
-def test_the_fullest_node_has_the_fewest_shards(asked: Asked) -> None:
+@pytest.mark.parametrize("asked", [Goal(), Goal(balance=("count",)), Goal(until=0.83)])
+def test_the_fullest_node_has_the_fewest_shards(asked: Goal) -> None:
     """https://github.com/elastic/elasticsearch/issues/89814"""
     large: Held = {f"big{k}": [(41, [4, 1 + k % 3])] for k in range(20)}
     state = built([1000] * 4, {"old": spread(3, 90, 8), **large, "today": [(5, [4, 1 + k % 3]) for k in range(8)]})
-    moves = planned(state, asked).moves
+    moves = plan_rebalance(state, asked).moves
     more = sum(m.size_bytes * ((m.target == "n4") - (m.source == "n4")) for m in moves)
     assert more <= 0
     assert moves or "disk" not in asked.balance
@@ -122,7 +122,7 @@ def test_a_single_node_is_over_the_high_watermark() -> None:
     """https://github.com/elastic/elasticsearch/issues/9450"""
     state = built([100], {"app": [(92, [1])]})
     assert "none does now" in str(check_of(state, "ES_DISK"))
-    assert obstacles(state, ["n1"])[0].rule == "ES_DRAIN_NO_NODE"
+    assert drain_obstacles(state, ["n1"])[0].rule == "ES_DRAIN_NO_NODE"
 
 
 def test_the_nodes_that_stay_are_over_the_limit_of_shards() -> None:

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 
 from bdops.collect.state_file import save_state
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.plan import planned, refused_by_rules
+from bdops.components.es.operations.rebalance.plan import plan_rebalance, simulate_refusals
 from bdops.components.es.state import EsState, Index, Recovery, Shutdown
 from bdops.components.es.views.tables import why
 from bdops.components.hdfs.operations.rebalance.report import plan_report
@@ -111,16 +111,16 @@ def test_no_rule_is_blamed_where_none_is_in_the_way() -> None:
 
 def test_opensearch_1_is_newer_than_elasticsearch_7() -> None:
     upgraded = of_versions(new_node(), "7.10.2", "7.10.2", "1.3.0")
-    assert {move.target for move in planned(upgraded, Asked()).moves} == {"n3"}
+    assert {move.target for move in plan_rebalance(upgraded, Goal()).moves} == {"n3"}
     assert not against_drain(upgraded, ["n1", "n2"])
-    assert not planned(HELD["older version"](), Asked()).moves
+    assert not plan_rebalance(HELD["older version"](), Goal()).moves
 
 
 def test_a_node_at_the_limit_of_the_cluster_gets_no_move() -> None:
     state = sized(NODES, [*spread("big", 8, ["n1"]), *spread("small", 16, ["n2", "n3"])])
     sizes = (replace(z, store_bytes=GB) if z.index == "small" else z for z in state.sizes or ())
     state = having(replace(state, sizes=tuple(sizes)), {"total_shards_per_node": "8"})
-    assert not planned(state, Asked()).moves
+    assert not plan_rebalance(state, Goal()).moves
     assert "total_shards_per_node is 8" in why_uneven(state, None).summary
 
 
@@ -139,7 +139,7 @@ def test_a_plan_from_a_file_puts_no_two_copies_on_one_host(tmp_path: Path) -> No
 
 def test_both_copies_of_a_shard_move_without_meeting_in_a_zone() -> None:
     state = large_cluster()
-    assert not refused_by_rules(state, planned(state, Asked()).moves)
+    assert not simulate_refusals(state, plan_rebalance(state, Goal()).moves)
 
 
 def test_moves_that_hang_or_crawl_are_named() -> None:

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.facts.drain_feasibility import obstacles
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.components.es.operations.rebalance.report import plan_report
 from bdops.components.es.state import EsState, Index
 from bdops.components.kafka.operations.planner.disks import propose_disks
@@ -29,7 +29,7 @@ from tests.support.es.states import cluster, copies
 
 def nodes_after(state: EsState) -> dict[str, tuple[float, float]]:
     """How full each node's disks are before and after a rebalance, in percent."""
-    rows = plan_report(planned(state, Asked()), state, keep=True).tables[0].rows
+    rows = plan_report(plan_rebalance(state, Goal()), state, keep=True).tables[0].rows
     return {row["node"]: (row["disk_before"], row["disk_after"]) for row in rows}
 
 
@@ -51,7 +51,9 @@ def test_a_new_data_path_stays_empty() -> None:
 def test_an_index_with_a_copy_on_every_node_does_not_hold_a_drain_up() -> None:
     """https://github.com/elastic/elasticsearch/issues/119843"""
     index = Index(name="all", replicas=2, auto_expand="0-all")
-    assert obstacles(cluster(shards=copies("all", 0, ["node1", "node2", "node3"]), indices=[index]), ["node3"]) == ()
+    assert (
+        drain_obstacles(cluster(shards=copies("all", 0, ["node1", "node2", "node3"]), indices=[index]), ["node3"]) == ()
+    )
 
 
 def test_moves_that_run_count_on_the_disks_and_are_named_where_they_hold_a_plan_back() -> None:
@@ -60,8 +62,8 @@ def test_moves_that_run_count_on_the_disks_and_are_named_where_they_hold_a_plan_
     moving = [replace(s, state="RELOCATING", relocating_to="node2") for s in shards[:4]]
     busy = replace(quiet, shards=(*moving, *shards[4:]))
     assert nodes_after(busy) == {"node1": (50, 30), "node2": (40, 40), "node3": (0, 20)}
-    assert "moves of 4 shards are under way" in planned(busy, Asked()).notes[0]
-    assert not planned(replace(quiet, shards=(*moving[:3], *shards[3:])), Asked()).notes
+    assert "moves of 4 shards are under way" in plan_rebalance(busy, Goal()).notes[0]
+    assert not plan_rebalance(replace(quiet, shards=(*moving[:3], *shards[3:])), Goal()).notes
 
 
 def lopsided() -> KafkaState:

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from bdops.components.es.collect import parse
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.pools import pools
+from bdops.components.es.operations.rebalance.pools import build_pools
 from bdops.components.es.state import (
     Decision,
     Disk,
@@ -251,6 +251,6 @@ def test_data_paths_on_one_device_have_its_room_once(mounts: tuple[str | None, .
     told = parse.own({"nodes": {"id": {"fs": {"data": paths}}}}).disks
     state = sized(NODES[:2], spread("logs", 2, ["node2"]), gb=100)
     state = replace(state, servers=tuple(replace(s, disks=told) for s in state.servers or ()))
-    (pool,) = pools(state)
+    (pool,) = build_pools(state)
     assert pool.layout.nodes.usable_bytes.tolist() == [disks * 250 * GB] * 2
     assert bool(against_drain(state, ["node2"])) is (disks == 1)

@@ -9,7 +9,7 @@ from pathlib import Path
 from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import Severity
 from bdops.collect.state_file import save_state
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations.drain.exclusion import DRAIN, taken_back, target
 from bdops.components.es.operations.rebalance.imbalance import why_uneven

@@ -6,11 +6,11 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.collect.state_file import load_state, save_state
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.moves import obstacles as against_moves
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.moves import move_obstacles as against_moves
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.components.es.operations.rebalance.report import plan_report as es_plan
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Disk, EsState, ShardSize
@@ -36,7 +36,7 @@ def having(state: EsState, settings: dict[str, str]) -> EsState:
 
 
 def plan_of(state: EsState) -> Report:
-    return es_plan(planned(state, Asked()), state, keep=False)
+    return es_plan(plan_rebalance(state, Goal()), state, keep=False)
 
 
 def in_zones(*nodes: int) -> EsState:

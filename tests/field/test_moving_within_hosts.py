@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.collect.state_file import save_state
-from bdops.components.es.facts.drain_feasibility import obstacles
+from bdops.components.es.facts.drain_feasibility import drain_obstacles
 from bdops.components.es.state import EsState, Index, Lifecycle, Shard, StuckIndex
 from bdops.components.kafka.operations.planner.files import layout_of
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment
@@ -80,10 +80,10 @@ def test_a_shrink_that_has_its_copies_or_can_get_them_is_held_by_no_rule() -> No
 
 def test_a_node_is_not_drained_to_its_neighbour_on_the_host() -> None:
     state = sized(NODES, copies("logs", 0, ["node1", "node3"]))
-    (reason,) = obstacles(two_a_host(state), ["node1"])
+    (reason,) = drain_obstacles(two_a_host(state), ["node1"])
     assert "a move within one host" in reason.harm
-    assert not obstacles(two_a_host(state, apart="false"), ["node1"])
-    assert not obstacles(two_a_host(sized(NODES, copies("logs", 0, ["node1"]))), ["node1"])
+    assert not drain_obstacles(two_a_host(state, apart="false"), ["node1"])
+    assert not drain_obstacles(two_a_host(sized(NODES, copies("logs", 0, ["node1"]))), ["node1"])
 
 
 def test_replicas_get_no_node_after_a_restart_of_the_whole_cluster(tmp_path: Path) -> None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Recovery, Shard, Shutdown
 from bdops.components.hdfs.operations.decommission.feasibility import obstacles

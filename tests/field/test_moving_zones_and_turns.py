@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.collect.state_file import save_state
-from bdops.components.es.facts.drain_feasibility import obstacles as against_drain
+from bdops.components.es.facts.drain_feasibility import drain_obstacles as against_drain
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Decision, EsState, Explanation, Shard
 from bdops.components.hdfs.state import HdfsState

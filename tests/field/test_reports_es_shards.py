@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.collector import with_own
+from bdops.components.es.collect.collector import with_node_reports
 from bdops.components.es.facts.nodes import zen_voters
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.gates import gate_facts
@@ -222,7 +222,7 @@ def test_masters_of_elasticsearch_6_are_counted_without_a_voting_configuration()
     state = replace(state, expected=tuple(replace(n, roles=()) for n in state.expected or ()))
     kinds = {"m0": "master", "m1": "master", "m2": "master", "d0": "data", "d1": "data"}
     own = {instance(n): parse.Own(host=n, roles=(kind,), disks=()) for n, kind in kinds.items()}
-    told = with_own(with_own(state, {}), own)
+    told = with_node_reports(with_node_reports(state, {}), own)
     assert told.coordination is not None
     assert told.coordination.voting == ("m0", "m1", "m2"), "the gate asks for the roles later than for the rest"
     three = cluster(["m0", "m1", "m2"])

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.es.client.errors import no_json
+from bdops.components.es.client.errors import non_json_error
 from bdops.components.es.state import ClusterSettings, Lifecycle, Queue, Repository, Shard, StuckIndex
 from tests.field.test_es_stop import asked, rules, with_settings
 from tests.field.test_reports_es_shards import explained, hint, without_node
@@ -48,7 +48,7 @@ def test_a_new_node_gets_most_of_the_shards_of_the_day() -> None:
 
 def test_a_node_runs_and_has_no_users_yet() -> None:
     """https://github.com/wazuh/wazuh/issues/33174"""
-    error = no_json(503, b"OpenSearch Security not initialized.", "https://node1:9200")
+    error = non_json_error(503, b"OpenSearch Security not initialized.", "https://node1:9200")
     state = cluster(["node1"])
     servers = tuple(replace(s, error=str(error), error_kind="unreachable", master=None) for s in state.servers or ())
     said = hint(replace(state, servers=servers, members=None, master=None), "ES_NODES")

@@ -20,7 +20,7 @@ from kafka.protocol.api_key import ApiKey
 from paramiko import AuthenticationException, SSHException
 
 from bdops.checks.model import Severity
-from bdops.components.es.client.errors import BY_KEY, JsonResponse, not_let_in, reason_of
+from bdops.components.es.client.errors import BY_KEY, JsonResponse, authorization_error, error_reason
 from bdops.components.host.operations.driver import HostDriver
 from bdops.components.zk.snapshots.data_directories import DataFolders, tidy
 from bdops.core.model import Cluster, Instance
@@ -159,14 +159,14 @@ def test_a_service_that_repeats_the_password(key: str, said: str) -> None:
     https://github.com/elastic/elasticsearch/issues/39065
     """
     answer = JsonResponse(status=403, body={key: said})
-    refused = not_let_in(answer, "the user ops", "es1")
-    assert "b3BzOn" not in f"{refused.message} {refused.hint} {reason_of(answer)}"
+    refused = authorization_error(answer, "the user ops", "es1")
+    assert "b3BzOn" not in f"{refused.message} {refused.hint} {error_reason(answer)}"
     assert "the request signature is missing" in refused.message
 
 
 @pytest.mark.parametrize("body", [{"message": {"a": 1}}, {"Message": ["a"]}, {"error": {UNSUCCESSFUL: ["a"]}}])
 def test_a_refusal_in_odd_words_is_still_one(body: dict[str, Any]) -> None:
-    assert not_let_in(JsonResponse(status=401, body=body), BY_KEY, "es1").message
+    assert authorization_error(JsonResponse(status=401, body=body), BY_KEY, "es1").message
 
 
 class TestNodesInANetworkOfTheirOwn:
@@ -362,13 +362,13 @@ def test_a_key_that_has_expired() -> None:
     """Elasticsearch says so, and it was told as a wrong one. Beside https://github.com/elastic/beats/issues/15403"""
     error = {"type": "security_exception", "additional_unsuccessful_credentials": "API key: api key is expired"}
     answer = JsonResponse(status=401, body={"error": error})
-    assert "the API key: api key is expired" in not_let_in(answer, BY_KEY, "es1").message
+    assert "the API key: api key is expired" in authorization_error(answer, BY_KEY, "es1").message
 
 
 def test_a_key_that_cannot_be_looked_up_is_not_to_be_made_anew() -> None:
     """Its index is away, and so would be that of a new one."""
     told = "API key: apikey authentication for id a encountered a failure"
-    refused = not_let_in(JsonResponse(status=401, body={"error": {UNSUCCESSFUL: told}}), BY_KEY, "es1")
+    refused = authorization_error(JsonResponse(status=401, body={"error": {UNSUCCESSFUL: told}}), BY_KEY, "es1")
     assert "`.security` may have no primary" in (refused.hint or "")
 
 

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.operations.driver import KafkaActor
 from bdops.components.kafka.operations.job_marker import GroupBoard
@@ -45,7 +45,7 @@ def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], Job
     made = []
 
     def new() -> JobMarker:
-        kind = KafkaActor if request.param == "kafka" else EsActor
+        kind = KafkaActor if request.param == "kafka" else EsDriver
         made.append(kind(lab.deployment(request.param)))
         return made[-1].board()
 

@@ -1,1 +1,1 @@
-"""Elasticsearch: settings, state, reader, checks and lists."""
+"""Elasticsearch and OpenSearch."""

@@ -1,22 +1,23 @@
-"""Elasticsearch, as the rest of bdops sees it."""
+"""The Elasticsearch component."""
 
 from __future__ import annotations
 
 from bdops.checks.pages import with_texts
 from bdops.components.es.checks import CHECKS
-from bdops.components.es.checks.causation import CAUSATION, silence
-from bdops.components.es.client.permissions import missing_right
+from bdops.components.es.checks.causation import CAUSATION, find_outage
+from bdops.components.es.checks.common import advise_unknown
+from bdops.components.es.client.permissions import missing_permission
 from bdops.components.es.collect.endpoints import DOORS
 from bdops.components.es.facts.drain_feasibility import RULES as DRAIN_RULES
 from bdops.components.es.facts.nodes import serving
-from bdops.components.es.gates import NEEDED, RULES, can_stop_facts
+from bdops.components.es.gates import REQUIRED_FIELDS, RULES, can_stop_facts
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.operations.rebalance.moves import RULES as MOVE_RULES
 from bdops.components.es.operations.reroute.plan import RULES as REROUTE_RULES
 from bdops.components.es.operations.retention.rules import RULES as INDEX_RULES
 from bdops.components.es.snapshots.placement import RULES as RESTORE_RULES
 from bdops.components.es.state import EsState
-from bdops.components.es.views.listings import LISTS, TRACES
+from bdops.components.es.views.listings import CHANGES, LISTS
 from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
@@ -25,23 +26,23 @@ from bdops.snapshots.pre_restore import NOT_SAVED_RULE
 
 
 def _read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> EsState:
-    # The transport is imported when a cluster is read, not when a saved state is judged.
+    # Checks of a saved state do not need the HTTP client.
     from bdops.components.es.collect.collector import read_state
 
     return read_state(deployment, timeout_s=timeout_s, readings=readings)
 
 
-def _actor(deployment: Deployment, pool: object) -> Driver[EsState]:
-    from bdops.components.es.operations.driver import EsActor
+def _driver(deployment: Deployment, pool: object) -> Driver[EsState]:
+    from bdops.components.es.operations.driver import EsDriver
 
-    return EsActor(deployment)
+    return EsDriver(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
-    from bdops.components.es.collect.discovery import discover as ask
 
-    return ask(instance, timeout_s)
+    from bdops.components.es.collect.discovery import discover as discover_cluster
+
+    return discover_cluster(instance, timeout_s)
 
 
 COMPONENT: Component[EsState] = Component(
@@ -50,9 +51,10 @@ COMPONENT: Component[EsState] = Component(
     state=EsState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    silence=silence,
+    silence=find_outage,
     read_state=_read_state,
     serving=serving,
+    advise_unknown=advise_unknown,
     gate=can_stop_facts,
     gate_rules={
         **RULES,
@@ -63,12 +65,12 @@ COMPONENT: Component[EsState] = Component(
         **RESTORE_RULES,
         **NOT_SAVED_RULE,
     },
-    gate_readings=frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected"},
-    driver=_actor,
+    gate_readings=frozenset((*REQUIRED_FIELDS, "cluster_blocks", "shutdowns")) - {"expected"},
+    driver=_driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="port"),
     endpoints=DOORS,
     lists=LISTS,
-    changes=TRACES,
-    missing_permission=missing_right,
+    changes=CHANGES,
+    missing_permission=missing_permission,
 )

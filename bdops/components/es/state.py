@@ -1,7 +1,7 @@
-"""What was observed of an Elasticsearch cluster, as plain frozen data: the only thing that checks and lists see.
+"""The observed state of an Elasticsearch cluster, as frozen data. This is also the format of saved states.
 
-Meant to be written by hand too: all that is not needed may be left out. Nodes go by their names (`node.name`),
-never by their ids. Times are UTC; sizes are bytes.
+A hand-written state may omit any field that is not needed. Nodes are identified by `node.name`, never by ID. Times are
+UTC and sizes are bytes.
 """
 
 from __future__ import annotations
@@ -9,29 +9,24 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, ClassVar, Literal
+from typing import Any, Literal
 
 from bdops.logs.rules import ServerLog
 
 _STRICT: dict[str, Any] = {"extra": "forbid"}
 
-MASTER_HANGS = "the elected master may hang"
 NOT_INITIALIZED = "the security plugin is not initialized"
+_CAUSES_IN_OLD_STATES = {NOT_INITIALIZED: "security_not_initialized", "does not resolve": "name_not_resolved"}
+"""States saved before `Server.error_cause` existed hold the cause only in the text of `Server.error`."""
 LIFT_READ_ONLY = (
     "If nobody needs the block, set `cluster.blocks.read_only` and `cluster.blocks.read_only_allow_delete` to null "
     "with `PUT _cluster/settings`."
 )
-NO_SECURITY = (
-    "it waits for its index, `.opendistro_security`. With the admin's certificate see whether that has a primary: `GET "
-    "_cat/shards/.opendistro_security`. Only for a cluster that never had it, make it: `securityadmin.sh`, which "
-    "overwrites users and roles"
-)
-"""OpenSearch answers nobody else until it has read its users."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedNode:
-    """A node of the inventory. `instance` is its inventory name (`prod/es/node2`), `name` its `node.name`."""
+    """A node of the inventory. `instance` is its inventory name (`prod/es/node2`), and `name` is its `node.name`."""
 
     __pydantic_config__ = _STRICT
 
@@ -44,7 +39,10 @@ class ExpectedNode:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotPolicy:
-    """What the inventory asks of snapshots; no repository named: any one will do; `proved_max_age_d` None: no proof."""
+    """The inventory's snapshot requirements.
+
+    Without `repositories`, any repository counts. Without `proved_max_age_d`, no restore test is required.
+    """
 
     __pydantic_config__ = _STRICT
 
@@ -55,7 +53,7 @@ class SnapshotPolicy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Disk:
-    """A data path as its own node sees it. `available_bytes` is what the node's user may still write."""
+    """A data path as its node reports it. `available_bytes` is the space that the node's user can still write."""
 
     __pydantic_config__ = _STRICT
 
@@ -67,10 +65,7 @@ class Disk:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Breaker:
-    """How much of the heap one circuit breaker of a node counts as in use, and at how much it refuses requests.
-
-    `refused`: how many it has refused since the node's start.
-    """
+    """The usage and limit of a circuit breaker. `refused` counts its trips since the node started."""
 
     __pydantic_config__ = _STRICT
 
@@ -81,7 +76,7 @@ class Breaker:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Queue:
-    """Requests of one kind that wait on a node, and how many may; `refused` since its start. No `most`: no limit."""
+    """A thread pool's queue. `most` is its capacity, or None if unbounded. `refused` counts since the node started."""
 
     __pydantic_config__ = _STRICT
 
@@ -92,7 +87,7 @@ class Queue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Certificate:
-    """A certificate that a node shows to others, by its file, and until when it is valid."""
+    """A TLS certificate that a node presents."""
 
     __pydantic_config__ = _STRICT
 
@@ -102,17 +97,16 @@ class Certificate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """One instance of the inventory, asked about itself.
+    """What one instance of the inventory reports about itself.
 
-    `error` says why it did not answer; the other fields are None then. `error_kind` tells a server that does not
-    serve (unreachable) from one that refused the login, or whose certificate we do not trust (not_authorised).
-    `refused`: nothing listens at its port, so the process is known to be down, not just silent. `master` is the
-    name of the node that *this* server takes for the elected master, "" when it knows none. `cluster_uuid` is that
-    of the cluster where it is, or was last. `breakers` by name (`fielddata`, `accounting`), `parent` is the one
-    above all, and `indexing` what writes in hand may have (indexing pressure); `queues` by kind (`write`, `search`);
-    `certificates` None: not told. `open_files` and `most_files` are the process's file descriptors. `load` is the load
-    of its host over 5 minutes, for each processor.
-    `contexts`: searches that are kept open for their next page, on each shard, by kind (`scroll`, `pit`).
+    If the node did not respond, `error` says why and the measurements are None. `error_kind` separates an unreachable
+    node from one that rejected the credentials or has an untrusted certificate. `refused` means that the connection was
+    refused, so the process is known to be down.
+
+    `master` is the master according to this node, or "" if it knows none. `cluster_uuid` is the cluster that it belongs
+    to, or last belonged to. `breakers` includes `parent`, and `indexing` for indexing pressure. `queues` is keyed by
+    thread pool, and `contexts` by kind (`scroll`, `pit`). `most_files` is the limit of file descriptors. `load` is the
+    host's 5-minute load average per processor.
     """
 
     __pydantic_config__ = _STRICT
@@ -121,6 +115,7 @@ class Server:
     name: str
     error: str | None = None
     error_kind: Literal["unreachable", "not_authorised", "unknown"] | None = None
+    error_cause: Literal["security_not_initialized", "name_not_resolved"] | None = None
     refused: bool = False
     version: str | None = None
     started_at: datetime | None = None
@@ -137,13 +132,22 @@ class Server:
     load: float | None = None
     contexts: Mapping[str, int] = field(default_factory=dict)
 
+    def __post_init__(self) -> None:
+        if self.error and self.error_cause is None:
+            cause = next((cause for text, cause in _CAUSES_IN_OLD_STATES.items() if text in self.error), None)
+            object.__setattr__(self, "error_cause", cause)
+
+    @property
+    def awaits_security_index(self) -> bool:
+        """Return whether this is an OpenSearch node that rejects all requests until it has loaded its users."""
+        return self.error_cause == "security_not_initialized"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A node that the elected master counts as in the cluster. `ephemeral_id` is another one after each start.
+    """A node in the cluster state. `ephemeral_id` changes at each start, and `host` is its publish host.
 
-    `host` is the name, or address, under which it is published, as it tells itself. `roles` None: they are not told;
-    `standing.roles` knows more.
+    `roles` is None if it is not reported; `facts.nodes.node_roles` then falls back to the inventory.
     """
 
     __pydantic_config__ = _STRICT
@@ -160,7 +164,7 @@ class Member:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Health:
-    """The cluster's own verdict. `timed_out`: the master did not get through its queue in time, so it may be stale."""
+    """The cluster health. With `timed_out`, the master did not process its queue in time, so it may be stale."""
 
     __pydantic_config__ = _STRICT
 
@@ -178,7 +182,7 @@ class Health:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unassigned:
-    """Why a shard copy lost, or never got, its node. `reason` is Elasticsearch's (NODE_LEFT, ...)."""
+    """Why a shard copy is unassigned. `reason` is Elasticsearch's, such as NODE_LEFT."""
 
     __pydantic_config__ = _STRICT
 
@@ -192,11 +196,11 @@ class Unassigned:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shard:
-    """One copy of a shard. `node` is the node that holds it, `relocating_to` where it is being moved.
+    """One copy of a shard.
 
-    `search_only`: a search replica of OpenSearch, which never becomes the primary.
-    `failed_moves`: how many moves of it have failed in a row; None: not told, as by OpenSearch and old versions.
-    `failed_start`: why the try before failed, of a copy that is INITIALIZING; None: the master tells of no failure.
+    `search_only` marks an OpenSearch search replica, which never becomes the primary. `failed_moves` counts consecutive
+    failed relocations; OpenSearch and old versions do not report it. `failed_start` is the error of the previous
+    attempt to start an INITIALIZING copy.
     """
 
     __pydantic_config__ = _STRICT
@@ -214,20 +218,20 @@ class Shard:
 
     @property
     def name(self) -> str:
-        """`logs-2026[2] replica`."""
+        """Return a name such as `logs-2026[2] replica`."""
         return f"{self.index}[{self.shard}] {'primary' if self.primary else 'replica'}"
 
     @property
     def is_active(self) -> bool:
-        """A relocating copy is started and in sync until its move is done."""
+        """Return whether the copy serves requests. A relocating copy does until its move completes."""
         return self.state in ("STARTED", "RELOCATING")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recovery:
-    """A copy that is being made on `node`, for `running_s` by now. `stage` is Elasticsearch's (INDEX, TRANSLOG, ...).
+    """A running recovery to `node`. `stage` is Elasticsearch's, such as INDEX or TRANSLOG.
 
-    `still_s`: for so long it was watched and did not get on; None: it got on, or is too young to be watched.
+    `still_s` is how long it was watched without progress. It is None if it made progress, or is too recent to watch.
     """
 
     __pydantic_config__ = _STRICT
@@ -245,7 +249,7 @@ class Recovery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """A rule that keeps a shard copy off a node, in Elasticsearch's words."""
+    """An allocation decider's reason to keep a shard copy off a node."""
 
     __pydantic_config__ = _STRICT
 
@@ -257,7 +261,7 @@ class Decision:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Explanation:
-    """Why one unassigned copy is not allocated. `can_allocate` is Elasticsearch's (no, allocation_delayed, ...)."""
+    """The allocation explanation of one unassigned copy. `can_allocate` is Elasticsearch's, such as `no`."""
 
     __pydantic_config__ = _STRICT
 
@@ -271,16 +275,15 @@ class Explanation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Index:
-    """An index: its replicas, its blocks, and its allocation filters (`index.routing.allocation.*`) as they are set.
+    """An index and its relevant settings.
 
-    `active_for_writes` is `index.write.wait_for_active_shards`, a number or `all`; `from_snapshot`: a searchable
-    snapshot, whose data is in its repository; `partial`: mounted in part, on frozen nodes. `tiers`: the data tiers that
-    it prefers; of these the first one that has a node is the one where it must lie. `auto_expand`: the range in which
-    its replicas follow the number of data nodes (`0-1`, `0-all`). `mounted_from` is the repository and the snapshot
-    (`archive/logs-1`) of a searchable one. `created_at` None: not told. `created_by`: the version of the server that
-    made it, None: not told. `most_fields`: how many fields its mapping may have (`index.mapping.total_fields.limit`);
-    `drops_fields`: what is over that is left out of the index, and the document is taken. `sealed`: since its write
-    block was set no write is under way any more (`PUT INDEX/_block/write`).
+    `active_for_writes` is `index.write.wait_for_active_shards`. `from_snapshot` marks a searchable snapshot, `partial`
+    a partially mounted one, and `mounted_from` is its `repository/snapshot`. `tiers` is `_tier_preference`,
+    `auto_expand` is `index.auto_expand_replicas`, and `allocation` holds the `index.routing.*` settings.
+
+    `created_by` is the version that created the index. `most_fields` is `index.mapping.total_fields.limit`; with
+    `drops_fields`, fields beyond it are ignored instead of rejected. `sealed` means that the write block was verified
+    by `PUT INDEX/_block/write`.
     """
 
     __pydantic_config__ = _STRICT
@@ -296,7 +299,7 @@ class Index:
     tiers: tuple[str, ...] = ()
     auto_expand: str = "false"
     blocks: tuple[str, ...] = ()
-    """The whole names of the settings that are true: `index.blocks.write`."""
+    """The full names of the block settings that are true, such as `index.blocks.write`."""
     allocation: Mapping[str, str] = field(default_factory=dict)
     created_at: datetime | None = None
     created_by: str | None = None
@@ -307,7 +310,7 @@ class Index:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterSettings:
-    """Cluster settings that someone set, flat (`cluster.routing.allocation.enable`), and the defaults needed."""
+    """The flat cluster settings, and those defaults that bdops needs."""
 
     __pydantic_config__ = _STRICT
 
@@ -316,7 +319,7 @@ class ClusterSettings:
     defaults: Mapping[str, str] = field(default_factory=dict)
 
     def value(self, name: str) -> str | None:
-        """The value in force: transient goes before persistent, and that before the default."""
+        """Return the effective value: transient, else persistent, else the default."""
         for level in (self.transient, self.persistent, self.defaults):
             if name in level:
                 return level[name]
@@ -325,10 +328,10 @@ class ClusterSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Coordination:
-    """The voting configuration by node name (by id where a node is not in the cluster), and who is excluded from it.
+    """The voting configuration and its exclusions. A node that has left the cluster is listed by ID.
 
-    Before Elasticsearch 7 there is neither it nor a `term`: every master-eligible node votes, and `minimum`
-    (`discovery.zen.minimum_master_nodes`) says how many elect a master.
+    Before Elasticsearch 7, there is no `term`, every master-eligible node votes, and `minimum` is
+    `discovery.zen.minimum_master_nodes`.
     """
 
     __pydantic_config__ = _STRICT
@@ -341,7 +344,7 @@ class Coordination:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shutdown:
-    """What the cluster was told of a node's stop (`PUT _nodes/ID/shutdown`): RESTART, REMOVE, REPLACE or SIGTERM."""
+    """A shutdown marker (`PUT _nodes/ID/shutdown`). `type` is RESTART, REMOVE, REPLACE or SIGTERM."""
 
     __pydantic_config__ = _STRICT
 
@@ -354,9 +357,9 @@ class Shutdown:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MasterStability:
-    """The health report's `master_is_stable`: its colour, its words, and who was master lately, newest last.
+    """The health report's `master_is_stable` indicator. `recent_masters` ends with the newest.
 
-    `waits_for`: what a node without a master says that an election needs, as in its log (`master not discovered ...`).
+    `waits_for` is the `master not discovered` message of a node without a master.
     """
 
     __pydantic_config__ = _STRICT
@@ -369,7 +372,7 @@ class MasterStability:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingTask:
-    """A cluster state update in the master's queue. `executing`: it is the one that the master is at."""
+    """A cluster state update in the master's queue."""
 
     __pydantic_config__ = _STRICT
 
@@ -381,7 +384,7 @@ class PendingTask:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PendingTasks:
-    """How many wait, and those that wait longest (a part of them when there are many)."""
+    """The length of the master's queue, and the tasks that have waited longest."""
 
     __pydantic_config__ = _STRICT
 
@@ -391,10 +394,7 @@ class PendingTasks:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Snapshot:
-    """A snapshot of a repository. SUCCESS is a good one; of a PARTIAL one only what is whole in it.
-
-    `indices` None: not told. `in_part`: those of them of which shards failed. It and `failed_shards` likewise.
-    """
+    """A snapshot. `in_part` lists the indices with failed shards. None in any field means not reported."""
 
     __pydantic_config__ = _STRICT
 
@@ -411,7 +411,7 @@ class Snapshot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunningSnapshot:
-    """A snapshot that is being taken, and the shards (`logs-2026[2]`) that each node still has to write for it."""
+    """A running snapshot. `writing` lists the shards, such as `logs-2026[2]`, that each node has yet to write."""
 
     __pydantic_config__ = _STRICT
 
@@ -422,7 +422,7 @@ class RunningSnapshot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotDeletion:
-    """Snapshots that are being deleted. Until that is over new ones in the repository wait; before 7.9 all fail."""
+    """A running deletion. New snapshots in its repository wait for it; before 7.9, all new snapshots fail."""
 
     __pydantic_config__ = _STRICT
 
@@ -433,14 +433,14 @@ class SnapshotDeletion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Repository:
-    """A snapshot repository, with its newest snapshots, newest first, at least as far back as the newest good one with
-    each index that lives.
+    """A snapshot repository.
 
-    `location`: where its files are, None: not told. `read_only`: this cluster does not write to it, so that its
-    snapshots are another's. `error`: it could not be read; `damaged`: one of its snapshots could not, and is left out.
-    `complete`: False when that search gave up before the oldest.
-    `lacks`: snapshots that indices are mounted from, and that are not there.
-    `proved_at`: when a restore of one of its snapshots was last proved (`bdops es snapshot drill`).
+    `snapshots` starts with the newest, and reaches back to the newest successful snapshot of each live index.
+    `complete` is False if that search stopped early. A `read_only` repository holds another cluster's snapshots.
+
+    `error` is why the repository could not be read, and `damaged` why one snapshot could not. `lacks` lists missing
+    snapshots that indices are mounted from. `proved_at` and `failed_drill` are the last successful and failed restore
+    tests.
     """
 
     __pydantic_config__ = _STRICT
@@ -462,9 +462,9 @@ class Repository:
 class SnapshotSchedule:
     """A policy of snapshot lifecycle management (SLM), or of OpenSearch's snapshot management.
 
-    `error`: why its last snapshot failed, when none was good since. `undeleted`: what it should have deleted, or why it
-    could not. `due`: whether it has snapshots that its next deletion is to take; None where that is not told.
-    OpenSearch does not tell `last_success_at`.
+    `error` is the last failure, unless a snapshot has succeeded since. `undeleted` describes snapshots that retention
+    has failed to delete. `due` means that the next retention run has snapshots to delete. OpenSearch does not report
+    `last_success_at`.
     """
 
     __pydantic_config__ = _STRICT
@@ -479,10 +479,10 @@ class SnapshotSchedule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StuckIndex:
-    """An index that its lifecycle policy (ILM, or ISM of OpenSearch) does not get on with.
+    """An index whose lifecycle policy (ILM or ISM) makes no progress.
 
-    `action` is what the policy does to it (`rollover`), `step` where in that. `error`: why it failed; None: it has been
-    at this `since` then, and has not failed; `waits_for` are its own words for what is not there yet.
+    `error` is why its step failed. Without an error, it has been in the step `since` then, and `waits_for` is the
+    server's explanation.
     """
 
     __pydantic_config__ = _STRICT
@@ -497,10 +497,10 @@ class StuckIndex:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lifecycle:
-    """How the lifecycle management of indices and of snapshots stands: RUNNING, STOPPING or STOPPED.
+    """The state of index and snapshot lifecycle management.
 
-    None: the server has none. `stuck`: the indices that failed, or are at one action that should have ended;
-    `left_out`: those without a policy, though newer ones of their series have one.
+    `indices` and `snapshots` are the operation modes (RUNNING, STOPPING, STOPPED), or None if the server has none.
+    `left_out` lists indices without a policy whose newer siblings have one.
     """
 
     __pydantic_config__ = _STRICT
@@ -514,7 +514,7 @@ class Lifecycle:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Follower:
-    """An index that follows one of another cluster. `stopped`: it does not now, as it is `paused` or has `failed`."""
+    """A follower index of cross-cluster replication. `stopped` is `paused`, `failed` or None."""
 
     __pydantic_config__ = _STRICT
 
@@ -525,7 +525,7 @@ class Follower:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class License:
-    """Elasticsearch's licence: `basic` never ends. `type` None: the server has none, or does not tell."""
+    """The Elasticsearch license. `type` is None if the server has none or does not report it."""
 
     __pydantic_config__ = _STRICT
 
@@ -536,7 +536,7 @@ class License:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ShardSize:
-    """What one copy holds on its node. `deleted` documents are those that are not merged away yet."""
+    """The size of one shard copy. `deleted` counts deleted documents that have not been merged away."""
 
     __pydantic_config__ = _STRICT
 
@@ -550,10 +550,9 @@ class ShardSize:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EsState:
-    """An Elasticsearch cluster as it was observed at `taken_at`. None: not read; `unread` says why."""
+    """An Elasticsearch cluster at `taken_at`. A field that was not collected is None, and `unread` says why."""
 
     __pydantic_config__ = _STRICT
-    NO_LEADER: ClassVar[str] = "no elected master"
 
     component: Literal["es"] = "es"
     version: Literal[1] = 1
@@ -565,14 +564,16 @@ class EsState:
     cluster_uuid: str | None = None
     servers: tuple[Server, ...] | None = None
     master: str | None = None
-    """The elected master's node name, as the cluster state has it."""
+    """The elected master according to the cluster state."""
+    master_failure: Literal["not_elected", "timeout"] | None = None
+    """Why requests to the master failed, if the master itself is the reason."""
     members: tuple[Member, ...] | None = None
     health: Health | None = None
     shards: tuple[Shard, ...] | None = None
     sizes: tuple[ShardSize, ...] | None = None
     explanations: tuple[Explanation, ...] | None = None
     recoveries: tuple[Recovery, ...] | None = None
-    """The copies that other nodes are sending."""
+    """The running peer recoveries."""
     indices: tuple[Index, ...] | None = None
     cluster_blocks: tuple[str, ...] | None = None
     settings: ClusterSettings | None = None
@@ -587,19 +588,6 @@ class EsState:
     followers: tuple[Follower, ...] | None = None
     license: License | None = None
     fields: Mapping[str, int] | None = None
-    """How many fields the mappings of indices have; read of some of the newest alone."""
+    """The number of mapped fields, for the newest index of some series."""
     logs: tuple[ServerLog, ...] | None = None
-    """What the logs of nodes tell that do not answer, or run outside the cluster."""
-
-    @property
-    def mend_first(self) -> str | None:
-        """What keeps nodes from telling although the way to them is open; None where nothing is known to."""
-        servers = self.servers or ()
-        if any(NOT_INITIALIZED in (s.error or "") for s in servers):
-            return NOT_INITIALIZED
-        masters = {s.master for s in servers if not s.error}
-        if masters == {""} or any(self.NO_LEADER in why for why in self.unread.values()):
-            return f"there is {self.NO_LEADER}"
-        if (self.health and self.health.timed_out) or any(MASTER_HANGS in why for why in self.unread.values()):
-            return "the elected master does not answer in time"
-        return None
+    """The log tails of nodes that do not respond or have not joined the cluster."""

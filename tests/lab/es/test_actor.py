@@ -17,7 +17,7 @@ from bdops.components.es.lab import load as es_load
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.servers import is_settled
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
@@ -33,7 +33,7 @@ TRANSIENT = f"transient/{ENABLE}"
 class Ledger:
     """What the engine's ledger does, in memory: the first `previous` is kept, the last holder's return restores."""
 
-    actor: EsActor
+    actor: EsDriver
     loans: dict[str, tuple[Override, set[str]]] = field(default_factory=dict)
     said: list[str] = field(default_factory=list)
 
@@ -73,8 +73,8 @@ class Context:
 
 
 @pytest.fixture
-def actor(lab: Lab) -> Iterator[EsActor]:
-    made = EsActor(lab.deployment("es"))
+def actor(lab: Lab) -> Iterator[EsDriver]:
+    made = EsDriver(lab.deployment("es"))
     yield made
     made.close()
     for level in ("persistent", "transient"):
@@ -82,7 +82,7 @@ def actor(lab: Lab) -> Iterator[EsActor]:
 
 
 @pytest.fixture
-def ledger(actor: EsActor) -> Ledger:
+def ledger(actor: EsDriver) -> Ledger:
     return Ledger(actor)
 
 
@@ -96,7 +96,7 @@ def set_enable(lab: Lab, level: str, value: str | None) -> None:
 
 
 def test_nodes_of_one_wave_share_what_is_borrowed_and_the_last_gives_it_back(
-    lab: Lab, actor: EsActor, ledger: Ledger
+    lab: Lab, actor: EsDriver, ledger: Ledger
 ) -> None:
     set_enable(lab, "persistent", "all")
     one, two = ledger.step(lab, "node1"), ledger.step(lab, "node2")
@@ -112,7 +112,7 @@ def test_nodes_of_one_wave_share_what_is_borrowed_and_the_last_gives_it_back(
 
 
 def test_a_transient_value_goes_before_the_persistent_one_so_it_is_that_which_is_borrowed(
-    lab: Lab, actor: EsActor, ledger: Ledger
+    lab: Lab, actor: EsDriver, ledger: Ledger
 ) -> None:
     set_enable(lab, "persistent", "none")
     set_enable(lab, "transient", "all")
@@ -124,7 +124,7 @@ def test_a_transient_value_goes_before_the_persistent_one_so_it_is_that_which_is
 
 
 def test_a_job_that_was_killed_after_it_wrote_down_what_it_borrows_sets_it_then(
-    lab: Lab, actor: EsActor, ledger: Ledger
+    lab: Lab, actor: EsDriver, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
     context.record_override("cluster", PERSISTENT, previous=None, value="primaries")
@@ -136,7 +136,7 @@ def test_a_job_that_was_killed_after_it_wrote_down_what_it_borrows_sets_it_then(
 
 
 def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_nothing(
-    lab: Lab, actor: EsActor, ledger: Ledger
+    lab: Lab, actor: EsDriver, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
     actor.act(step, "allocation-primaries").perform(step, context)
@@ -150,7 +150,7 @@ def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_not
     assert settings(lab) == {}
 
 
-def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, actor: EsActor, ledger: Ledger) -> None:
+def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, actor: EsDriver, ledger: Ledger) -> None:
     set_enable(lab, "transient", "none")
     step, context = ledger.step(lab, "node1")
     actor.act(step, "allocation-primaries").perform(step, context)
@@ -160,7 +160,7 @@ def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, actor: EsAc
 
 
 def test_leftovers_of_every_kind_are_found_and_cleared(
-    lab: Lab, actor: EsActor, eventually: Callable[..., Any]
+    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
 ) -> None:
     node = any_node(lab)
     exclude, rebalance = "cluster.routing.allocation.exclude._name", "cluster.routing.rebalance.enable"
@@ -189,7 +189,7 @@ def test_leftovers_of_every_kind_are_found_and_cleared(
 
 @pytest.mark.thorough
 def test_a_node_that_is_down_is_told_from_one_that_hangs(
-    lab: Lab, actor: EsActor, eventually: Callable[..., Any]
+    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
 ) -> None:
     master = actor.read(timeout_s=10).master
     victim = next(h for h in es.HOSTS if h != master)
@@ -211,7 +211,7 @@ def test_a_node_that_is_down_is_told_from_one_that_hangs(
 
 
 def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
-    lab: Lab, actor: EsActor, eventually: Callable[..., Any]
+    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
 ) -> None:
     node = any_node(lab)
     where = str(es_load.repository_dir(lab) / "slow")
@@ -241,7 +241,7 @@ def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
         node.delete("big", timeout_s=CALL_S)
 
 
-def test_a_reading_is_cheap(actor: EsActor) -> None:
+def test_a_reading_is_cheap(actor: EsDriver) -> None:
     """It is made once a second on clusters of hundreds of nodes."""
     actor.read(timeout_s=10)
     began = time.process_time()

@@ -9,8 +9,8 @@ import pytest
 
 from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es
-from bdops.components.es.operations.rebalance.goals import Asked
-from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.goals import Goal
+from bdops.components.es.operations.rebalance.plan import plan_rebalance
 from bdops.lab.lab import Lab
 from tests.support.es.clusters import after, cluster
 from tests.support.es.peers import Balancer
@@ -31,6 +31,6 @@ def test_from_the_threshold_that_is_told_elasticsearch_moves_nothing(
     lab: Lab, tmp_path: Path, shape: dict[str, Any], seed: int
 ) -> None:
     state = cluster(copies=60 * sum(shape["zones"]), disk_gb=2500, seed=100 + seed, **shape)
-    plan = planned(state, Asked())
+    plan = plan_rebalance(state, Goal())
     balancer = Balancer(es.home(lab), tmp_path)
     assert balancer.moves(after(state, plan.moves), {THRESHOLD: f"{plan.alone_from:.2f}"}) == ()

@@ -158,7 +158,7 @@ def test_lists_show_what_was_loaded(bdops, lab) -> None:
 
 def test_watermarks_are_reckoned_as_the_nodes_themselves_reckon_them(lab) -> None:
     """Each node tells how much free space its watermarks ask for: shares, headroom and bytes alike."""
-    from bdops.components.es.facts.watermarks import watermarks
+    from bdops.components.es.facts.watermarks import parse_watermarks
 
     prefix = "cluster.routing.allocation.disk.watermark."
     node = any_node(lab)
@@ -175,7 +175,7 @@ def test_watermarks_are_reckoned_as_the_nodes_themselves_reckon_them(lab) -> Non
             node.put("_cluster/settings", {"persistent": settings}, timeout_s=10)
             state = read_state(lab.deployment("es"), timeout_s=10, readings=frozenset({"settings", "servers"}))
             assert state.settings is not None
-            found = watermarks(state.settings)
+            found = parse_watermarks(state.settings)
             stats = node_of(lab, "node1").get("_nodes/_local/stats/fs", timeout_s=10)
             for path in next(iter(stats["nodes"].values()))["fs"]["data"]:
                 total = path["total_in_bytes"]

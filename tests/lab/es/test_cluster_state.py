@@ -15,7 +15,7 @@ from bdops.components.es.collect.cluster_state import (
 )
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.servers import HOSTS
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.lab.lab import Lab
 
 pytestmark = pytest.mark.lab("es")
@@ -38,7 +38,7 @@ def test_the_next_poll_sees_a_changed_index_setting(lab: Lab) -> None:
     node = any_node(lab)
     node.put(INDEX, {"settings": {"number_of_replicas": 0}}, timeout_s=CALL_S)
     try:
-        with closing(EsActor(lab.deployment("es"))) as actor:
+        with closing(EsDriver(lab.deployment("es"))) as actor:
             for limit in (1001, 1002):
                 node.put(f"{INDEX}/_settings", {"index.mapping.total_fields.limit": limit}, timeout_s=CALL_S)
                 indices = actor.read(timeout_s=CALL_S).indices or ()

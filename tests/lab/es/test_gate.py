@@ -11,7 +11,7 @@ import pytest
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.es.state import EsState
 from bdops.core.gate import evaluate
 from bdops.lab.lab import Lab
@@ -38,8 +38,8 @@ STAY_AWAY = {"gate-required-gone", "gate-excluded", "gate-limit", "gate-off", "g
 
 
 @pytest.fixture
-def actor(lab: Lab) -> Iterator[EsActor]:
-    made = EsActor(lab.deployment("es"))
+def actor(lab: Lab) -> Iterator[EsDriver]:
+    made = EsDriver(lab.deployment("es"))
     yield made
     set_cluster(lab, dict.fromkeys((WATERMARK + "low", WATERMARK + "high", WATERMARK + "flood_stage", AWARENESS)))
     any_node(lab).delete(",".join(INDICES), {"ignore_unavailable": "true"}, timeout_s=CALL_S)
@@ -50,7 +50,7 @@ def set_cluster(lab: Lab, settings: Mapping[str, Any]) -> None:
     any_node(lab).put("_cluster/settings", {"persistent": settings}, timeout_s=CALL_S)
 
 
-def settled(actor: EsActor, before: EsState | None = None) -> EsState:
+def settled(actor: EsDriver, before: EsState | None = None) -> EsState:
     """The state once nothing is being started and nobody is waited for; all nodes must be there, node1 anew."""
     old = {m.ephemeral_id for m in before.members or () if m.name == "node1"} if before else set()
     deadline = time.monotonic() + PATIENCE_S
@@ -92,7 +92,7 @@ def make(lab: Lab, name: str, nodes: str, shards: int = 1) -> None:
 
 
 @pytest.mark.thorough  # tests/unit/components/es/test_es_gates.py has the rules
-def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsActor) -> None:
+def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsDriver) -> None:
     set_cluster(lab, {AWARENESS: []})
     for name, (nodes, _) in INDICES.items():
         make(lab, name, nodes, shards=2 if name == "gate-limit" else 1)
@@ -107,7 +107,7 @@ def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsActor) -> None:
 
 
 @pytest.mark.thorough
-def test_no_copy_comes_back_to_a_disk_over_the_low_watermark(lab: Lab, actor: EsActor) -> None:
+def test_no_copy_comes_back_to_a_disk_over_the_low_watermark(lab: Lab, actor: EsDriver) -> None:
     make(lab, "gate-plain", "node1,node3")
     set_cluster(lab, {WATERMARK + "low": "1%", WATERMARK + "high": "99%", WATERMARK + "flood_stage": "99%"})
     time.sleep(1)

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es.lab.api import any_node
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.es.operations.retention import steps
 from bdops.components.es.operations.retention.selection import Aged, Wish, aged
 from bdops.components.es.operations.retention.usage import newest_document, read_facts
@@ -140,7 +140,7 @@ def test_sizes_choose_the_oldest_and_are_metrics(lab: Lab, bdops: Bdops, tmp_pat
 
 def test_the_gate_sees_what_changed_after_the_plan(lab: Lab) -> None:
     make(lab, "1", at="2020-01-01")
-    name, node, actor = f"{P}-1", any_node(lab), EsActor(lab.deployment("es"))
+    name, node, actor = f"{P}-1", any_node(lab), EsDriver(lab.deployment("es"))
     wish, state = Wish(patterns=(ALL,), age_by="newest"), actor.read(timeout_s=30)
     (one,) = aged(state, read_facts(node, {name}).values(), wish, {name: newest_document(node, name, "@timestamp")})
     ((step,),) = steps_in_waves(
@@ -182,7 +182,7 @@ def test_full_disks_cost_old_indices_only_when_a_part_is_asked_for(lab: Lab, bdo
 
 def test_an_index_stays_when_the_disks_have_room_by_the_time_of_its_step(lab: Lab) -> None:
     make(lab, "1")
-    actor = EsActor(lab.deployment("es"))
+    actor = EsDriver(lab.deployment("es"))
     try:
         state = actor.read(timeout_s=30)
         wish = Wish(patterns=(ALL,), over_percent=99.99, on_nodes=tuple(s.name for s in state.servers or ()))
@@ -222,7 +222,7 @@ def test_indices_are_closed_and_deleted_by_their_alias_to_the_last_one(lab: Lab,
 def test_the_gate_sees_a_writer_that_has_begun_to_use_the_last_index_of_an_alias(lab: Lab) -> None:
     for name in "12":
         make(lab, name, aliases={f"{P}_in": {}})
-    node, actor, wish = any_node(lab), EsActor(lab.deployment("es")), Wish(patterns=(ALL,))
+    node, actor, wish = any_node(lab), EsDriver(lab.deployment("es")), Wish(patterns=(ALL,))
     try:
         state, facts = actor.read(timeout_s=30), read_facts(node, {f"{P}-1", f"{P}-2"})
         going = [Aged(facts=facts[name], dated_at=None, documents=0) for name in sorted(facts)]

@@ -110,7 +110,7 @@ def test_what_servers_say_of_rights_is_read() -> None:
     describe, alter = frozenset({8, 10}), frozenset({7, 8, 10})
     assert kafka.lacking("drain", describe) == "the login needs the ACL Alter and AlterConfigs on Cluster"
     assert (kafka.lacking("restart", alter), kafka.lacking("snapshot create", describe)) == (None, None)
-    assert "`manage`" in (es.lacking(200, {"has_all_requested": False, "cluster": {"manage": False}}) or "")
-    assert es.lacking(200, {"cluster": {"manage": True}}) is None
+    assert "`manage`" in (es.missing_privilege(200, {"has_all_requested": False, "cluster": {"manage": False}}) or "")
+    assert es.missing_privilege(200, {"cluster": {"manage": True}}) is None
     with pytest.raises(StateUnknown):
-        es.lacking(400, {"error": "no handler found for uri"})
+        es.missing_privilege(400, {"error": "no handler found for uri"})

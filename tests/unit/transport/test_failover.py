@@ -8,7 +8,7 @@ from socket import socket
 
 import pytest
 
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.flink.client.cluster import FlinkCluster
 from bdops.components.hdfs.client.connect import nameservice
 from bdops.core.model import Deployment, Host, Instance
@@ -43,7 +43,7 @@ def active_namenode(deployment: Deployment) -> str:
 
 
 CLIENTS: dict[str, tuple[str, str, Handler, Callable[[Deployment], Callable[[], object]]]] = {
-    "es": ("master", "port", http({"master_node": '{"master_node": "a"}'}), lambda d: EsActor(d).entry),
+    "es": ("master", "port", http({"master_node": '{"master_node": "a"}'}), lambda d: EsDriver(d).entry),
     "flink": (
         "jobmanager",
         "rest_port",

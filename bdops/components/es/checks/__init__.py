@@ -1,35 +1,60 @@
-"""All checks of Elasticsearch, in the order in which an operator wants to read them."""
+"""All Elasticsearch checks, in the order in which they are shown."""
 
 from __future__ import annotations
 
 from bdops.checks.model import Check
 from bdops.components.es.checks import (
+    allocation,
     backups,
+    blocks,
     contexts,
     disk,
-    excludes,
     expiry,
     followers,
+    health,
+    heap,
     hot_spots,
     indices,
     lifecycle,
+    master,
     nodes,
+    open_files,
+    pending_tasks,
+    queues,
+    quorum,
     recoveries,
+    running_snapshots,
+    shard_limit,
+    shard_skew,
     unassigned,
+    versions,
 )
 from bdops.components.es.state import EsState
 
-CHECKS: tuple[Check[EsState], ...] = (
-    *nodes.CHECKS,
-    *unassigned.CHECKS,
-    *recoveries.CHECKS,
-    *disk.CHECKS,
-    *contexts.CHECKS,
-    *hot_spots.CHECKS,
-    *indices.CHECKS,
-    *excludes.CHECKS,
-    *backups.CHECKS,
-    *lifecycle.CHECKS,
-    *followers.CHECKS,
-    *expiry.CHECKS,
+_TOPICS = (
+    nodes,
+    master,
+    quorum,
+    pending_tasks,
+    health,
+    unassigned,
+    shard_limit,
+    shard_skew,
+    recoveries,
+    disk,
+    heap,
+    queues,
+    open_files,
+    contexts,
+    hot_spots,
+    indices,
+    allocation,
+    blocks,
+    backups,
+    running_snapshots,
+    lifecycle,
+    followers,
+    versions,
+    expiry,
 )
+CHECKS: tuple[Check[EsState], ...] = tuple(check for topic in _TOPICS for check in topic.CHECKS)

@@ -1,8 +1,9 @@
-"""What the checks of Elasticsearch can explain, and what explains them."""
+"""Which Elasticsearch checks can explain which others, for `bdops why`."""
 
 from __future__ import annotations
 
 from bdops.checks.survey import Outage
+from bdops.components.es.checks.unassigned import UNEXPLAINED
 from bdops.components.es.state import EsState, Server
 from bdops.diagnosis.causes import Causation, Tier
 
@@ -58,21 +59,21 @@ CAUSATION = Causation(
         "ES_PENDING_TASKS": ("ES_MASTER", "ES_MASTER_QUORUM"),
     },
     shown_by={
-        "ES_ALLOCATION_SETTINGS": "enable|not explained one by one",
-        "ES_ALLOCATION_EXCLUDES": "filter|shutdown|replacement|not explained one by one",
+        "ES_ALLOCATION_SETTINGS": f"enable:|{UNEXPLAINED}",
+        "ES_ALLOCATION_EXCLUDES": f"filter:|node_shutdown:|node_replacement:|{UNEXPLAINED}",
     },
     unseen={
-        "es": "not looked at in Elasticsearch: single requests that fail or are slow (the client's answer, the slow"
-        " log, `GET _nodes/hot_threads`), what is in the documents, Kibana and what sends data"
+        "es": "Not examined in Elasticsearch: single failed or slow requests (see the client's error, the slow"
+        " log, `GET _nodes/hot_threads`), document contents, Kibana and data shippers."
     },
 )
 
 
-def silence(state: EsState) -> Outage | None:
-    """That no server is reached, which explains all else; None when one is."""
-    errors = {s.instance: s.error if _not_reached(s) else None for s in state.servers or ()}
+def find_outage(state: EsState) -> Outage | None:
+    """Return the outage if no node can be reached, which explains all other findings."""
+    errors = {s.instance: s.error if _is_unreachable(s) else None for s in state.servers or ()}
     return Outage.of(errors, "ES_NODES")
 
 
-def _not_reached(server: Server) -> bool:
-    return server.error_kind == "unreachable" or "does not resolve" in (server.error or "")
+def _is_unreachable(server: Server) -> bool:
+    return server.error_kind == "unreachable" or server.error_cause == "name_not_resolved"

@@ -1,57 +1,56 @@
-"""What several checks ask of a state."""
+"""Helpers that several Elasticsearch checks share."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Iterator
 
-from bdops.checks.engine import NOT_REPORTED
+from bdops.checks.advice import Advice
 from bdops.checks.model import Finding, Severity
 from bdops.components.es.facts.lookups import instances_by_node
-from bdops.components.es.facts.nodes import missing_nodes, unread_part
+from bdops.components.es.facts.nodes import collection_error, missing_nodes
 from bdops.components.es.state import EsState, Server
 from bdops.core.units import format_list
 
-LOST = "what no snapshot has of them is lost"
-"""Said with each advice to delete indices."""
-NEARLY = 0.98
-"""Of the parent breaker's limit. Between two collections of garbage a healthy heap stays well below."""
-
 
 def instances(state: EsState, names: Iterable[str | None]) -> tuple[str, ...]:
-    """The inventory's instances behind node names; unknown names and None are left out."""
+    """Return the inventory instances of these node names. Unknown names and None are skipped."""
     known = instances_by_node(state)
     return tuple(dict.fromkeys(known[name] for name in names if name and name in known))
 
 
-def outside(state: EsState) -> frozenset[str]:
-    """The nodes of the inventory whose process runs and answers, and that the cluster does not count as members."""
-    answering = {s.name for s in state.servers or () if s.error is None}
-    return frozenset(missing_nodes(state)) & answering
+def server_finding(server: Server, severity: Severity, detail: str) -> Finding:
+    return Finding(server.instance, severity, detail, (server.instance,))
 
 
-def short_of_heap(state: EsState) -> tuple[str, ...]:
-    """Nodes whose parent circuit breaker is at its limit: it refuses requests, and copies of shards with them."""
-    breakers = ((s.name, s.breakers.get("parent")) for s in state.servers or ())
-    return tuple(name for name, b in breakers if b and b.limit_bytes > 0 and b.used_bytes >= NEARLY * b.limit_bytes)
+def unknown_finding(state: EsState, server: Server, what: str, field: str) -> Finding:
+    """Return the finding for a node that did not report a value. `field` is the value's key in `unread`."""
+    reason = server.error or collection_error(state, server, field) or "not reported"
+    # The request may have been waiting for another node, so only an error of this node blames it.
+    blames = (server.instance,) if server.error else ()
+    return Finding(server.instance, Severity.UNKNOWN, f"{what} unknown: {reason}", blames)
 
 
-def bring_back(state: EsState, names: Iterable[str]) -> str:
-    """How nodes come back into the cluster: one that is down is started; ES_NODES says what keeps a running one out."""
-    names, out = tuple(names), outside(state)
-    down = [n for n in names if n not in out]
-    runs = [n for n in names if n in out]
-    disks = "its old disk" if len(down) == 1 else "their old disks"
-    return " and ".join(
-        (
-            *((f"start {format_list(down, 4)} with {disks}",) if down else ()),
-            *((f"get {format_list(runs, 4)} back into the cluster (ES_NODES)",) if runs else ()),
-        )
-    )
+def summarize(findings: Iterable[Finding], limit: int = 3) -> str:
+    return format_list((f"{finding.object}: {finding.detail}" for finding in findings), limit)
 
 
-def silent(state: EsState, server: Server, what: str, reading: str) -> Finding:
-    """The finding for a server that did not tell what a check asks of each; `reading` is its name in `unread`."""
-    why = server.error or unread_part(state, server, reading) or NOT_REPORTED
-    # That its answer hung on another node is no reason to blame this one.
-    blamed = (server.instance,) if server.error else ()
-    return Finding(server.instance, Severity.UNKNOWN, f"{what} not known: {why}", blamed)
+def advise_missing_nodes(state: EsState) -> Iterator[Advice]:
+    """Say how to bring back the inventory's nodes that are not in the cluster."""
+    answering = {server.name for server in state.servers or () if server.error is None}
+    if down := [name for name in missing_nodes(state) if name not in answering]:
+        yield Advice("es.nodes.start", nodes=down)
+    if running := [name for name in missing_nodes(state) if name in answering]:
+        yield Advice("es.nodes.rejoin", nodes=running)
+
+
+def advise_unknown(state: EsState, code: str, missing_fields: Collection[str]) -> Advice | None:
+    """Name a problem of the cluster itself that keeps reachable nodes from reporting."""
+    servers = state.servers or ()
+    if waiting := [server.name for server in servers if server.awaits_security_index]:
+        return Advice("es.nodes.security_not_initialized", nodes=waiting)
+    masters = {server.master for server in servers if not server.error}
+    if masters == {""} or state.master_failure == "not_elected":
+        return Advice("check.no_leader", subject=f"{state.cluster}/es")
+    if (state.health and state.health.timed_out) or state.master_failure == "timeout":
+        return Advice("es.master.slow", subject=f"{state.cluster}/es")
+    return None

@@ -1,55 +1,48 @@
-"""Do clients keep more searches open than a node takes?"""
+"""ES_SEARCH_CONTEXTS: open scroll and point-in-time contexts against each node's limit."""
 
 from __future__ import annotations
 
-from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Limits, Severity, Threshold, Verdict
+from bdops.components.es.checks.common import server_finding
 from bdops.components.es.state import EsState
-from bdops.core.units import format_list, plural
+from bdops.core.units import format_list
 
-_KINDS = {
-    "scroll": ("scroll", "search.max_open_scroll_context", "`DELETE _search/scroll/_all`"),
-    "pit": ("point-in-time", "search.max_open_pit_context", "`DELETE _search/point_in_time/_all`"),
-}
-"""By kind: its name, the setting that limits it on each node, and the call that ends all of them."""
+_ADVICE = {"scroll": Advice("es.contexts.scroll"), "pit": Advice("es.contexts.point_in_time")}
 
 
-def _contexts(state: EsState, limits: Limits) -> Verdict | None:
-    """A limit that the servers do not tell is none: Elasticsearch 6 has no limit of scrolls."""
+def check_contexts(state: EsState, limits: Limits) -> Verdict | None:
     assert state.servers is not None
     assert state.settings is not None
-    findings = []
-    metrics = []
-    full: dict[str, None] = {}
+    findings, metrics, advice = [], [], {}
     for server in state.servers:
         for kind, count in server.contexts.items():
-            name, setting, _ = _KINDS[kind]
-            most = int(state.settings.value(setting) or 0)
-            if most <= 0:
+            setting = f"search.max_open_{kind}_context"
+            limit = int(state.settings.value(setting) or 0)
+            if limit <= 0:  # Elasticsearch 6 has no such setting.
                 continue
-            used = 100 * count / most
-            metrics.append(limits["open"].metric(round(used, 1), f"open_{kind} {server.name}"))
-            severity = limits["open"].severity(used)
-            if severity is not Severity.OK:
-                full[kind] = None
-                text = f"{count} of {most} {name} contexts open (`{setting}`): at the limit such searches are refused"
-                findings.append(Finding(server.instance, severity, text, (server.instance,)))
+            percent = 100 * count / limit
+            metrics.append(limits["open"].metric(round(percent, 1), f"open_{kind} {server.name}"))
+            if (severity := limits["open"].severity(percent)) is not Severity.OK:
+                findings.append(
+                    server_finding(server, severity, f"{count} of {limit} {kind} contexts open (`{setting}`)")
+                )
+                advice[kind] = _ADVICE[kind]
     if not metrics:
         return None
     if not findings:
-        return Verdict(f"at most {max(m.value for m in metrics):.0f} % of those that a node takes", (), tuple(metrics))
-    ends = " and ".join(_KINDS[kind][2] for kind in full)
-    return Verdict(
-        f"{plural(len({f.object for f in findings}), 'node')} with too many searches kept open: "
-        f"{format_list(dict.fromkeys(f.object for f in findings))}",
-        tuple(findings),
-        tuple(metrics),
-        hint="find the client that does not close them when it has read the last page, or keeps them for hours, and "
-        f"stop it. They end by themselves after their `keep_alive`; {ends} ends all at once, running exports too",
-    )
+        return Verdict(
+            f"at most {max(m.value for m in metrics):.0f} % of the search contexts are in use", (), tuple(metrics)
+        )
+    summary = f"too many open search contexts on {format_list(dict.fromkeys(f.object for f in findings))}"
+    return Verdict(summary, tuple(findings), tuple(metrics), advice=list(advice.values()))
 
 
 CHECKS: tuple[Check[EsState], ...] = (
     Check(
-        "ES_SEARCH_CONTEXTS", _contexts, needs=("servers", "settings"), thresholds=(Threshold("open", "%", 80, None),)
+        "ES_SEARCH_CONTEXTS",
+        check_contexts,
+        needs=("servers", "settings"),
+        thresholds=(Threshold("open", "%", 80, None),),
     ),
 )

@@ -1,252 +1,162 @@
-"""Why no master is elected while the nodes answer, and what the master's queue is full of. Pure."""
+"""ES_MASTER: whether all nodes follow one responsive master, and why none is elected."""
 
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
 
-from bdops.checks.model import Finding, Severity
-from bdops.components.es.checks.joining import lacks_votes
-from bdops.components.es.client.names import escape
-from bdops.components.es.state import EsState, PendingTask, PendingTasks
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict, worst
+from bdops.components.es.checks.common import instances, server_finding
+from bdops.components.es.checks.joining import election_message, lacks_votes, repeated_deposal
+from bdops.components.es.facts.nodes import foreign_nodes, is_before_7, is_master_eligible, node_roles
+from bdops.components.es.log_lines import LOG_RULES
+from bdops.components.es.state import EsState, Server
+from bdops.core.indexes import group_by
 from bdops.core.quorum import majority
-from bdops.core.units import format_duration, format_list
+from bdops.core.units import format_list, plural
+from bdops.logs.check import exit_hint, rule_hint
 
-_HERE = r"(?:127\.0\.[01]\.1|\[::1\]|\[0:0:0:0:0:0:0:1\]):\d+"
-_KNOWS_NO_OTHER = rf"using \[{_HERE}(?:, {_HERE})*\] from hosts providers and \[(?:(?!\}}, \{{).)*\] from last-known"
-"""Without `discovery.seed_hosts` a node looks on its own host, and for those it saw last: here itself alone."""
-_SEEDS = (
-    "set `discovery.seed_hosts` of this node to all masters, and restart it: it does not find them, even when they run"
+_LOOPBACK = r"(?:127\.0\.[01]\.1|\[::1\]|\[0:0:0:0:0:0:0:1\]):\d+"
+_NO_SEED_HOSTS = (
+    rf"using \[{_LOOPBACK}(?:, {_LOOPBACK})*\] from hosts providers and \[(?:(?!\}}, \{{).)*\] from last-known"
 )
-
-_LOG = "the log of each master-eligible node says every 10 s what it waits for (`master not discovered`)"
-_OLD_DISKS = "Never `elasticsearch-node unsafe-bootstrap` while such a disk may come back: it can lose data"
-
-
-def _finds_all(waits_for: str, masters: Sequence[str]) -> bool:
-    """Whether a node has found all these masters, and still lacks votes."""
-    found = waits_for.partition("have discovered")[2].partition("discovery will continue")[0]
-    return bool(masters) and lacks_votes(waits_for) and all(f"{{{name}}}" in found for name in masters)
+"""Without `discovery.seed_hosts`, a node only searches its own host and the nodes that it saw last."""
+_STABILITY = {"yellow": Severity.WARNING, "red": Severity.CRITICAL, "unknown": Severity.UNKNOWN}
 
 
-def why_none(waits_for: str, *, forgotten: bool = False, newest: str | None = None, masters: Sequence[str] = ()) -> str:
-    """The next step for nodes that answer and elect nobody, by what one of them says that it waits for.
+def check_master(state: EsState, limits: Limits) -> Verdict:
+    followers = _followers_by_master(state)
+    if not followers:
+        return Verdict("unknown: no node reported its master", severity=Severity.UNKNOWN)
+    masterless = instances(state, followers.pop("", ()))
+    if not followers and (absent := _absent_voters(state)):
+        return _lost_quorum(state, masterless, absent)
+    detail = f"cannot find the elected master, {min(followers)}" if followers else "has no elected master"
+    findings = (
+        *(Finding(instance, Severity.CRITICAL, detail, (instance,)) for instance in masterless),
+        *_evaluate_masters(state, followers),
+        *_evaluate_stability(state),
+    )
+    metrics = (Metric("recent_masters", len(state.stability.recent_masters)),) if state.stability else ()
+    if not findings:
+        ((master, nodes),) = followers.items()
+        return Verdict(f"{master} is the master of {plural(len(nodes), 'node')}", metrics=metrics)
+    if not followers:
+        reason = (state.stability and state.stability.waits_for) or "no election has been won"
+        return Verdict(f"no master is elected: {reason}", findings, metrics, advice=_diagnose_election(state))
+    return Verdict(_summarize_worst(findings), findings, metrics)
 
-    forgotten: no master tells of which cluster it was, and other nodes do. So it is with new disks, and after a start.
-    newest: the master that was started last, long after all others.
-    masters: the master-eligible nodes of the inventory.
-    Source of the words: `ClusterFormationFailureHelper`.
+
+def _followers_by_master(state: EsState) -> dict[str, list[str]]:
+    """Return the nodes that follow each master. The nodes without a master are under the empty string."""
+    followers: dict[str, list[str]] = {}
+    foreign = foreign_nodes(state)
+    for server in state.servers or ():
+        if server.master is not None and server.name not in foreign:
+            followers.setdefault(server.master, []).append(server.name)
+    return followers
+
+
+def _evaluate_masters(state: EsState, followers: Mapping[str, Sequence[str]]) -> Iterator[Finding]:
+    masters = sorted(followers)
+    if len(masters) > 1:
+        views = "; ".join(f"{master} (followed by {format_list(followers[master])})" for master in masters)
+        yield Finding("elected master", Severity.CRITICAL, f"nodes disagree: {views}", instances(state, masters))
+    unreachable = {server.name: server for server in state.servers or () if server.error_kind == "unreachable"}
+    for server in (unreachable[master] for master in masters if master in unreachable):
+        yield server_finding(server, Severity.CRITICAL, f"the elected master is not responding: {server.error}")
+
+
+def _evaluate_stability(state: EsState) -> Iterator[Finding]:
+    if (stability := state.stability) and stability.status in _STABILITY:
+        recent = stability.recent_masters
+        detail = f"{stability.symptom} (recent masters: {format_list(recent) or 'none'})"
+        yield Finding("master stability", _STABILITY[stability.status], detail, instances(state, set(recent)))
+
+
+def _summarize_worst(findings: Sequence[Finding]) -> str:
+    severity = worst(finding.severity for finding in findings)
+    by_detail = group_by((f for f in findings if f.severity is severity), lambda finding: finding.detail)
+    return "; ".join(f"{format_list((f.object for f in group), 4)}: {detail}" for detail, group in by_detail.items())
+
+
+def _master_eligible(state: EsState) -> list[Server]:
+    known_roles = node_roles(state)
+    return [server for server in state.servers or () if is_master_eligible(known_roles.get(server.name))]
+
+
+def _absent_voters(state: EsState) -> list[str]:
+    """Return the unreachable master-eligible nodes, if the election depends on them.
+
+    The voting configuration may be smaller than the inventory, so a node's own report of missing votes also counts.
     """
-    if forgotten and not waits_for:
-        return (
-            "do the logs of the masters say `has not previously joined a bootstrapped cluster`? Then their disks are "
-            "new: start them with the old ones, for the other nodes wait for that cluster, and set no "
-            "`cluster.initial_master_nodes`. Are the old disks gone for good? Make a new cluster, restore a snapshot "
-            "into it, and keep the disks of the other nodes until that is done: they alone have what was written "
-            f"since. If the logs do not say so: {_LOG}"
-        )
-    if re.search(r"initial_master_nodes|to bootstrap|not previously joined", waits_for):
-        return (
-            "these masters have no cluster on their disks. If there was one, start them with the disks that they had: "
-            "it is all there. Only for a new cluster set `cluster.initial_master_nodes` to the same names of masters "
-            "on all of them, and take it out once they have joined"
-        )
-    if re.search(r"STALE_STATE_CONFIG|not master-eligible the last time", waits_for):
-        return (
-            "these nodes were not masters when they last were in the cluster, and cannot elect one by themselves. "
-            "Start the masters that it had, with their old disks; were roles changed or disks swapped? Then give "
-            f"the role `master` back to the nodes that had it. {_OLD_DISKS}"
-        )
-    if _finds_all(waits_for, masters):
-        return (
-            "all masters of the inventory are found, and the election needs other votes: of masters that were taken "
-            "out, are not in the inventory, or have new disks. Start those whose ids are named, with their old disks, "
-            "and with all masters in `discovery.seed_hosts`. To take them out, `POST "
-            "_cluster/voting_config_exclusions?node_names=NAME` first. Are these disks gone for good? Keep the "
-            f"others, and restore a snapshot into a new cluster: it lacks what was written since. {_OLD_DISKS}"
-        )
-    if re.search(_KNOWS_NO_OTHER, waits_for):
-        return f"{_SEEDS}. Then start those that are down, with their old disks. {_OLD_DISKS}"
-    if lacks_votes(waits_for):
-        return (
-            "the election needs votes of masters that are not found: start those whose ids are named, with their old "
-            f"disks, and see that port 9300 is open between all. A master with a new disk has another id. {_OLD_DISKS}"
-        )
-    if "quorum" in waits_for and newest:
-        return (
-            f"did it begin with the start of {newest}? Then stop its service: the others can elect one without it. Its "
-            "disk has an old state of the cluster. Once ES_STATUS is not red without it, start it with an empty "
-            "`path.data`, and keep the old one until all is green. If it did not: look in the logs of the masters for "
-            "slow disks and connections that break"
-        )
-    if "quorum" in waits_for:
-        return (
-            "enough masters are found, and none wins: look in their logs for slow disks (`writing cluster state "
-            "took`), long garbage collections, connections that break, and certificates that ran out"
-        )
-    return (
-        f"{_LOG}. Missing ids: start those masters, with their old disks. Nobody found: `discovery.seed_hosts`, "
-        f"`cluster.name`, certificates, and port 9300 between them. {_OLD_DISKS}"
+    eligible = _master_eligible(state)
+    absent = [server.name for server in eligible if server.error_kind == "unreachable"]
+    return absent if lacks_votes(election_message(state)) or 2 * len(absent) >= len(eligible) else []
+
+
+def _lost_quorum(state: EsState, masterless: Sequence[str], absent: Sequence[str]) -> Verdict:
+    blames = instances(state, absent)
+    return Verdict(
+        f"no master is elected; master-eligible nodes that are down: {format_list(absent)}",
+        tuple(Finding(instance, Severity.CRITICAL, "has no elected master", blames) for instance in masterless),
+        advice=[exit_hint(state.logs, LOG_RULES, blames), Advice("es.master.voters_down", nodes=absent)],
     )
 
 
-MINIMUM = "discovery.zen.minimum_master_nodes"
+def _diagnose_election(state: EsState) -> list[Advice | Hint | None]:
+    eligible = _master_eligible(state)
+    if is_before_7(state):
+        down = [server.name for server in eligible if server.error_kind == "unreachable"]
+        return [
+            Advice("es.nodes.start", nodes=down) if down else None,
+            Advice("es.master.zen_minimum", majority=majority(len(eligible)), masters=len(eligible)),
+        ]
+    if rule := repeated_deposal(state):
+        return [rule_hint(rule)]
+    if _masters_lost_their_state(state, eligible) and not (state.stability and state.stability.waits_for):
+        return [Advice("es.master.empty_disks")]
+    return [_diagnose_formation_failure(state, election_message(state), eligible)]
 
 
-def wrong_minimum(minimum: int, sure: int, all_masters: int) -> tuple[Finding, int] | None:
-    """What is wrong with how many masters elect one before Elasticsearch 7, and how many are right; None: nothing.
-
-    A node that is away and tells no roles may be no master at all: it is among `all_masters`, and not `sure`.
-    """
-    if sure and minimum < majority(sure):
-        text = (
-            f"{minimum} of {sure} masters can elect one: two halves of the cluster would both be "
-            f"written to, and one side's data is lost; {majority(sure)} are a majority"
-        )
-        return Finding(MINIMUM, Severity.CRITICAL, text), majority(sure)
-    if minimum > majority(all_masters):
-        left = all_masters - minimum
-        stops = f"the loss of {left + 1}" if left > 0 else "the loss or restart of any one"
-        text = (
-            f"{minimum} of {all_masters} masters must be there: {stops} stops the cluster; {majority(all_masters)} are "
-            "enough"
-        )
-        return Finding(MINIMUM, Severity.WARNING, text), majority(all_masters)
-    return None
+def _diagnose_formation_failure(state: EsState, message: str, eligible: Sequence[Server]) -> Advice:
+    """Interpret a message of Elasticsearch's `ClusterFormationFailureHelper`."""
+    if re.search(r"initial_master_nodes|to bootstrap|not previously joined", message):
+        return Advice("es.master.not_bootstrapped")
+    if re.search(r"STALE_STATE_CONFIG|not master-eligible the last time", message):
+        return Advice("es.master.roles_changed")
+    discovered = message.partition("have discovered")[2].partition("discovery will continue")[0]
+    if eligible and lacks_votes(message) and all(f"{{{server.name}}}" in discovered for server in eligible):
+        return Advice("es.master.removed_voters")
+    if re.search(_NO_SEED_HOSTS, message):
+        return Advice("es.master.no_seed_hosts")
+    if lacks_votes(message):
+        return Advice("es.master.voters_not_found")
+    if "quorum" not in message:
+        return Advice("es.master.no_election")
+    if node := _recently_started(state, eligible):
+        return Advice("es.master.stale_node", node=node)
+    return Advice("es.master.election_fails")
 
 
-def why_none_before_7(absent: Sequence[str], masters: int) -> str:
-    """The next step where a majority of the masters of Elasticsearch 5 or 6 answers, and elects nobody.
-
-    Each of them counts those that it finds against a setting of its own (Elasticsearch Guide 6.8, "Important discovery
-    and cluster formation settings").
-    """
-    setting = (
-        f"`{MINIMUM}` in elasticsearch.yml of each master: {majority(masters)} of {masters} "
-        "is right, and with more the cluster stands still whenever one is away"
-    )
-    found = "the log of each says how many masters it finds and needs (`not enough master nodes`)"
-    network = "port 9300 and `discovery.zen.ping.unicast.hosts`"
-    if absent:
-        return (
-            f"start {format_list(absent, 4)}, then look at {setting}. If there is still no master, {found}: "
-            f"see {network}"
-        )
-    return (
-        f"{found}. Too few are found: {network}. Too many are asked for: {setting}. Where `PUT _cluster/settings` set "
-        "it, that counts more than the file: start one more master-eligible node, and lower it there"
-    )
+def _masters_lost_their_state(state: EsState, eligible: Sequence[Server]) -> bool:
+    """Return whether some node reports a cluster UUID, but none of the responding master-eligible nodes does."""
+    masters = [server for server in eligible if server.error is None]
+    others_know = any(server.cluster_uuid for server in state.servers or () if server.error is None)
+    return bool(masters) and others_know and not any(server.cluster_uuid for server in masters)
 
 
-_NEW_FIELDS = (
-    "documents bring new fields faster than the master can add them. `GET _cluster/pending_tasks` names the indices: "
-    "stop who writes them, and set `dynamic: false` in their mapping, or make a `flattened` field of such keys"
-)
-_NEW_INDICES = (
-    "many indices are made or deleted at once, as daily ones are at midnight. Make fewer, larger ones, or make them "
-    "before they are needed. With many shards each change takes longer: see ES_SHARD_LIMIT"
-)
-_COPIES = (
-    "copies are being started, as after a restart: it ends by itself, so stop no other node. If the number stays, look "
-    "at the master's disk and heap, and at ES_SHARD_LIMIT"
-)
-_FAILING = (
-    "copies fail again and again, and that goes before other changes. `bdops es log` on the master's log says why: a "
-    "mounted index may have lost its snapshot. Meanwhile `cluster.routing.rebalance.enable: none` ends needless moves"
-)
-_MAKERS = (
-    (r"put-mapping|update-mapping|auto-put-mapping", _NEW_FIELDS),
-    (r"create-index|auto[ -]create|delete-index|rollover", _NEW_INDICES),
-    (r"shard-started|shard-failed|cluster_reroute|reroute|reconcile-desired-balance|indices_store", _COPIES),
-    (
-        r"node-left|node-join|zen-disco",
-        "nodes come and go: look at ES_NODES, at the network, and for long garbage collections",
-    ),
-    (
-        r"ilm-|slm-",
-        (
-            "the lifecycle policies ask for more than the master can do: `POST _ilm/stop` gives it time, and `POST "
-            "_ilm/start` goes on when the queue is empty"
-        ),
-    ),
-    (
-        (
-            r"update-settings|cluster_update_settings|update snapshot|update_snapshot|remove snapshot|create_snapshot"
-            r"|delete_snapshot|(?:create|remove|update)-\S*template|(?:put|delete)-pipeline|index-aliases"
-        ),
-        (
-            "somebody changes settings, templates or snapshots again and again: look for a script or an agent that "
-            "does so in a loop"
-        ),
-    ),
-)
-"""By the first words of the tasks that wait."""
-
-
-_URGENCY = ("IMMEDIATE", "URGENT", "HIGH", "NORMAL", "LOW", "LANGUID")
-_STUCK_MS = 5 * 60_000
-"""A change that is not made within a minute is given up (`cluster.publish.timeout`)."""
-_LATE_MS = 30_000
-"""So long a request waits for the master (`master_timeout`)."""
-_FEW, _FEW_END_WITHIN_MS = 50, 2 * 3600_000
-
-
-def why_stuck(tasks: PendingTasks, master: str | None) -> str | None:
-    """What helps a master that does not get one change done, so that all others wait; None: it works.
-
-    A change may have waited long before its turn: with half of the nodes gone the master takes half a minute for each.
-    That nothing moves is told by a more urgent one that waits, or by a short queue that would long be worked off.
-    """
-    now = next((t for t in tasks.oldest if t.executing), None)
-    if now is None or now.priority not in _URGENCY:
+def _recently_started(state: EsState, eligible: Sequence[Server]) -> str | None:
+    """Return the master-eligible node that started within a day and long after the others, which are a majority."""
+    starts = sorted(((s.started_at, s.name) for s in eligible if s.started_at), reverse=True)
+    if len(starts) < 3 or 2 * (len(starts) - 1) <= len(eligible):
         return None
-    before = _URGENCY[: _URGENCY.index(now.priority)]
-    stood_ms = max((t.waited_ms for t in tasks.oldest if t.priority in before), default=0)
-    if tasks.count <= _FEW and now.waited_ms >= _FEW_END_WITHIN_MS:
-        stood_ms = max(stood_ms, now.waited_ms)
-    if stood_ms < _STUCK_MS:
-        return None
-    name = master or "the master"
-    return (
-        f"{name} has been at one change for {format_duration(stood_ms / 1000)} ({now.source[:60]}), and no other is "
-        "made before it ends: no node can join. Is it still there in a minute? Keep "
-        f"`GET _nodes/{escape(master or '_master')}/hot_threads`, then restart the service of {name} on its host, "
-        "so that another master takes over. `bdops es restart`"
-        " cannot do so, as its settings would wait too. First start any master-eligible node that is down: "
-        "without a majority, writes stop"
-    )
+    (last, name), (previous, _) = starts[:2]
+    return name if last - previous > timedelta(minutes=5) and state.taken_at - last < timedelta(days=1) else None
 
 
-def busy_with_moves(state: EsState) -> str | None:
-    """What helps a master whose queue is kept full by shards that move; None: it is not.
-
-    Each one that arrives is an urgent task, in which all shards are looked at (OpenSearch's issue 521).
-    """
-    tasks = state.pending_tasks.oldest if state.pending_tasks else ()
-    if not any(t.waited_ms >= _LATE_MS for t in tasks) or why_busy(tasks) != _COPIES:
-        return None
-    moving = sum(bool(s.relocating_to) for s in state.shards or ())
-    if moving <= sum(s.state == "INITIALIZING" for s in state.shards or ()):
-        return None
-    return (
-        "shards are being moved, and each one that arrives goes before new indices and fields, which may time out.\n"
-        "Lower `cluster.routing.allocation.node_concurrent_recoveries`, and empty fewer nodes at a time. If the number "
-        "stays, look at the master's disk and heap, and at ES_SHARD_LIMIT"
-    )
-
-
-def why_busy(tasks: Sequence[PendingTask]) -> str | None:
-    """What makes most of the tasks that wait, and what helps; None where that is not known.
-
-    Tasks that have long been passed over for more urgent ones are not the cause: the one at work tells it.
-    """
-    now = next((t for t in tasks if t.executing and t.priority in _URGENCY and t.waited_ms < _STUCK_MS), None)
-    after = _URGENCY[_URGENCY.index(now.priority) + 1 :] if now else ()
-    if now and any(t.priority in after and t.waited_ms >= _STUCK_MS for t in tasks):
-        if now.source.startswith("shard-failed"):
-            return _FAILING
-        tasks = (now,)
-    kinds = Counter(next((text for sign, text in _MAKERS if re.match(sign, t.source)), None) for t in tasks)
-    most, count = next(iter(kinds.most_common(1)), (None, 0))
-    return most if 2 * count > len(tasks) else None
+CHECKS: tuple[Check[EsState], ...] = (
+    Check("ES_MASTER", check_master, needs=("servers",), uses=("members", "cluster_uuid", "stability", "logs")),
+)

@@ -1,0 +1,1 @@
+"""The HTTP client for Elasticsearch and OpenSearch, and its error mapping."""

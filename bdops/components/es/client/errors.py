@@ -1,4 +1,4 @@
-"""Why a node of Elasticsearch gives no answer, or refuses: errors in plain words, each with what to do."""
+"""Maps transport failures and error responses to bdops errors with a next step."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ from urllib.parse import urlsplit
 
 from urllib3 import exceptions as transport
 
-from bdops.components.es.state import LIFT_READ_ONLY, NO_SECURITY, NOT_INITIALIZED
+from bdops.checks.advice import Advice
+from bdops.components.es.state import LIFT_READ_ONLY, NOT_INITIALIZED
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.transport.http_errors import (
@@ -26,72 +27,67 @@ from bdops.transport.http_errors import (
 )
 
 CONNECTION_REFUSED = "CONNECTION_REFUSED"
-"""The error code of a server that is known not to run, as against one that is silent."""
+"""The error code for a server that is known not to run, unlike one that times out."""
 PROXY = "ANOTHER_WEB_SERVER"
-"""The error code where something answers in place of Elasticsearch: that says nothing of the node."""
-
-
-NO_USERS = (
-    ". If they are right, the index `.security` may have no primary: log in as a user of the file realm "
-    "(`elasticsearch-users useradd NAME -r superuser`), and look"
-)
-
-ONE_ADDRESS = "bdops asks each node for itself, so it cannot look after this cluster"
-"""What is to be told of a service that hides its nodes behind one address, such as that of AWS."""
+"""The error code for a response from something other than Elasticsearch. It says nothing about the node."""
+ONE_ADDRESS = "bdops queries each node directly, so it cannot manage a service that hides its nodes behind one address."
+BY_KEY = "the API key"
+"""The identity that messages name when there is no user name."""
 
 _UNSIGNED = "the request signature is missing"
-_OF_AWS = re.compile(r"authorized to perform: es:|request signature|security token")
-"""`User: anonymous is not authorized to perform: es:ESHttpGet`"""
+_AWS_DENIAL = re.compile(r"authorized to perform: es:|request signature|security token")
 _DEAD_KEY = re.compile(r"expired|invalidated")
-"""Of other keys it says so too when it cannot read its index: a new one would not help."""
-_LACKS = re.compile(r"no permissions for \[(.*?)\]")
-"""How OpenSearch's security plugin begins a refusal; behind it is all that it knows of the user."""
+"""Other key errors also occur when the security index is unreadable, where a new key would not help."""
+_NO_PERMISSIONS = re.compile(r"no permissions for \[(.*?)\]")
+"""The start of a refusal by OpenSearch's security plugin. The rest describes the user."""
+
+
+class SecurityNotInitializedError(Unreachable):
+    """OpenSearch rejects all requests until its security plugin has loaded its users."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JsonResponse:
-    """A JSON answer with its HTTP status."""
-
     status: int
     body: Any
 
 
-def reason_of(answer: JsonResponse) -> str:
-    """Elasticsearch's own words for an error with those for its first cause, or the status when it has none."""
-    error = answer.body.get("error") if isinstance(answer.body, dict) else None
+def error_reason(response: JsonResponse) -> str:
+    """Return Elasticsearch's error message with its root cause, or the HTTP status if there is none."""
+    error = response.body.get("error") if isinstance(response.body, dict) else None
     if isinstance(error, dict):
         text, cause = error.get("reason") or error.get("type"), error
         while isinstance(cause.get("caused_by"), dict):
             cause = cause["caused_by"]
         why = cause.get("reason")
-        return f"{text}{f': {why}' if why and why not in str(text) else ''} (HTTP {answer.status})"
-    error = error or _said_by_a_service(answer)
-    return f"{error} (HTTP {answer.status})" if error else f"HTTP {answer.status}"
+        return f"{text}{f': {why}' if why and why not in str(text) else ''} (HTTP {response.status})"
+    error = error or _service_message(response)
+    return f"{error} (HTTP {response.status})" if error else f"HTTP {response.status}"
 
 
-def _said_by_a_service(answer: JsonResponse) -> str | None:
-    """What AWS, or Elastic's cloud, says before Elasticsearch hears of a request."""
-    body = answer.body if isinstance(answer.body, dict) and "error" not in answer.body else {}
-    told = body.get("message") or body.get("Message")
-    if not isinstance(told, str):
+def _service_message(response: JsonResponse) -> str | None:
+    """Return the message of AWS or Elastic Cloud for a request that never reached Elasticsearch."""
+    body = response.body if isinstance(response.body, dict) and "error" not in response.body else {}
+    message = body.get("message") or body.get("Message")
+    if not isinstance(message, str):
         return None
-    # AWS repeats the header that it cannot read, and the password is in it.
-    return _UNSIGNED if "uthorization" in told and "header" in told else told
+    # AWS echoes the header that it cannot parse, and that contains the password.
+    return _UNSIGNED if "uthorization" in message and "header" in message else message
 
 
-def no_answer(error: transport.HTTPError, where: str, timeout_s: float) -> BdopsError:
-    """The error that one of the transport is."""
+def transport_error(error: transport.HTTPError, where: str, timeout_s: float) -> BdopsError:
+    """Map an error of the transport."""
     text = str(error)
     # NewConnectionError is a subclass of the timeout.
     if isinstance(error, transport.TimeoutError) and not isinstance(error, transport.NewConnectionError):
-        return Unreachable(f"no answer within {format_duration(timeout_s)}", where=where)
+        return Unreachable(f"no response within {format_duration(timeout_s)}", where=where)
     if isinstance(error, transport.SSLError):
-        return _no_tls(text, where)
+        return _tls_error(text, where)
     if "refused" in text:
         return Unreachable(
             "connection refused",
             where=where,
-            hint="is the node running, and is this its port?",
+            hint="Check that the node is running, and that this is its port.",
             code=CONNECTION_REFUSED,
         )
     if any(sign in text for sign in ("BadStatusLine", "LineTooLong", "IncompleteRead", "InvalidChunkLength")):
@@ -99,9 +95,9 @@ def no_answer(error: transport.HTTPError, where: str, timeout_s: float) -> Bdops
     if "RemoteDisconnected" in text or "reset by peer" in text.lower():
         tls = "" if where.startswith("https") else " (a server that expects TLS does that)"
         return Unreachable(
-            f"the server closed the connection without an answer{tls}",
+            f"the server closed the connection without a response{tls}",
             where=where,
-            hint="set `tls` if the HTTP layer has it" if tls else None,
+            hint="Set `tls` if the HTTP layer uses it." if tls else None,
         )
     if "resolve" in text or "Name or service" in text:
         if pod_is_gone(urlsplit(where).hostname or "", text):
@@ -110,12 +106,12 @@ def no_answer(error: transport.HTTPError, where: str, timeout_s: float) -> Bdops
     return Unreachable(f"no connection: {text}", where=where)
 
 
-def _no_tls(text: str, where: str) -> BdopsError:
+def _tls_error(text: str, where: str) -> BdopsError:
     if any(sign in text.upper().replace(" ", "_") for sign in PLAIN_TEXT):
         return Unreachable(
-            "the server does not speak TLS, and the inventory says that it does",
+            "the server does not use TLS, but the inventory expects it",
             where=where,
-            hint="take `tls` (or `scheme: https`) out, or switch on TLS for the server's HTTP layer",
+            hint="Remove `tls` (or `scheme: https`), or enable TLS on the server's HTTP layer.",
             code=TLS_NOT_AGREED,
         )
     if "CERTIFICATE_VERIFY_FAILED" in text.upper().replace(" ", "_"):
@@ -129,60 +125,65 @@ def _no_tls(text: str, where: str) -> BdopsError:
     reason = _after(text, "]")
     if wants_certificate(text):
         return NotAuthorised(
-            f"the server wants a client certificate that it trusts ({reason})",
+            f"the server requires a trusted client certificate ({reason})",
             where=where,
-            hint="set `tls.cert` and `tls.key`, or renew that certificate",
+            hint="Set `tls.cert` and `tls.key`, or renew that certificate.",
         )
     if hint := disagreement_hint(text):
-        why = f"the server and we have no TLS in common ({reason})"
+        why = f"the server and bdops share no TLS version or cipher ({reason})"
         return Unreachable(why, where=where, hint=hint, code=TLS_NOT_AGREED)
     return Unreachable(f"the TLS handshake failed: {reason}", where=where)
 
 
-def trust_hint(why: str) -> str:
-    """What to do about a certificate that is not trusted, by OpenSSL's words for it."""
-    if "expired" in why:
+def trust_hint(reason: str) -> str:
+    """Return the next step for an untrusted certificate, by OpenSSL's reason."""
+    if "expired" in reason:
         return (
-            "renew the certificate of the node's HTTP layer, under the same file name: Elasticsearch needs no restart, "
-            "OpenSearch does. Look at those between the nodes too: `GET _ssl/certificates`"
+            "Renew the node's HTTP certificate under the same file name. OpenSearch then needs a restart. "
+            "Check the transport certificates too, with `GET _ssl/certificates`."
         )
-    hint = untrusted_hint(why)
-    if "authority" not in hint:
+    hint = untrusted_hint(reason)
+    if re.search("not yet valid|match|weak|small", reason):
         return hint
-    return f"{hint}. Elasticsearch 8 and later make their own on the first node: config/certs/http_ca.crt"
+    return (
+        f"{hint.removesuffix('.')}. Elasticsearch 8 and later create their CA on the first node: "
+        f"config/certs/http_ca.crt"
+    )
 
 
-def no_json(status: int, raw: bytes, where: str) -> BdopsError:
-    """The error that an answer is which is no JSON."""
+def non_json_error(status: int, raw: bytes, where: str) -> BdopsError:
+    """Map a response that is not JSON."""
     if b"ecurity not initialized" in raw:
-        return Unreachable(NOT_INITIALIZED, where=where, hint=NO_SECURITY)
+        return SecurityNotInitializedError(
+            NOT_INITIALIZED, where=where, hint=str(Advice("es.nodes.security_not_initialized", nodes=[where]).render())
+        )
     if raw.lstrip()[:1] != b"<":
         excerpt = repr(raw[:60].decode("utf-8", "replace")) if raw else "an empty body"
         return not_elasticsearch(where, f"HTTP {status} with {excerpt}")
     page = body_excerpt(raw) or f"HTTP {status}"
     if status in (502, 503, 504):
-        return Unreachable(f"a proxy answers, and does not reach the node: {page}", where=where)
+        return Unreachable(f"a proxy responds, but cannot reach the node: {page}", where=where)
     return Unreachable(
-        f"another web server answers, a proxy perhaps: {page}",
+        f"another web server responds, possibly a proxy: {page}",
         where=where,
-        hint="bdops asks each node for itself: name the nodes' own addresses, or have the proxy pass all paths on",
+        hint="Use the nodes' own addresses, or make the proxy forward all paths. bdops queries each node directly.",
         code=PROXY,
     )
 
 
 def not_elasticsearch(where: str, what: str) -> Unreachable:
-    """The error of an answer that no node gives."""
+
     return Unreachable(
-        f"the server does not answer as Elasticsearch does: {what}",
+        f"the server does not respond like Elasticsearch: {what}",
         where=where,
-        hint="`port` is that of the HTTP layer (9200), not of the transport (9300)",
+        hint="Set `port` to the HTTP port (9200), not the transport port (9300).",
     )
 
 
-def blocked(answer: JsonResponse, where: str) -> OperationFailed | None:
+def block_error(response: JsonResponse, where: str) -> OperationFailed | None:
     """Return the error for a request that a cluster or index block rejects. Its status is 403, as for a privilege."""
-    # By its text: without `http.detailed_errors.enabled`, versions before 9 do not report the type of an error.
-    if "blocked by: [" not in (why := reason_of(answer)):
+    # Without `http.detailed_errors.enabled`, versions before 9 do not report the error's type, so match its text.
+    if "blocked by: [" not in (why := error_reason(response)):
         return None
     of_index = "Find the block with `GET _all/_settings/index.blocks.*`, and set it to null if it is not needed."
     return OperationFailed(
@@ -193,79 +194,71 @@ def blocked(answer: JsonResponse, where: str) -> OperationFailed | None:
     )
 
 
-def not_let_in(answer: JsonResponse, who: str | None, where: str, page: str = "") -> NotAuthorised:
-    """The error that a status of 401 or 403 is. `who`: as whom we came; `page`: the words of what is no JSON."""
-    if (told := _said_by_a_service(answer)) and _OF_AWS.search(told):
-        return NotAuthorised(
-            f"it is a service, and does not let us in: {told}",
-            where=where,
-            hint="AWS takes signed requests, which bdops does not make. It also hides the nodes, which bdops asks one "
-            "by one: it cannot look after this cluster",
-        )
-    # Elasticsearch and OpenSearch have no such key: it is what AWS puts before them that answers.
-    if isinstance(answer.body, dict) and "Message" in answer.body:
-        return NotAuthorised(
-            f"a managed service refuses the question: {told or f'HTTP {answer.status}'}", where=where, hint=ONE_ADDRESS
-        )
-    if page and answer.status == 403:
-        return NotAuthorised(
-            f"a proxy does not let us through: {page}",
-            where=where,
-            hint="run bdops where it may pass, or name the nodes' own addresses",
-        )
+def authorization_error(response: JsonResponse, who: str | None, where: str, page: str = "") -> NotAuthorised:
+    """Map a status of 401 or 403. `who` is the identity that was used, and `page` the text of a non-JSON response."""
+    if error := _intermediary_refusal(response, where, page):
+        return error
     if who is None:
+        hint = "Set `user` and `password`, or `api_key`."
+        return NotAuthorised("the server requires credentials, and the inventory has none", where=where, hint=hint)
+    if response.status == 401:
+        return _rejected_credentials(response, who, where)
+    reason = error_reason(response)
+    if missing := _NO_PERMISSIONS.search(reason):
+        return _missing_permissions(who, missing[1], where)
+    if "non-compliant" in reason:
+        return NotAuthorised(f"the license has expired: {reason}", where=where, hint="bdops docs ES_LICENSE")
+    return NotAuthorised(f"{who} is not allowed to do this: {reason}", where=where, hint="bdops docs security")
+
+
+def _intermediary_refusal(response: JsonResponse, where: str, page: str) -> NotAuthorised | None:
+    """Map a refusal by a managed service or a proxy in front of the nodes."""
+    if (message := _service_message(response)) and _AWS_DENIAL.search(message):
+        hint = f"AWS requires signed requests, which bdops does not send. {ONE_ADDRESS}"
+        return NotAuthorised(f"a managed service denies access: {message}", where=where, hint=hint)
+    # Only AWS's front end uses this key.
+    if isinstance(response.body, dict) and "Message" in response.body:
+        reason = message or f"HTTP {response.status}"
+        return NotAuthorised(f"a managed service refuses the request: {reason}", where=where, hint=ONE_ADDRESS)
+    if page and response.status == 403:
+        hint = "Run bdops from a host that the proxy allows, or use the nodes' own addresses."
+        return NotAuthorised(f"a proxy denies access: {page}", where=where, hint=hint)
+    return None
+
+
+def _rejected_credentials(response: JsonResponse, who: str, where: str) -> NotAuthorised:
+    error = response.body.get("error") if isinstance(response.body, dict) else None
+    detail = error.get("additional_unsuccessful_credentials") if isinstance(error, dict) else None
+    if isinstance(detail, str) and _DEAD_KEY.search(detail):
         return NotAuthorised(
-            "the server asks for a login, and the inventory has none",
-            where=where,
-            hint="set `user` and `password`, or `api_key`",
+            f"the server does not accept {who}: {detail.rpartition(': ')[2]}", where=where, hint="Create a new API key."
         )
-    if answer.status == 401:
-        error = answer.body.get("error") if isinstance(answer.body, dict) else None
-        # `API key: api key is expired`
-        told = error.get("additional_unsuccessful_credentials") if isinstance(error, dict) else None
-        if isinstance(told, str) and _DEAD_KEY.search(told):
-            return NotAuthorised(
-                f"the server does not accept {who}: {told.rpartition(': ')[2]}", where=where, hint="make a new one"
-            )
-        return NotAuthorised(
-            f"the server does not accept {who}: wrong name, password or key",
-            where=where,
-            # OpenSearch says it in plain text.
-            hint="check what the secret references resolve to"
-            + (": an API key is what was told as `encoded`, or `ID:API_KEY`" if who == BY_KEY else "")
-            + ("" if answer.body is None else NO_USERS),
-        )
-    why = reason_of(answer)
-    if lacks := _LACKS.search(why):
-        return _lacks(who, lacks[1], where)
-    if "non-compliant" in why:
-        return NotAuthorised(
-            f"the licence has run out: {why}", where=where, hint="see ES_LICENSE, or docs/checks.md for it"
+    hints = ["Check what the secret references resolve to."]
+    if who == BY_KEY:
+        hints.append("An API key is the `encoded` value, or `ID:API_KEY`.")
+    if response.body is not None:  # OpenSearch responds in plain text.
+        hints.append(
+            "If they are right, the `.security` index may lack a primary. Check that as a user of the file realm."
         )
     return NotAuthorised(
-        f"{who} may not do this: {why}",
-        where=where,
-        hint="docs/security.md has the privileges that each command needs",
+        f"the server does not accept {who}: wrong name, password or key", where=where, hint=" ".join(hints)
     )
 
 
-BY_KEY = "the API key"
-"""Who we are without a name."""
-
-
-def _lacks(who: str, permissions: str, where: str) -> NotAuthorised:
-    """What OpenSearch's security plugin refuses."""
+def _missing_permissions(who: str, permissions: str, where: str) -> NotAuthorised:
+    """Map a refusal by OpenSearch's security plugin."""
     if not permissions:
         return NotAuthorised(
-            f"{who} may not do this, whatever its permissions: OpenSearch's security plugin lets nobody change its "
-            "index, or restore that or the global state, without the administrator's certificate",
+            f"{who} is not allowed to do this with any permissions: OpenSearch requires the admin "
+            f"certificate to change "
+            "or restore the security index, and to restore the global state",
             where=where,
-            hint="`plugins.security.authcz.admin_dn` names that certificate; `tls.cert` and `tls.key` show it",
+            hint="Set `tls.cert` and `tls.key` to the certificate in `plugins.security.authcz.admin_dn`.",
         )
     return NotAuthorised(
-        f"{who} may not do this: it lacks {permissions}",
+        f"{who} is not allowed to do this: it lacks {permissions}",
         where=where,
-        hint="docs/security.md has the permissions that each command needs",
+        hint="bdops docs security",
     )
 
 

@@ -18,12 +18,12 @@ import urllib3
 from bdops.components.es.client.errors import (
     BY_KEY,
     JsonResponse,
-    blocked,
-    no_answer,
-    no_json,
+    authorization_error,
+    block_error,
+    error_reason,
+    non_json_error,
     not_elasticsearch,
-    not_let_in,
-    reason_of,
+    transport_error,
 )
 from bdops.components.es.settings import Settings
 from bdops.core.model import Instance
@@ -35,7 +35,7 @@ from bdops.transport.tls import tls_context
 from bdops.transport.urllib3_adapter import exchange, pool_of
 
 if TYPE_CHECKING:
-    from bdops.components.es.client.typed import Calls
+    from bdops.components.es.client.typed import TypedClient
 
 Params = Mapping[str, str | int]
 MAX_RESPONSE_BYTES = 256 << 20
@@ -76,7 +76,7 @@ class Node:
         """The JSON object at `path`. Raises Unreachable, NotAuthorised, or StateUnknown for another error status."""
         answer = self.request("GET", path, params, timeout_s=timeout_s)
         if answer.status >= 400:
-            raise StateUnknown(f"GET /{path} failed: {reason_of(answer)}", where=self.where)
+            raise StateUnknown(f"GET /{path} failed: {error_reason(answer)}", where=self.where)
         if not isinstance(answer.body, dict):
             raise not_elasticsearch(self.where, f"a JSON {type(answer.body).__name__}")
         return answer.body
@@ -93,14 +93,14 @@ class Node:
         """DELETE; what is not there is deleted already."""
         return self.change("DELETE", path, None, params, timeout_s=timeout_s)
 
-    def calls(self, *, timeout_s: float) -> Calls:
+    def calls(self, *, timeout_s: float) -> TypedClient:
         """The typed calls of Elastic's client, to this node: `calls(timeout_s=10).indices.open(index="orders")`.
 
         They return and raise what `change` does.
         """
-        from bdops.components.es.client.typed import Calls
+        from bdops.components.es.client.typed import TypedClient
 
-        return Calls(self, timeout_s)
+        return TypedClient(self, timeout_s)
 
     def close(self) -> None:
         """Let go of the connections."""
@@ -126,10 +126,10 @@ class Node:
             response = exchange(self._pool, method, target, body=data, headers=headers, timeout_s=timeout_s, whole=True)
             raw = _read_body(response, self.where)
         except urllib3.exceptions.HTTPError as e:
-            raise no_answer(e, self.where, timeout_s) from None
+            raise transport_error(e, self.where, timeout_s) from None
         answer = self._decode(method, response.status, raw)
         if (method, answer.status) == ("GET", 429):
-            raise TooManyRequestsError(f"GET /{path} failed: {reason_of(answer)}", where=self.where)
+            raise TooManyRequestsError(f"GET /{path} failed: {error_reason(answer)}", where=self.where)
         return answer
 
     def _decode(self, method: str, status: int, raw: bytearray) -> JsonResponse:
@@ -140,18 +140,18 @@ class Node:
             start = bytes(raw[:CHUNK_BYTES])
             if status in (401, 403):
                 nothing = JsonResponse(status=status, body=None)
-                raise not_let_in(nothing, self._who, self.where, body_excerpt(start)) from None
-            raise no_json(status, start, self.where) from None
+                raise authorization_error(nothing, self._who, self.where, body_excerpt(start)) from None
+            raise non_json_error(status, start, self.where) from None
         answer = JsonResponse(status=status, body=decoded)
         if status in (401, 403):
-            raise blocked(answer, self.where) or not_let_in(answer, self._who, self.where)
+            raise block_error(answer, self.where) or authorization_error(answer, self._who, self.where)
         return answer
 
     def change(self, method: str, path: str, body: Any, params: Params | None, *, timeout_s: float) -> Any:
         """The answer's body. Raises OperationFailed with Elasticsearch's reason; what is gone is deleted already."""
         answer = self.request(method, path, params, body, timeout_s=timeout_s)
         if answer.status >= 400 and (method, answer.status) != ("DELETE", 404):
-            raise OperationFailed(f"{method} /{path} failed: {reason_of(answer)}", where=self.where)
+            raise OperationFailed(f"{method} /{path} failed: {error_reason(answer)}", where=self.where)
         return answer.body
 
 

@@ -1,4 +1,4 @@
-"""Whether the inventory's login may change the cluster, as a node tells without a change."""
+"""Checks whether the inventory's credentials may change the cluster, without changing anything."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from bdops.core.model import Deployment
 from bdops.errors import BdopsError, StateUnknown, Unreachable
 
 PRIVILEGE = "manage"
-"""Of the cluster; every command that changes something needs it: docs/security.md."""
+"""The cluster privilege that every changing command needs (see docs/security.md)."""
 
 
-def lacking(status: int, body: Any) -> str | None:
-    """What an answer of `_has_privileges` says is missing. Pure. Raises StateUnknown for any other, as OpenSearch's."""
+def missing_privilege(status: int, body: Any) -> str | None:
+    """Return what a `_has_privileges` response says is missing. Raises StateUnknown for any other response."""
     granted = body.get("cluster", {}).get(PRIVILEGE) if status == 200 and isinstance(body, dict) else None
     if granted is None:
-        raise StateUnknown("the server does not tell what the login may do")
-    return None if granted else f"the login needs the cluster privilege `{PRIVILEGE}`"
+        raise StateUnknown("the server does not report the user's privileges")
+    return None if granted else f"the user needs the cluster privilege `{PRIVILEGE}`"
 
 
-def missing_right(deployment: Deployment, command: str, timeout_s: float) -> str | None:
-    """See Component. The privileges of single indices are not asked for."""
+def missing_permission(deployment: Deployment, command: str, timeout_s: float) -> str | None:
+    """Implement `Component.missing_permission`. Index privileges are not checked."""
     from bdops.components.es.client.http import Node
 
     instances = deployment.instances[:3]
@@ -29,13 +29,13 @@ def missing_right(deployment: Deployment, command: str, timeout_s: float) -> str
     for instance in instances:
         settings = instance.settings
         if not (settings.user or settings.api_key or (settings.tls and settings.tls.cert)):
-            return None  # without a login there is nobody to ask about
+            return None  # Without credentials, there is no user to check.
         try:
             with closing(Node(instance)) as node:
-                path, asked = "_security/user/_has_privileges", {"cluster": [PRIVILEGE]}
-                answer = node.request("POST", path, body=asked, timeout_s=timeout_s / len(instances))
+                path, request = "_security/user/_has_privileges", {"cluster": [PRIVILEGE]}
+                response = node.request("POST", path, body=request, timeout_s=timeout_s / len(instances))
         except Unreachable as e:
             error = e
             continue
-        return lacking(answer.status, answer.body)
+        return missing_privilege(response.status, response.body)
     raise error

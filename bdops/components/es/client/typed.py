@@ -1,8 +1,8 @@
-"""The typed calls of Elastic's own client, for changes. Loaded with the first one: that takes a while.
+"""Elastic's typed client API for changes. It is imported on first use, because that is slow.
 
-The client by itself is not for all clusters. It asks for media types of version 8, which older versions refuse. It
-refuses OpenSearch and Elasticsearch before 7.14 by their answer, when the change was made. And it tries again.
-So its calls go through `Node`: one request to one node of any version, and bdops's own errors.
+The stock client requests version 8 media types, which older servers reject. It also rejects OpenSearch and
+Elasticsearch before 7.14 after the change was made, and it retries. So its calls go through `Node`, which sends one
+request to one node and raises bdops errors.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ if TYPE_CHECKING:
     from bdops.components.es.client.http import Node
 
 
-class Calls(Elasticsearch):
-    """Each call returns the answer's JSON. Raises OperationFailed, Unreachable, NotAuthorised."""
+class TypedClient(Elasticsearch):
+    """A client whose calls return the response's JSON. Raises OperationFailed, Unreachable, NotAuthorised."""
 
     def __init__(self, node: Node, timeout_s: float) -> None:
-        super().__init__("http://localhost:9200")  # it wants an address, and never asks there
+        super().__init__("http://localhost:9200")  # The address is required, but never contacted.
         self._node, self._timeout_s = node, timeout_s
 
     def perform_request(
@@ -39,7 +39,7 @@ class Calls(Elasticsearch):
 
 
 def _text(value: Any) -> str:
-    """A parameter as it is in a query."""
+    """Format a query parameter."""
     if isinstance(value, bool):
         return str(value).lower()
     return ",".join(map(str, value)) if isinstance(value, (list, tuple)) else str(value)

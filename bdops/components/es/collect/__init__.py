@@ -1,0 +1,1 @@
+"""Turns API responses into a state; also discovery and endpoint probes."""

@@ -1,7 +1,6 @@
-"""Reads an Elasticsearch cluster: every node about itself, and one node that answers about the cluster.
+"""Collects a cluster's state: each node reports about itself, and one node reports about the cluster.
 
-Calls that fan out to all nodes (`_nodes/stats`, `_cat/shards`) are never made: one paused node would hang them. So
-each node is asked for its own figures, and what concerns the cluster comes from the cluster state.
+Calls that fan out to all nodes (`_nodes/stats`, `_cat/shards`) are avoided, because one paused node would hang them.
 """
 
 from __future__ import annotations
@@ -14,10 +13,10 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
-from typing import Any
+from typing import Any, Literal
 
-from bdops.collect.parallel import describe_error, read_all
-from bdops.components.es.client.errors import CONNECTION_REFUSED, PROXY
+from bdops.collect.parallel import Collected, describe_error, read_all
+from bdops.components.es.client.errors import CONNECTION_REFUSED, PROXY, SecurityNotInitializedError
 from bdops.components.es.client.http import Node, TooManyRequestsError, node_name
 from bdops.components.es.collect import followers, mappings, overload, parse, policies, recoveries
 from bdops.components.es.collect.cluster_state import (
@@ -30,17 +29,23 @@ from bdops.components.es.collect.cluster_state import (
     state_version,
 )
 from bdops.components.es.collect.repositories import RepositoryReader
-from bdops.components.es.facts.nodes import SIZELESS, may_lead, not_joined, numbers, roles, zen_voters
+from bdops.components.es.facts.nodes import (
+    is_master_eligible,
+    node_roles,
+    parse_version,
+    unjoined_servers,
+    zen_voters,
+)
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.settings import Settings
 from bdops.components.es.state import (
-    MASTER_HANGS,
     Certificate,
     EsState,
     ExpectedNode,
     Explanation,
     Index,
     License,
+    Lifecycle,
     PendingTasks,
     Recovery,
     Repository,
@@ -56,17 +61,17 @@ from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable
 from bdops.transport.http_errors import NO_NAME, TLS_NOT_AGREED
 
 MAX_EXPLANATIONS = 24
-"""Explain calls a run: each costs the master a simulation, and shards of one cause have one explanation."""
+"""The limit of explain calls per run. Each costs the master a simulation."""
 FOLLOWER_WAIT_S = 1.0
 """How long to wait for a second node when only the elected master has answered."""
 MARGIN_S = 0.2
-"""What is left of the time for parsing, so that an answer at the last moment still counts."""
+"""Time reserved for parsing, so that a response at the last moment still counts."""
 
 CLUSTER_STATE = (
     *("cluster_uuid", "master", "members", "shards", "indices", "cluster_blocks", "coordination"),
     *("running_snapshots", "snapshot_deletions", "shutdowns", "lifecycle", "followers"),
 )
-READINGS = frozenset(
+ALL_FIELDS = frozenset(
     (*CLUSTER_STATE, "servers", "sizes", "health", "explanations", "settings", "stability", "pending_tasks")
 ) | {"repositories", "license", "fields", "recoveries"}
 
@@ -74,6 +79,7 @@ _DEFERRABLE = frozenset(("repositories", "ism", "schedules"))
 """Tasks that make the master read snapshot repositories or all indices. `explanations` backs off by itself."""
 
 _NONE_BROKEN: Mapping[str, BdopsError] = {}
+_NO_CLIENT = "no node of the inventory could be queried"
 
 _PRESSURE = ",".join(
     f"nodes.*.{part}"
@@ -94,9 +100,9 @@ _PRESSURE = ",".join(
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> EsState:
-    """The state of a live cluster. Never raises for a server: what it did not tell is None, and `unread` says why."""
+    """Collect the state of a live cluster. A field that cannot be collected is None, and `unread` says why."""
     deadline = time.monotonic() + timeout_s
-    wanted = READINGS if readings is None else readings & READINGS
+    wanted = ALL_FIELDS if readings is None else readings & ALL_FIELDS
     nodes: dict[str, Node] = {}
     broken: dict[str, BdopsError] = {}
     for instance in deployment.instances:
@@ -104,26 +110,26 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
             nodes[instance.name] = Node(instance)
         except BdopsError as e:
             broken[instance.name] = e
-    state = read_through(nodes, deployment, wanted, timeout_s=timeout_s, broken=broken)
+    state = collect_through(nodes, deployment, wanted, timeout_s=timeout_s, broken=broken)
     return with_logs(deployment, state, deadline) if readings is None or "logs" in readings else state
 
 
 def with_logs(deployment: Deployment, state: EsState, deadline: float) -> EsState:
-    """The state with what the logs of nodes tell that do not answer or are outside the cluster, while time is left."""
+    """Add the logs of nodes that do not respond or have not joined, if there is time left."""
     down = [s.instance for s in state.servers or () if s.error_kind == "unreachable"]
-    # Without a master all are outside, and only those that could be one know why.
-    known, elected = roles(state), any(s.master for s in state.servers or ())
-    out = [s.instance for s in not_joined(state) if elected or may_lead(known.get(s.name))]
+    # Without a master, no node has joined, and only the master-eligible ones know why.
+    known, elected = node_roles(state), any(s.master for s in state.servers or ())
+    unjoined = [s.instance for s in unjoined_servers(state) if elected or is_master_eligible(known.get(s.name))]
     left_s = deadline - time.monotonic() - MARGIN_S
-    if not (down or out) or left_s <= 0:
+    if not (down or unjoined) or left_s <= 0:
         return state
     from bdops.collect.server_logs import SERVERS, read_logs  # A healthy cluster needs no SSH.
 
-    wanted = [*down, *out[: max(0, SERVERS - len(down))]]
+    wanted = [*down, *unjoined[: max(0, SERVERS - len(down))]]
     return replace(state, logs=read_logs(deployment, wanted, LOG_RULES, timeout_s=left_s))
 
 
-def read_through(
+def collect_through(
     nodes: Mapping[str, Node],
     deployment: Deployment,
     wanted: frozenset[str],
@@ -132,95 +138,115 @@ def read_through(
     broken: Mapping[str, BdopsError] = _NONE_BROKEN,
     cache: StateCache | None = None,
 ) -> EsState:
-    """These readings and no others, through clients (by instance) that are there already.
+    """Collect only the `wanted` fields, through existing clients that are keyed by instance.
 
-    Without `servers` each node is asked for its master alone, in one small request: no version, heap or disks.
-    `broken` are the instances for which no client could be made. A caller that polls passes the same `cache`.
+    Without `servers`, each node is only queried for its master. `broken` are the instances for which no client could be
+    created. A caller that polls passes the same `cache` each time.
     """
-    unread: dict[str, str] = {}
-    servers = {i.name: _silent(i, broken[i.name], "unknown") for i in deployment.instances if i.name in broken}
     reader = _Reader(nodes, time.monotonic() + timeout_s, cache)
-    ask = reader.server if "servers" in wanted else reader.pulse
-    own = {f"server {name}": _bind(ask, node) for name, node in nodes.items()}
-    if "servers" in wanted:
-        own |= {f"own {name}": _bind(reader.own, node) for name, node in nodes.items()}
-    if "sizes" in wanted:
-        own |= {f"sizes {name}": _bind(reader.sizes, node) for name, node in nodes.items()}
-    shared = reader.cluster_tasks(wanted) if nodes else {}
-    got = read_all({**own, **shared}, timeout_s=timeout_s)
-    for instance in deployment.instances:
-        key = f"server {instance.name}"
-        if key in got.values:
-            servers[instance.name] = got.values[key]
-        elif key in got.unread:
-            kind = reader.kinds.get(instance.name, "unreachable")
-            servers[instance.name] = _silent(instance, got.unread[key], kind, instance.name in reader.refused)
-        error, host = servers[instance.name].error, instance.host.name
-        if error:
-            unread[f"servers/{host}"] = error
-        elif (own_key := f"own {instance.name}") in got.unread:
-            unread[f"disks/{host}"] = f"{got.unread[own_key]} (a node asks the elected master before it tells)"
-    names = reader.names
-    fields: dict[str, Any] = {
-        "servers": tuple(
-            replace(s, master=names.get(s.master, s.master)) if s.master else s
-            for s in (servers[i.name] for i in deployment.instances)
-        )
-    }
-    if "sizes" in wanted:
-        fields["sizes"], lost = _gathered_sizes(got.values, got.unread)
-        unread |= lost
-    for name in sorted(wanted - {"servers", "sizes"}):
-        task = "state" if name in CLUSTER_STATE else name
-        if task in got.values:
-            fields[name] = getattr(got.values[task], name) if task == "state" else got.values[task]
-        else:
-            unread[name] = got.unread.get(task) or "no node of the inventory could be asked"
-    if reader.unexplained:
-        unread["explanations"] = reader.unexplained
-    if fields.get("lifecycle") and (skipped := reader.skipped.get("ism") or reader.skipped.get("schedules")):
-        fields["lifecycle"], unread["lifecycle"] = None, skipped
-    if fields.get("lifecycle") and got.values.get("ism"):
-        (ism,) = got.values["ism"]
-        fields["lifecycle"] = replace(fields["lifecycle"], stuck=ism.stuck, left_out=ism.left_out)
-    if fields.get("lifecycle") and got.values.get("schedules"):
-        fields["lifecycle"] = replace(fields["lifecycle"], schedules=got.values["schedules"])
-    if fields.get("followers"):
-        fields["followers"] = got.values.get("followers") or fields["followers"]
-        if "followers" in got.unread:  # One that has failed looks like one at work until its statistics are read.
-            fields["followers"], unread["followers"] = None, got.unread["followers"]
+    tasks = reader.node_tasks(wanted) | (reader.cluster_tasks(wanted) if nodes else {})
+    results = read_all(tasks, timeout_s=timeout_s)
+    servers = tuple(_server(instance, reader, results, broken) for instance in deployment.instances)
+    fields, unread = _cluster_fields(wanted, reader, results)
     settings: Settings = deployment.settings
     state = EsState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
-        unread=unread,
-        expected=tuple(_expected(i) for i in deployment.instances),
+        unread=_node_errors(deployment, servers, results) | unread,
+        expected=tuple(map(_expected, deployment.instances)),
         snapshot_policy=SnapshotPolicy(
             repositories=settings.snapshot_repositories,
             max_age_h=settings.snapshot_max_age_h,
             proved_max_age_d=settings.backup_proved_max_age_d,
         ),
+        servers=servers,
+        master_failure=reader.master_failure,
         **fields,
     )
-    return with_own(state, {n: got.values[f"own {n}"] for n in nodes if f"own {n}" in got.values})
+    return with_node_reports(
+        state, {name: results.values[f"own {name}"] for name in nodes if f"own {name}" in results.values}
+    )
 
 
-def read_own(nodes: Mapping[str, Node], *, timeout_s: float) -> dict[str, parse.Own]:
-    """What these nodes tell of themselves alone, by instance; those that do not tell in time are absent."""
+def _server(instance: Instance, reader: _Reader, results: Collected, broken: Mapping[str, BdopsError]) -> Server:
+    key = f"server {instance.name}"
+    if key in results.values:
+        server: Server = results.values[key]
+        return replace(server, master=reader.names.get(server.master, server.master)) if server.master else server
+    failed = partial(Server, instance=instance.name, name=node_name(instance))
+    if key not in results.unread:
+        return failed(error=describe_error(broken[instance.name]), error_kind="unknown")
+    if (error := reader.errors.get(instance.name)) is None:
+        return failed(error=results.unread[key], error_kind="unreachable")
+    return failed(
+        error=results.unread[key],
+        error_kind=_kind(error),
+        error_cause=_cause(error),
+        refused=error.code == CONNECTION_REFUSED,
+    )
+
+
+def _node_errors(deployment: Deployment, servers: Sequence[Server], results: Collected) -> dict[str, str]:
+    errors = {}
+    for instance, server in zip(deployment.instances, servers, strict=True):
+        if server.error:
+            errors[f"servers/{instance.host.name}"] = server.error
+        elif error := results.unread.get(f"own {instance.name}"):
+            errors[f"disks/{instance.host.name}"] = f"{error} (the node queries the elected master for this)"
+    return errors
+
+
+def _cluster_fields(
+    wanted: frozenset[str], reader: _Reader, results: Collected
+) -> tuple[dict[str, Any], dict[str, str]]:
+    """Return the collected fields other than `servers`, and the reasons for the missing ones."""
+    fields: dict[str, Any] = {}
+    unread: dict[str, str] = {}
+    if "sizes" in wanted:
+        fields["sizes"], unread = _gathered_sizes(results.values, results.unread)
+    for name in sorted(wanted - {"servers", "sizes"}):
+        task = "state" if name in CLUSTER_STATE else name
+        if task in results.values:
+            fields[name] = getattr(results.values[task], name) if task == "state" else results.values[task]
+        else:
+            unread[name] = results.unread.get(task) or _NO_CLIENT
+    if reader.unexplained:
+        unread["explanations"] = reader.unexplained
+    if fields.get("lifecycle"):
+        if skipped := reader.skipped.get("ism") or reader.skipped.get("schedules"):
+            fields["lifecycle"], unread["lifecycle"] = None, skipped
+        else:
+            fields["lifecycle"] = _with_policies(fields["lifecycle"], results.values)
+    if fields.get("followers"):
+        fields["followers"] = results.values.get("followers") or fields["followers"]
+        if "followers" in results.unread:  # A failed follower looks active until its statistics are read.
+            fields["followers"], unread["followers"] = None, results.unread["followers"]
+    return fields, unread
+
+
+def _with_policies(lifecycle: Lifecycle, values: Mapping[str, Any]) -> Lifecycle:
+    if values.get("ism"):
+        (ism,) = values["ism"]
+        lifecycle = replace(lifecycle, stuck=ism.stuck, left_out=ism.left_out)
+    return replace(lifecycle, schedules=values["schedules"]) if values.get("schedules") else lifecycle
+
+
+def collect_node_reports(nodes: Mapping[str, Node], *, timeout_s: float) -> dict[str, parse.Own]:
+    """Return these nodes' disks, roles and hosts, by instance. Nodes that do not respond in time are omitted."""
     reader = _Reader(nodes, time.monotonic() + timeout_s)
-    return dict(read_all({n: _bind(reader.own, node) for n, node in nodes.items()}, timeout_s=timeout_s).values)
+    return dict(read_all({n: partial(reader.own, node) for n, node in nodes.items()}, timeout_s=timeout_s).values)
 
 
-def with_own(state: EsState, told: Mapping[str, parse.Own]) -> EsState:
-    """The state with what nodes (by instance) told of themselves; their roles where the cluster's state has none.
+def with_node_reports(state: EsState, reports: Mapping[str, parse.Own]) -> EsState:
+    """Add what nodes reported about themselves, including roles that the cluster state lacks.
 
-    Before Elasticsearch 7 these say who votes.
+    Before Elasticsearch 7, the roles also determine the voters.
     """
     servers = tuple(
-        replace(s, disks=told[s.instance].disks) if s.error is None and s.instance in told else s
+        replace(s, disks=reports[s.instance].disks) if s.error is None and s.instance in reports else s
         for s in state.servers or ()
     )
-    by_name = {s.name: told[s.instance] for s in servers if s.instance in told}
+    by_name = {s.name: reports[s.instance] for s in servers if s.instance in reports}
     members = tuple(
         replace(m, host=own.host, roles=own.roles if m.roles is None else m.roles)
         if (own := by_name.get(m.name)) is not None
@@ -229,7 +255,9 @@ def with_own(state: EsState, told: Mapping[str, parse.Own]) -> EsState:
     )
     hosts = {n.instance: n.host for n in state.expected or ()}
     sizeless = {
-        f"disks/{hosts.get(i, i)}": f"{SIZELESS} {format_list(own.sizeless)}" for i, own in told.items() if own.sizeless
+        f"disks/{hosts.get(i, i)}": f"the operating system does not report the size of {format_list(own.sizeless)}"
+        for i, own in reports.items()
+        if own.sizeless
     }
     state = replace(
         state,
@@ -242,32 +270,34 @@ def with_own(state: EsState, told: Mapping[str, parse.Own]) -> EsState:
 
 
 def with_explanations(deployment: Deployment, state: EsState, index: str, *, timeout_s: float) -> EsState:
-    """The state with the explanations of one index (or pattern) as well, again up to a limit.
+    """Add allocation explanations for one index or pattern, up to the usual limit.
 
-    An overloaded master gets one request, because the operator has asked about this very index.
+    An overloaded master still gets one request, because the operator asked about this very index.
     """
     known = {(e.index, e.shard, e.primary) for e in state.explanations or ()}
-    is_meant = matcher(index, (s.index for s in state.shards or ()))
-    mine = [s for s in state.shards or () if is_meant(s.index)]
-    asked = [s for s in worth_explaining(mine, MAX_EXPLANATIONS) if (s.index, s.shard, s.primary) not in known]
-    answering = {s.instance for s in state.servers or () if s.error is None}
-    instance = next((i for i in deployment.instances if i.name in answering), None)
-    if not asked or instance is None:
+    matches = matcher(index, (s.index for s in state.shards or ()))
+    matching = [s for s in state.shards or () if matches(s.index)]
+    selected = [
+        s for s in select_for_explanation(matching, MAX_EXPLANATIONS) if (s.index, s.shard, s.primary) not in known
+    ]
+    responding = {s.instance for s in state.servers or () if s.error is None}
+    instance = next((i for i in deployment.instances if i.name in responding), None)
+    if not selected or instance is None:
         return state
     reader = _Reader({instance.name: Node(instance)}, time.monotonic() + timeout_s)
-    more = reader.explain(Node(instance), asked[:1] if "explanations" in state.unread else asked)
+    more = reader.explain(Node(instance), selected[:1] if "explanations" in state.unread else selected)
     unread = {**state.unread, "explanations": reader.unexplained} if reader.unexplained else state.unread
     return replace(state, explanations=(*(state.explanations or ()), *more), unread=unread)
 
 
 class _Reader:
-    """One run of reading. The first node that answers and knows a master is the entry for the cluster's readings."""
+    """One collection run. The first node that responds and knows a master is the entry for cluster requests."""
 
     def __init__(self, nodes: Mapping[str, Node], deadline: float, cache: StateCache | None = None) -> None:
         self._nodes = nodes
         self._deadline = deadline
-        self.kinds: dict[str, Any] = {}
-        self.refused: set[str] = set()
+        self.errors: dict[str, BdopsError] = {}
+        self.master_failure: Literal["not_elected", "timeout"] | None = None
         self.skipped: dict[str, str] = {}
         self.unexplained: str | None = None
         self._cache = cache or StateCache()
@@ -276,7 +306,7 @@ class _Reader:
         self._follower: Future[Node | None] = Future()
         self._backlog: Future[str | None] = Future()
         self._without_master: dict[str, str] = {}
-        self._failures: dict[str, str] = {}
+
         self._changed = threading.Condition()
         self._state: parse.ClusterState | None = None
         self._state_error: BaseException | None = None
@@ -288,14 +318,26 @@ class _Reader:
 
     @property
     def names(self) -> dict[str, str]:
-        """Node names by their ids, as the cluster state has them; empty when it was not read."""
+        """Return the node names by ID, or nothing if the cluster state was not read."""
         return {m.id: m.name for m in self._state.members if m.id} if self._state else {}
 
-    # Each node about itself
+    # Requests to each node
 
-    def pulse(self, node: Node) -> Server:
-        """That it answers, and whom it takes for the master: by id, which the cluster state has the name of."""
-        with self._noted(node):
+    def node_tasks(self, wanted: frozenset[str]) -> dict[str, Callable[[], Any]]:
+        requests: dict[str, Callable[[Node], Any]] = {"server": self.master_only}
+        if "servers" in wanted:
+            requests = {"server": self.server, "own": self.own}
+        if "sizes" in wanted:
+            requests["sizes"] = self.sizes
+        return {
+            f"{kind} {name}": partial(request, node)
+            for kind, request in requests.items()
+            for name, node in self._nodes.items()
+        }
+
+    def master_only(self, node: Node) -> Server:
+        """Query only the ID of the node's master."""
+        with self._recording_errors(node):
             view = node.get(
                 "_cluster/state/master_node",
                 {"local": "true", "filter_path": "master_node,cluster_uuid"},
@@ -306,7 +348,7 @@ class _Reader:
             return Server(instance=node.instance, name=node.name, master=master, cluster_uuid=parse.uuid(view))
 
     def server(self, node: Node) -> Server:
-        with self._noted(node):
+        with self._recording_errors(node):
             view = node.get(
                 "_cluster/state/master_node,nodes",
                 {"local": "true", "filter_path": "master_node,cluster_uuid,nodes.*.name"},
@@ -314,35 +356,41 @@ class _Reader:
             )
             self._offer(node, view.get("master_node"))
             info = node.get("_nodes/_local/jvm,thread_pool,os", timeout_s=self.left_s())
-            wanted = f"_nodes/_local/stats/{_parted(info)}/search"
+            wanted = f"_nodes/_local/stats/{_supported_stats(info)}/search"
             stats = node.get(wanted, {"filter_path": _PRESSURE}, timeout_s=self.left_s())
-            found: Server = _parsed(node, lambda: parse.server(node.instance, node.name, info, stats, view))
-            return replace(found, certificates=self._certificates(node))
+            result: Server = _parsed(node, lambda: parse.server(node.instance, node.name, info, stats, view))
+            return replace(result, certificates=self._certificates(node))
 
     def _certificates(self, node: Node) -> tuple[Certificate, ...] | None:
-        """None where it is not told: OpenSearch has no such question, and some users may not ask it."""
+        """Return the certificates, or None. OpenSearch lacks this API, and some users may not call it."""
         with suppress(BdopsError):
-            answer = node.request("GET", "_ssl/certificates", timeout_s=self.left_s())
-            if answer.status == 200:
-                return _parsed(node, lambda: parse.certificates(answer.body))
+            response = node.request("GET", "_ssl/certificates", timeout_s=self.left_s())
+            if response.status == 200:
+                return _parsed(node, lambda: parse.certificates(response.body))
         return None
 
     @contextmanager
-    def _noted(self, node: Node) -> Iterator[None]:
-        """An error of the node is told to those who wait for one that answers."""
+    def _recording_errors(self, node: Node) -> Iterator[None]:
+        """Record the node's error, and wake the threads that wait for an entry node."""
         try:
             yield
-        except BdopsError as e:
+        except BdopsError as error:
             with self._changed:
-                self._failures[node.instance] = describe_error(e)
-                self.kinds[node.instance] = _kind(e)
-                if e.code == CONNECTION_REFUSED:
-                    self.refused.add(node.instance)
+                self.errors[node.instance] = error
                 self._changed.notify_all()
             raise
 
+    @contextmanager
+    def _via(self, node: Node) -> Iterator[None]:
+        """Attribute a timeout to the elected master, because the entry node itself has just responded."""
+        try:
+            yield
+        except Unreachable as error:
+            self.master_failure = "timeout"
+            raise Unreachable(f"{error.message}: the elected master may hang (queried through {node.name})") from None
+
     def own(self, node: Node) -> parse.Own:
-        """Apart from the rest: to add its watermarks a node asks the elected master, and hangs when that hangs."""
+        """Query the disks separately: the node fetches its watermarks from the master, and hangs if that hangs."""
         wanted = "nodes.*.host,nodes.*.roles,nodes.*.fs.data"
         stats = node.get("_nodes/_local/stats/fs", {"filter_path": wanted}, timeout_s=self.left_s())
         return _parsed(node, lambda: parse.own(stats))
@@ -366,14 +414,14 @@ class _Reader:
             self._changed.notify_all()
 
     def entry(self) -> Node:
-        """Waits for a node that answers and knows a master. Raises Unreachable with what each of them said."""
+        """Wait for a node that responds and knows a master. Raises an error with each node's failure."""
         with self._changed:
             while self._entry is None:
-                told = self._failures.keys() | self._without_master.keys()
-                left = self._deadline - time.monotonic() - MARGIN_S
-                if len(told) == len(self._nodes) or left <= 0:
+                finished = self.errors.keys() | self._without_master.keys()
+                remaining = self._deadline - time.monotonic() - MARGIN_S
+                if len(finished) == len(self._nodes) or remaining <= 0:
                     raise self._no_entry()
-                self._changed.wait(left)
+                self._changed.wait(remaining)
             return self._entry
 
     def _find_follower(self, published: StateVersion) -> Node | None:
@@ -384,7 +432,7 @@ class _Reader:
             return next((node for node in nodes if node.name != published.master_name), None)
 
         def all_answered() -> bool:
-            return len({*self._master_ids, *self._without_master, *self._failures}) == len(self._nodes)
+            return len({*self._master_ids, *self._without_master, *self.errors}) == len(self._nodes)
 
         with self._changed:
             self._changed.wait_for(lambda: follower() or all_answered(), min(FOLLOWER_WAIT_S, self.left_s() / 4))
@@ -396,12 +444,13 @@ class _Reader:
 
     def _no_entry(self) -> BdopsError:
         if self._without_master:
-            return StateUnknown(f"{EsState.NO_LEADER}: {', '.join(sorted(self._without_master.values()))} know of none")
-        reasons = sorted(set(self._failures.values())) or ["no answer in time"]
-        kind = NotAuthorised if set(self.kinds.values()) == {"not_authorised"} else Unreachable
-        return kind(f"no node answers: {'; '.join(reasons[:3])}")
+            self.master_failure = "not_elected"
+            return StateUnknown(f"no elected master, according to {', '.join(sorted(self._without_master.values()))}")
+        reasons = sorted(set(map(describe_error, self.errors.values()))) or ["timed out"]
+        kind = NotAuthorised if set(map(_kind, self.errors.values())) == {"not_authorised"} else Unreachable
+        return kind(f"no node responds: {'; '.join(reasons[:3])}")
 
-    # The cluster, asked through the entry
+    # Requests about the cluster, through the entry node
 
     def cluster_tasks(self, wanted: frozenset[str]) -> dict[str, Callable[[], Any]]:
         simple: dict[str, Callable[[], Any]] = {
@@ -412,21 +461,21 @@ class _Reader:
             "explanations": self.explanations,
             "license": self.license,
             "fields": self.fields,
-            "recoveries": self.sending,
+            "recoveries": self.running_recoveries,
         }
         tasks = {name: task for name, task in simple.items() if name in wanted}
         if "lifecycle" in wanted:
             tasks |= {
-                "ism": _bind(self._of_policies, policies.lifecycle_of_ism),
-                "schedules": _bind(self._of_policies, policies.snapshot_schedules),
+                "ism": partial(self._optional, policies.lifecycle_of_ism),
+                "schedules": partial(self._optional, policies.snapshot_schedules),
             }
         if "pending_tasks" in wanted or "explanations" in wanted:
             tasks["pending_tasks"] = self.pending_tasks
         else:
             self._backlog.set_result(None)
-        tasks |= {name: _bind(self._unless_overloaded, name, tasks[name]) for name in _DEFERRABLE & tasks.keys()}
+        tasks |= {name: partial(self._unless_overloaded, name, tasks[name]) for name in _DEFERRABLE & tasks.keys()}
         if "followers" in wanted:
-            tasks["followers"] = _bind(self._of_policies, followers.with_reasons)
+            tasks["followers"] = partial(self._optional, followers.with_reasons)
         if any(name in CLUSTER_STATE for name in wanted) or {"explanations", "fields", "recoveries"} & wanted:
             tasks["state"] = self.cluster_state
             self._reads_state = True
@@ -453,7 +502,7 @@ class _Reader:
         """Query the elected master, through this node or the entry."""
         node = node or self.entry()
         left = self.left_s()
-        with _behind(node):
+        with self._via(node):
             body = node.get(path, {**params, "master_timeout": f"{int(left * 900)}ms"}, timeout_s=left)
         return _parsed(node, lambda: parser(body))
 
@@ -482,15 +531,15 @@ class _Reader:
             self._follower.set_result(follower)
 
     def health(self) -> Any:
-        # Languid events are last in the master's queue: an answer in time shows that the queue is being worked off.
+        # Languid events are last in the master's queue: a timely response shows that the queue is moving.
         wait_ms = int(min(3.0, self.left_s() / 2) * 1000)
         node = self.entry()
         params = {"wait_for_events": "languid", "timeout": f"{wait_ms}ms"}
-        with _behind(node):
-            answer = node.request("GET", "_cluster/health", params, timeout_s=self.left_s())
-        if answer.status not in (200, 408) or not isinstance(answer.body, dict):
-            raise StateUnknown(f"the cluster's health is not to be had: HTTP {answer.status}", where=node.where)
-        return _parsed(node, lambda: parse.health(answer.body))
+        with self._via(node):
+            response = node.request("GET", "_cluster/health", params, timeout_s=self.left_s())
+        if response.status not in (200, 408) or not isinstance(response.body, dict):
+            raise StateUnknown(f"the cluster health is not available: HTTP {response.status}", where=node.where)
+        return _parsed(node, lambda: parse.health(response.body))
 
     def settings(self) -> Any:
         defaults = ",".join(f"defaults.{name.replace('.', '*')}" for name in parse.DEFAULTS_NEEDED)
@@ -502,7 +551,7 @@ class _Reader:
         return self._get("_cluster/settings", params, parse.settings, self._renderer())
 
     def stability(self) -> Any:
-        """Without a master a node says what its election waits for."""
+        """Query the health report. Without a master, a node reports what the election waits for."""
         try:
             node = self.entry()
         except StateUnknown:
@@ -526,23 +575,23 @@ class _Reader:
         return RepositoryReader(self._get, self._indices, self.left_s).read()
 
     def license(self) -> License:
-        """OpenSearch has none, and some clusters let nobody ask. Version 6 has another path."""
+        """Query the license. OpenSearch has none, some clusters forbid the request, and version 6 has another path."""
         node = self.entry()
         for path in ("_license", "_xpack/license"):
             with suppress(NotAuthorised):
-                answer = node.request("GET", path, timeout_s=self.left_s())
-                if answer.status == 200 and "license" in answer.body:
-                    found: License = _parsed(node, _bind(parse.license_of, answer.body))
-                    return found
+                response = node.request("GET", path, timeout_s=self.left_s())
+                if response.status == 200 and "license" in response.body:
+                    result: License = _parsed(node, partial(parse.license_of, response.body))
+                    return result
         return License()
 
-    def _of_policies(self, ask: Callable[..., tuple[Any, ...]]) -> tuple[Any, ...]:
-        """Some users may not ask."""
+    def _optional(self, request: Callable[..., tuple[Any, ...]]) -> tuple[Any, ...]:
+        """Run a request that needs the cluster state. A missing privilege gives an empty result."""
         self._indices()
         node = self._renderer()
         with suppress(NotAuthorised):
-            found: tuple[Any, ...] = _parsed(node, _bind(ask, node, self._state, self.left_s))
-            return found
+            result: tuple[Any, ...] = _parsed(node, partial(request, node, self._state, self.left_s))
+            return result
         return ()
 
     def fields(self) -> dict[str, int]:
@@ -554,70 +603,70 @@ class _Reader:
         params = {"filter_path": "metadata.indices.*.mappings", "ignore_unavailable": "true", "expand_wildcards": "all"}
         node = self._renderer()
         body = node.get(f"_cluster/state/metadata/{names}", {**params, "local": "true"}, timeout_s=self.left_s())
-        found: dict[str, int] = _parsed(node, lambda: mappings.fields(body))
-        return found
+        result: dict[str, int] = _parsed(node, lambda: mappings.fields(body))
+        return result
 
-    def sending(self) -> tuple[Recovery, ...]:
-        """The one call that goes to other nodes, and only while copies are on their way: it has a short deadline."""
+    def running_recoveries(self) -> tuple[Recovery, ...]:
+        """Query the running recoveries. This call fans out to other nodes, so it has a short deadline."""
         self._state_done.wait(self.left_s())
         if self._state is None:
             raise StateUnknown("needs the shards")
         node = self.entry()
-        found: tuple[Recovery, ...] = _parsed(node, _bind(recoveries.watched, node, self._state.shards, self.left_s))
-        return found
+        result: tuple[Recovery, ...] = _parsed(node, partial(recoveries.watched, node, self._state.shards, self.left_s))
+        return result
 
     def _indices(self) -> Sequence[Index]:
-        """The indices that live; none where they are not read."""
+        """Return the live indices, or none if the cluster state is not being read."""
         if self._reads_state:
             self._state_done.wait(self.left_s())
         return self._state.indices if self._state else ()
 
     def explanations(self) -> tuple[Explanation, ...]:
-        """Of some unassigned copies: primaries, then one of each index and reason, then others, up to a limit."""
+        """Explain a limited number of unassigned copies."""
         self._state_done.wait(self.left_s())
         if self._state is None:
             raise StateUnknown(
                 f"needs the shards: {describe_error(self._state_error or TimeoutError('not read in time'))}"
             )
-        if asked := worth_explaining(self._state.shards, MAX_EXPLANATIONS):
+        if selected := select_for_explanation(self._state.shards, MAX_EXPLANATIONS):
             self._require_spare_capacity()
-        return self.explain(self._renderer(), asked)
+        return self.explain(self._renderer(), selected)
 
-    def explain(self, node: Node, asked: Sequence[Shard]) -> tuple[Explanation, ...]:
+    def explain(self, node: Node, selected: Sequence[Shard]) -> tuple[Explanation, ...]:
         """Return the explanations of those of these copies that are still unassigned.
 
         The master gets one request at a time, and none after a failure. `unexplained` then has the reason.
         """
         explanations = []
         try:
-            for shard in asked:
+            for shard in selected:
                 if time.monotonic() > self._deadline - 2 * MARGIN_S:
                     raise Unreachable("the time ran out")
                 explanations.append(self._explain(node, shard))
         except BdopsError as e:
             if not explanations:
-                raise StateUnknown(f"no explanation was to be had: {describe_error(e)}") from e
-            self.unexplained = f"stopped after {len(explanations)} of {len(asked)} requests: {describe_error(e)}"
+                raise StateUnknown(f"no allocation explanation is available: {describe_error(e)}") from e
+            self.unexplained = f"stopped after {len(explanations)} of {len(selected)} requests: {describe_error(e)}"
         return tuple(filter(None, explanations))
 
     def _explain(self, node: Node, shard: Shard) -> Explanation | None:
         wanted = {"index": shard.index, "shard": shard.shard, "primary": shard.primary}
-        answer = node.request("GET", "_cluster/allocation/explain", None, wanted, timeout_s=self.left_s())
-        if answer.status >= 400 or answer.body.get("current_state") != "unassigned":
+        response = node.request("GET", "_cluster/allocation/explain", None, wanted, timeout_s=self.left_s())
+        if response.status >= 400 or response.body.get("current_state") != "unassigned":
             return None  # It has been assigned, or its index deleted, since the shards were read.
-        return _parsed(node, lambda: parse.explanation(answer.body))
+        return _parsed(node, lambda: parse.explanation(response.body))
 
 
-def _parted(info: Mapping[str, Any]) -> str:
-    """The statistics that a node of this version has. One that does not know a part refuses all."""
-    version = next((numbers(n["version"]) for n in info.get("nodes", {}).values() if "version" in n), (0,))
+def _supported_stats(info: Mapping[str, Any]) -> str:
+    """Return the statistics that this version supports. One unknown name fails the whole request."""
+    version = next((parse_version(n["version"]) for n in info.get("nodes", {}).values() if "version" in n), (0,))
     # OpenSearch, which counts from 1, came after Elasticsearch 7.10.
     pressure = "indexing_pressure," if 0 < version[0] < 5 or version >= (7, 10) else ""
     return f"jvm,breaker,thread_pool,process,os,{pressure}indices"
 
 
-def worth_explaining(shards: Iterable[Shard], limit: int) -> list[Shard]:
-    """The unassigned copies to ask about, each shard's primary or replicas once: those that say most first."""
+def select_for_explanation(shards: Iterable[Shard], limit: int) -> list[Shard]:
+    """Select the unassigned copies to explain: primaries first, then one of each index and reason, then others."""
     unique = {s.name: s for s in shards if s.state == "UNASSIGNED"}
     seen: set[tuple[str, str, bool]] = set()
     ranked = []
@@ -631,12 +680,12 @@ def worth_explaining(shards: Iterable[Shard], limit: int) -> list[Shard]:
 def _gathered_sizes(
     values: Mapping[str, Any], unread: Mapping[str, str]
 ) -> tuple[tuple[ShardSize, ...] | None, dict[str, str]]:
-    """All nodes' sizes; None when no node told any."""
-    told = [values[key] for key in sorted(values) if key.startswith("sizes ")]
-    lost = {f"sizes/{key.rsplit('/', 1)[-1]}": why for key, why in unread.items() if key.startswith("sizes ")}
-    if not told:
-        return None, {"sizes": next(iter(lost.values()), "no node of the inventory could be asked")}
-    return tuple(size for sizes in told for size in sizes), lost
+    """Return all nodes' shard sizes, or None if no node reported any, and the errors."""
+    reported = [values[key] for key in sorted(values) if key.startswith("sizes ")]
+    errors = {f"sizes/{key.rsplit('/', 1)[-1]}": why for key, why in unread.items() if key.startswith("sizes ")}
+    if not reported:
+        return None, {"sizes": next(iter(errors.values()), _NO_CLIENT)}
+    return tuple(size for sizes in reported for size in sizes), errors
 
 
 def _expected(instance: Instance) -> ExpectedNode:
@@ -649,34 +698,20 @@ def _expected(instance: Instance) -> ExpectedNode:
     )
 
 
-def _silent(instance: Instance, error: BdopsError | str, kind: Any, refused: bool = False) -> Server:
-    text = error if isinstance(error, str) else describe_error(error)
-    return Server(instance=instance.name, name=node_name(instance), error=text, error_kind=kind, refused=refused)
+def _cause(error: BdopsError) -> Literal["security_not_initialized", "name_not_resolved"] | None:
+    if isinstance(error, SecurityNotInitializedError):
+        return "security_not_initialized"
+    return "name_not_resolved" if error.code == NO_NAME else None
 
 
-def _kind(error: BdopsError) -> str:
+def _kind(error: BdopsError) -> Literal["unreachable", "not_authorised", "unknown"]:
     if isinstance(error, NotAuthorised) or error.code == TLS_NOT_AGREED:
         return "not_authorised"
     return "unreachable" if isinstance(error, Unreachable) and error.code not in (NO_NAME, PROXY) else "unknown"
-
-
-@contextmanager
-def _behind(node: Node) -> Iterator[None]:
-    """The entry itself answered a moment ago: what hangs behind it is the elected master."""
-    try:
-        yield
-    except Unreachable as e:
-        raise Unreachable(f"{e.message}: {MASTER_HANGS} (asked through {node.name})") from None
 
 
 def _parsed(node: Node, parser: Callable[[], Any]) -> Any:
     try:
         return parser()
     except (KeyError, TypeError, ValueError, AttributeError) as e:
-        raise StateUnknown(
-            f"an answer has not the form of Elasticsearch's: {type(e).__name__} {e}", where=node.where
-        ) from e
-
-
-def _bind(function: Callable[..., Any], *args: Any) -> Callable[[], Any]:
-    return lambda: function(*args)
+        raise StateUnknown(f"unexpected response format: {type(e).__name__} {e}", where=node.where) from e

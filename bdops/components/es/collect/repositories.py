@@ -9,10 +9,10 @@ from typing import Any
 
 from bdops.collect.parallel import describe_error, read_all
 from bdops.components.es.client.names import escape
-from bdops.components.es.client.snapshot_errors import asked_again
+from bdops.components.es.client.snapshot_errors import fallback_params
 from bdops.components.es.collect import parse
 from bdops.components.es.collect.snapshot_records import FAILED_MARKS, PROVED_MARKS, drill_results
-from bdops.components.es.facts.snapshot_coverage import read_enough, to_back_up
+from bdops.components.es.facts.snapshot_coverage import is_coverage_settled, user_indices
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.errors import BdopsError, StateUnknown
 from bdops.snapshots.record import SnapshotRecord
@@ -87,13 +87,13 @@ class RepositoryReader:
                 body, params, why = self._ask_for(repository.name, "*", params, parse.snapshots)
                 damaged = damaged or why
                 found += (snapshot for snapshot in body["snapshots"] if snapshot.name not in failed_drill)
-                if not body.get("next") or read_enough(found, to_back_up(self.indices())):
+                if not body.get("next") or is_coverage_settled(found, user_indices(self.indices())):
                     complete = True
                     break
                 params = {**params, "after": body["next"]}
         except BdopsError as e:
             # That older ones do not come in time, when there is a good one, is no fault of the repository.
-            error = None if read_enough(found, ()) else describe_error(e)
+            error = None if is_coverage_settled(found, ()) else describe_error(e)
         newest_first = tuple(sorted(found, key=lambda s: s.started_at, reverse=True))
         return replace(repository, error=error, damaged=damaged, snapshots=newest_first, complete=complete)
 
@@ -106,7 +106,7 @@ class RepositoryReader:
             try:
                 return self.ask(f"_snapshot/{escape(name)}/{pattern}", params, parser), params, damaged
             except StateUnknown as e:
-                again = asked_again(name, params, e.message)
+                again = fallback_params(name, params, e.message)
                 if again is None:
                     raise
                 # Where none is like the pattern, some versions say that the pattern is missing.

@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
-from bdops.components.es.facts.indices import is_internal
+from bdops.components.es.facts.indices import is_system_index
 from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
 from bdops.snapshots.record import (
     GLOBAL_STATE,
@@ -227,7 +227,7 @@ def kept_out(record: SnapshotRecord, patterns: Sequence[str] | None) -> list[str
     (`RestoreService`), OpenSearch one that names its security index.
     """
     every = indices_of(record)
-    own = [i for i in every if is_internal(i)]
+    own = [i for i in every if is_system_index(i)]
     if len(own) == len(every):
         return []
     asked = [p for p in patterns or () if p.startswith(".")]
@@ -245,7 +245,7 @@ def gone(records: Iterable[SnapshotRecord], live: Collection[str]) -> dict[str, 
     Whether a feature is in use is not asked: it counts as alive.
     """
     missing = not_among(content_of(records) - {SETTINGS}, live)
-    return {thing: not is_internal(thing) for thing in missing if not thing.startswith("feature ")}
+    return {thing: not is_system_index(thing) for thing in missing if not thing.startswith("feature ")}
 
 
 def mine(snapshot: Mapping[str, Any]) -> dict[str, Any]:

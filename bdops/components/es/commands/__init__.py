@@ -1,0 +1,1 @@
+"""The `bdops es` commands."""

@@ -1,4 +1,4 @@
-"""`bdops es drain` and `undrain`: shards off nodes, and back."""
+"""The commands `bdops es drain` and `bdops es undrain`."""
 
 from __future__ import annotations
 
@@ -17,23 +17,24 @@ if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.plan import Target
 
-NodesArgument = Annotated[list[str], typer.Argument(metavar="NODE...", help="Which nodes: node3, or a pattern.")]
+NodesArgument = Annotated[list[str], typer.Argument(metavar="NODE...", help="Nodes, by name or pattern.")]
 
 
 def register(app: App) -> None:
-    """Give `bdops es` the commands that empty nodes."""
 
     @app.command()
     def drain(
         ctx: typer.Context,
         node: NodesArgument,
         stop: Annotated[
-            bool, typer.Option("--stop", help="Stop them once they are empty, then take the exclusion back.")
+            bool, typer.Option("--stop", help="Stop the nodes once they are empty, then remove the exclusion.")
         ] = False,
         state: StateOption = None,
         accept_risk: AcceptRisk = None,
     ) -> None:
-        """Move all shards off nodes, and keep them off until `undrain`. Refuses when a shard has no other place to go.
+        """Move all shards off nodes.
+
+        The nodes stay excluded until `undrain`. The drain is refused if a shard has nowhere to go.
 
         Example: bdops es drain node3 --reason 'new disks'
         """
@@ -41,18 +42,18 @@ def register(app: App) -> None:
         if state:
             _show(session, state, node, accepted, stopped=stop)
         else:
-            _carry_out(session, node, "drain", accepted, stopped=stop)
+            _run(session, node, "drain", accepted, stopped=stop)
 
     @app.command()
     def undrain(ctx: typer.Context, node: NodesArgument) -> None:
-        """Let shards come back to nodes that were drained.
+        """Allow shards on drained nodes again.
 
         Example: bdops es undrain node3
         """
-        _carry_out(get_session(ctx), node, "undrain")
+        _run(get_session(ctx), node, "undrain")
 
 
-def _carry_out(
+def _run(
     session: Session, words: Sequence[str], act: str, accepted: tuple[str, ...] = (), *, stopped: bool = False
 ) -> None:
     from bdops.components.es.operations.drain import exclusion, stop
@@ -64,7 +65,7 @@ def _carry_out(
 
 
 def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[str, ...], *, stopped: bool) -> None:
-    """The proof and the plan of a drain from a saved state."""
+    """Show the safety checks and the plan of a drain for a saved state."""
     from bdops.cli.saved_plan import show_plan
     from bdops.components.es.facts import drain_feasibility
     from bdops.components.es.gates import gate_facts
@@ -72,11 +73,11 @@ def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[st
     from bdops.core.gate import evaluate
 
     state = session.state("es", None, file)
-    nodes = preview.named(state, words)
-    reasons = drain_feasibility.obstacles(state, nodes)
+    nodes = preview.match_nodes(state, words)
+    reasons = drain_feasibility.drain_obstacles(state, nodes)
     steps: Sequence[Target] = [exclusion.target(state, nodes, exclusion.DRAIN)]
     if stopped:
         instances = [n.instance for n in state.expected or () if n.name in nodes]
         steps = stop.targets(state, instances) if instances else steps
         reasons += evaluate(gate_facts(stop.emptied(state, instances)), instances or nodes).reasons
-    show_plan(session, steps, reasons, accepted, preview.outlook(state, nodes))
+    show_plan(session, steps, reasons, accepted, preview.preview_drain(state, nodes))

@@ -259,7 +259,7 @@ def _state(session: Session, readings: frozenset[str]) -> EsState:
 
 def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, list[Aged]]:
     """The indices that are meant. Raises UsageError for a whole name that no index has, and where none matches."""
-    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.rebalance.requests import responding_node
     from bdops.components.es.operations.retention.selection import NOT_AN_INDEX, aged
     from bdops.components.es.operations.retention.usage import newest_document, read_facts, require_right_clock
 
@@ -271,7 +271,7 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
     # `*` is what a list shows by default, and no slip of the finger.
     if wish.patterns != ("*",) and (unmatched := wish.unmatched(there)):
         session.say(f"no index matches {format_list(unmatched)}")
-    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
+    with responding_node(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
         if wish.has_limit or wish.min_age_s:
             require_right_clock(node, state.taken_at)
         facts = sorted(read_facts(node, set(wish.names(there))).values(), key=lambda one: one.name)
@@ -285,12 +285,12 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
 
 def _verify_snapshots(session: Session, state: EsState, indices: list[Aged], wish: Wish) -> list[Aged]:
     """Return the indices. Those that would be deleted are checked for writes after their snapshot."""
-    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.rebalance.requests import responding_node
     from bdops.components.es.operations.retention.selection import choose
     from bdops.components.es.operations.retention.snapshot_coverage import with_outdated
 
     candidates, _ = choose(indices, wish, state.taken_at)
-    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
+    with responding_node(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
         verified = {index.facts.name: index for index in with_outdated(node, state, candidates)}
     return [verified.get(index.facts.name, index) for index in indices]
 

@@ -1,4 +1,4 @@
-"""`bdops es`: status and lists of Elasticsearch clusters."""
+"""`bdops es`: the status and list commands, and the registration of all others."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from bdops.components.es.commands import drain, indices, rebalance, repositories
 app = component_app("es")
 
 OPERATIONS = {"why": "reads", "why-uneven": "reads", "rebalance": "changes", "drain": "changes", "undrain": "changes"}
-# Not the two that give data up: for those a person types the name of the index.
+# The two reroute commands that discard data are left out: a person must type the index's name for them.
 OPERATIONS |= {f"reroute {verb}": "changes" for verb in ("retry-failed", "cancel", "move")}
-"""What playbooks may call, besides the verbs of all components, and whether it changes something."""
+"""The commands that playbooks may call besides the shared ones, and whether each changes anything."""
 COMPLETIONS = {
     "--balance": "disk|count|both|write-load",
     "--destination": "repository",
     "--type": "fs|s3|gcs|azure|hdfs|url",
 }
-"""What a shell offers for the metavars and options that mean something of their own here."""
+"""Shell completions for this component's own options."""
 snapshots.register(app)
 repositories.register(app)
 drain.register(app)
@@ -33,26 +33,28 @@ indices.register(app)
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Colour, master, nodes, shards, and the indices that are not green.
+    """Show the cluster's health, master and shard counts.
+
+    Also lists the indices that are not green.
 
     Example: bdops es status prod/es
     """
     from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    session.show(tables.status(session.state("es", selector, state, tables.STATUS_READINGS)))
+    session.show(tables.status(session.state("es", selector, state, tables.STATUS_FIELDS)))
 
 
 @app.command(reads=True)
 def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Every node: master, roles, shards, heap, disks, and what is wrong with it.
+    """List the nodes with their roles, load and problems.
 
     Example: bdops es nodes prod/es
     """
     from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    session.show(tables.nodes(session.state("es", selector, state, tables.NODES_READINGS)))
+    session.show(tables.nodes(session.state("es", selector, state, tables.NODES_FIELDS)))
 
 
 @app.command(reads=True)
@@ -60,19 +62,19 @@ def shards(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     state: StateOption = None,
-    unassigned: Annotated[bool, typer.Option("--unassigned", help="Only copies that have no node.")] = False,
-    index: Annotated[str | None, typer.Option("--index", metavar="PATTERN", help="Only of these indices.")] = None,
+    unassigned: Annotated[bool, typer.Option("--unassigned", help="Only unassigned copies.")] = False,
+    index: Annotated[str | None, typer.Option("--index", metavar="PATTERN", help="Only these indices.")] = None,
     node: Annotated[str | None, typer.Option("--node", help="Only on this node.")] = None,
 ) -> None:
-    """Every shard copy with its node, documents and size.
+    """List shard copies with their nodes and sizes.
 
     Example: bdops es shards --unassigned --index 'logs-*'
     """
     from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    found = session.state("es", selector, state, tables.SHARDS_READINGS)
-    session.show(tables.shards(found, unassigned=unassigned, index=index, node=node))
+    collected = session.state("es", selector, state, tables.SHARDS_FIELDS)
+    session.show(tables.shards(collected, unassigned=unassigned, index=index, node=node))
 
 
 @app.command(reads=True)
@@ -82,16 +84,18 @@ def why(
     selector: SelectorArgument = None,
     state: StateOption = None,
 ) -> None:
-    """Why shards of an index have no node: every rule that says no, node by node.
+    """Explain why shards of an index are unassigned.
+
+    Shows each node's allocation decision.
 
     Example: bdops es why logs-2026
     """
     from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    found = session.state("es", selector, state, tables.WHY_READINGS)
+    collected = session.state("es", selector, state, tables.WHY_FIELDS)
     if not state:
         from bdops.components.es.collect.collector import with_explanations
 
-        found = with_explanations(session.deployment("es", selector), found, index, timeout_s=session.timeout_s)
-    session.show(tables.why(found, index))
+        collected = with_explanations(session.deployment("es", selector), collected, index, timeout_s=session.timeout_s)
+    session.show(tables.why(collected, index))

@@ -1,4 +1,4 @@
-"""`bdops es why-uneven` and `rebalance`: what Elasticsearch makes even, and the bytes as well."""
+"""The commands `bdops es why-uneven` and `bdops es rebalance`."""
 
 from __future__ import annotations
 
@@ -19,36 +19,37 @@ from bdops.errors import UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.es.operations.rebalance.goals import Asked
+    from bdops.components.es.operations.rebalance.goals import Goal
     from bdops.components.es.operations.rebalance.plan import Plan
     from bdops.components.es.state import EsState
     from bdops.core.plan import Target
 
 T = TypeVar("T")
-PROOF_S = 30.0
-"""For the cluster's own answer about every move of a plan."""
+VALIDATION_TIMEOUT_S = 30.0
+"""The timeout for the cluster's validation of a plan's moves."""
 MEASURE_S = 60.0
 
 
 def register(app: App) -> None:
-    """Give `bdops es` the commands that even out nodes."""
 
     @app.command("why-uneven", reads=True)
     def why_uneven(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-        """Why some disks are fuller than others: what Elasticsearch makes even, node by node, and what it will move.
+        """Explain why some disks are fuller than others.
+
+        Shows each node's weight in Elasticsearch's balancer, and what the balancer will move.
 
         Example: bdops es why-uneven prod/es
         """
         from bdops.components.es.operations.rebalance import imbalance, pools
 
         session = get_session(ctx)
-        found = session.state("es", selector, state, pools.READINGS)
+        found = session.state("es", selector, state, pools.PLANNING_FIELDS)
         undesired = None
         if not state:
-            from bdops.components.es.operations.rebalance.requests import answering, wanted_elsewhere
+            from bdops.components.es.operations.rebalance.requests import responding_node, undesired_allocations
 
-            with answering(session.deployment("es", selector), found) as node:
-                undesired = wanted_elsewhere(node, timeout_s=session.timeout_s)
+            with responding_node(session.deployment("es", selector), found) as node:
+                undesired = undesired_allocations(node, timeout_s=session.timeout_s)
         session.show(imbalance.why_uneven(found, undesired))
 
     @app.command()
@@ -56,7 +57,7 @@ def register(app: App) -> None:
         ctx: typer.Context,
         balance: Annotated[
             str,
-            typer.Option("--balance", metavar="WHAT", help="What is to be even: disk, count or both; or write-load."),
+            typer.Option("--balance", metavar="WHAT", help="What to balance: disk, count, both, or write-load."),
         ] = "disk,count",
         tolerance: Annotated[
             str | None,
@@ -64,10 +65,10 @@ def register(app: App) -> None:
         ] = None,
         until: Annotated[
             str | None,
-            typer.Option("--until", metavar="PERCENT", help="Only move what it takes for no disk to be fuller: 80%."),
+            typer.Option("--until", metavar="PERCENT", help="Move only enough to keep each disk below this usage."),
         ] = None,
         max_move: Annotated[
-            str | None, typer.Option("--max-move", metavar="SIZE", help="How much to copy, at most: 500GB.")
+            str | None, typer.Option("--max-move", metavar="SIZE", help="Copy at most this much, such as 500GB.")
         ] = None,
         measure_s: Annotated[
             float | None,
@@ -75,19 +76,21 @@ def register(app: App) -> None:
                 "--measure",
                 metavar="TIME",
                 parser=parse_time,
-                help="How long the write load is measured (default: 1m).",
+                help="How long to measure the write load (default: 1m).",
             ),
         ] = None,
         keep: Annotated[
             bool,
-            typer.Option("--keep", help="Raise Elasticsearch's balance.threshold as far as it must be to leave this."),
+            typer.Option("--keep", help="Raise balance.threshold so that Elasticsearch keeps the result."),
         ] = False,
-        slots: Annotated[int, typer.Option("--slots", min=1, help="Shards at a time into, and out of, a node.")] = 2,
+        slots: Annotated[int, typer.Option("--slots", min=1, help="Concurrent moves into and out of each node.")] = 2,
         state: StateOption = None,
         accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
-        """Even out disks with the fewest bytes moved; nodes keep their number of shards, as far as that can be.
+        """Balance disk usage by moving the fewest bytes.
+
+        Nodes keep their shard counts where possible. -v adds the solver's lower bound and each move.
 
         Example: bdops es rebalance --tolerance 5% --dry-run
         """
@@ -95,90 +98,92 @@ def register(app: App) -> None:
         from bdops.components.es.operations.rebalance.report import plan_report
 
         session = get_session(ctx)
-        asked, accepted = _asked(balance, tolerance, until, max_move), accepted_risks(["es"], accept_risk)
+        asked, accepted = _parse_goal(balance, tolerance, until, max_move), accepted_risks(["es"], accept_risk)
         if measure_s is not None and (asked.loads is None or measure_s <= 0):
             raise UsageError(
                 "--measure needs a time, and --balance write-load", hint="--balance write-load --measure 5m"
             )
-        found, plan, notes = _planned(session, asked, state, measure_s or MEASURE_S)
-        carry = partial(_carry_out, session, plan, keep=keep, slots=slots, accepted=accepted)
+        found, plan, notes = _plan(session, asked, state, measure_s or MEASURE_S)
+        carry = partial(_run, session, plan, keep=keep, slots=slots, accepted=accepted)
         present_plan(
             session,
-            plan_report(plan, found, keep=keep, moves=session.verbose > 0, notes=notes),
+            plan_report(plan, found, keep=keep, verbose=session.verbose > 0, notes=notes),
             carry if plan.moves and not state else None,
-            consequences=["shards are searched and written while they move: the copying may slow that down"],
+            consequences=["shards stay available while they move, but searches and writes may slow down"],
             pending=bool(plan.moves) and detailed_exitcode,
         )
 
 
-def _asked(balance: str, tolerance: str | None, until: str | None, max_move: str | None) -> Asked:
-    """`loads` is empty, and not None, where they are still to be measured. Raises UsageError."""
-    from bdops.components.es.operations.rebalance.goals import BALANCES, WRITE_LOAD, Asked
+def _parse_goal(balance: str, tolerance: str | None, until: str | None, max_move: str | None) -> Goal:
+    """Parse the options. `loads` is empty, not None, if the loads still have to be measured. Raises UsageError."""
+    from bdops.components.es.operations.rebalance.goals import BALANCES, WRITE_LOAD, Goal
 
     words = {word.strip() for word in balance.split(",")}
     if words != {WRITE_LOAD} and not words <= set(BALANCES):
-        raise UsageError(f"--balance {balance}", hint=f"disk, count, disk,count; or {WRITE_LOAD} by itself")
+        raise UsageError(f"invalid --balance: {balance}", hint=f"Use disk, count, disk,count or {WRITE_LOAD}.")
     if until is not None and (tolerance is not None or "disk" not in words):
-        raise UsageError("--until is an aim for disks, in place of --tolerance", hint="bdops es rebalance --until 80%")
-    fullest = _parsed("--until", until, parse_percent, "80%")
+        raise UsageError(
+            "--until needs --balance disk, and replaces --tolerance", hint="bdops es rebalance --until 80%"
+        )
+    fullest = _parse("--until", until, parse_percent, "80%")
     if fullest is not None and not 0 < fullest < 100:
         raise UsageError(f"--until {until}: it must be between 0% and 100%", hint="--until 80%")
-    near = _parsed("--tolerance", tolerance, parse_percent, "5%")
-    return Asked(
+    tolerance_percent = _parse("--tolerance", tolerance, parse_percent, "5%")
+    return Goal(
         balance=BALANCES if WRITE_LOAD in words else words,
-        tolerance=(5 if near is None else near) / 100,
+        tolerance=(5 if tolerance_percent is None else tolerance_percent) / 100,
         until=fullest and fullest / 100,
         loads={} if WRITE_LOAD in words else None,
-        max_move_bytes=_parsed("--max-move", max_move, parse_size, "500GB"),
+        max_move_bytes=_parse("--max-move", max_move, parse_size, "500GB"),
     )
 
 
-def _parsed(option: str, text: str | None, parse: Callable[[str], T], example: str) -> T | None:
+def _parse(option: str, text: str | None, parse: Callable[[str], T], example: str) -> T | None:
     try:
         return None if text is None else parse(text)
     except ValueError as e:
         raise UsageError(f"{option} {text}: {e}", hint=f"{option} {example}") from None
 
 
-def _planned(
-    session: Session, asked: Asked, file: Path | None, measure_s: float
-) -> tuple[EsState, Plan, tuple[str, ...]]:
-    """The plan for a file, or for the cluster as it is, which is asked about every move before it is shown."""
+def _plan(session: Session, goal: Goal, file: Path | None, measure_s: float) -> tuple[EsState, Plan, tuple[str, ...]]:
+    """Plan for a saved state, or for the live cluster, which validates every move before it is shown."""
     from bdops.components.es.operations.rebalance import pools
-    from bdops.components.es.operations.rebalance.plan import planned_around, refused_by_rules
+    from bdops.components.es.operations.rebalance.plan import plan_around_refusals, simulate_refusals
 
-    if file and asked.loads is not None:
-        raise UsageError("a saved state has no write loads: they are measured on the cluster", hint="leave --state out")
-    found = session.state("es", None, file, pools.READINGS)
+    if file and goal.loads is not None:
+        raise UsageError("a saved state has no write loads", hint="Omit --state to measure them on the cluster.")
+    state = session.state("es", None, file, pools.PLANNING_FIELDS)
     if file:
-        return found, *planned_around(found, asked, partial(refused_by_rules, found))
-    from bdops.components.es.operations.rebalance.requests import answering, move, write_loads
+        return state, *plan_around_refusals(state, goal, partial(simulate_refusals, state))
+    from bdops.components.es.operations.rebalance.requests import move, responding_node, write_loads
 
     deployment, notes = session.deployment("es", None), []
-    if asked.loads is not None:
+    if goal.loads is not None:
         session.say(f"measuring the writes of all shards for {format_duration(measure_s)}")
-        loads = write_loads(deployment, found, for_s=measure_s, timeout_s=session.timeout_s)
-        asked, found = replace(asked, loads=loads), session.state("es", None, None, pools.READINGS)
+        loads = write_loads(deployment, state, for_s=measure_s, timeout_s=session.timeout_s)
+        goal, state = replace(goal, loads=loads), session.state("es", None, None, pools.PLANNING_FIELDS)
         if not any(loads.values()):
             notes.append(f"nothing was written in these {format_duration(measure_s)}")
-    with answering(deployment, found) as node:
-        plan, around = planned_around(found, asked, partial(move, node, dry_run=True, timeout_s=PROOF_S))
-    return found, plan, (*notes, *around)
+    with responding_node(deployment, state) as node:
+        plan, refusal_notes = plan_around_refusals(
+            state, goal, partial(move, node, dry_run=True, timeout_s=VALIDATION_TIMEOUT_S)
+        )
+    return state, plan, (*notes, *refusal_notes)
 
 
-def _carry_out(session: Session, plan: Plan, *, keep: bool, slots: int, accepted: tuple[str, ...]) -> None:
+def _run(session: Session, plan: Plan, *, keep: bool, slots: int, accepted: tuple[str, ...]) -> None:
     from bdops.cli.rolling import plan_and_run
     from bdops.components.es.facts.stale_settings import REBALANCE, THRESHOLD
-    from bdops.components.es.operations.overrides import level_of
+    from bdops.components.es.operations.overrides import setting_level
     from bdops.components.es.operations.rebalance.moves import Threshold
     from bdops.components.es.operations.rebalance.moves import targets as targets_of
 
     def targets(driver: Any, state: EsState, names: Collection[str]) -> tuple[Target, ...]:
         threshold = None
         if keep and plan.undone and state.settings:
-            previous = getattr(state.settings, level_of(state.settings, THRESHOLD)).get(THRESHOLD)
+            previous = getattr(state.settings, setting_level(state.settings, THRESHOLD)).get(THRESHOLD)
             threshold = Threshold(value=f"{plan.alone_from:.2f}", previous=previous)
-        # A balancer that somebody has switched off undoes nothing.
+        # A disabled balancer undoes nothing.
         balances = state.settings is None or (state.settings.value(REBALANCE) or "all").lower() != "none"
         stays_from = plan.alone_from if plan.undone and balances and not keep else None
         return targets_of(state.cluster, plan.moves, slots=slots, threshold=threshold, stays_from=stays_from)

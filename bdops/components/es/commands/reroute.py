@@ -127,7 +127,7 @@ def _move(
     if file:
         no = against_move(state, wanted)
     else:
-        with requests.answering(session.deployment("es", None), state) as node:
+        with requests.responding_node(session.deployment("es", None), state) as node:
             no = requests.move(node, [wanted], dry_run=True, timeout_s=session.timeout_s).get(wanted)
     if no:
         raise Refused(
@@ -140,7 +140,10 @@ def _move(
     note = f"{one.note}; Elasticsearch's balancer may move it back, or another one in its place"
     steps = [replace(one, name=name, role="reroute", note=note)]
     if file:
-        reasons, report = moves.obstacles(state, [wanted], [wanted]), Report(summary="no rule of allocation forbids it")
+        reasons, report = (
+            moves.move_obstacles(state, [wanted], [wanted]),
+            Report(summary="no rule of allocation forbids it"),
+        )
         show_plan(session, steps, reasons, accepted_risks(["es"], risks), report)
     else:
         _carry_out(session, steps, risks)
@@ -149,12 +152,12 @@ def _move(
 def _give_up(session: Session, act: str, index: str, shard: int, node: str | None, risks: list[str] | None) -> None:
     from bdops.cli.job_runner import confirm_by_name
     from bdops.components.es.collect.recoveries import Recoveries
-    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.rebalance.requests import responding_node
     from bdops.components.es.operations.reroute import plan
 
     state = session.state("es", None, None, _READINGS | {"repositories"})
     primary = plan.lost_primary(state, index, shard)
-    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as entry:
+    with responding_node(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as entry:
         found = plan.stores(Recoveries(lambda: entry).explained(primary))
     if act == plan.EMPTY and node:
         node = plan.member(state, node)

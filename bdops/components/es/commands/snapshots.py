@@ -7,6 +7,7 @@ from typing import Annotated
 
 import typer
 
+from bdops.checks.advice import Advice
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, accepted_risks
@@ -28,10 +29,7 @@ Index = Annotated[
 
 
 def _if_none(repository: str) -> str:
-    from bdops.components.es.client.names import escape
-    from bdops.components.es.client.snapshot_errors import IF_NONE
-
-    return IF_NONE.format(escape(repository))
+    return str(Advice("es.backup.empty_repository", repository=repository).render())
 
 
 def register(app: App) -> None:

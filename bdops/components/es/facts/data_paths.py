@@ -1,66 +1,57 @@
-"""Nodes whose shards lie on some of their data paths, while others are next to empty. Pure."""
+"""Finds data paths that are fuller or emptier than the other paths of their node."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Sequence
 
-from bdops.components.es.facts.nodes import holds_data, roles
-from bdops.components.es.state import Disk, EsState
-from bdops.core.shell import command
-from bdops.core.units import format_list
+from bdops.checks.advice import Advice
+from bdops.components.es.facts.nodes import holds_data, node_roles
+from bdops.components.es.facts.watermarks import Watermarks, enforced_watermarks
+from bdops.components.es.state import Disk, EsState, Server, ShardSize
+from bdops.core.indexes import group_by
 
-APART, LITTLE = 0.1, 0.25
-"""A path is idle when the fullest has so much more of its disk in use, and it has at most this part of that."""
-OF_SHARDS = 0.5
-"""So much of what the other paths hold must be shards. Else other files make the difference."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Lopsided:
-    """A node with `idle` of its `paths` next to empty."""
-
-    node: str
-    fullest: Disk
-    idle: int
-    paths: int
+_IDLE_GAP, _IDLE_RATIO = 0.1, 0.25
+"""A path is idle if its usage is this far below the fullest path's, and at most this fraction of it."""
+_SHARD_SHARE = 0.5
+"""Shards must make up this share of the busy paths. Otherwise other files explain the difference."""
 
 
-def lopsided(state: EsState) -> Iterator[Lopsided]:
-    """Such nodes. Not those with one shard for each path in use: a shard is not split."""
-    sizes: dict[str, list[int]] = defaultdict(list)
-    for size in state.sizes or ():
-        sizes[size.node].append(size.store_bytes)
-    for server in state.servers or ():
-        if not (disks := [d for d in server.disks or () if d.total_bytes]):
-            continue
-        fullest, shards = max(disks, key=_used), sizes[server.name]
-        busy = [d for d in disks if _used(d) > min(_used(fullest) - APART, LITTLE * _used(fullest))]
-        held = sum(d.total_bytes - d.available_bytes for d in busy)
-        if len(busy) < min(len(disks), len(shards)) and sum(shards) >= OF_SHARDS * held:
-            yield Lopsided(node=server.name, fullest=fullest, idle=len(disks) - len(busy), paths=len(disks))
+def used_fraction(disk: Disk) -> float:
+    return 1 - disk.available_bytes / disk.total_bytes if disk.total_bytes else 1.0
 
 
-def uneven_paths(state: EsState) -> str | None:
-    """Sentences on such nodes, and on what helps (Elasticsearch Guide, `path.data`); None where there is none."""
-    if not (found := list(lopsided(state))):
-        return None
-    nodes = (
-        f"{f.node} ({f.fullest.path} is {_used(f.fullest):.0%} full, and {f.idle} of {f.paths} have little or nothing)"
-        for f in found
-    )
-    known = roles(state)
-    alone = sum(holds_data(known.get(m.name)) for m in state.members or ()) < 2
-    anew = (
-        "" if alone else f"`{command('bdops es drain', found[0].node)}`, then `undrain`, has its shards placed anew. "
-    )
-    return (
-        f"data paths are uneven on {format_list(nodes, 3)}. A shard gets its path when it comes to a node, and never "
-        f"changes it: a few disks do the work, and fill first. {anew}To mend it for good, give each node one path: "
-        "one volume of all disks (LVM, RAID), or a node for each disk. Change `path.data` only when no shard is there"
-    )
+def nodes_with_idle_paths(state: EsState) -> list[str]:
+    """Return the nodes whose shards are on some data paths, while others are almost empty."""
+    sizes = group_by(state.sizes or (), lambda size: size.node)
+    return [server.name for server in state.servers or () if _has_idle_path(server, sizes.get(server.name, ()))]
 
 
-def _used(disk: Disk) -> float:
-    return 1 - disk.available_bytes / disk.total_bytes
+def _has_idle_path(server: Server, shards: Sequence[ShardSize]) -> bool:
+    disks = [disk for disk in server.disks or () if disk.total_bytes]
+    fullest = max(map(used_fraction, disks), default=0.0)
+    busy = [disk for disk in disks if used_fraction(disk) > min(fullest - _IDLE_GAP, _IDLE_RATIO * fullest)]
+    used_bytes = sum(disk.total_bytes - disk.available_bytes for disk in busy)
+    # A shard is never split, so a node with one shard on each busy path cannot do better.
+    could_spread = len(busy) < min(len(disks), len(shards))
+    return could_spread and sum(shard.store_bytes for shard in shards) >= _SHARD_SHARE * used_bytes
+
+
+def single_full_paths(state: EsState, marks: Watermarks) -> dict[str, Disk]:
+    """Return the paths over the low watermark whose node has another path below it, by `node:path`."""
+    known_roles = node_roles(state)
+    return {
+        f"{server.name}:{disk.path}": disk
+        for server in state.servers or ()
+        if holds_data(known_roles.get(server.name)) and not all(map(marks.low.is_exceeded_by, server.disks or ()))
+        for disk in server.disks or ()
+        if disk.total_bytes and marks.low.is_exceeded_by(disk)
+    }
+
+
+def diagnose_data_paths(state: EsState) -> Advice | None:
+    """Name the full or idle data paths that the totals of a node do not show."""
+    marks = enforced_watermarks(state.settings)
+    if marks and (full := single_full_paths(state, marks)):
+        return Advice("es.disk.single_path_full", paths=list(full))
+    nodes = nodes_with_idle_paths(state)
+    return Advice("es.disk.idle_paths", nodes=nodes) if nodes else None

@@ -1,4 +1,4 @@
-"""The disks behind a node's data paths: each path tells the size and the room of the whole disk. Pure."""
+"""Finds the distinct disks behind a node's data paths. Each path reports the size of its whole disk."""
 
 from __future__ import annotations
 
@@ -6,28 +6,28 @@ import re
 
 from bdops.components.es.state import Disk, Server
 
-_APART = 0.001
-"""Paths are not looked at in the same moment: by so much of the disk their room may differ."""
+_TOLERANCE = 0.001
+"""Paths are sampled at different moments, so their free space may differ by this fraction of the disk."""
 
 
-def devices(server: Server) -> tuple[Disk, ...]:
-    """One data path for each disk of a node, for sums. A path that does not tell its mount counts as a disk."""
-    found: list[Disk] = []
+def distinct_disks(server: Server) -> tuple[Disk, ...]:
+    """Return one data path for each disk, so that sizes can be added. A path without a mount counts as a disk."""
+    distinct: list[Disk] = []
     for disk in sorted(server.disks or (), key=lambda d: d.available_bytes):
-        if not any(_same(disk, other) for other in found):
-            found.append(disk)
-    return tuple(found)
+        if not any(_is_same_disk(disk, other) for other in distinct):
+            distinct.append(disk)
+    return tuple(distinct)
 
 
-def _same(one: Disk, other: Disk) -> bool:
-    """Folders with quotas share a device, and have each their own room."""
-    if not one.mount or not other.mount or _device(one.mount) != _device(other.mount):
+def _is_same_disk(first: Disk, second: Disk) -> bool:
+    """Return whether two paths share their space. Directories with quotas share a device, but not their space."""
+    if not first.mount or not second.mount or _device(first.mount) != _device(second.mount):
         return False
-    apart = abs(one.available_bytes - other.available_bytes)
-    return one.total_bytes == other.total_bytes and apart <= _APART * one.total_bytes
+    difference = abs(first.available_bytes - second.available_bytes)
+    return first.total_bytes == second.total_bytes and difference <= _TOLERANCE * first.total_bytes
 
 
 def _device(mount: str) -> str:
-    """Of `/data (/dev/sdb1)`: a container has one device at several places. Names such as `tmpfs` tell nothing."""
-    found = re.search(r"\((/dev/[^)]+)\)$", mount)
-    return found[1] if found else mount
+    """Return the device in `/data (/dev/sdb1)`. A container may mount one device in several places."""
+    match = re.search(r"\((/dev/[^)]+)\)$", mount)
+    return match[1] if match else mount

@@ -1,6 +1,6 @@
-"""Temporary settings that somebody left behind: allocation switched off, nodes kept from shards or votes. Pure.
+"""Finds temporary settings that were left behind: disabled allocation, exclusions and shutdown markers.
 
-What the checks report, `bdops doctor` lists and the gate wants gone is found here once.
+The checks, the gates and `bdops doctor` all use these findings.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from typing import Literal
 
 from bdops.components.es.facts.filters import means
 from bdops.components.es.facts.lookups import shards_by_index
-from bdops.components.es.facts.nodes import holds_data, roles
-from bdops.components.es.facts.shutdowns import heeded_shutdowns
+from bdops.components.es.facts.nodes import holds_data, node_roles
+from bdops.components.es.facts.shutdowns import effective_shutdowns
 from bdops.components.es.state import EsState, Member, Shutdown
 from bdops.core.indexes import per_state
 from bdops.core.units import format_list, plural
@@ -28,10 +28,9 @@ INDEX_REBALANCE = "index.routing.rebalance.enable"
 INDEX_EXCLUDE = "index.routing.allocation.exclude."
 VOTING_EXCLUSIONS = "voting_config_exclusions"
 ARCHIVED = "archived.*"
-"""What a version does not know of the settings of the one before. Elasticsearch Guide, "Archived settings": while they
-are there, others may not be changed."""
+"""Settings of an earlier version that this one does not know. They block changes to all other settings."""
 CLUSTER = "cluster"
-"""What settings of the cluster belong to; those of an index belong to its name."""
+"""The object of a cluster setting. The object of an index setting is the index's name."""
 
 Level = Literal["transient", "persistent", "defaults", "index"]
 _NODE_LEFT = ("NODE_LEFT", "NODE_RESTARTING")
@@ -39,10 +38,11 @@ _LEVELS: tuple[Level, ...] = ("transient", "persistent", "defaults")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Left:
-    """A setting that is not at its default. `level` defaults: elasticsearch.yml.
+class NonDefaultSetting:
+    """A setting that is not at its default. The level `defaults` means elasticsearch.yml.
 
-    `nodes`: whom a filter means; `unsure`: whom it may mean, each with why that cannot be told.
+    `nodes` are the nodes that a filter matches. `unsure` are those that it may match, each with the reason for the
+    doubt.
     """
 
     object: str
@@ -54,218 +54,213 @@ class Left:
 
     @property
     def key(self) -> str:
-        """`persistent/cluster.routing.allocation.enable`; of an index the setting's name alone."""
+        """Return a key such as `persistent/cluster.routing.allocation.enable`. An index setting has no level."""
         return self.name if self.level == "index" else f"{self.level}/{self.name}"
 
     @property
+    def origin(self) -> str:
+        return "elasticsearch.yml" if self.level == "defaults" else self.level
+
+    @property
     def excludes(self) -> bool:
-        """Whether it keeps shards off the nodes that it means; include and require keep them on these."""
+        """Return whether the filter keeps shards off the matching nodes, and not on them."""
         return self.name.startswith((FILTERS[0], INDEX_EXCLUDE))
 
     @property
-    def whom(self) -> str:
-        """The nodes that it means, or may mean, in words."""
+    def matched_nodes(self) -> str:
+        """Describe the nodes that the filter matches or may match."""
         sure = format_list(self.nodes)
-        may = f"perhaps {format_list(self.unsure)}" if self.unsure else ""
-        return ", ".join(part for part in (sure, may) if part) or "no node of the cluster or the inventory"
+        may = f"possibly {format_list(self.unsure)}" if self.unsure else ""
+        return ", ".join(part for part in (sure, may) if part) or "no node in the cluster or the inventory"
 
 
-def switched_off(state: EsState) -> Iterator[Left]:
-    """Allocation and rebalancing that are not fully on, of the cluster level by level, then of indices."""
+def restricted_allocation(state: EsState) -> Iterator[NonDefaultSetting]:
+    """Yield the settings that restrict allocation or rebalancing: the cluster's by level, then the indices'."""
     for name in (ENABLE, REBALANCE):
         for level in _LEVELS:
             value = getattr(state.settings, level).get(name) if state.settings else None
             if value is not None and value.lower() != "all":
-                yield Left(object=CLUSTER, level=level, name=name, value=value)
+                yield NonDefaultSetting(object=CLUSTER, level=level, name=name, value=value)
     for index in state.indices or ():
         for name in (INDEX_ENABLE, INDEX_REBALANCE):
             value = index.allocation.get(name, "all")
             if value.lower() != "all":
-                yield Left(object=index.name, level="index", name=name, value=value)
+                yield NonDefaultSetting(object=index.name, level="index", name=name, value=value)
 
 
-def archived(state: EsState) -> Iterator[Left]:
-    """Settings of an older version, by level. Their names alone: some were secret."""
+def archived_settings(state: EsState) -> Iterator[NonDefaultSetting]:
+    """Yield the archived settings of each level. Only their names are shown, because some values were secret."""
     for level in _LEVELS[:2]:
         names = [n for n in (getattr(state.settings, level) if state.settings else ()) if n.startswith(ARCHIVED[:-1])]
         if names:
-            yield Left(object=CLUSTER, level=level, name=ARCHIVED, value=format_list(sorted(names)))
+            yield NonDefaultSetting(object=CLUSTER, level=level, name=ARCHIVED, value=format_list(sorted(names)))
 
 
-SET_ANEW = "set all such filters to `null`, then set them again in one request"
-"""Elasticsearch builds its filters of a kind anew from those that a request changes (its issue 55815).
-
-To send the same value again is no change.
-"""
+ECK_PLACEHOLDER = "none_excluded"
+"""The name that Elastic's Kubernetes operator (ECK) excludes while it is not removing a node."""
 
 
-NOBODY = "none_excluded"
-"""What Elastic's operator for Kubernetes (ECK) excludes by name while it takes no node away."""
-PAUSE_ECK = (
-    "ECK may overwrite exclusions at any time: lower `count` of the nodeSet and let it drain, or pause it meanwhile "
-    "with the annotation `eck.k8s.elastic.co/managed=false`"
-)
-
-
-def kept_by_eck(state: EsState) -> bool:
-    """Whether the exclusion by name is one that ECK has written."""
+def is_managed_by_eck(state: EsState) -> bool:
+    """Return whether ECK wrote the exclusion by name."""
     value = state.settings.value(f"{FILTERS[0]}_name") if state.settings else None
-    return NOBODY in (value or "").split(",")
+    return ECK_PLACEHOLDER in (value or "").split(",")
 
 
-def cluster_filters(state: EsState) -> Iterator[Left]:
-    """Allocation filters of the whole cluster that somebody set."""
+def cluster_filters(state: EsState) -> Iterator[NonDefaultSetting]:
+    """Yield the cluster-level allocation filters."""
     for level in _LEVELS:
         for name, value in (getattr(state.settings, level) if state.settings else {}).items():
             prefix = next((f for f in FILTERS if name.startswith(f)), None)
-            if prefix is not None and value.strip() and (prefix, value) != (FILTERS[0], NOBODY):
-                yield _filter(state, CLUSTER, level, name, value, name.removeprefix(prefix))
+            if prefix is not None and value.strip() and (prefix, value) != (FILTERS[0], ECK_PLACEHOLDER):
+                yield _resolve_filter(state, CLUSTER, level, name, value, name.removeprefix(prefix))
 
 
-def index_excludes(state: EsState) -> Iterator[Left]:
-    """Nodes that indices are kept from. Other filters of an index are how it is meant to lie."""
-    matched = cache(lambda name, value: _filter(state, "", "index", name, value, name.removeprefix(INDEX_EXCLUDE)))
+def index_excludes(state: EsState) -> Iterator[NonDefaultSetting]:
+    """Yield the `exclude` filters of indices. Their other filters describe the intended placement."""
+    matched = cache(
+        lambda name, value: _resolve_filter(state, "", "index", name, value, name.removeprefix(INDEX_EXCLUDE))
+    )
     for index in state.indices or ():
         for name, value in index.allocation.items():
             if name.startswith(INDEX_EXCLUDE) and value.strip():
                 yield replace(matched(name, value), object=index.name)
 
 
-def short_of_replicas(state: EsState) -> list[str]:
-    """Indices that expand by themselves, and have just the replicas that the nodes without a mark can take.
+def _indices_short_of_replicas(state: EsState) -> list[str]:
+    """Return the auto-expanding indices that have lost replicas because of a restart marker.
 
-    Some versions count no node that is marked for a restart. So it goes by what is seen, and not by the version.
+    Only some versions ignore marked nodes, so this compares the observed replica counts and not the version.
     """
-    marked = {record.node for record in heeded_shutdowns(state) if record.type == "RESTART"}
+    marked = {marker.node for marker in effective_shutdowns(state) if marker.type == "RESTART"}
     if not marked:
         return []
-    known = roles(state)
+    known = node_roles(state)
     data = {m.name for m in state.members or () if holds_data(known.get(m.name))}
-    found = []
+    result = []
     for index in state.indices or ():
         if index.open and index.auto_expand != "false":
             least, _, most = index.auto_expand.partition("-")
             wanted = len(data) - 1 if most == "all" else min(int(most), len(data) - 1)
             if index.replicas == max(int(least), len(data - marked) - 1) < wanted:
-                found.append(index.name)
-    return found
+                result.append(index.name)
+    return result
 
 
-def shutdowns_left(state: EsState) -> Iterator[Shutdown]:
-    """Records of a stop whose node is in the cluster.
+def stale_shutdowns(state: EsState) -> Iterator[Shutdown]:
+    """Yield the shutdown markers of cluster members.
 
-    One of a restart counts once the node has started anew, or while it costs replicas.
+    A restart marker only counts once its node has restarted, or while it costs replicas.
     """
-    costly = bool(short_of_replicas(state))
-    there = {m.name for m in state.members or ()}
+    costly = bool(_indices_short_of_replicas(state))
+    present = {m.name for m in state.members or ()}
     starts = {s.name: s.started_at for s in state.servers or ()}
-    for record in heeded_shutdowns(state):
-        started = starts.get(record.node)
-        back = started is not None and record.since is not None and started > record.since
-        if record.node in there and (record.type != "RESTART" or back or costly):
-            yield record
+    for marker in effective_shutdowns(state):
+        started = starts.get(marker.node)
+        back = started is not None and marker.since is not None and started > marker.since
+        if marker.node in present and (marker.type != "RESTART" or back or costly):
+            yield marker
 
 
-def to_be_emptied(state: EsState) -> set[str]:
-    """The nodes that shards are to leave, by a filter or a mark."""
-    excluded = {n for left in cluster_filters(state) if left.excludes for n in left.nodes}
-    return excluded | {record.node for record in shutdowns_left(state) if record.type != "RESTART"}
+def draining_nodes(state: EsState) -> set[str]:
+    """Return the nodes that a filter or a shutdown marker is draining."""
+    excluded = {n for setting in cluster_filters(state) if setting.excludes for n in setting.nodes}
+    return excluded | {marker.node for marker in stale_shutdowns(state) if marker.type != "RESTART"}
 
 
-def shutdown_harm(state: EsState, record: Shutdown) -> str:
-    """What a record does while it is there (`NodeShutdownAllocationDecider`)."""
-    if record.type == "RESTART":
-        if short := short_of_replicas(state):
-            return (
-                f"{format_list(short, 3)} {'has' if len(short) == 1 else 'have'} fewer replicas while the mark is there"
-            )
-        return "its restart is over; indices that expand by themselves may keep fewer replicas"
-    return "it gets no shards, and those that it has move away"
+def shutdown_effect(state: EsState, marker: Shutdown) -> str:
+    """Describe what a marker does while it exists (`NodeShutdownAllocationDecider`)."""
+    if marker.type != "RESTART":
+        return "the node gets no shards, and its shards move away"
+    if indices := _indices_short_of_replicas(state):
+        return f"the marker reduces the replicas of {format_list(indices, 3)}"
+    return "the restart is over, and auto-expanding indices may keep fewer replicas"
 
 
 def stale_settings(state: EsState) -> tuple[StaleSetting, ...]:
-    """All of them for `bdops doctor`. What moves data or votes when it is removed may be at work: it is not fixable."""
-    found = [_off(state, left) for left in switched_off(state)]
-    found += [
-        _leftover(
-            left, "an older version's: no other cluster setting can be changed, so no restart begins", fixable=True
+    """Return the settings for `bdops doctor`. A setting whose removal moves data or votes is not fixable."""
+    result = [_stale_restriction(state, setting) for setting in restricted_allocation(state)]
+    result += [
+        _stale_setting(
+            setting, "archived settings block all other cluster settings, so no restart can begin", fixable=True
         )
-        for left in archived(state)
+        for setting in archived_settings(state)
     ]
-    found += [_of_filter(state, left) for left in (*cluster_filters(state), *index_excludes(state))]
-    found += [
+    result += [_stale_filter(state, setting) for setting in (*cluster_filters(state), *index_excludes(state))]
+    result += [
         StaleSetting(
             component="es",
-            object=record.node,
-            key=f"_nodes/{record.id}/shutdown",
-            value=record.type,
-            harm=f"{shutdown_harm(state, record)}; `DELETE` of it ends that",
+            object=marker.node,
+            key=f"_nodes/{marker.id}/shutdown",
+            value=marker.type,
+            harm=f"{shutdown_effect(state, marker)}; remove the marker with `DELETE`",
             fixable=False,
         )
-        for record in shutdowns_left(state)
+        for marker in stale_shutdowns(state)
     ]
     if state.coordination and state.coordination.exclusions:
-        found.append(_exclusions(state, state.coordination.exclusions))
-    return (*found, *_threshold(state))
+        result.append(_exclusions(state, state.coordination.exclusions))
+    return (*result, *_threshold(state))
 
 
 def _threshold(state: EsState) -> Iterator[StaleSetting]:
-    """What `es rebalance --keep` sets."""
+    """Yield the balance threshold, which `es rebalance --keep` sets."""
     for level in _LEVELS[:2]:
         if state.settings and (value := getattr(state.settings, level).get(THRESHOLD)):
-            left = Left(object=CLUSTER, level=level, name=THRESHOLD, value=value)
-            harm = "Elasticsearch evens out less by itself, also onto new nodes; without it shards move back"
-            yield replace(_leftover(left, harm, fixable=False), tuning=True)
+            setting = NonDefaultSetting(object=CLUSTER, level=level, name=THRESHOLD, value=value)
+            harm = "Elasticsearch rebalances less, even onto new nodes; removing it moves shards back"
+            yield replace(_stale_setting(setting, harm, fixable=False), tuning=True)
 
 
-def _off(state: EsState, left: Left) -> StaleSetting:
-    if left.name not in (ENABLE, INDEX_ENABLE):
-        return _leftover(left, "shards are not evened out over the nodes; without it they begin to move", fixable=False)
-    harm = "shards of the next node that goes, or of the next index, stay unassigned"
-    shards = state.shards if left.object == CLUSTER else shards_by_index(state).get(left.object)
+def _stale_restriction(state: EsState, setting: NonDefaultSetting) -> StaleSetting:
+    if setting.name not in (ENABLE, INDEX_ENABLE):
+        return _stale_setting(setting, "shards are not rebalanced; removing it starts relocations", fixable=False)
+    harm = "shards of the next failed node or new index stay unassigned"
+    shards = state.shards if setting.object == CLUSTER else shards_by_index(state).get(setting.object)
     waiting = sum(s.state == "UNASSIGNED" for s in shards or ())
     if waiting:
-        harm += f"; once it is removed, {plural(waiting, 'copy', 'copies')} without a node will be built"
-    if in_use := _why_in_use(state):
+        harm += f"; removing it starts the recovery of {plural(waiting, 'unassigned copy', 'unassigned copies')}"
+    if in_use := _maintenance_reason(state):
         harm += f"; {in_use}: if a node is being restarted, wait for it first"
-    return _leftover(left, harm, fixable=left.level != "defaults" and not in_use)
+    return _stale_setting(setting, harm, fixable=setting.level != "defaults" and not in_use)
 
 
 @per_state
-def _why_in_use(state: EsState) -> str | None:
+def _maintenance_reason(state: EsState) -> str | None:
     """Return why somebody may be in the middle of maintenance, or why that is unknown. None means that nobody is."""
     if state.members is None or state.expected is None or state.shards is None:
         return "the cluster's nodes or shards could not be read"
     members = {member.name for member in state.members}
     silent = {server.name for server in state.servers or () if server.error}
-    if away := [node.name for node in state.expected if node.name not in members or node.name in silent]:
-        return f"{format_list(away)} is away"
+    if down := [node.name for node in state.expected if node.name not in members or node.name in silent]:
+        return f"{format_list(down)} is down"
     ids = {member.id for member in state.members}
-    left = (shard.unassigned for shard in state.shards if shard.unassigned and shard.unassigned.reason in _NODE_LEFT)
-    if any(why.last_node and why.last_node not in members | ids for why in left):
+    departures = (
+        shard.unassigned for shard in state.shards if shard.unassigned and shard.unassigned.reason in _NODE_LEFT
+    )
+    if any(info.last_node and info.last_node not in members | ids for info in departures):
         return "a node that held shards has left the cluster"
     return None
 
 
-def _of_filter(state: EsState, left: Left) -> StaleSetting:
-    if not left.excludes:
-        harm = f"keeps shards on {left.whom}; without it shards move"
-        return _leftover(left, harm, fixable=False)
-    if left.nodes or left.unsure:
-        harm = f"keeps shards off {left.whom}; without it they move back, and a drain that is under way is undone"
-        return _leftover(left, harm, fixable=False)
-    if in_use := _why_in_use(state):
-        return _leftover(left, f"means {left.whom}, but may be in use: {in_use}", fixable=False)
-    return _leftover(left, f"means {left.whom}", fixable=left.level != "defaults")
+def _stale_filter(state: EsState, setting: NonDefaultSetting) -> StaleSetting:
+    if not setting.excludes:
+        harm = f"keeps shards on {setting.matched_nodes}; removing it moves shards"
+        return _stale_setting(setting, harm, fixable=False)
+    if setting.nodes or setting.unsure:
+        harm = f"keeps shards off {setting.matched_nodes}; removing it moves them back and undoes a running drain"
+        return _stale_setting(setting, harm, fixable=False)
+    if in_use := _maintenance_reason(state):
+        return _stale_setting(setting, f"matches {setting.matched_nodes}, but may be in use: {in_use}", fixable=False)
+    return _stale_setting(setting, f"matches {setting.matched_nodes}", fixable=setting.level != "defaults")
 
 
 def _exclusions(state: EsState, names: tuple[str, ...]) -> StaleSetting:
-    """They are there while masters are taken away: one that is still in the cluster would vote again."""
-    there = sorted({m.name for m in state.members or ()} & set(names))
-    harm = "these nodes have no vote: fewer masters may be lost than it seems"
-    if there:
-        harm += f"; {format_list(there)} would vote again, which whoever takes it away does not expect"
-    elif in_use := _why_in_use(state):
+    """Return the voting exclusions. They are needed while masters are being removed."""
+    present = sorted({m.name for m in state.members or ()} & set(names))
+    harm = "these nodes have no vote, so the cluster tolerates fewer master failures"
+    if present:
+        harm += f"; {format_list(present)} would vote again, although somebody may be removing it"
+    elif in_use := _maintenance_reason(state):
         harm += f"; they may still be needed: {in_use}"
     return StaleSetting(
         component="es",
@@ -273,28 +268,30 @@ def _exclusions(state: EsState, names: tuple[str, ...]) -> StaleSetting:
         key=VOTING_EXCLUSIONS,
         value=", ".join(names),
         harm=harm,
-        fixable=not there and not _why_in_use(state),
+        fixable=not present and not _maintenance_reason(state),
     )
 
 
-def _leftover(left: Left, harm: str, *, fixable: bool) -> StaleSetting:
-    where = " (elasticsearch.yml)" if left.level == "defaults" else ""
+def _stale_setting(setting: NonDefaultSetting, harm: str, *, fixable: bool) -> StaleSetting:
+    where = " (elasticsearch.yml)" if setting.level == "defaults" else ""
     return StaleSetting(
-        component="es", object=left.object, key=left.key, value=left.value, harm=harm + where, fixable=fixable
+        component="es", object=setting.object, key=setting.key, value=setting.value, harm=harm + where, fixable=fixable
     )
 
 
-def _filter(state: EsState, owner: str, level: Level, name: str, value: str, attribute: str) -> Left:
-    """Whom it means. A node of the inventory that is away, or does not tell its name, may be the one that is meant."""
+def _resolve_filter(
+    state: EsState, owner: str, level: Level, name: str, value: str, attribute: str
+) -> NonDefaultSetting:
+    """Resolve a filter. An inventory node that is down or has unknown attributes may be one that it matches."""
     answers = {m.name: means(m, attribute, value, every=".require." in name) for m in state.members or ()}
-    unsure = [f"{n} (its {attribute.lstrip('_')} is not known)" for n, known in answers.items() if known is None]
+    unsure = [f"{n} (its {attribute.lstrip('_')} is unknown)" for n, known in answers.items() if known is None]
     if state.members is None:
-        unsure.append("any node (the members are not known)")
+        unsure.append("any node (the members are unknown)")
     for node in state.expected or ():
         by_name = attribute in ("_name", "name")
         if node.name not in answers and (not by_name or means(Member(name=node.name), attribute, value)):
-            unsure.append(f"{node.name} (it is away)")
-    return Left(
+            unsure.append(f"{node.name} (it is down)")
+    return NonDefaultSetting(
         object=owner,
         level=level,
         name=name,

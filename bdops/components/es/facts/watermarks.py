@@ -1,8 +1,8 @@
-"""The disk watermarks as the cluster has them set, and which of them a disk is over. Pure.
+"""Parses the disk watermarks, and compares disks with them.
 
-Source: "Cluster-level shard allocation and routing settings" of the Elasticsearch reference: a watermark is a
-used share (`85%`, `0.85`) or *free* bytes (`10gb`); a share is capped by its `max_headroom`, which is free bytes
-and has a default only where neither the watermark nor the headroom was set. Sizes are powers of 1024.
+Source: Elasticsearch Guide, "Cluster-level shard allocation and routing settings". A watermark is a used share (`85%`,
+`0.85`) or free bytes (`10gb`). A share is capped by `max_headroom`, which only has a default if neither setting was
+changed. Sizes are powers of 1024.
 """
 
 from __future__ import annotations
@@ -11,12 +11,12 @@ import re
 from dataclasses import dataclass
 from typing import Literal
 
-from bdops.components.es.facts.nodes import fraction
+from bdops.components.es.facts.nodes import parse_java_float
 from bdops.components.es.state import ClusterSettings, Disk
 
 Level = Literal["flood_stage", "high", "low"]
 LEVELS: tuple[Level, ...] = ("flood_stage", "high", "low")
-"""Worst first."""
+"""The most severe level comes first."""
 
 _PREFIX = "cluster.routing.allocation.disk."
 _FACTORS = {"": 1, "b": 1, "k": 2**10, "m": 2**20, "g": 2**30, "t": 2**40, "p": 2**50}
@@ -24,7 +24,7 @@ _FACTORS = {"": 1, "b": 1, "k": 2**10, "m": 2**20, "g": 2**30, "t": 2**40, "p": 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Watermark:
-    """`used_percent` or `free_bytes` is set; `headroom_bytes` caps the free space that a share asks for."""
+    """One watermark. Either `used_percent` or `free_bytes` is set. `headroom_bytes` caps a percentage."""
 
     setting: str
     text: str
@@ -33,7 +33,7 @@ class Watermark:
     headroom_bytes: int | None = None
 
     def free_needed_bytes(self, total_bytes: int) -> int:
-        """The free space below which a disk of this size is over the watermark."""
+        """Return the free space below which a disk of this size is over the watermark."""
         if self.free_bytes is not None:
             return self.free_bytes
         assert self.used_percent is not None
@@ -46,7 +46,7 @@ class Watermark:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Watermarks:
-    """The three watermarks in force; `enabled` False: the cluster ignores them."""
+    """The effective watermarks. The cluster ignores them unless `enabled` is true."""
 
     enabled: bool
     low: Watermark
@@ -55,14 +55,14 @@ class Watermarks:
     frozen: Watermark | None = None
 
     def exceeded(self, disk: Disk, *, frozen: bool = False) -> Level | None:
-        """The worst watermark that the disk is over. A dedicated frozen node knows the flood stage alone."""
+        """Return the highest watermark that the disk is over. A dedicated frozen node only has a flood stage."""
         if frozen:
             return "flood_stage" if (self.frozen or self.flood_stage).is_exceeded_by(disk) else None
         return next((level for level in LEVELS if getattr(self, level).is_exceeded_by(disk)), None)
 
 
-def watermarks(settings: ClusterSettings) -> Watermarks:
-    """The watermarks of a cluster. Raises ValueError when a value cannot be understood, KeyError when it is absent."""
+def parse_watermarks(settings: ClusterSettings) -> Watermarks:
+    """Return the cluster's watermarks. Raises ValueError for an invalid value, and KeyError for a missing one."""
     return Watermarks(
         enabled=(settings.value(f"{_PREFIX}threshold_enabled") or "true").lower() == "true",
         low=_watermark(settings, "low"),
@@ -74,20 +74,20 @@ def watermarks(settings: ClusterSettings) -> Watermarks:
     )
 
 
-def heeded(settings: ClusterSettings | None) -> Watermarks | None:
-    """The watermarks by which shards are placed; None where the cluster ignores them, or they are not known."""
+def enforced_watermarks(settings: ClusterSettings | None) -> Watermarks | None:
+    """Return the watermarks, or None if they are disabled or unknown."""
     try:
-        marks = watermarks(settings) if settings else None
+        marks = parse_watermarks(settings) if settings else None
     except (KeyError, ValueError):
         return None
     return marks if marks and marks.enabled else None
 
 
 def parse_bytes(text: str) -> int:
-    """Bytes of Elasticsearch's `10gb`, `500mb`, `1.5t`. Raises ValueError."""
+    """Parse a size such as `10gb`, `500mb` or `1.5t`. Raises ValueError."""
     match = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([kmgtp]?)b?", text.strip().lower())
     if not match:
-        raise ValueError(f"{text!r} is not a size of Elasticsearch's, such as 10gb")
+        raise ValueError(f"{text!r} is not an Elasticsearch size such as 10gb")
     return int(float(match[1]) * _FACTORS[match[2]])
 
 
@@ -109,11 +109,11 @@ def _watermark(settings: ClusterSettings, level: str) -> Watermark:
 
 
 def _used_percent(text: str) -> float | None:
-    """85.0 of `85%` and of `0.85`; None for bytes."""
+    """Return 85.0 for `85%` and for `0.85`, and None for a size in bytes."""
     if text.strip().endswith("%"):
-        return fraction(text.strip()[:-1])
+        return parse_java_float(text.strip()[:-1])
     try:
-        ratio = fraction(text)
+        ratio = parse_java_float(text)
     except ValueError:
         return None
     return ratio * 100 if 0 < ratio <= 1 else None

@@ -1,0 +1,1 @@
+"""Elasticsearch and OpenSearch in the lab."""

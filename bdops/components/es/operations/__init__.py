@@ -1,0 +1,1 @@
+"""The operations that change a cluster, and the driver that runs their steps."""

@@ -1,4 +1,4 @@
-"""Elasticsearch's side of a job: what is read once a second, the acts around a node's restart, what is put back."""
+"""The job driver for Elasticsearch: polling, the actions around a restart, and restoring settings."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ from typing import Any
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import name_batches
 from bdops.components.es.collect.cluster_state import StateCache
-from bdops.components.es.collect.collector import read_own, read_through, with_own
+from bdops.components.es.collect.collector import collect_node_reports, collect_through, with_node_reports
 from bdops.components.es.collect.parse import Own
 from bdops.components.es.collect.recoveries import Recoveries
 from bdops.components.es.facts import drain_feasibility, filter_changes
 from bdops.components.es.facts.stale_settings import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
-from bdops.components.es.facts.stale_settings import stale_settings as find_leftovers
-from bdops.components.es.gates import NEEDED, gate_facts
+from bdops.components.es.facts.stale_settings import stale_settings as find_stale_settings
+from bdops.components.es.gates import REQUIRED_FIELDS, gate_facts
 from bdops.components.es.operations import losses, restart
 from bdops.components.es.operations.drain import exclusion, stop
-from bdops.components.es.operations.job_marker import Templates
+from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.rebalance import execute, moves, requests
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.operations.reroute.execute import Rerouter
-from bdops.components.es.operations.retention import steps as ageing
+from bdops.components.es.operations.retention import steps as retention
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import placement, registration, restore
 from bdops.components.es.snapshots.indices import live_indices
@@ -59,29 +59,29 @@ from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTIONS
 from bdops.transport.failover import Failover
 from bdops.transport.note_markers import NoteJobMarker
 
-READINGS = frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
+POLLED_FIELDS = frozenset((*REQUIRED_FIELDS, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
 DISKS_MAX_AGE_S = 15.0
-"""Disks fill slowly, and the cluster itself looks at them every 30 s."""
+"""Disks fill slowly, and the cluster itself only samples them every 30 s."""
 READ_S = 10.0
 """The deadline of a poll during an action, unless `--timeout` sets another."""
 CALL_S = 20.0
 FLUSH_S = 60.0
 FLUSH_CALLS = 20
-"""When so many would not do, all indices are flushed with one."""
+"""If a node's indices need more calls than this, all indices are flushed with one."""
 PRIMARIES = "primaries"
 _STRICTER = ("none", "new_primaries")
 
 
 WAY_BACK: Mapping[str, str] = {
     moves.MOVE: "Shards are moved back to the nodes that had them. That copies their data again.",
-    moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is put back.",
+    moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is restored.",
     exclusion.DRAIN: "Drained nodes may get shards again. Elasticsearch decides which.",
-    **dict.fromkeys(ageing.ACTS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
+    **dict.fromkeys(retention.ACTS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
 }
 
 
-class EsActor(BaseDriver):
-    """core.actor.Actor of one deployment. Secrets are resolved once, when it is made (raises ConfigError)."""
+class EsDriver(BaseDriver):
+    """The driver of one deployment. It resolves secrets once, when it is created, and may raise ConfigError."""
 
     component = "es"
     way_back = WAY_BACK
@@ -92,40 +92,40 @@ class EsActor(BaseDriver):
         self._failover = Failover()
         settings: Settings = deployment.settings
         self.rules: RestartRules = settings.restart
-        self._own: dict[str, tuple[float, Own]] = {}
+        self._reports: dict[str, tuple[float, Own]] = {}
         self._cache = StateCache()
         self._lock = threading.Lock()
 
-    # -- reading ---------------------------------------------------------------------------------------------
+    # -- polling ---------------------------------------------------------------------------------------------
 
     def read(self, *, timeout_s: float) -> EsState:
-        """One small request to every node, three to the master; the cluster state if it changed; disks when due."""
-        return self._read(READINGS, timeout_s)
+        """Poll the cluster. The cluster state is only fetched if it changed, and disks only when they are due."""
+        return self._read(POLLED_FIELDS, timeout_s)
 
     def _read(self, readings: frozenset[str], timeout_s: float) -> EsState:
         deadline = time.monotonic() + timeout_s
-        state = read_through(self._nodes, self._deployment, readings, timeout_s=timeout_s, cache=self._cache)
-        return self._with_own(state, deadline)
+        state = collect_through(self._nodes, self._deployment, readings, timeout_s=timeout_s, cache=self._cache)
+        return self._with_node_reports(state, deadline)
 
-    def _with_own(self, state: EsState, deadline: float) -> EsState:
+    def _with_node_reports(self, state: EsState, deadline: float) -> EsState:
         now = time.monotonic()
-        answering = {s.instance for s in state.servers or () if s.error is None}
+        responding = {s.instance for s in state.servers or () if s.error is None}
         with self._lock:
-            due = {n for n in answering if n not in self._own or now - self._own[n][0] > DISKS_MAX_AGE_S}
+            due = {n for n in responding if n not in self._reports or now - self._reports[n][0] > DISKS_MAX_AGE_S}
         if due:
             nodes = {n: self._nodes[n] for n in sorted(due)}
-            found = read_own(nodes, timeout_s=max(0.5, deadline - now))
+            reports = collect_node_reports(nodes, timeout_s=max(0.5, deadline - now))
             with self._lock:
                 for name in due:
-                    self._own.pop(name, None)
-                self._own |= {name: (now, own) for name, own in found.items()}
+                    self._reports.pop(name, None)
+                self._reports |= {name: (now, own) for name, own in reports.items()}
         with self._lock:
-            return with_own(state, {name: own for name, (_, own) in self._own.items()})
+            return with_node_reports(state, {name: own for name, (_, own) in self._reports.items()})
 
-    # -- judging: pure ---------------------------------------------------------------------------------------
+    # -- evaluation ------------------------------------------------------------------------------------------
 
     def job_marker(self) -> NoteJobMarker:
-        return NoteJobMarker(lambda: nullcontext(Templates(self.entry())))
+        return NoteJobMarker(lambda: nullcontext(TemplateStore(self.entry())))
 
     def identity(self, state: EsState) -> str | None:
         return None if state.cluster_uuid in (None, "", "_na_") else state.cluster_uuid
@@ -152,7 +152,7 @@ class EsActor(BaseDriver):
         return restart.consequences(state, instances, verb)
 
     def stale_settings(self, state: EsState) -> tuple[StaleSetting, ...]:
-        return find_leftovers(state)
+        return find_stale_settings(state)
 
     def verify_started(self, state: EsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
@@ -161,58 +161,58 @@ class EsActor(BaseDriver):
             return back
         return restart.shards_back(state, step.instance, baseline)
 
-    # -- acting ----------------------------------------------------------------------------------------------
+    # -- actions ---------------------------------------------------------------------------------------------
 
     def actions(self, step: Step) -> ActionTable:
         return {
-            # That a setting is as we want it does not yet mean that this step holds it.
+            # The setting may have the right value without this step holding the override.
             restart.ALLOCATION_PRIMARIES: lambda: Action(self._restrict_allocation, _is_restricted, once_per_run=True),
             restart.FLUSH: lambda: Action(self._flush),
             stop.LEAVE: lambda: Action(lambda step, context: None, stop.has_left),
-            restart.ALLOCATION_BACK: lambda: Action(self._give_allocation_back, _shards_back, once_per_run=True),
+            restart.ALLOCATION_BACK: lambda: Action(self._restore_allocation, _shards_back, once_per_run=True),
             **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().act(name)),
             **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().act(name)),
             **_each(plan.ACTS, lambda name: self._rerouter().act(name)),
-            **_each(ageing.ACTS, lambda name: self._keeper().act(name)),
+            **_each(retention.ACTS, lambda name: self._retention().act(name)),
             **_each(registration.ACTS, partial(registration.act, self.entry)),
-            **_each(SNAPSHOT_ACTIONS, lambda name: self._vault_of(step).act(step, name)),
+            **_each(SNAPSHOT_ACTIONS, lambda name: self._repository_of(step).act(step, name)),
         }
 
     def effects(self) -> Mapping[str, Effect]:
         return losses.effects(self.entry, self._restore_losses)
 
     def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
-        return restore_losses(self._vault_of(query.step), query)
+        return restore_losses(self._repository_of(query.step), query)
 
-    def _vault_of(self, step: Step) -> EsVault:
+    def _repository_of(self, step: Step) -> EsVault:
         return self.vault(step_arguments(step, SnapshotArgs).destination)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
-            exclusion.DRAIN: lambda: drain_feasibility.obstacles(
+            exclusion.DRAIN: lambda: drain_feasibility.drain_obstacles(
                 self._with_sizes(), step_arguments(step, exclusion.Excluded).nodes
             ),
-            moves.MOVE: lambda: self._against_moves(step, job),
-            RESTORE: lambda: self._against_restore(step_arguments(step, restore.Over), job),
+            moves.MOVE: lambda: self._move_obstacles(step, job),
+            RESTORE: lambda: self._restore_obstacles(step_arguments(step, restore.Over), job),
             **dict.fromkeys(plan.ACTS, lambda: self._rerouter().obstacles(step)),
-            **dict.fromkeys(ageing.ACTS, lambda: self._keeper().obstacles(step, job)),
+            **dict.fromkeys(retention.ACTS, lambda: self._retention().obstacles(step, job)),
         }
         gate = find_gate(step, gates)
         return gate() if gate else ()
 
-    def _against_moves(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        every = {move for s in job if moves.MOVE in s.acts for move in step_arguments(s, moves.Batch).moves}
+    def _move_obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
+        all_moves = {move for s in job if moves.MOVE in s.acts for move in step_arguments(s, moves.Batch).moves}
         state, batch = self._fresh(), step_arguments(step, moves.Batch)
-        return moves.obstacles(state, batch.moves, every, stays_from=batch.stays_from)
+        return moves.move_obstacles(state, batch.moves, all_moves, stays_from=batch.stays_from)
 
-    def _against_restore(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
+    def _restore_obstacles(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
         state, node = self._fresh(), self.entry()
-        left, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
+        pending_indices, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
         on_disk = set(serving).difference(red, wanted.deleted_first)
         saving = (step_arguments(step, NewSnapshot) for step in job if CREATE in step.acts)
         return (
-            *placement.no_node(state, (name for name in left if name not in on_disk)),
-            *placement.over_limit(state, left, wanted.new_shards or {}),
+            *placement.no_node(state, (name for name in pending_indices if name not in on_disk)),
+            *placement.over_limit(state, pending_indices, wanted.new_shards or {}),
             *placement.unsaved(serving, (name for new in saving for name in new.body["indices"].split(","))),
         )
 
@@ -230,23 +230,27 @@ class EsActor(BaseDriver):
     def _rerouter(self) -> Rerouter:
         return Rerouter(self._fresh, self.entry)
 
-    def _keeper(self) -> ageing.Keeper:
-        return ageing.Keeper(
-            partial(read_through, self._nodes, self._deployment, timeout_s=request_timeout(CALL_S)), self.entry
+    def _retention(self) -> retention.Keeper:
+        return retention.Keeper(
+            partial(collect_through, self._nodes, self._deployment, timeout_s=request_timeout(CALL_S)), self.entry
         )
 
     def _with_sizes(self) -> EsState:
-        return self._read(READINGS | {"sizes"}, request_timeout(CALL_S))
+        return self._read(POLLED_FIELDS | {"sizes"}, request_timeout(CALL_S))
 
     def reversal(self, state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
-        return (*exclusion.way_back(state, steps), *moves.way_back(state, steps), *ageing.way_back(state, steps))
+        return (
+            *exclusion.undo_targets(state, steps),
+            *moves.undo_targets(state, steps),
+            *retention.way_back(state, steps),
+        )
 
     def outdated(self, state: EsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
-        of_moves = moves.outdated(self._with_sizes(), steps) if any(moves.MOVE in s.acts for s in steps) else {}
-        return {**{s.id: () for s in steps if exclusion.UNDRAIN in s.acts}, **of_moves}
+        outdated_moves = moves.outdated(self._with_sizes(), steps) if any(moves.MOVE in s.acts for s in steps) else {}
+        return {**{s.id: () for s in steps if exclusion.UNDRAIN in s.acts}, **outdated_moves}
 
     def _begin_moves(self, wanted: Sequence[moves.ShardMove]) -> Mapping[moves.ShardMove, str]:
-        """Begin moves; those that were not, with why. A master that is just being elected is asked again."""
+        """Start moves, and return the refused ones with their reasons. Moves are retried during an election."""
         try:
             refused = requests.move(self.entry(), wanted, timeout_s=CALL_S)
         except Unreachable as e:
@@ -263,83 +267,87 @@ class EsActor(BaseDriver):
         requests.cancel(self.entry(), wanted, timeout_s=CALL_S)
 
     def _restrict_allocation(self, step: Step, context: ActionContext) -> None:
-        """Replicas of the node wait for it instead of being built anew elsewhere. A transient value, where there is
-        one, goes before the persistent one, so then it is that which is borrowed."""
+        """Allow only primaries to be allocated, so that the node's replicas wait for it instead of being rebuilt.
+
+        If a transient value exists, that one is overridden, because it takes precedence.
+        """
         instance = step.instance
         key = next((k for k in _keys() if context.override(CLUSTER, k)), None)
-        loan = context.override(CLUSTER, key) if key else None
-        # Whether somebody holds it is asked before the value: a value read before could be another step's own.
-        settings = self._settings(context.timeout_s, but=instance)
-        if key is None or loan is None:
+        existing = context.override(CLUSTER, key) if key else None
+        # The ledger is read before the value. In the other order, the value could be another step's override.
+        settings = self._settings(context.timeout_s, avoid=instance)
+        if key is None or existing is None:
             level = "transient" if ENABLE in settings["transient"] else "persistent"
             key = f"{level}/{ENABLE}"
             previous = settings[level].get(ENABLE)
         else:
-            previous = loan.previous
+            previous = existing.previous
         level = key.partition("/")[0]
         current = settings[level].get(ENABLE)
-        if loan is None and current is not None and current.lower() in _STRICTER:
-            context.say(f"{ENABLE} is {current} already ({level}): left as it is")
+        if existing is None and current is not None and current.lower() in _STRICTER:
+            context.say(f"{ENABLE} is {current} already ({level}), and is left unchanged")
             return
         context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
-        self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
+        self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
 
     def _flush(self, step: Step, context: ActionContext) -> None:
-        """What is on disk need not be replayed after the start. It helps and is not needed: a failure is only said."""
+        """Flush the node's indices, so that less is replayed after the start. A failure is only reported."""
         assert step.instance is not None
         name = self._nodes[step.instance].name
         deadline = time.monotonic() + min(context.timeout_s, FLUSH_S)
         try:
-            node = self.entry(but=step.instance)
+            node = self.entry(avoid=step.instance)
             routing = node.get(
                 "_cluster/state/routing_table,nodes",
                 {"filter_path": "nodes.*.name,routing_table.indices.*.shards.*.node", "expand_wildcards": "all"},
                 timeout_s=CALL_S,
             )
-            ours = {i for i, n in routing.get("nodes", {}).items() if n["name"] == name}
+            node_ids = {i for i, n in routing.get("nodes", {}).items() if n["name"] == name}
             indices = [
                 index
-                for index, found in routing.get("routing_table", {}).get("indices", {}).items()
-                if any(copy.get("node") in ours for copies in found["shards"].values() for copy in copies)
+                for index, routing_entry in routing.get("routing_table", {}).get("indices", {}).items()
+                if any(copy.get("node") in node_ids for copies in routing_entry["shards"].values() for copy in copies)
             ]
             batches = name_batches(indices)
             for batch in batches if len(batches) <= FLUSH_CALLS else [["_all"]]:
-                left = deadline - time.monotonic()
-                if left <= 0:
+                remaining_s = deadline - time.monotonic()
+                if remaining_s <= 0:
                     raise Unreachable("not all indices were flushed in time")
-                node.calls(timeout_s=left).indices.flush(
+                node.calls(timeout_s=remaining_s).indices.flush(
                     index=batch, ignore_unavailable=True, wait_if_ongoing=True, expand_wildcards="all"
                 )
         except BdopsError as e:
-            context.say(f"not flushed, which only makes the start of {name} longer: {e.message}")
+            context.say(f"the flush failed, so {name} will take longer to start: {e.message}")
 
-    def _give_allocation_back(self, step: Step, context: ActionContext) -> None:
+    def _restore_allocation(self, step: Step, context: ActionContext) -> None:
         for key in _keys():
-            loan = context.override(CLUSTER, key)
-            if loan is None:
+            existing = context.override(CLUSTER, key)
+            if existing is None:
                 continue
             level = key.partition("/")[0]
             current = self._settings(context.timeout_s)[level].get(ENABLE)
-            if current not in (loan.value, loan.previous):
-                context.say(f"{key} is {current or 'not set'} now, set by someone else meanwhile: left as it is")
+            if current not in (existing.value, existing.previous):
+                context.say(
+                    f"{key} is {current or 'not set'} now, because somebody else changed it. It is left unchanged"
+                )
             context.release_override(CLUSTER, key)
 
     def vault(self, destination: str | None) -> EsVault:
-        """The snapshots in a repository: the one that is named, else the inventory's first, else the only one."""
+        """Return the named repository, else the inventory's first, else the only registered one."""
         named = destination or next(iter(self._deployment.settings.snapshot_repositories), None)
         if named is None:
             registered = sorted(self.entry().get("_snapshot", timeout_s=CALL_S))
             if len(registered) != 1:
                 raise ConfigError(
-                    f"which repository? {', '.join(registered) or 'none is registered'}",
+                    f"no repository is selected. Registered: {', '.join(registered) or 'none'}",
                     where=self._deployment.name,
-                    hint="--repository NAME, or snapshot_repositories of es in the inventory",
+                    hint="Pass --repository NAME, or set `snapshot_repositories` in the inventory.",
                 )
             named = registered[0]
         return EsVault(named, self.entry)
 
     def restore(self, override: Override) -> str | None:
-        """Back to the previous value, unless somebody else has set another one since: theirs stays."""
+        """Restore the previous value, unless somebody else has changed the setting since."""
         if override.key == restore.CLOSED:
             return restore.reopen(self.entry(), (override.value or "").split(","))
         level, _, name = override.key.partition("/")
@@ -355,15 +363,18 @@ class EsActor(BaseDriver):
             self.entry().calls(timeout_s=CALL_S).cluster.delete_voting_config_exclusions(wait_for_removal=False)
         elif leftover.object != CLUSTER:
             self.entry().calls(timeout_s=CALL_S).indices.put_settings(
-                index=leftover.object, settings={leftover.key: None}, ignore_unavailable=True, **_waits(CALL_S)
+                index=leftover.object,
+                settings={leftover.key: None},
+                ignore_unavailable=True,
+                **_server_timeouts(CALL_S),
             )
         else:
             level, _, name = leftover.key.partition("/")
             if level == "defaults":
                 raise OperationFailed(
-                    f"{name} is set in elasticsearch.yml", hint="change the file, and restart the node"
+                    f"{name} is set in elasticsearch.yml", hint="Change the file, and restart the node."
                 )
-            if name == ARCHIVED:  # A request is refused for what it leaves, at either level.
+            if name == ARCHIVED:  # A request is rejected if it leaves archived settings at either level.
                 self._put({"persistent": {name: None}, "transient": {name: None}}, CALL_S)
             else:
                 self._set(level, name, None, CALL_S)
@@ -374,36 +385,38 @@ class EsActor(BaseDriver):
 
     # -- the cluster's settings ------------------------------------------------------------------------------
 
-    def _settings(self, timeout_s: float, *, but: str | None = None) -> Mapping[str, Mapping[str, Any]]:
-        node = self.entry(but=but)
-        answer = node.get("_cluster/settings", {"flat_settings": "true"}, timeout_s=min(CALL_S, timeout_s))
-        return {level: answer.get(level, {}) for level in ("persistent", "transient")}
+    def _settings(self, timeout_s: float, *, avoid: str | None = None) -> Mapping[str, Mapping[str, Any]]:
+        node = self.entry(avoid=avoid)
+        response = node.get("_cluster/settings", {"flat_settings": "true"}, timeout_s=min(CALL_S, timeout_s))
+        return {level: response.get(level, {}) for level in ("persistent", "transient")}
 
-    def _set(self, level: str, name: str, value: str | None, timeout_s: float, *, but: str | None = None) -> None:
+    def _set(self, level: str, name: str, value: str | None, timeout_s: float, *, avoid: str | None = None) -> None:
         if not name.startswith(FILTERS):
-            self._put({level: {name: value}}, timeout_s, but=but)
+            self._put({level: {name: value}}, timeout_s, avoid=avoid)
             return
-        for request in filter_changes.requests(self._settings(timeout_s, but=but), level, name, value):
-            self._put(request, timeout_s, but=but)
+        for request in filter_changes.requests(self._settings(timeout_s, avoid=avoid), level, name, value):
+            self._put(request, timeout_s, avoid=avoid)
 
-    def _put(self, levels: Mapping[str, Any], timeout_s: float, *, but: str | None = None) -> None:
+    def _put(self, levels: Mapping[str, Any], timeout_s: float, *, avoid: str | None = None) -> None:
         timeout_s = min(CALL_S, timeout_s)
         try:
-            self.entry(but=but).calls(timeout_s=timeout_s).cluster.put_settings(**levels, **_waits(timeout_s))
+            self.entry(avoid=avoid).calls(timeout_s=timeout_s).cluster.put_settings(
+                **levels, **_server_timeouts(timeout_s)
+            )
         except OperationFailed as e:
             if f"[{ARCHIVED[:-1]}" in e.message:
-                e.hint = "an older version's settings are in the way: `bdops doctor --fix` removes them"
+                e.hint = "Remove the archived settings with `bdops doctor --fix`."
             raise
 
-    def entry(self, *, but: str | None = None) -> Node:
-        """Return a node that answers and knows a master. Raises Unreachable.
+    def entry(self, *, avoid: str | None = None) -> Node:
+        """Return a node that responds and knows a master. Raises Unreachable.
 
         The node that is about to stop (`but`) is the last choice. Other nodes come before the elected master.
         """
-        why: BdopsError | None = None
+        first_error: BdopsError | None = None
         master = self._cache.master_name
         order = self._failover.order(sorted(self._nodes, key=lambda name: self._nodes[name].name == master))
-        for instance in sorted(order, key=lambda name: name == but):
+        for instance in sorted(order, key=lambda name: name == avoid):
             try:
                 node = self._nodes[instance].with_min_timeout(request_timeout(0))
                 with self._failover.trying(instance):
@@ -411,10 +424,10 @@ class EsActor(BaseDriver):
                 if view.get("master_node"):
                     return node
             except BdopsError as e:
-                why = why or e
+                first_error = first_error or e
         raise Unreachable(
-            "no node answers and knows an elected master" + (f": {why.message}" if why else ""),
-            where=why.where if why else None,
+            "no responding node has an elected master" + (f": {first_error.message}" if first_error else ""),
+            where=first_error.where if first_error else None,
             hint=command("bdops es nodes", self._deployment.name),
         )
 
@@ -428,7 +441,7 @@ def _keys() -> tuple[str, str]:
 
 
 def _is_restricted(state: EsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-    value = (state.settings.value(ENABLE) if state.settings else None) or "not known"
+    value = (state.settings.value(ENABLE) if state.settings else None) or "unknown"
     restricted = value.lower() in (PRIMARIES, *_STRICTER)
     return DONE if restricted else pending(f"{ENABLE} to be {PRIMARIES} (it is {value})")
 
@@ -438,6 +451,6 @@ def _shards_back(state: EsState, step: Step, baseline: Mapping[str, Any]) -> Pro
     return restart.shards_back(state, step.instance, baseline)
 
 
-def _waits(timeout_s: float) -> dict[str, Any]:
-    """How long the cluster may take, so that it tells before we give up."""
+def _server_timeouts(timeout_s: float) -> dict[str, Any]:
+    """Return server-side timeouts that are shorter than the client's, so that the cluster's error arrives."""
     return dict.fromkeys(("master_timeout", "timeout"), f"{int(timeout_s * 800)}ms")

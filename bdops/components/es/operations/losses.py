@@ -10,7 +10,7 @@ from bdops.components.es.operations import restart
 from bdops.components.es.operations.drain import exclusion, stop
 from bdops.components.es.operations.rebalance import moves
 from bdops.components.es.operations.reroute import plan
-from bdops.components.es.operations.retention import steps as ageing
+from bdops.components.es.operations.retention import steps as retention
 from bdops.components.es.snapshots import registration
 from bdops.components.es.snapshots.indices import CALL_S, live_indices
 from bdops.components.es.snapshots.primaries import current_documents, read_primaries
@@ -35,18 +35,18 @@ _HARMLESS: Mapping[str, Effect] = {
     moves.SET_THRESHOLD: NoLoss("it changes one setting, whose previous value undo restores"),
     plan.RETRY: NoLoss("it retries allocations, and never chooses a stale copy"),
     plan.CANCEL: NoLoss("it cancels only a recovery, whose source stays"),
-    ageing.CLOSE: NoLoss("a closed index keeps its data"),
-    ageing.OPEN: NoLoss("it makes a closed index searchable"),
+    retention.CLOSE: NoLoss("a closed index keeps its data"),
+    retention.OPEN: NoLoss("it makes a closed index searchable"),
 }
 
 
 def effects(entry: Entry, restore_losses: Callable[[LossQuery], Iterator[Loss]]) -> Mapping[str, Effect]:
-    """Return the effect of every action. `entry` returns a node that answers."""
+    """Return the effect of every action. `entry` returns a responding node."""
     return {
         **_HARMLESS,
         **SNAPSHOT_EFFECTS,
         RESTORE: Destroys("live indices or the global state", restore_losses),
-        ageing.DELETE: Destroys("an index", partial(_deleted_index, entry)),
+        retention.DELETE: Destroys("an index", partial(_deleted_index, entry)),
         plan.STALE: Destroys("a shard's latest writes", partial(_abandoned_shard, entry, plan.STALE)),
         plan.EMPTY: Destroys("a shard", partial(_abandoned_shard, entry, plan.EMPTY)),
         registration.REGISTER: Destroys("a repository's registration", _replaced_registration),
@@ -55,7 +55,7 @@ def effects(entry: Entry, restore_losses: Callable[[LossQuery], Iterator[Loss]])
 
 
 def _deleted_index(entry: Entry, query: LossQuery) -> Iterator[Loss]:
-    planned, node = step_arguments(query.step, ageing.OfIndex), entry()
+    planned, node = step_arguments(query.step, retention.OfIndex), entry()
     name = planned.index
     live = live_indices(node, [name]).get(name)
     if live is None or live.uuid != planned.uuid:

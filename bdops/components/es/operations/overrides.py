@@ -1,4 +1,4 @@
-"""Settings of a whole cluster that acts borrow."""
+"""Changes cluster settings temporarily, with the previous value recorded in the ledger."""
 
 from __future__ import annotations
 
@@ -9,21 +9,23 @@ from bdops.components.es.state import ClusterSettings
 from bdops.plugin.driver import ActionContext
 
 Change = Callable[[str, str, str | None, float], None]
-"""Sets a setting of the cluster: level, name, value, seconds."""
+"""Changes a cluster setting. The arguments are level, name, value and timeout."""
 
 
-def level_of(settings: ClusterSettings, name: str) -> str:
-    """Where a setting is to be changed: a transient value, where there is one, goes before the persistent one."""
+def setting_level(settings: ClusterSettings, name: str) -> str:
+    """Return the level at which to change a setting. A transient value overrides the persistent one."""
     return "transient" if name in settings.transient else "persistent"
 
 
-def lend(context: ActionContext, settings: ClusterSettings, name: str, value: str | None, change: Change) -> str:
-    """Set a setting of the cluster, with what it was in the ledger before; returns its key there."""
-    level = level_of(settings, name)
+def override_setting(
+    context: ActionContext, settings: ClusterSettings, name: str, value: str | None, change: Change
+) -> str:
+    """Record a setting's previous value in the ledger, change it, and return its ledger key."""
+    level = setting_level(settings, name)
     key = f"{level}/{name}"
-    loan = context.override(CLUSTER, key)
-    # What is set may be ours, of an attempt that was cut off: the ledger knows what was there before.
-    previous = loan.previous if loan else getattr(settings, level).get(name)
+    existing = context.override(CLUSTER, key)
+    # The current value may be from an interrupted attempt. The ledger knows the original one.
+    previous = existing.previous if existing else getattr(settings, level).get(name)
     context.record_override(CLUSTER, key, previous=previous, value=value)
     change(level, name, value, context.timeout_s)
     return key

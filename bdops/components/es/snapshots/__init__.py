@@ -1,1 +1,1 @@
-"""Snapshots of Elasticsearch: made, listed, held, pruned, restored, and proved by restoring them."""
+"""Creating, listing, pruning, restoring and testing Elasticsearch snapshots."""

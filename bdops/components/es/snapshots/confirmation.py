@@ -6,14 +6,13 @@ files, so they are intact or damaged together, and such an index needs no test.
 
 from __future__ import annotations
 
-from bdops.components.es.facts.indices import is_internal
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 from bdops.components.es.collect import snapshot_records
+from bdops.components.es.facts.indices import is_system_index
 from bdops.components.es.snapshots.restore import Beside
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
@@ -61,7 +60,7 @@ def restore_tests(reliances: Sequence[Reliance], files_of: FilesOf, at: datetime
 def _changed(reliance: Reliance, files_of: FilesOf) -> list[str]:
     """Elasticsearch refuses to restore its own indices under other names, so they are left out."""
     kept = reliance.kept
-    testable = {name for name in snapshot_records.indices_of(kept) if not is_internal(name)}
+    testable = {name for name in snapshot_records.indices_of(kept) if not is_system_index(name)}
     return [
         name
         for name in snapshot_records.whole_ones(kept, sorted(testable.intersection(reliance.series)))

@@ -6,8 +6,6 @@ bytes per index, as the metadata of a mark has at most 1,024 bytes.
 
 from __future__ import annotations
 
-from bdops.components.es.facts.indices import is_internal
-
 import base64
 import hashlib
 import math
@@ -18,6 +16,7 @@ from datetime import timedelta
 from typing import Any
 
 from bdops.components.es.collect import snapshot_records
+from bdops.components.es.facts.indices import is_system_index
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.snapshots.loss_detection import Measurement, Measurements, is_refilled, short_digest
 from bdops.snapshots.record import SnapshotRecord, oldest_first
@@ -90,7 +89,7 @@ def censuses(
         counters = _counters(marks.get(record.id, {}))
         for name in snapshot_records.whole_ones(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
-            thing, internal = f"index {name}", is_internal(name)
+            thing, internal = f"index {name}", is_system_index(name)
             refilled = bool(counters) and counters.get(short_digest(name), 0) < 0
             measures.append(
                 Measurement(thing, "documents", count, identity, part=internal, thing=name, refilled=refilled)

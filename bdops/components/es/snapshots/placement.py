@@ -11,8 +11,8 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.components.es.checks.unassigned import open_copies, shard_limit
 from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.shard_limit import open_copies, shard_limit
 from bdops.components.es.state import EsState
 from bdops.core.gate import Permission, Reason
 from bdops.snapshots.pre_restore import NOT_SAVED

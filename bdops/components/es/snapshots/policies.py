@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.components.es.client.errors import reason_of
+from bdops.components.es.client.errors import error_reason
 from bdops.components.es.client.http import Node
 from bdops.components.es.snapshots.global_state import ALL, BUILT_IN, SNAPSHOT_POLICIES, GlobalState, global_differences
 from bdops.components.es.snapshots.indices import CALL_S
@@ -29,7 +29,7 @@ def read_ism_templates(node: Node) -> dict[str, list[str]]:
     if answer.status in (400, 404, 405):
         return {}
     if answer.status != 200:
-        raise StateUnknown(f"could not list the ISM policies: {reason_of(answer)}", where=node.where)
+        raise StateUnknown(f"could not list the ISM policies: {error_reason(answer)}", where=node.where)
     return deleting_templates(answer.body)
 
 

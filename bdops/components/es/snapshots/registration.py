@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.components.es.client.http import Node
-from bdops.components.es.client.snapshot_errors import mended_by
+from bdops.components.es.client.snapshot_errors import snapshot_error_hint
 from bdops.core.plan import Target
 from bdops.core.redaction import redact_setting
 from bdops.core.report import Column, Report, Table
@@ -208,7 +208,7 @@ def verify(node: Node, name: str) -> tuple[str, ...]:
     try:
         answer = node.calls(timeout_s=CALL_S).snapshot.verify_repository(name=name)
     except OperationFailed as e:
-        e.hint = mended_by(e.message) or (
+        e.hint = snapshot_error_hint(e.message) or (
             "for fs: the folder is shared, writable by Elasticsearch on all nodes, and within path.repo"
         )
         raise

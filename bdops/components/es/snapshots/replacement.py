@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bdops.components.es.collect.snapshot_records import IndexSize
-from bdops.components.es.facts.indices import BACKING
-from bdops.components.es.facts.nodes import numbers
+from bdops.components.es.facts.indices import BACKING_PREFIX
+from bdops.components.es.facts.nodes import parse_version
 from bdops.components.es.snapshots.difference import Side, differences
 from bdops.components.es.snapshots.global_state import PARTS, Difference
 from bdops.components.es.snapshots.indices import LiveIndex
@@ -154,7 +154,7 @@ def require_not_newer(record: SnapshotRecord, ours: str) -> None:
     Patch releases count too (`RestoreService`). From 8.10 on a server knows no version newer than its own, and calls
     all of them its own next patch release: `8.12.1-[8512000]` (`ReleaseVersions`).
     """
-    made_by, ours_is = (numbers(v) for v in (record.state.get("version") or "", ours))
+    made_by, ours_is = (parse_version(v) for v in (record.state.get("version") or "", ours))
     if (0,) in (made_by, ours_is):
         return  # Not told.
     # OpenSearch began to count anew at 1: the two are not compared.
@@ -170,7 +170,7 @@ def require_not_newer(record: SnapshotRecord, ours: str) -> None:
 
 def require_no_data_stream(indices: Sequence[str]) -> None:
     """Raises Refused: the indices behind a data stream are the stream's, and are restored with it."""
-    if behind := [name for name in indices if name.startswith(BACKING)]:
+    if behind := [name for name in indices if name.startswith(BACKING_PREFIX)]:
         raise Refused(
             f"{format_list(behind, 4)}: behind a data stream, which is not restored into place",
             hint="--index '-.ds-*' leaves them out; without --into-place they are restored beside",

@@ -9,10 +9,10 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.es.client.errors import JsonResponse, reason_of
+from bdops.components.es.client.errors import JsonResponse, error_reason
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
-from bdops.components.es.client.snapshot_errors import mended_by
+from bdops.components.es.client.snapshot_errors import fallback_params, snapshot_error_hint
 from bdops.components.es.collect import snapshot_records
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots import confirmation, document_counts, registration, restore, restore_test
@@ -129,7 +129,7 @@ class EsVault:
         if answer.status >= 400:
             drill_it = command("bdops es snapshot drill", record.id, "--repository", self.destination)
             raise OperationFailed(
-                f"{record.id} cannot be read: {reason_of(answer)}",
+                f"{record.id} cannot be read: {error_reason(answer)}",
                 where=self.destination,
                 hint=f"Test it with `{drill_it}`, then prune again.",
                 code="BACKUP_GONE" if answer.status == 404 else "REPOSITORY_UNREADABLE",
@@ -531,7 +531,7 @@ class EsVault:
             path = f"{self._path}/{','.join(names)}"
             answer = self.entry().request("GET", path, params, timeout_s=request_timeout(CALL_S))
             if answer.status >= 400 or not isinstance(answer.body, dict):
-                params = registration.asked_again(self.destination, params, reason_of(answer))
+                params = fallback_params(self.destination, params, error_reason(answer))
                 continue
             found += answer.body.get("snapshots", ())
             if not answer.body.get("next"):
@@ -547,7 +547,7 @@ class EsVault:
                 again = f"`{command('bdops es repository register', self.destination)}` with its own settings"
                 hint = f"Elasticsearch has disabled it: {registration.WHY_DISABLED}, then {again}"
         return BdopsError(
-            f"the repository cannot be read: {reason_of(answer)}",
+            f"the repository cannot be read: {error_reason(answer)}",
             where=self.destination,
             hint=hint,
             code="REPOSITORY_UNREADABLE",
@@ -561,7 +561,7 @@ def _of(records: Iterable[SnapshotRecord], id: str) -> SnapshotRecord | None:
 def _require_good(record: SnapshotRecord) -> None:
     """Raises OperationFailed for a snapshot that has ended and does not count."""
     if not record.good:
-        cause = mended_by(record.error or "")
+        cause = snapshot_error_hint(record.error or "")
         raise OperationFailed(
             f"the snapshot {record.id} is {record.status}: {record.error or 'no reason given'}",
             where=record.destination,

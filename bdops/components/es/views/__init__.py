@@ -1,0 +1,1 @@
+"""Tables for the status and list commands, and for `bdops watch`."""

@@ -1,4 +1,4 @@
-"""What `bdops watch` lists of Elasticsearch, and what `bdops changes` compares. Pure."""
+"""The lists that `bdops watch` shows, and the attributes that `bdops changes` compares."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LISTS: tuple[Listing[EsState], ...] = (
 )
 
 
-def _traits(state: EsState) -> Iterator[Attributes]:
+def _attributes(state: EsState) -> Iterator[Attributes]:
     if state.indices is not None:
         yield Attributes(
             "index", "", {i.name: plural(i.shards, "shard") + ("" if i.open else ", closed") for i in state.indices}
@@ -35,13 +35,13 @@ def _traits(state: EsState) -> Iterator[Attributes]:
         yield Attributes(SETTING, "cluster (transient)", state.settings.transient)
 
 
-def _dated(state: EsState) -> Iterator[StartTime]:
+def _start_times(state: EsState) -> Iterator[StartTime]:
     yield from (StartTime(PROCESS, s.instance, s.started_at) for s in state.servers or () if s.started_at)
     yield from (StartTime("index", i.name, i.created_at) for i in state.indices or () if i.created_at)
 
 
-TRACES: ChangeTracking[EsState] = ChangeTracking(
-    traits=_traits,
-    dated=_dated,
-    blind="of an index, bdops compares only replicas, blocks and allocation. It does not see mappings or templates",
+CHANGES: ChangeTracking[EsState] = ChangeTracking(
+    traits=_attributes,
+    dated=_start_times,
+    blind="bdops only compares an index's replicas, blocks and allocation settings, not its mappings or templates",
 )

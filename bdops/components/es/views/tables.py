@@ -1,35 +1,37 @@
-"""Status and lists of an Elasticsearch cluster: pure, from a state to a Report."""
+"""Builds the reports of `bdops es status`, `nodes`, `shards` and `why`."""
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches
 from typing import Any
 
-from bdops.components.es.checks.unassigned import meaning
 from bdops.components.es.client.names import escape
 from bdops.components.es.facts.allocation import Allocation
-from bdops.components.es.facts.drain_feasibility import emptying
-from bdops.components.es.facts.nodes import duties, roles
+from bdops.components.es.facts.data_paths import used_fraction
+from bdops.components.es.facts.deciders import describe_decision
+from bdops.components.es.facts.drain_feasibility import simulate_drain
+from bdops.components.es.facts.lookups import shards_by_node
+from bdops.components.es.facts.nodes import node_roles, significant_roles
 from bdops.components.es.facts.shard_copies import by_shard
-from bdops.components.es.facts.stale_settings import to_be_emptied
-from bdops.components.es.state import EsState, Explanation, Server, Shard
+from bdops.components.es.facts.stale_settings import draining_nodes
+from bdops.components.es.state import EsState, Explanation, Member, Server, Shard
 from bdops.core.patterns import matcher
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.units import plural
 from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable, UsageError
 
-STATUS_READINGS = frozenset({"health", "shards", "members", "servers", "master", "settings", "cluster_uuid"})
-NODES_READINGS = frozenset({"members", "servers", "shards", "master"})
-SHARDS_READINGS = frozenset({"shards", "sizes"})
-WHY_READINGS = frozenset({"shards", "servers", "explanations", "members", "indices", "settings", "shutdowns"})
+STATUS_FIELDS = frozenset({"health", "shards", "members", "servers", "master", "settings", "cluster_uuid"})
+NODES_FIELDS = frozenset({"members", "servers", "shards", "master"})
+SHARDS_FIELDS = frozenset({"shards", "sizes"})
+WHY_FIELDS = frozenset({"shards", "servers", "explanations", "members", "indices", "settings", "shutdowns"})
 
 _STATUS: Mapping[str, Status] = {"green": "ok", "yellow": "warning", "red": "critical"}
 
 
 def status(state: EsState) -> Report:
-    """The cluster at a glance: colour, master, nodes, shards, and the indices that are not green."""
+    """Report the health, the master, the nodes, the shard counts, and the indices that are not green."""
     health = state.health
     facts: dict[str, Any] = {
         "cluster": state.cluster,
@@ -47,8 +49,8 @@ def status(state: EsState) -> Report:
     if state.settings:
         left = {**state.settings.persistent, **state.settings.transient}
         facts["settings"] = ", ".join(f"{k}={v}" for k, v in sorted(left.items())) or "none set"
-    for reading, why in state.unread.items():
-        facts[f"not known: {reading}"] = why
+    for field, why in state.unread.items():
+        facts[f"not known: {field}"] = why
     known = health is not None and not health.timed_out
     return Report(
         status=_STATUS[health.status] if health and known else "unknown",
@@ -66,7 +68,7 @@ def status(state: EsState) -> Report:
                     Column("reasons"),
                 ),
                 rows=list(_not_green(state.shards or ())),
-                empty="none" if state.shards is not None else "not known",
+                empty="none" if state.shards is not None else "unknown",
             ),
         ),
     )
@@ -74,9 +76,9 @@ def status(state: EsState) -> Report:
 
 def _nodes_fact(state: EsState) -> str:
     members = "?" if state.members is None else str(len(state.members))
-    silent = sum(1 for s in state.servers or () if s.error)
+    unresponsive = sum(1 for s in state.servers or () if s.error)
     return f"{members} in the cluster, {len(state.expected or ())} in the inventory" + (
-        f", {silent} of them silent" if silent else ""
+        f", {unresponsive} not responding" if unresponsive else ""
     )
 
 
@@ -101,12 +103,9 @@ def _reason(shard: Shard) -> str:
 
 
 def nodes(state: EsState) -> Report:
-    """Every node of the inventory and of the cluster, with what it holds and how full it is.
-
-    Raises StateUnknown when neither the nodes nor the cluster could be asked.
-    """
+    """Report every node of the inventory and of the cluster. Raises StateUnknown if neither could be queried."""
     if state.servers is None and state.members is None:
-        raise StateUnknown("the nodes are not known", where=state.unread.get("members"))
+        raise StateUnknown("the nodes are unknown", where=state.unread.get("members"))
     rows = list(_node_rows(state))
     bad = sum(1 for r in rows if r["problem"])
     return Report(
@@ -139,66 +138,77 @@ def nodes(state: EsState) -> Report:
 
 
 def _node_rows(state: EsState) -> Iterator[dict[str, Any]]:
-    members = {m.name: m for m in state.members or ()}
-    servers = {s.name: s for s in state.servers or ()}
-    expected = {n.name: n for n in state.expected or ()}
-    known = dict.fromkeys(servers) | dict(roles(state))
-    held = Counter(s.node for s in state.shards or ())
-    primaries = Counter(s.node for s in state.shards or () if s.primary)
+    members = {member.name: member for member in state.members or ()}
+    servers = {server.name: server for server in state.servers or ()}
+    expected = {node.name: node for node in state.expected or ()}
+    known_roles = node_roles(state)
     for name in sorted(members.keys() | servers.keys() | expected.keys()):
-        member, server, node = members.get(name), servers.get(name), expected.get(name)
-        disks = [d for d in (server.disks if server else None) or () if d.total_bytes]
-        fullest = min(disks, key=lambda d: d.available_bytes / d.total_bytes, default=None)
-        started = server.started_at if server else None
+        member = members.get(name) or Member(name=name)
+        server = servers.get(name) or Server(instance="", name=name)
+        node, roles = expected.get(name), known_roles.get(name)
         yield {
             "node": name,
             "instance": node.instance if node else None,
             "master": "*" if name == state.master else "",
-            "roles": None if known[name] is None else ",".join(_short_roles(known[name] or ())),
-            "rack": (member.attributes.get("rack") if member else None) or (node.rack if node else None),
-            "shards": held[name] if state.shards is not None else None,
-            "primaries": primaries[name] if state.shards is not None else None,
-            "heap_used_percent": _heap_percent(server),
-            "disk_used_percent": round(100 * (1 - fullest.available_bytes / fullest.total_bytes), 1)
-            if fullest
-            else None,
-            "disk_free_bytes": fullest.available_bytes if fullest else None,
-            "up_s": round((state.taken_at - started).total_seconds()) if started else None,
-            "started_at": started.isoformat() if started else None,
-            "version": (server.version if server else None) or (member.version if member else None),
-            "address": member.address if member else None,
+            "roles": None if roles is None else ",".join(_short_roles(roles)),
+            "rack": member.attributes.get("rack") or (node.rack if node else None),
+            **_shard_columns(state, name),
+            **_server_columns(state, server),
+            "version": server.version or member.version,
+            "address": member.address,
             "problem": _problem(state, name, server),
         }
 
 
+def _shard_columns(state: EsState, node: str) -> dict[str, int | None]:
+    if state.shards is None:
+        return {"shards": None, "primaries": None}
+    copies = shards_by_node(state).get(node, ())
+    return {"shards": len(copies), "primaries": sum(shard.primary for shard in copies)}
+
+
+def _server_columns(state: EsState, server: Server) -> dict[str, Any]:
+    fullest = max((disk for disk in server.disks or () if disk.total_bytes), key=used_fraction, default=None)
+    started = server.started_at
+    return {
+        "heap_used_percent": _heap_percent(server),
+        "disk_used_percent": round(100 * used_fraction(fullest), 1) if fullest else None,
+        "disk_free_bytes": fullest.available_bytes if fullest else None,
+        "up_s": round((state.taken_at - started).total_seconds()) if started else None,
+        "started_at": started.isoformat() if started else None,
+    }
+
+
 def _short_roles(roles: Iterable[str]) -> list[str]:
-    """`data` stands for all its tiers, and what every node has is left out."""
+    """Return the roles without default ones, and without the tiers that `data` includes."""
     given = list(roles)
-    told = duties(given)
-    return [r for r in given if r in told and not ("data" in given and r.startswith("data_"))] or ["coordinating"]
+    significant = significant_roles(given)
+    return [r for r in given if r in significant and not ("data" in given and r.startswith("data_"))] or [
+        "coordinating"
+    ]
 
 
-def _heap_percent(server: Server | None) -> float | None:
-    if server is None or server.heap_used_bytes is None or not server.heap_max_bytes:
+def _heap_percent(server: Server) -> float | None:
+    if server.heap_used_bytes is None or not server.heap_max_bytes:
         return None
     return round(100 * server.heap_used_bytes / server.heap_max_bytes, 1)
 
 
-def _problem(state: EsState, name: str, server: Server | None) -> str:
+def _problem(state: EsState, name: str, server: Server) -> str:
     problems = []
     if state.members is not None and name not in {m.name for m in state.members}:
         problems.append("not in the cluster")
     if state.expected is not None and name not in {n.name for n in state.expected}:
-        problems.append("unknown to the inventory")
-    if server and server.error:
+        problems.append("not in the inventory")
+    if server.error:
         problems.append(server.error)
-    elif server and server.master == "":
-        problems.append("knows no master")
+    elif server.master == "":
+        problems.append("has no elected master")
     return "; ".join(problems)
 
 
 def _known_shards(state: EsState) -> tuple[Shard, ...]:
-    """The shards. Raises Unreachable or NotAuthorised if no node answered, StateUnknown if none of them told."""
+    """Return the shards. Raises Unreachable or NotAuthorised if no node responded, and otherwise StateUnknown."""
     if state.shards is not None:
         return state.shards
     kinds = {s.error_kind for s in state.servers or ()}
@@ -206,21 +216,18 @@ def _known_shards(state: EsState) -> tuple[Shard, ...]:
     if kinds and kinds <= {"unreachable", "not_authorised"}:
         kind = NotAuthorised if "not_authorised" in kinds else Unreachable
     why = state.unread.get("shards", "they were not read")
-    raise kind(f"the shards are not known: {why}", hint="bdops es check shows which nodes answer")
+    raise kind(f"the shards are unknown: {why}", hint="bdops es check")
 
 
 def shards(state: EsState, *, unassigned: bool = False, index: str | None = None, node: str | None = None) -> Report:
-    """Shard copies, streamed. `index` is a name or pattern, `node` a node's name.
-
-    Raises as `_known_shards`.
-    """
+    """Report the shard copies as a stream. `index` may be a pattern. Raises like `_known_shards`."""
     known = _known_shards(state)
-    is_meant = matcher(index, (s.index for s in known))
+    matches = matcher(index, (s.index for s in known))
     chosen = (
         s
         for s in known
         if (not unassigned or s.state == "UNASSIGNED")
-        and is_meant(s.index)
+        and matches(s.index)
         and (node is None or node in (s.node, s.relocating_to))
     )
     sizes = {(z.index, z.shard, z.node): z for z in state.sizes or ()}
@@ -249,7 +256,7 @@ def shards(state: EsState, *, unassigned: bool = False, index: str | None = None
 
 def _shard_row(shard: Shard, sizes: Mapping[tuple[str, int, str], Any]) -> dict[str, Any]:
     size = sizes.get((shard.index, shard.shard, shard.node)) if shard.node else None
-    lost = shard.unassigned
+    info = shard.unassigned
     return {
         "index": shard.index,
         "shard": shard.shard,
@@ -258,44 +265,31 @@ def _shard_row(shard: Shard, sizes: Mapping[tuple[str, int, str], Any]) -> dict[
         "node": f"{shard.node} -> {shard.relocating_to}" if shard.relocating_to else shard.node,
         "docs": size.docs if size else None,
         "store_bytes": size.store_bytes if size else None,
-        "reason": lost.reason if lost else None,
-        "since": lost.since.isoformat() if lost and lost.since else None,
-        "details": lost.details if lost else None,
+        "reason": info.reason if info else None,
+        "since": info.since.isoformat() if info and info.since else None,
+        "details": info.details if info else None,
     }
 
 
 def why(state: EsState, index: str) -> Report:
-    """Why an index's shards have no node: every rule that says no, node by node. `index` may be a pattern.
+    """Report each node's decision about the unassigned copies of an index or pattern.
 
-    Raises as `_known_shards`, and UsageError when there is no such index.
+    Raises like `_known_shards`, and UsageError if there is no such index.
     """
-    known = _known_shards(state)
-    is_meant = matcher(index, (s.index for s in known))
-    mine = [s for s in known if is_meant(s.index)]
-    if not mine:
-        names = sorted({s.index for s in known})
-        near = get_close_matches(index, names, n=3) or names[:5]
-        raise UsageError(f"there is no index {index!r}", hint=f"there are {', '.join(near)}" if near else None)
-    lost = {s.name: s for s in mine if s.state == "UNASSIGNED"}
-    explained = {(e.index, e.shard, e.primary): e for e in state.explanations or ()}
+    copies = _matching_shards(state, index)
+    unassigned = [shard for shard in copies if shard.state == "UNASSIGNED"]
+    explanations = {(e.index, e.shard, e.primary): e for e in state.explanations or ()}
     rows: list[dict[str, Any]] = []
-    for shard in lost.values():
-        rows += _why_rows(state, shard, explained.get((shard.index, shard.shard, shard.primary)))
-    starting = [s for s in mine if s.state == "INITIALIZING"]
-    rows += map(_starting_row, starting)
-    staying = list(_staying_rows(state, mine))
-    rows += staying
-    started = f", {len(starting)} being started" if starting else ""
-    started += f", {len(staying)} should move and cannot" if staying else ""
-    red = any(s.primary and not s.is_active for s in mine)
-    yellow = any(not s.is_active for s in mine)
-    copies = sum(s.state == "UNASSIGNED" for s in mine)
+    for shard in {shard.name: shard for shard in unassigned}.values():
+        rows += _why_rows(state, shard, explanations.get((shard.index, shard.shard, shard.primary)))
+    starting = [_starting_row(shard) for shard in copies if shard.state == "INITIALIZING"]
+    stuck = list(_stuck_rows(state, copies))
+    rows += [*starting, *stuck]
+    inactive = [shard for shard in copies if not shard.is_active]
     return Report(
-        status="critical" if red else "warning" if yellow else "ok",
-        summary=f"{index}: {plural(copies, 'copy', 'copies')} of {len(mine)} unassigned{started}"
-        if copies
-        else f"{index}: all {plural(len(mine), 'copy', 'copies')} have a node{started}",
-        facts={"index": index, "copies": len(mine), "unassigned": copies},
+        status="critical" if any(shard.primary for shard in inactive) else "warning" if inactive else "ok",
+        summary=f"{index}: {_summarize_why(len(copies), len(unassigned), len(starting), len(stuck))}",
+        facts={"index": index, "copies": len(copies), "unassigned": len(unassigned)},
         tables=(
             Table(
                 name="why",
@@ -315,17 +309,42 @@ def why(state: EsState, index: str) -> Report:
     )
 
 
-def _staying_rows(state: EsState, shards: list[Shard]) -> Iterator[dict[str, Any]]:
-    """The copies that serve, on a node that is to be emptied or that their index does not want, and cannot leave."""
-    allocation, leaving = Allocation(state), to_be_emptied(state)
-    held = emptying(state, leaving).held_by if any(s.node in leaving for s in shards) else {}
+def _matching_shards(state: EsState, index: str) -> list[Shard]:
+    all_shards = _known_shards(state)
+    matches = matcher(index, (shard.index for shard in all_shards))
+    if copies := [shard for shard in all_shards if matches(shard.index)]:
+        return copies
+    names = sorted({shard.index for shard in all_shards})
+    similar = get_close_matches(index, names, n=3) or names[:5]
+    raise UsageError(
+        f"there is no index {index!r}", hint=f"Existing indices: {', '.join(similar)}" if similar else None
+    )
+
+
+def _summarize_why(total: int, unassigned: int, starting: int, stuck: int) -> str:
+    parts = [f"all {plural(total, 'copy', 'copies')} have a node"]
+    if unassigned:
+        parts = [f"{plural(unassigned, 'copy', 'copies')} of {total} unassigned"]
+    if starting:
+        parts.append(f"{starting} being started")
+    if stuck:
+        parts.append(f"{stuck} should move and cannot")
+    return ", ".join(parts)
+
+
+def _stuck_rows(state: EsState, shards: list[Shard]) -> Iterator[dict[str, Any]]:
+    """Yield the started copies that should leave their node, because of a drain or a filter, and cannot."""
+    allocation, leaving = Allocation(state), draining_nodes(state)
+    held = simulate_drain(state, leaving).refusals if any(s.node in leaving for s in shards) else {}
     for copies in by_shard(shards).values():
         for copy in copies:
             if copy.state != "STARTED" or not copy.node:
                 continue
-            if no := (held.get(copy.name) if copy.node in leaving else None) or allocation.unwanted(copies, copy.node):
-                meaning = "serves, is to leave this node, and cannot"
-                yield _starting_row(copy) | {"rule": no.decider, "meaning": meaning, "explanation": no.why}
+            if refusal := (held.get(copy.name) if copy.node in leaving else None) or allocation.unwanted(
+                copies, copy.node
+            ):
+                meaning = "started, but should leave this node and cannot"
+                yield _starting_row(copy) | {"rule": refusal.decider, "meaning": meaning, "explanation": refusal.why}
 
 
 def _starting_row(shard: Shard) -> dict[str, Any]:
@@ -335,22 +354,21 @@ def _starting_row(shard: Shard) -> dict[str, Any]:
         "reason": shard.state,
         "node": shard.node,
         "rule": None,
-        "meaning": "being started, and does not serve yet",
-        "explanation": f"`GET _cat/recovery/{escape(shard.index)}?v&active_only=true` shows since when, and how far "
-        "it is",
+        "meaning": "being started, and not serving yet",
+        "explanation": f"`GET _cat/recovery/{escape(shard.index)}?v&active_only=true` shows the progress",
     }
 
 
 def _why_rows(state: EsState, shard: Shard, explanation: Explanation | None) -> Iterator[dict[str, Any]]:
-    lost = shard.unassigned
+    info = shard.unassigned
     base = {
         "shard": shard.name,
-        "since": lost.since.isoformat(timespec="seconds") if lost and lost.since else None,
-        "reason": lost.reason if lost else None,
+        "since": info.since.isoformat(timespec="seconds") if info and info.since else None,
+        "reason": info.reason if info else None,
     }
-    details = lost.details if lost and lost.reason == "ALLOCATION_FAILED" else None
+    details = info.details if info and info.reason == "ALLOCATION_FAILED" else None
     if explanation is None:
-        why_not = state.unread.get("explanations", "not among the copies that were asked about")
+        why_not = state.unread.get("explanations", "no explanation was requested for this copy")
         text = f"{details}; not explained: {why_not}" if details else f"not explained: {why_not}"
         yield base | {"node": None, "rule": None, "meaning": None, "explanation": text}
         return
@@ -360,6 +378,6 @@ def _why_rows(state: EsState, shard: Shard, explanation: Explanation | None) -> 
         yield base | {
             "node": decision.node,
             "rule": decision.decider,
-            "meaning": meaning(decision),
+            "meaning": describe_decision(decision),
             "explanation": decision.explanation,
         }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bdops.components.es.facts.snapshot_coverage import newest_with, read_enough, to_back_up
+from bdops.components.es.facts.snapshot_coverage import is_coverage_settled, newest_by_index, user_indices
 from bdops.components.es.state import Index, Repository, Snapshot
 
 ORDERS, LOGS = Index(name="orders"), Index(name="logs")
@@ -16,15 +16,15 @@ def snapshot(day: int, *indices: str, state: str = "SUCCESS") -> Snapshot:
 
 def test_it_is_read_as_far_back_as_the_newest_good_one_with_each_index() -> None:
     found = [snapshot(9, "orders"), snapshot(8, "orders", "logs", state="PARTIAL")]
-    assert read_enough(found, [ORDERS])
-    assert not read_enough(found, [ORDERS, LOGS])
-    assert read_enough([*found, snapshot(7, "logs")], [ORDERS, LOGS])
-    assert not read_enough([snapshot(8, state="FAILED")], [])
+    assert is_coverage_settled(found, [ORDERS])
+    assert not is_coverage_settled(found, [ORDERS, LOGS])
+    assert is_coverage_settled([*found, snapshot(7, "logs")], [ORDERS, LOGS])
+    assert not is_coverage_settled([snapshot(8, state="FAILED")], [])
 
 
 def test_an_index_that_is_younger_than_what_was_read_is_not_looked_for_in_older_ones() -> None:
     new = Index(name="new", created_at=datetime(2026, 11, 10, tzinfo=UTC))
-    assert read_enough([snapshot(9, "orders")], [ORDERS, new])
+    assert is_coverage_settled([snapshot(9, "orders")], [ORDERS, new])
 
 
 def test_of_two_repositories_the_newest_counts_and_one_that_does_not_tell_has_all() -> None:
@@ -32,11 +32,14 @@ def test_of_two_repositories_the_newest_counts_and_one_that_does_not_tell_has_al
     silent = Repository(
         name="b", snapshots=(Snapshot(name="x", state="SUCCESS", started_at=datetime(2026, 11, 7, tzinfo=UTC)),)
     )
-    held = newest_with([told, silent], [ORDERS, LOGS])
+    held = newest_by_index([told, silent], [ORDERS, LOGS])
     assert {i: (r.name, s.name) for i, (r, s) in held.items()} == {"orders": ("a", "s9"), "logs": ("b", "x")}
 
 
 def test_what_elasticsearch_keeps_for_itself_is_missed_by_nobody() -> None:
     names = (".kibana_1", ".ds-.logs-deprecation-000001", ".ds-logs-web-000001", "orders")
     mounted = Index(name="archive", from_snapshot=True)
-    assert [i.name for i in to_back_up([*(Index(name=n) for n in names), mounted])] == [".ds-logs-web-000001", "orders"]
+    assert [i.name for i in user_indices([*(Index(name=n) for n in names), mounted])] == [
+        ".ds-logs-web-000001",
+        "orders",
+    ]

@@ -22,8 +22,8 @@ from bdops.components.es.client.http import Node
 from bdops.components.es.collect.snapshot_records import create_body
 from bdops.components.es.facts.stale_settings import ENABLE
 from bdops.components.es.operations import driver
-from bdops.components.es.operations.driver import EsActor
-from bdops.components.es.operations.job_marker import Templates
+from bdops.components.es.operations.driver import EsDriver
+from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.restart import ALLOCATION_PRIMARIES
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import registration, restore, restore_test
@@ -131,8 +131,8 @@ def node(server: Server) -> Node:
 
 
 @pytest.fixture
-def acting(server: Server) -> EsActor:
-    return EsActor(Deployment(cluster="prod", component="es", instances=(instance(server),), settings=Settings()))
+def acting(server: Server) -> EsDriver:
+    return EsDriver(Deployment(cluster="prod", component="es", instances=(instance(server),), settings=Settings()))
 
 
 CONTEXT: Any = SimpleNamespace(
@@ -149,7 +149,7 @@ def beside(prefix: str) -> restore.Beside:
 
 
 WAITS = {"master_timeout": "8000ms", "timeout": "8000ms"}
-SETTINGS: dict[str, tuple[Callable[[EsActor], object], list[Sent]]] = {
+SETTINGS: dict[str, tuple[Callable[[EsDriver], object], list[Sent]]] = {
     "a setting is set": (
         lambda a: a._set("transient", "a.b", "x", 5.0),
         [("PUT", "/_cluster/settings", {"master_timeout": "4000ms", "timeout": "4000ms"}, {"transient": {"a.b": "x"}})],
@@ -189,14 +189,14 @@ def left(object: str, key: str) -> StaleSetting:
 
 
 @pytest.mark.parametrize("name", SETTINGS)
-def test_settings(name: str, server: Server, acting: EsActor, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_settings(name: str, server: Server, acting: EsDriver, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(driver, "CALL_S", 10.0)
     change, sent = SETTINGS[name]
     change(acting)
     assert server.sent == sent
 
 
-def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Server, acting: EsActor) -> None:
+def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Server, acting: EsDriver) -> None:
     noted = []
 
     def borrow(object: str, key: str, *, previous: str | None, value: str | None) -> None:
@@ -210,7 +210,7 @@ def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Se
 
 @pytest.mark.parametrize(("now", "sent"), [("primaries", [{"persistent": {ENABLE: "all"}}]), ("none", []), ("all", [])])
 def test_a_setting_is_put_back_unless_somebody_else_has_changed_it(
-    now: str, sent: list[Any], server: Server, acting: EsActor, monkeypatch: pytest.MonkeyPatch
+    now: str, sent: list[Any], server: Server, acting: EsDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(ANSWERS, "/_cluster/settings", {"persistent": {ENABLE: now}})
     acting.restore(
@@ -341,7 +341,7 @@ def test_a_mark_is_an_empty_snapshot(server: Server, node: Node) -> None:
 
 
 def test_the_board(server: Server, node: Node) -> None:
-    board = NoteJobMarker(lambda: nullcontext(Templates(node)))
+    board = NoteJobMarker(lambda: nullcontext(TemplateStore(node)))
     owner = LeaseOwner(job="j", command="restart", by="me")
     assert board.post(owner, must=True) is None
     board.clear()

@@ -17,7 +17,7 @@ from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
 from bdops.components.es.checks import CHECKS
 from bdops.components.es.client.http import Node
-from bdops.components.es.collect.collector import MAX_EXPLANATIONS, read_state, worth_explaining
+from bdops.components.es.collect.collector import MAX_EXPLANATIONS, read_state, select_for_explanation
 from bdops.components.es.settings import Settings
 from bdops.components.es.state import Shard, Unassigned
 from bdops.core.model import Deployment, Host, Instance, SecretRef, Tls
@@ -282,13 +282,13 @@ def unassigned(index: str, number: int, *, primary: bool = False, reason: str = 
 def test_primaries_are_explained_first_and_then_one_of_each_kind() -> None:
     many = [unassigned("a", n) for n in range(100)]
     others = [unassigned("b", 0), unassigned("a", 107, reason="INDEX_CREATED"), unassigned("c", 1, primary=True)]
-    chosen = worth_explaining([*many, *others], MAX_EXPLANATIONS)
+    chosen = select_for_explanation([*many, *others], MAX_EXPLANATIONS)
     assert len(chosen) == MAX_EXPLANATIONS
     assert [s.name for s in chosen[:4]] == ["c[1] primary", "a[0] replica", "b[0] replica", "a[107] replica"]
 
 
 def test_copies_of_one_shard_are_asked_about_once() -> None:
-    assert len(worth_explaining([unassigned("a", 0)] * 5, 10)) == 1
+    assert len(select_for_explanation([unassigned("a", 0)] * 5, 10)) == 1
 
 
 def test_a_dripping_body_costs_the_deadline_and_no_more() -> None:

@@ -8,17 +8,10 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.facts.drain_feasibility import RULES, obstacles
+from bdops.components.es.facts.drain_feasibility import RULES, drain_obstacles
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.operations.drain import exclusion, stop
-from bdops.components.es.operations.drain.exclusion import (
-    EXCLUDE,
-    Drainer,
-    Excluded,
-    restored,
-    with_names,
-    without_names,
-)
+from bdops.components.es.operations.drain.exclusion import EXCLUDE, Drainer, Excluded, add_names, remove_names, restored
 from bdops.components.es.state import (
     ClusterSettings,
     Coordination,
@@ -252,7 +245,7 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_a_drain_that_cannot_end_is_refused_with_the_rule(case: str) -> None:
     state, nodes, rules, words = CASES[case]
-    found = obstacles(state, nodes)
+    found = drain_obstacles(state, nodes)
     assert {r.rule for r in found} == rules
     assert words in " ".join(r.harm for r in found)
 
@@ -263,7 +256,7 @@ def test_every_rule_of_a_drain_is_shown_by_a_case() -> None:
 
 def test_what_is_on_its_way_to_another_node_has_a_place() -> None:
     moving = copies("logs", 0, ["node1", "node2"], state="RELOCATING", relocating_to="node3")
-    assert obstacles(cluster(shards=moving, settings=SWITCHED_OFF), ["node1"]) == ()
+    assert drain_obstacles(cluster(shards=moving, settings=SWITCHED_OFF), ["node1"]) == ()
 
 
 @pytest.mark.parametrize(
@@ -271,14 +264,14 @@ def test_what_is_on_its_way_to_another_node_has_a_place() -> None:
     [(None, ["a"], "a"), ("", ["a"], "a"), ("b, c", ["a", "b"], "b,c,a")],
 )
 def test_an_exclusion_is_added_to_what_is_there(before: str | None, nodes: list[str], after: str) -> None:
-    assert with_names(before, nodes) == after
+    assert add_names(before, nodes) == after
 
 
 def test_what_others_have_excluded_meanwhile_stays() -> None:
     loan = Override(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
     assert restored("a,b,c", loan) == "a,c"
     assert restored(None, loan) is None
-    assert without_names("b", ["b"]) is None
+    assert remove_names("b", ["b"]) is None
 
 
 # The end of a drain
@@ -359,7 +352,7 @@ def test_all_are_drained_before_the_first_stops_and_the_elected_master_is_last()
     found = stop.targets(state, [instance("node1"), instance("node2")])
     assert [t.instance for t in sorted(found, key=lambda t: t.rank)] == [None, instance("node2"), instance("node1")]
     steps = [Step(id="1", component="es", name=t.name, acts=t.acts, args=t.args) for t in found]
-    assert exclusion.way_back(state, steps) == ()
+    assert exclusion.undo_targets(state, steps) == ()
 
 
 @pytest.mark.parametrize(
@@ -386,7 +379,7 @@ NODE1_EXCLUDED = ClusterSettings(defaults=WATERMARKS, persistent={EXCLUDE: "node
 def test_a_closed_index_whose_copies_will_move_does_not_forbid_the_stop_after_a_drain() -> None:
     closed = Index(name="old", open=False, replicas=0)
     state = cluster(shards=copies("old", 0, ["node1"]), indices=[closed], settings=NODE1_EXCLUDED)
-    assert not obstacles(state, ["node1"])
+    assert not drain_obstacles(state, ["node1"])
     facts = gate_facts(stop.emptied(state, [instance("node1")]))
     assert not evaluate(facts, [instance("node1")]).reasons
     assert not facts.notes
@@ -408,12 +401,12 @@ def test_an_excluded_node_waits_for_a_primary_that_is_starting(shard: list[Shard
 def test_an_undo_leaves_an_exclusion_that_was_there_before() -> None:
     state = cluster(settings=ClusterSettings(persistent={exclusion.EXCLUDE: "node1"}))
     drain: Any = exclusion.target(state, ["node1", "node2"], exclusion.DRAIN)
-    back, left = exclusion.way_back(state, [drain])
+    back, left = exclusion.undo_targets(state, [drain])
     assert (back.args["nodes"], left.name, left.acts) == (["node2"], "node1", ())
     ended = cluster(settings=ClusterSettings(persistent={exclusion.EXCLUDE: "node2"}))
-    assert [one.acts for one in exclusion.way_back(ended, [drain])] == [(exclusion.UNDRAIN,)]
+    assert [one.acts for one in exclusion.undo_targets(ended, [drain])] == [(exclusion.UNDRAIN,)]
     blind: Any = exclusion.target(cluster(settings=None), ["node1"], exclusion.DRAIN)
-    assert [one.acts for one in exclusion.way_back(state, [blind])] == [()]
+    assert [one.acts for one in exclusion.undo_targets(state, [blind])] == [()]
 
 
 def test_a_drain_is_not_waited_for_without_end_when_no_master_answers(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,11 +20,11 @@ from bdops.components.es.operations.rebalance.moves import (
     Batch,
     ShardMove,
     Threshold,
-    obstacles,
+    move_obstacles,
+    move_progress,
     outdated,
-    stands,
     targets,
-    way_back,
+    undo_targets,
 )
 from bdops.components.es.state import ClusterSettings, EsState, RunningSnapshot, Shard, ShardSize, Unassigned
 from bdops.core.plan import Step, Target
@@ -62,7 +62,7 @@ def step_of(target: Target) -> Step:
     ids=["waiting", "moving", "done", "moved by others", "another copy came", "deleted"],
 )
 def test_how_far_a_move_has_come_is_seen_from_where_the_copies_are(shards: Sequence[Shard], phase: str) -> None:
-    (stand,) = stands(cluster(shards=shards), [MOVED])
+    (stand,) = move_progress(cluster(shards=shards), [MOVED])
     assert stand.phase == phase
 
 
@@ -89,17 +89,17 @@ GATES: dict[str, tuple[EsState, set[str]]] = {
 @pytest.mark.parametrize("case", GATES)
 def test_the_gate_of_a_batch(case: str) -> None:
     state, rules = GATES[case]
-    assert {reason.rule for reason in obstacles(state, [MOVED], [MOVED])} == rules
+    assert {reason.rule for reason in move_obstacles(state, [MOVED], [MOVED])} == rules
 
 
 def test_a_node_that_grows_must_have_room_for_all_that_comes_and_others_need_not() -> None:
     # 1,000 bytes, 900 of them free, 150 to be kept free.
     large = replace(MOVED, size_bytes=751)
-    found = obstacles(cluster(shards=WAITING), [large], [large])
+    found = move_obstacles(cluster(shards=WAITING), [large], [large])
     assert [(reason.rule, reason.objects) for reason in found] == [("ES_MOVE_WATERMARK", ("node3",))]
     back = ShardMove(index="large", shard=0, source="node3", target="node1", size_bytes=751)
     shards = [*WAITING, *copies("large", 0, ["node3"])]
-    assert obstacles(cluster(shards=shards), [large, back], [large, back]) == ()
+    assert move_obstacles(cluster(shards=shards), [large, back], [large, back]) == ()
 
 
 def test_every_rule_of_the_gate_is_shown_by_a_case() -> None:
@@ -122,7 +122,7 @@ def test_the_way_back_takes_what_has_come_and_the_threshold() -> None:
     raised = Threshold(value="2", previous=None)
     steps = [step_of(target) for target in targets("prod", [MOVED, other], slots=3, threshold=raised)]
     shards = [*DONE, *copies("other", 0, ["node1", "node2"])]
-    moves, threshold = way_back(cluster(shards=shards), steps)
+    moves, threshold = undo_targets(cluster(shards=shards), steps)
     assert step_arguments(moves, Batch) == Batch(moves=(MOVED.back,), slots=3)
     assert step_arguments(threshold, Threshold) == Threshold(value=None, previous="2")
 
@@ -204,10 +204,10 @@ def test_a_threshold_that_somebody_else_has_set_meanwhile_stays(now: str | None,
 def test_a_plan_that_elasticsearch_would_undo_is_refused_unless_the_threshold_is_high_enough() -> None:
     first, *later = targets("prod", [replace(MOVED, shard=n) for n in range(BATCH_MOVES + 1)], slots=1, stays_from=2.5)
     assert [step_arguments(t, Batch).stays_from for t in (first, *later)] == [2.5, None, None]
-    (reason,) = obstacles(cluster(shards=WAITING), [MOVED], [MOVED], stays_from=2.5)
+    (reason,) = move_obstacles(cluster(shards=WAITING), [MOVED], [MOVED], stays_from=2.5)
     assert (reason.rule, reason.acceptable) == ("ES_MOVE_UNDONE", True)
     raised = ClusterSettings(defaults=WATERMARKS, persistent={THRESHOLD: "2.5"})
-    assert obstacles(cluster(shards=WAITING, settings=raised), [MOVED], [MOVED], stays_from=2.5) == ()
+    assert move_obstacles(cluster(shards=WAITING, settings=raised), [MOVED], [MOVED], stays_from=2.5) == ()
 
 
 def test_a_copy_that_went_with_its_node_is_not_taken_for_deleted(monkeypatch: pytest.MonkeyPatch) -> None:

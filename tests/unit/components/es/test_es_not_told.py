@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.es.client.errors import JsonResponse, reason_of
+from bdops.components.es.client.errors import JsonResponse, error_reason
 from bdops.components.es.collect import parse
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.operations.drain.stop import votes_left
+from bdops.components.es.operations.drain.stop import describe_remaining_votes
 from bdops.components.es.state import EsState, Repository
 from bdops.core.gate import Permission
 from tests.support.answers import check_of
@@ -24,8 +24,11 @@ def without_voters() -> EsState:
 
 
 def test_votes_that_are_not_told_are_not_counted_for_a_node_that_leaves() -> None:
-    assert "2 of 3 votes" in votes_left(cluster(), ["node1"])
-    assert votes_left(without_voters(), ["node1"]) == "it is master-eligible, and who has a vote is not known"
+    assert "2 of 3 votes" in describe_remaining_votes(cluster(), ["node1"])
+    assert (
+        describe_remaining_votes(without_voters(), ["node1"])
+        == "it is master-eligible, and who has a vote is not known"
+    )
 
 
 def test_votes_that_are_not_told_are_unknown_to_check_and_gate() -> None:
@@ -48,7 +51,7 @@ def test_failed_shards_that_are_not_told_are_not_none(shards: dict[str, int], wo
 
 def refused(reason: str, cause: dict[str, Any]) -> str:
     error = {"type": "repository_exception", "reason": reason, "caused_by": cause}
-    return reason_of(JsonResponse(status=500, body={"error": error}))
+    return error_reason(JsonResponse(status=500, body={"error": error}))
 
 
 def test_an_error_of_a_repository_is_told_with_its_first_cause() -> None:

@@ -11,9 +11,14 @@ import pytest
 
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.facts.shard_copies import by_shard
-from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.goals import Goal
 from bdops.components.es.operations.rebalance.moves import ShardMove
-from bdops.components.es.operations.rebalance.plan import FULL, planned, planned_around, refused_by_rules
+from bdops.components.es.operations.rebalance.plan import (
+    DISK_DECIDER,
+    plan_around_refusals,
+    plan_rebalance,
+    simulate_refusals,
+)
 from bdops.components.es.operations.rebalance.report import plan_report
 from bdops.components.es.state import EsState, Index, Shard
 from bdops.errors import Refused
@@ -53,7 +58,7 @@ def misplaced(state: EsState) -> list[str]:
 @pytest.mark.parametrize("name", CLUSTERS)
 def test_disks_are_evened_out_and_nothing_is_left_for_a_second_plan(name: str) -> None:
     state = small(**CLUSTERS[name])
-    plan = planned(state, Asked())
+    plan = plan_rebalance(state, Goal())
     ((_, found),) = plan.parts
     assert found.imbalance(after=True, measure="bytes") <= 0.0501
     least, held = found.solution.bound.moved_bytes, found.before["bytes"].sum()
@@ -61,7 +66,7 @@ def test_disks_are_evened_out_and_nothing_is_left_for_a_second_plan(name: str) -
     done = after(state, plan.moves)
     assert max(counts(done).values()) - min(counts(done).values()) <= 3
     assert not misplaced(done)
-    assert planned(done, Asked()).moves == ()
+    assert plan_rebalance(done, Goal()).moves == ()
 
 
 def test_the_first_plan_moves_no_copy_within_a_zone_that_has_too_many() -> None:
@@ -69,9 +74,9 @@ def test_the_first_plan_moves_no_copy_within_a_zone_that_has_too_many() -> None:
     state = small(zones=(9,), larger=0.3)
     zoned = tuple(replace(m, attributes={"zone": f"z{n % 3}"}) for n, m in enumerate(state.members or ()))
     state = replace(state, members=zoned)
-    moves = planned(state, Asked()).moves
+    moves = plan_rebalance(state, Goal()).moves
     assert moves
-    assert not refused_by_rules(state, moves)
+    assert not simulate_refusals(state, moves)
 
 
 RACKS = {"node1": "r1", "node2": "r1", "node3": "r2"}
@@ -88,7 +93,7 @@ def test_shards_of_nearly_one_size_are_not_exchanged() -> None:
     sizes = {"a": 3600, "b": 3601, "c": 3602, "d": 3599, "e": 2, "f": 2, "g": 2, "h": 2}
     nodes = ["node1", "node1", "node1", "node3", "node3", "node2", "node2", "node2"]
     shards = [s for index, node in zip(sizes, nodes, strict=True) for s in copies(index, 0, [node])]
-    moves = planned(in_racks(shards, sizes), Asked(tolerance=0.3)).moves
+    moves = plan_rebalance(in_racks(shards, sizes), Goal(tolerance=0.3)).moves
     assert len([m for m in moves if m.size_bytes > 3000 * GB]) == 1
 
 
@@ -96,13 +101,13 @@ def test_a_node_that_can_give_nothing_back_gets_a_large_shard_all_the_same() -> 
     shards = [s for n in range(8) for s in copies(f"both-{n}", 0, ["node1" if n < 4 else "node2", "node3"])]
     shards += [s for n in range(4) for s in (*copies(f"large-{n}", 0, ["node1"]), *copies(f"small-{n}", 0, ["node2"]))]
     sizes = {s.index: 100 if s.index.startswith("large") else 1 for s in shards}
-    moves = planned(in_racks(shards, sizes), Asked(tolerance=0.6)).moves
+    moves = plan_rebalance(in_racks(shards, sizes), Goal(tolerance=0.6)).moves
     assert {m.target for m in moves if m.index.startswith("large")} == {"node2", "node3"}
 
 
 def test_an_index_is_not_crowded_together() -> None:
     state = small(zones=(4, 4, 4))
-    done = after(state, planned(state, Asked()).moves)
+    done = after(state, plan_rebalance(state, Goal()).moves)
     most = [Counter((s.index, s.node) for s in of.shards or ()) for of in (state, done)]
     for index in state.indices or ():
         before, now = (max(n for (name, _), n in held.items() if name == index.name) for held in most)
@@ -119,7 +124,7 @@ def test_shards_keep_to_their_tiers_and_filters() -> None:
     sizes = [s for s in state.sizes or () if (s.node in warm) is homes[s.index]]
     indices = [Index(name=i, tiers=("data_warm" if home else "data_hot",)) for i, home in homes.items()]
     state = replace(state, members=members, shards=tuple(shards), sizes=tuple(sizes), indices=tuple(indices))
-    plan = planned(state, Asked())
+    plan = plan_rebalance(state, Goal())
     assert len(plan.parts) == 2
     assert plan.moves
     assert all((move.source in warm) is (move.target in warm) for move in plan.moves)
@@ -127,22 +132,22 @@ def test_shards_keep_to_their_tiers_and_filters() -> None:
 
 def test_what_the_cluster_refuses_is_planned_around_but_for_disks_that_are_to_be_emptied() -> None:
     state = small(zones=(4, 4, 4))
-    first = planned(state, Asked()).moves
+    first = plan_rebalance(state, Goal()).moves
     refused, full = first[:3], first[3]
 
     def ask(moves: Sequence[ShardMove]) -> dict[ShardMove, tuple[str, str]]:
-        return {m: (FULL if m == full else "filter", "no") for m in moves if m in (*refused, full)}
+        return {m: (DISK_DECIDER if m == full else "filter", "no") for m in moves if m in (*refused, full)}
 
-    plan, (note,) = planned_around(state, Asked(), ask)
+    plan, (note,) = plan_around_refusals(state, Goal(), ask)
     assert {(m.index, m.shard) for m in refused}.isdisjoint((m.index, m.shard) for m in plan.moves)
     assert plan.moves
     assert "3 moves that the cluster refuses" in note
-    assert planned_around(state, Asked(), lambda moves: {full: (FULL, "no")})[0].moves == first
+    assert plan_around_refusals(state, Goal(), lambda moves: {full: (DISK_DECIDER, "no")})[0].moves == first
 
 
 def test_bytes_alone_cost_no_more_and_elasticsearch_undoes_a_part_either_way() -> None:
     state = small(zones=(4, 4, 4))
-    both, disks = planned(state, Asked()), planned(state, Asked(balance=("disk",)))
+    both, disks = plan_rebalance(state, Goal()), plan_rebalance(state, Goal(balance=("disk",)))
     assert sum(m.size_bytes for m in disks.moves) <= sum(m.size_bytes for m in both.moves)
     assert both.undone
     assert disks.undone
@@ -154,7 +159,7 @@ def test_shards_without_any_copy_are_nothing_to_move() -> None:
     lost, away = copies("lost", 0, [None, None]), copies("away", 0, ["elsewhere"])
     indices = [*(state.indices or ()), Index(name="lost"), Index(name="away")]
     state = replace(state, shards=(*(state.shards or ()), *lost, *away), indices=tuple(indices))
-    assert {move.index for move in planned(state, Asked()).moves}.isdisjoint({"lost", "away"})
+    assert {move.index for move in plan_rebalance(state, Goal()).moves}.isdisjoint({"lost", "away"})
 
 
 def fullest(state: EsState) -> float:
@@ -168,30 +173,30 @@ def mean_fullness(state: EsState) -> float:
 
 def test_until_moves_only_what_brings_the_fullest_disks_down() -> None:
     state = small(zones=(4, 4, 4))
-    asked = Asked(until=(fullest(state) + mean_fullness(state)) / 2)
-    plan = planned(state, asked)
+    asked = Goal(until=(fullest(state) + mean_fullness(state)) / 2)
+    plan = plan_rebalance(state, asked)
     done = after(state, plan.moves)
     assert fullest(done) <= (asked.until or 0)
     disks = [d for s in state.servers or () for d in s.disks or ()]
     over = sum(max(0.0, d.total_bytes * (1 - (asked.until or 0)) - d.available_bytes) for d in disks)
     assert over <= plan.moved_bytes <= 1.2 * over
     assert not misplaced(done)
-    assert planned(done, asked).moves == ()
+    assert plan_rebalance(done, asked).moves == ()
 
 
 def test_until_is_refused_where_all_together_have_no_room() -> None:
     state = small(zones=(4, 4, 4))
     with pytest.raises(Refused, match="more than fits below"):
-        planned(state, Asked(until=mean_fullness(state) - 0.01))
+        plan_rebalance(state, Goal(until=mean_fullness(state) - 0.01))
 
 
 @pytest.mark.parametrize("until", [False, True])
 def test_a_budget_is_kept_and_more_of_it_gives_more(until: bool) -> None:
     state = small(zones=(4, 4, 4))
-    asked = Asked(until=mean_fullness(state) + 0.01 if until else None)
-    whole = planned(state, asked).moved_bytes
+    asked = Goal(until=mean_fullness(state) + 0.01 if until else None)
+    whole = plan_rebalance(state, asked).moved_bytes
     budgets = (0, whole // 4, whole // 2)
-    plans = [planned(state, replace(asked, max_move_bytes=budget)) for budget in budgets]
+    plans = [plan_rebalance(state, replace(asked, max_move_bytes=budget)) for budget in budgets]
     assert all(budget / 2 <= plan.moved_bytes <= budget for plan, budget in zip(plans, budgets, strict=True))
     reached = [fullest(after(state, plan.moves)) for plan in plans]
     assert reached[0] > reached[1] > reached[2]
@@ -205,13 +210,13 @@ def test_busy_shards_are_traded_for_small_quiet_ones() -> None:
     shards += [*copies("rest2", 0, ["node2"]), *copies("rest3", 0, ["node3"])]
     sizes = dict.fromkeys((s.index for s in shards), 20) | {"tiny": 1, "small": 2}
     loads = {(name, 0): 0.5 for name in ("busy", "busy2", "busy3")}
-    moves = planned(in_racks(shards, sizes), Asked(loads=loads)).moves
+    moves = plan_rebalance(in_racks(shards, sizes), Goal(loads=loads)).moves
     assert sorted(m.target for m in moves if m.index.startswith("busy")) == ["node2", "node3"]
     assert {m.index for m in moves if m.target == "node1"} == {"tiny", "small"}
 
 
 def test_a_bound_of_less_than_a_shard_gives_no_percentage() -> None:
     state = small(zones=(4, 4, 4))
-    report = plan_report(planned(state, Asked(until=fullest(state) - 1e-5)), state, keep=False)
+    report = plan_report(plan_rebalance(state, Goal(until=fullest(state) - 1e-5)), state, keep=False)
     assert report.facts["_gap"] > 1
     assert "%" not in report.facts["above the bound"]

@@ -11,7 +11,7 @@ import pytest
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
-from bdops.components.es.collect.collector import READINGS
+from bdops.components.es.collect.collector import ALL_FIELDS
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Lifecycle, SnapshotSchedule
 from bdops.components.es.views import tables
@@ -171,7 +171,7 @@ def assert_live_run_tells_as_much(found: EsState) -> None:
     """A live run reads for a check what it names, and no more; `servers` are there in any case."""
     for check in COMPONENT.checks:
         names = {*check.needs, *check.uses, "servers"}
-        less = replace(found, **dict.fromkeys((READINGS | {"logs"}) - names, None))
+        less = replace(found, **dict.fromkeys((ALL_FIELDS | {"logs"}) - names, None))
         assert run_checks([check], less, component="es") == run_checks([check], found, component="es"), check.code
 
 

@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.operations.rebalance.imbalance import why_uneven
-from bdops.components.es.operations.rebalance.pools import pools
-from bdops.components.es.operations.rebalance.weights import factors, left_alone_from
+from bdops.components.es.operations.rebalance.pools import build_pools
+from bdops.components.es.operations.rebalance.weights import balance_factors, stable_threshold
 from bdops.components.es.state import ClusterSettings, EsState, Index, ShardSize
 from bdops.errors import StateUnknown
 from tests.support.es.clusters import DEFAULTS
@@ -31,7 +31,9 @@ def sized(state: EsState, sizes: Mapping[str, int], settings: Mapping[str, str] 
 
 def threshold(state: EsState) -> float:
     assert state.settings is not None
-    return max(left_alone_from(pool, pool.layout.copies, factors(state.settings)) for pool in pools(state))
+    return max(
+        stable_threshold(pool, pool.layout.copies, balance_factors(state.settings)) for pool in build_pools(state)
+    )
 
 
 ONE_EACH = [*copies("a", 0, ["node1"]), *copies("b", 0, ["node2"]), *copies("c", 0, ["node3"])]
@@ -74,9 +76,11 @@ def test_nodes_of_two_tiers_are_two_pools_and_an_index_of_both_makes_them_one() 
     indices = [Index(name="hot", tiers=("data_hot",)), Index(name="warm", tiers=("data_warm",))]
     sizes = {"hot": 1, "warm": 1, "any": 1}
     apart = sized(cluster(NODES, shards, roles=tiers, indices=indices), sizes)
-    assert [pool.names for pool in pools(apart)] == [("node1", "node2"), ("node3",)]
+    assert [pool.names for pool in build_pools(apart)] == [("node1", "node2"), ("node3",)]
     shards, indices = [*shards, *copies("any", 0, ["node1"])], [*indices, Index(name="any")]
-    assert [pool.names for pool in pools(sized(cluster(NODES, shards, roles=tiers, indices=indices), sizes))] == [NODES]
+    assert [pool.names for pool in build_pools(sized(cluster(NODES, shards, roles=tiers, indices=indices), sizes))] == [
+        NODES
+    ]
 
 
 MANY_SMALL = [s for n in range(10) for s in copies("small", n, ["node1"])]
@@ -112,13 +116,13 @@ def test_a_size_that_a_node_did_not_tell_is_not_zero() -> None:
     state = sized(cluster(NODES, ONE_EACH), dict.fromkeys("abc", 1))
     lost = tuple(size for size in state.sizes or () if size.node != "node2")
     with pytest.raises(StateUnknown, match=r"sizes of 1 shard are not known \(b\[0\]\): no answer"):
-        pools(replace(state, sizes=lost, unread={"sizes/node2": "no answer"}))
+        build_pools(replace(state, sizes=lost, unread={"sizes/node2": "no answer"}))
 
 
 def test_a_disk_of_unknown_size_is_not_as_large_as_the_others() -> None:
     state = sized(cluster(NODES, ONE_EACH), {"a": 1, "b": 1, "c": 1})
     one, *others = state.servers or ()
     with pytest.raises(StateUnknown, match=r"disks of node1"):
-        pools(replace(state, servers=(replace(one, disks=()), *others)))
+        build_pools(replace(state, servers=(replace(one, disks=()), *others)))
     # Some file systems tell no size: then all nodes get the same.
-    assert pools(replace(state, servers=tuple(replace(s, disks=()) for s in state.servers or ())))
+    assert build_pools(replace(state, servers=tuple(replace(s, disks=()) for s in state.servers or ())))

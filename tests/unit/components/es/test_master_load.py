@@ -18,7 +18,7 @@ from bdops.checks.model import Severity
 from bdops.components.es.checks import CHECKS
 from bdops.components.es.collect.cluster_state import STATE_PATH
 from bdops.components.es.collect.collector import MAX_EXPLANATIONS, read_state, with_explanations
-from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.driver import EsDriver
 from bdops.components.es.state import EsState
 from bdops.core.model import Deployment
 from tests.support.servers import serving
@@ -121,7 +121,7 @@ def test_the_master_returns_the_state_when_it_is_the_only_node(cluster: Cluster)
 
 
 def test_polls_fetch_the_state_only_when_it_has_changed(cluster: Cluster) -> None:
-    with closing(EsActor(cluster.deployment)) as actor:
+    with closing(EsDriver(cluster.deployment)) as actor:
         assert [index_names(actor.read(timeout_s=60)) for _ in range(3)] == [["logs-7"]] * 3
         cluster.version = 8
         assert index_names(actor.read(timeout_s=60)) == ["logs-8"]

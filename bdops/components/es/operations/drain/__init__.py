@@ -1,1 +1,1 @@
-"""Emptying nodes: what it takes, and whether it can end at all; the exclusion that does it, and its end."""
+"""Draining nodes: the exclusion that empties them, its preview, and the stop that can follow."""

@@ -1,1 +1,1 @@
-"""Evening out nodes: why Elasticsearch leaves them uneven, what evens them out, and whether it stays."""
+"""Rebalancing: why Elasticsearch leaves nodes unbalanced, and planning and running the moves that fix it."""

@@ -1,7 +1,7 @@
-"""Carries out moves of shards: the cluster's own balancer is off meanwhile, and slots are kept here.
+"""Runs shard moves with the cluster's balancer disabled, and limits their concurrency.
 
-Elasticsearch begins every move that it is asked for by name at once, whatever its limits, and its balancer would take
-the first ones back while the others go on.
+Elasticsearch starts every explicit move at once, regardless of its limits, and its balancer would undo the first moves
+while the others run.
 """
 
 from __future__ import annotations
@@ -12,17 +12,17 @@ from dataclasses import dataclass
 from bdops.components.es.collect.recoveries import Arrival, Meter, watching
 from bdops.components.es.facts.stale_settings import CLUSTER, REBALANCE, THRESHOLD
 from bdops.components.es.facts.suggestions import why_command
-from bdops.components.es.operations.overrides import Change, lend, level_of
+from bdops.components.es.operations.overrides import Change, override_setting, setting_level
 from bdops.components.es.operations.rebalance.moves import (
     MOVE,
     SET_THRESHOLD,
     Batch,
+    MoveProgress,
     ShardMove,
-    Stand,
     Threshold,
-    being_built,
-    held_by_snapshots,
-    stands,
+    move_progress,
+    recovering_shards,
+    snapshot_holds,
 )
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.core.moves import startable
@@ -35,15 +35,17 @@ from bdops.plugin.driver import Action, ActionContext
 
 INTERVAL_S = 1.0
 REFUSED_S = 10.0
-"""So long what the cluster has refused is not asked for again: it reads its disks as often, or less."""
+"""A refused move is retried after this long. The cluster samples its disks no more often."""
 STALLED_S = 180.0
-"""So long no copy has come, and none is on its way."""
+"""The job fails after this long without any copy arriving or relocating."""
 
 
 @dataclass(frozen=True, slots=True)
 class Mover:
-    """Carries out the acts on a cluster. `begin` begins moves, and returns those that are refused, with why; `cancel`
-    ends some; `change` sets a setting of the cluster; `copied_bytes` is that of Recoveries.
+    """Runs the actions of a rebalance.
+
+    `begin` starts moves, and returns the refused ones with their reasons. `change` changes a cluster setting, and
+    `copied_bytes` reports the progress of recoveries.
     """
 
     read: Callable[[], EsState]
@@ -53,102 +55,116 @@ class Mover:
     copied_bytes: Callable[[Collection[str]], Mapping[Arrival, int]]
 
     def act(self, name: str) -> Action:
-        """MOVE or SET_THRESHOLD."""
+
         return {MOVE: Action(self._move, abandon=self._abandon), SET_THRESHOLD: Action(self._set_threshold)}[name]
 
     def _move(self, step: Step, context: ActionContext) -> None:
-        """Begin what waits, as the slots allow, until all has come. The balancer stays off until the job ends."""
+        """Start waiting moves as slots become free, until all are done. The balancer stays off until the job ends."""
         batch = step_arguments(step, Batch)
-        lend(context, self._settings(), REBALANCE, "none", self.change)
-        pace, meter, refused = Rate(STALLED_S), Meter(self.copied_bytes), dict[ShardMove, str]()
+        override_setting(context, self._settings(), REBALANCE, "none", self.change)
+        rate, meter, refused = Rate(STALLED_S), Meter(self.copied_bytes), dict[ShardMove, str]()
         read = watching(self.read)
         while True:
             state = read()
-            found = stands(state, batch.moves) if state.shards is not None else ()
-            left = [stand for stand in found if stand.phase in ("waiting", "moving")]
-            if found and not left:
-                if lost := [stand.move.name for stand in found if stand.phase == "elsewhere"]:
-                    _require_primaries(state, lost)
-                    context.say(f"failed, deleted, or moved by somebody else meanwhile: {format_list(lost, 3)}")
+            moves = move_progress(state, batch.moves) if state.shards is not None else ()
+            remaining = [progress for progress in moves if progress.phase in ("waiting", "moving")]
+            if moves and not remaining:
+                _report_lost_moves(state, moves, context)
                 return
-            building = being_built(state)
-            at_work = state.shards is None or any(s.phase == "moving" or s.move.name in building for s in left)
-            if ready := self._ready(state, left, refused, batch.slots):
-                refused = self._begun(state, ready)
-                at_work = at_work or len(refused) < len(ready)
+            working = _is_working(state, remaining)
+            if ready := self._ready(state, remaining, refused, batch.slots):
+                refused = self._start(state, ready)
+                working = working or len(refused) < len(ready)
             size = meter.left_bytes(
                 ((s.move.index, s.move.shard, s.move.target if s.phase == "moving" else None), s.move.size_bytes)
-                for s in left
+                for s in remaining
             )
-            if pace.is_stalled(size + len(left), at_work=at_work):
-                whys = "; ".join(f"{move.name} to {move.target}: {why}" for move, why in list(refused.items())[:3])
-                raise OperationFailed(
-                    f"no shard has moved for {format_duration(STALLED_S)}: {whys or 'a snapshot is being written'}",
-                    hint="abort the job and plan anew, or mend what is named",
-                    code="ES_MOVE_STALLED",
-                )
-            # While nothing can move no time can be told, and the cause matters more.
+            if rate.is_stalled(size + len(remaining), at_work=working):
+                raise _stalled(refused)
+            # While nothing can move, there is no estimate, and the cause matters more.
             held_up = "".join(f"; {move.name}: {why}" for move, why in list(refused.items())[:1])
-            context.waiting(_words(found, left, size) + (pace.words if at_work else held_up))
-            context.wait(INTERVAL_S if at_work else REFUSED_S)
+            context.waiting(_describe_wait(moves, remaining, size) + (rate.words if working else held_up))
+            context.wait(INTERVAL_S if working else REFUSED_S)
 
     def _ready(
-        self, state: EsState, left: Sequence[Stand], refused: Mapping[ShardMove, str], slots: int
+        self, state: EsState, remaining: Sequence[MoveProgress], refused: Mapping[ShardMove, str], slots: int
     ) -> list[ShardMove]:
-        """What may begin now; what was refused a moment ago comes last.
+        """Return the moves that can start now, recently refused ones last.
 
-        What a snapshot is written of stays, and so does a shard of which a copy is being built.
+        A shard stays while a snapshot writes it, or while one of its copies recovers.
         """
-        held, building = held_by_snapshots(state), being_built(state)
+        held, building = snapshot_holds(state), recovering_shards(state)
         free = [
             s
-            for s in left
+            for s in remaining
             if s.phase == "moving" or ((s.move.name, s.move.source) not in held and s.move.name not in building)
         ]
         return [s.move for s in startable(sorted(free, key=lambda s: s.move in refused), slots=slots)]
 
-    def _begun(self, state: EsState, ready: Sequence[ShardMove]) -> dict[ShardMove, str]:
-        """Begin moves; those that are refused, with why. Elasticsearch refuses a whole request for one unknown node."""
-        there = {member.name for member in state.members or ()}
+    def _start(self, state: EsState, ready: Sequence[ShardMove]) -> dict[ShardMove, str]:
+        """Start moves, and return the refused ones. One unknown node makes Elasticsearch reject the whole request."""
+        members = {member.name for member in state.members or ()}
         gone = {
-            m: f"{n} is not in the cluster" for m in ready for n in (m.source, m.target) if there and n not in there
+            m: f"{n} is not in the cluster" for m in ready for n in (m.source, m.target) if members and n not in members
         }
         return gone | dict(self.begin([m for m in ready if m not in gone]))
 
     def _abandon(self, step: Step) -> None:
-        """Cancel what is on its way: those copies stay where they were."""
-        found = stands(self.read(), step_arguments(step, Batch).moves)
-        if flying := [stand.move for stand in found if stand.phase == "moving"]:
-            self.cancel(flying)
+        """Cancel the running moves. Those copies stay at their sources."""
+        moves = move_progress(self.read(), step_arguments(step, Batch).moves)
+        if running := [progress.move for progress in moves if progress.phase == "moving"]:
+            self.cancel(running)
 
     def _set_threshold(self, step: Step, context: ActionContext) -> None:
         wanted, settings = step_arguments(step, Threshold), self._settings()
-        current = getattr(settings, level_of(settings, THRESHOLD)).get(THRESHOLD)
+        current = getattr(settings, setting_level(settings, THRESHOLD)).get(THRESHOLD)
         if current not in (wanted.previous, wanted.value):
-            context.say(f"{THRESHOLD} is {current or 'not set'} now, set by somebody else meanwhile: left as it is")
+            context.say(
+                f"{THRESHOLD} is {current or 'not set'} now, because somebody else changed it. It is left unchanged"
+            )
             return
-        context.keep(CLUSTER, lend(context, settings, THRESHOLD, wanted.value, self.change))
+        context.keep(CLUSTER, override_setting(context, settings, THRESHOLD, wanted.value, self.change))
 
     def _settings(self) -> ClusterSettings:
         state = self.read()
         if state.settings is None:
-            raise StateUnknown(f"the cluster's settings cannot be read: {state.unread.get('settings', 'no answer')}")
+            raise StateUnknown(f"the cluster's settings cannot be read: {state.unread.get('settings', 'no response')}")
         return state.settings
+
+
+def _is_working(state: EsState, remaining: Sequence[MoveProgress]) -> bool:
+    recovering = recovering_shards(state)
+    return state.shards is None or any(s.phase == "moving" or s.move.name in recovering for s in remaining)
+
+
+def _stalled(refused: Mapping[ShardMove, str]) -> OperationFailed:
+    reasons = "; ".join(f"{move.name} to {move.target}: {why}" for move, why in list(refused.items())[:3])
+    return OperationFailed(
+        f"no shard has moved for {format_duration(STALLED_S)}: {reasons or 'a snapshot is being written'}",
+        hint="Fix the cause and resume the job, or abort it and plan again.",
+        code="ES_MOVE_STALLED",
+    )
+
+
+def _report_lost_moves(state: EsState, moves: Sequence[MoveProgress], context: ActionContext) -> None:
+    if lost := [progress.move.name for progress in moves if progress.phase == "elsewhere"]:
+        _require_primaries(state, lost)
+        context.say(f"failed, deleted, or moved by somebody else: {format_list(lost, 3)}")
 
 
 def _require_primaries(state: EsState, names: Collection[str]) -> None:
     for shard in state.shards or ():
         if shard.primary and not shard.node and f"{shard.index}[{shard.shard}]" in names:
             raise OperationFailed(
-                f"{shard.name} was to be moved, and has no node now",
+                f"{shard.name} was to be moved, and is unassigned now",
                 hint=why_command(shard.index),
                 code="ES_MOVE_FAILED",
             )
 
 
-def _words(found: Sequence[Stand], left: Sequence[Stand], size_bytes: int) -> str:
-    if not found:
+def _describe_wait(moves: Sequence[MoveProgress], remaining: Sequence[MoveProgress], size_bytes: int) -> str:
+    if not moves:
         return "the routing table to be readable"
     size = format_size(size_bytes)
-    names = format_list((stand.move.name for stand in left if stand.phase == "moving"), 3)
-    return f"{len(left)} of {plural(len(found), 'copy', 'copies')} ({size}) to come; on their way: {names or 'none'}"
+    names = format_list((progress.move.name for progress in remaining if progress.phase == "moving"), 3)
+    return f"{len(remaining)} of {plural(len(moves), 'copy', 'copies')} ({size}) to move; relocating: {names or 'none'}"

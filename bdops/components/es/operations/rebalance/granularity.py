@@ -1,4 +1,4 @@
-"""Shards that are too few or too large for any placing of them to be even. Pure."""
+"""Detects shards that are too few or too large to be balanced."""
 
 from __future__ import annotations
 
@@ -12,38 +12,38 @@ from bdops.components.es.operations.rebalance.pools import Pool
 from bdops.components.es.operations.rebalance.weights import shards_on
 from bdops.core.units import format_list, format_size, plural
 
-_CURE = "No move mends that: more shards do (in the template, or by `POST INDEX/_split/NEW` once writes are blocked)"
+_REMEDY = "No move fixes that. Use more shards (in the template, or `POST INDEX/_split/NEW` after blocking writes)"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Coarse:
-    """What is to be said of the pool, and of each node that it explains."""
+class GranularityProblem:
+    """The explanation for the pool, and for each node that it affects."""
 
     sentence: str
     nodes: Mapping[str, str]
 
 
-def too_coarse(pool: Pool, most_bytes: NDArray[np.float64]) -> Coarse | None:
-    """None: the shards are many and small enough. With up to `most_bytes` a node counts as even."""
+def find_granularity_problem(pool: Pool, max_bytes: NDArray[np.float64]) -> GranularityProblem | None:
+    """Return why no placement is balanced, or None. A node counts as balanced up to `max_bytes`."""
     layout, names = pool.layout, pool.names
-    held = shards_on(pool, layout.copies)
-    inside = [n for n in range(len(names)) if n not in pool.shut]
-    # What is on its way or has no node may yet come to the empty nodes.
-    if not inside or pool.pinned.any():
+    counts = shards_on(pool, layout.copies)
+    active = [n for n in range(len(names)) if n not in pool.shut]
+    # Recovering and unassigned copies may still go to the empty nodes.
+    if not active or pool.pinned.any():
         return None
-    if held.max() <= 1 and held.sum() < len(inside):
-        few = f"{plural(int(held.sum()), 'copy', 'copies')} of shards for {plural(len(inside), 'node')}"
-        empty = format_list((names[n] for n in inside if not held[n]), 3)
-        return Coarse(
-            sentence=f"there are too few shards, so none is left for {empty}: {few}. {_CURE}, or more replicas",
+    if counts.max() <= 1 and counts.sum() < len(active):
+        few = f"{plural(int(counts.sum()), 'copy', 'copies')} of shards for {plural(len(active), 'node')}"
+        empty = format_list((names[n] for n in active if not counts[n]), 3)
+        return GranularityProblem(
+            sentence=f"there are too few shards, so none is left for {empty}: {few}. {_REMEDY}, or more replicas",
             nodes=dict.fromkeys(names, f"only {few}"),
         )
-    large = layout.size_bytes > most_bytes[inside].max()
+    large = layout.size_bytes > max_bytes[active].max()
     if not large.any():
         return None
     holders = [names[n] for n in np.unique(layout.copies[large]) if n >= 0]
     size = format_size(int(layout.size_bytes.max()))
-    return Coarse(
-        sentence=f"a shard of {size} is larger than any node's share (on {format_list(holders, 3)}). {_CURE}",
+    return GranularityProblem(
+        sentence=f"a shard of {size} is larger than any node's share (on {format_list(holders, 3)}). {_REMEDY}",
         nodes={},
     )

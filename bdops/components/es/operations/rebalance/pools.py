@@ -1,6 +1,6 @@
-"""The shards of a cluster as the planner of moves wants them: one layout for each pool of nodes that can trade. Pure.
+"""Converts a cluster into solver layouts, one for each pool of nodes that can exchange shards.
 
-Nodes of one tier are a pool; where an index may lie on nodes of two of them, they are one.
+Each tier is a pool. Tiers are merged if an index is allowed on both.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ from operator import attrgetter
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.components.es.facts.allocation import TOTAL, Allocation
-from bdops.components.es.facts.devices import devices
-from bdops.components.es.facts.movement import given_up_moving
-from bdops.components.es.facts.shard_copies import bytes_to_come, copy_sizes, settled_copies
-from bdops.components.es.facts.shutdowns import heeded_shutdowns
-from bdops.components.es.facts.watermarks import heeded
-from bdops.components.es.operations.rebalance.targets import closed_to
+from bdops.components.es.facts.allocation import INDEX_SHARDS_LIMIT, Allocation
+from bdops.components.es.facts.devices import distinct_disks
+from bdops.components.es.facts.movement import are_moves_exhausted
+from bdops.components.es.facts.shard_copies import copy_sizes, incoming_bytes, settled_copies
+from bdops.components.es.facts.shutdowns import effective_shutdowns
+from bdops.components.es.facts.watermarks import enforced_watermarks
+from bdops.components.es.operations.rebalance.targets import closed_nodes_by_index
 from bdops.components.es.state import EsState, Member, Shard
 from bdops.core.gate import unknown_reason
 from bdops.core.units import format_list, plural
@@ -26,24 +26,23 @@ from bdops.errors import StateUnknown
 from bdops.placement.figures import loads_before
 from bdops.placement.model import Layout, NodeColumns, Terms
 
-READINGS = frozenset({"members", "servers", "shards", "indices", "settings", "sizes", "shutdowns"})
-"""What is needed to know who holds what, and who may."""
+PLANNING_FIELDS = frozenset({"members", "servers", "shards", "indices", "settings", "sizes", "shutdowns"})
+"""The state fields that planning needs."""
 
-WORDS = Terms(copies="copies", row="shard", rows="shards", group="index", groups="indices")
+TERMS = Terms(copies="copies", row="shard", rows="shards", group="index", groups="indices")
 _ANY = np.iinfo(np.int16).max
 _node = attrgetter("node")
 _ALIKE = 1.25
-"""Disks count as alike until the largest is so many times the smallest."""
+"""Disks count as equal until the largest is this many times the smallest."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pool:
-    """Nodes that can trade, and what they hold.
+    """Nodes that can exchange shards, and their shards.
 
-    `most_held` [indices, nodes]: how many copies of an index each node may have. `pinned`: shards that are left alone,
-    as a copy is on its way, has no node, lies where it should not, or has failed to move too often.
-    `shut`: nodes that get nothing, as they are to be
-    emptied. `low_free_bytes` [nodes]: what the low watermark keeps free; None: there is none to go by.
+    `most_held` [indices, nodes] limits each index's copies on each node. `pinned` marks shards that stay, because a
+    copy is recovering, unassigned, misplaced or has failed to move too often. `shut` are the nodes being drained.
+    `low_free_bytes` [nodes] is the space that the low watermark keeps free, if it is enforced.
     """
 
     layout: Layout
@@ -58,7 +57,7 @@ class Pool:
 
     @property
     def ceiling_bytes(self) -> NDArray[np.int64] | None:
-        """The bytes of copies with which each node is at the low watermark, beyond which no move may take it."""
+        """Return the shard bytes at which each node reaches the low watermark. No move may exceed them."""
         if self.low_free_bytes is None or not self.layout.nodes.total_bytes.all():
             return None
         return (
@@ -67,23 +66,23 @@ class Pool:
 
     @property
     def disks_differ(self) -> bool:
-        """Whether disks differ so much in size that the same number of shards cannot fill them alike."""
+        """Return whether disk sizes differ too much for equal shard counts to fill them equally."""
         total = np.delete(self.layout.nodes.total_bytes, sorted(self.shut))
         return bool(len(total) and total.max() > _ALIKE * total.min())
 
 
-def pools(state: EsState) -> tuple[Pool, ...]:
-    """The pools in which there are bytes. Raises StateUnknown when it is not known who holds what."""
-    if missing := unknown_reason(state, sorted(READINGS - {"shutdowns"}), ""):
-        raise StateUnknown(f"where the shards are is not known: {missing.harm}", where=f"{state.cluster}/es")
+def build_pools(state: EsState) -> tuple[Pool, ...]:
+    """Return the pools that hold data. Raises StateUnknown if the placement is unknown."""
+    if missing := unknown_reason(state, sorted(PLANNING_FIELDS - {"shutdowns"}), ""):
+        raise StateUnknown(f"the placement of the shards is unknown: {missing.harm}", where=f"{state.cluster}/es")
     sizes, rules = copy_sizes(state), Allocation(state)
     _, shards = settled_copies(state)
     _require_sizes(state, shards)
     places = {index: rules.places(index) for index in {index for index, _ in shards}}
-    marked = rules.barred | {s.node for s in heeded_shutdowns(state) if s.type != "RESTART"}
-    found = []
-    for names in _trading(places.values()):
-        # What no node of theirs has, as all copies are lost or lie where they should not, is nothing to trade.
+    marked = rules.barred | {s.node for s in effective_shutdowns(state) if s.type != "RESTART"}
+    result = []
+    for names in _merge_overlapping(places.values()):
+        # A shard without any copy in the pool, because all are lost or misplaced, is left out.
         covered = {nodes for nodes in set(places.values()) if nodes and nodes <= names}
         keys = sorted(
             key for key, held in shards.items() if places[key[0]] in covered and not names.isdisjoint(map(_node, held))
@@ -91,41 +90,41 @@ def pools(state: EsState) -> tuple[Pool, ...]:
         if any(map(sizes.get, keys)):
             members = [m for m in state.members or () if m.name in names]
             _require_disks(state, names)
-            found.append(_pool(state, rules, members, marked, [(key, shards[key], sizes.get(key, 0)) for key in keys]))
-    return tuple(found)
+            result.append(_pool(state, rules, members, marked, [(key, shards[key], sizes.get(key, 0)) for key in keys]))
+    return tuple(result)
 
 
 def _require_sizes(state: EsState, shards: Iterable[tuple[str, int]]) -> None:
-    """A size that a node did not tell is not zero."""
-    silent = {name: why for name, why in state.unread.items() if name.startswith("sizes/")}
-    if silent and (lost := sorted(set(shards) - {(s.index, s.shard) for s in state.sizes or ()})):
+    """Raise StateUnknown if a shard's size is unknown. It must not count as zero."""
+    unknown = {name: why for name, why in state.unread.items() if name.startswith("sizes/")}
+    if unknown and (lost := sorted(set(shards) - {(s.index, s.shard) for s in state.sizes or ()})):
         names = format_list((f"{index}[{number}]" for index, number in lost), 3)
         raise StateUnknown(
-            f"the sizes of {plural(len(lost), 'shard')} are not known ({names}): {next(iter(silent.values()))}",
-            where=next(iter(silent)),
+            f"the sizes of {plural(len(lost), 'shard')} are unknown ({names}): {next(iter(unknown.values()))}",
+            where=next(iter(unknown)),
             hint="bdops es nodes",
         )
 
 
 def _require_disks(state: EsState, names: Collection[str]) -> None:
-    """Shares go by the size of disks: one that is not told would count as large as the others, and be filled."""
-    told = {s.name for s in state.servers or () if any(d.total_bytes for d in s.disks or ())} & set(names)
-    if told and (silent := sorted(set(names) - told)):
+    """Raise StateUnknown if a disk's size is unknown. Shares depend on it, so the disk could be overfilled."""
+    reported = {s.name for s in state.servers or () if any(d.total_bytes for d in s.disks or ())} & set(names)
+    if reported and (unknown := sorted(set(names) - reported)):
         raise StateUnknown(
-            f"how large the disks of {format_list(silent, 3)} are is not known, and shares go by that",
+            f"the disk size of {format_list(unknown, 3)} is unknown, and the shares depend on it",
             where=f"{state.cluster}/es",
             hint="bdops es nodes",
         )
 
 
-def _trading(places: Iterable[frozenset[str]]) -> list[frozenset[str]]:
-    """The nodes that some index may lie on, together with all that another index ties to them."""
-    found: list[frozenset[str]] = []
+def _merge_overlapping(places: Iterable[frozenset[str]]) -> list[frozenset[str]]:
+    """Merge the node sets that overlap."""
+    result: list[frozenset[str]] = []
     for nodes in set(places):
-        apart = [pool for pool in found if pool.isdisjoint(nodes)]
-        tied = [pool for pool in found if not pool.isdisjoint(nodes)]
-        found = [*apart, nodes.union(*tied)] if nodes else found
-    return sorted(found, key=min)
+        apart = [pool for pool in result if pool.isdisjoint(nodes)]
+        tied = [pool for pool in result if not pool.isdisjoint(nodes)]
+        result = [*apart, nodes.union(*tied)] if nodes else result
+    return sorted(result, key=min)
 
 
 def _pool(
@@ -149,7 +148,7 @@ def _pool(
             leader=copies[:, 0].copy(),
             size_bytes=np.array([size for _, _, size in rows], dtype=np.int64),
             cluster=state.cluster,
-            words=WORDS,
+            words=TERMS,
         ),
         most_held=_most_held(state, rules, indices, list(number)),
         pinned=pinned,
@@ -162,13 +161,13 @@ def _placement(
     shards: Sequence[Sequence[Shard]], number: Mapping[str, int]
 ) -> tuple[NDArray[np.int16], NDArray[np.bool_]]:
     """Return the nodes of each shard, the primary first because others copy from it, and which shards must stay."""
-    every = [copy for copies in shards for copy in copies]
+    all_copies = [copy for copies in shards for copy in copies]
     counts = np.array([len(copies) for copies in shards])
     row = np.repeat(np.arange(len(shards)), counts)
-    node = np.array([number.get(copy.node or "", -1) for copy in every])
-    replica = np.array([not copy.primary for copy in every])
-    stays = (node < 0) | np.array([copy.state != "STARTED" or given_up_moving(copy) for copy in every])
-    column = np.arange(len(every)) - (np.cumsum(counts) - counts)[row]
+    node = np.array([number.get(copy.node or "", -1) for copy in all_copies])
+    replica = np.array([not copy.primary for copy in all_copies])
+    stays = (node < 0) | np.array([copy.state != "STARTED" or are_moves_exhausted(copy) for copy in all_copies])
+    column = np.arange(len(all_copies)) - (np.cumsum(counts) - counts)[row]
     placed = np.full((len(shards), counts.max()), -1, dtype=np.int16)
     placed[row, column] = node[np.lexsort((replica, node < 0, row))]
     return placed, np.bincount(row, weights=stays) > 0
@@ -176,8 +175,8 @@ def _placement(
 
 def _most_held(state: EsState, rules: Allocation, indices: Sequence[str], names: Sequence[str]) -> NDArray[np.int16]:
     """Return [indices, nodes]: how many copies each node may hold. Most indices share one of a few rows."""
-    limits = {index.name: int(index.allocation.get(TOTAL, -1)) for index in state.indices or ()}
-    closed = closed_to(state)
+    limits = {index.name: int(index.allocation.get(INDEX_SHARDS_LIMIT, -1)) for index in state.indices or ()}
+    closed = closed_nodes_by_index(state)
     kinds: dict[tuple[frozenset[str], frozenset[str], int], int] = {}
     kind_of_index = [
         kinds.setdefault((rules.places(index), closed.get(index, frozenset()), limits.get(index, -1)), len(kinds))
@@ -191,18 +190,20 @@ def _most_held(state: EsState, rules: Allocation, indices: Sequence[str], names:
 
 
 def _low_free_bytes(state: EsState, members: Sequence[Member]) -> NDArray[np.int64] | None:
-    if (marks := heeded(state.settings)) is None:
+    if (marks := enforced_watermarks(state.settings)) is None:
         return None
-    free = {s.name: sum(marks.low.free_needed_bytes(d.total_bytes) for d in devices(s)) for s in state.servers or ()}
+    free = {
+        s.name: sum(marks.low.free_needed_bytes(d.total_bytes) for d in distinct_disks(s)) for s in state.servers or ()
+    }
     return np.array([free.get(m.name, 0) for m in members], dtype=np.int64)
 
 
 def _nodes(state: EsState, members: Sequence[Member], aware_of: Sequence[str]) -> NodeColumns:
-    """The nodes with their disks, and the awareness attributes that their shards are spread by: the first two."""
-    disks = {s.name: devices(s) for s in state.servers or ()}
+    """Return the nodes with their disks and their first two awareness attributes."""
+    disks = {s.name: distinct_disks(s) for s in state.servers or ()}
     zones, updates = (_domains(members, attribute) for attribute in (*aware_of, None, None)[:2])
     total = np.array([sum(d.total_bytes for d in disks.get(m.name) or ()) for m in members], dtype=np.int64)
-    coming = bytes_to_come(state)
+    coming = incoming_bytes(state)
     free = [sum(d.available_bytes for d in disks.get(m.name) or ()) - coming[m.name] for m in members]
     return NodeColumns(
         ids=np.arange(len(members), dtype=np.int32),

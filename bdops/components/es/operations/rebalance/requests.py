@@ -1,4 +1,4 @@
-"""What is asked of Elasticsearch about its balance, and the moves of shards that it is told to make."""
+"""Requests about the cluster's balance, and the reroute commands that move shards."""
 
 from __future__ import annotations
 
@@ -17,74 +17,71 @@ from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
 from bdops.errors import NotAuthorised, StateUnknown, Unreachable
 
-if TYPE_CHECKING:  # a restart loads this module, and the planner is slow to import
+if TYPE_CHECKING:  # A restart loads this module, and the planner is slow to import.
     from bdops.components.es.operations.rebalance.goals import Loads
 
-AT_ONCE = 500
-"""So many commands in a request."""
+COMMANDS_PER_REQUEST = 500
 
 
 @contextmanager
-def answering(deployment: Deployment, state: EsState, *, min_timeout_s: float = 0.0) -> Iterator[Node]:
-    """A node that has just answered, and knows a master. Raises Unreachable."""
-    there = {s.instance for s in state.servers or () if s.error is None and s.master}
-    instance = next((i for i in deployment.instances if i.name in there), None)
+def responding_node(deployment: Deployment, state: EsState, *, min_timeout_s: float = 0.0) -> Iterator[Node]:
+    """Open a client for a node that has just responded and knows a master. Raises Unreachable."""
+    healthy = {s.instance for s in state.servers or () if s.error is None and s.master}
+    instance = next((i for i in deployment.instances if i.name in healthy), None)
     if instance is None:
-        raise Unreachable(
-            "no node answers and knows an elected master", hint=command("bdops es nodes", deployment.name)
-        )
+        raise Unreachable("no responding node has an elected master", hint=command("bdops es nodes", deployment.name))
     with closing(Node(instance)) as node:
         yield node.with_min_timeout(min_timeout_s)
 
 
-def wanted_elsewhere(node: Node, *, timeout_s: float) -> Mapping[str, int] | None:
-    """How many copies of each node Elasticsearch's balancer means to move away; None: it is not told.
+def undesired_allocations(node: Node, *, timeout_s: float) -> Mapping[str, int] | None:
+    """Return how many copies the balancer wants to move off each node, or None if that is not reported.
 
-    Versions before 8.6 and OpenSearch have no such question, and some clusters let nobody ask it.
+    Versions before 8.6 and OpenSearch lack this API, and some clusters forbid it.
     """
     wanted = {"filter_path": "cluster_balance_stats.nodes.*.undesired_shard_allocation_count"}
     try:
-        answer = node.request("GET", "_internal/desired_balance", wanted, timeout_s=timeout_s)
+        reply = node.request("GET", "_internal/desired_balance", wanted, timeout_s=timeout_s)
     except NotAuthorised:
         return None
-    if answer.status != 200 or not isinstance(answer.body, dict):
+    if reply.status != 200 or not isinstance(reply.body, dict):
         return None
-    told = answer.body.get("cluster_balance_stats", {}).get("nodes", {})
-    return {name: int(found["undesired_shard_allocation_count"]) for name, found in told.items()} or None
+    response = reply.body.get("cluster_balance_stats", {}).get("nodes", {})
+    return {name: int(stats["undesired_shard_allocation_count"]) for name, stats in response.items()} or None
 
 
 def write_loads(deployment: Deployment, state: EsState, *, for_s: float, timeout_s: float) -> Loads:
-    """Measure the writes of all shards for so long. Raises StateUnknown when a node with shards does not tell.
+    """Measure the write load of all shards. Raises StateUnknown if a node with shards does not report it.
 
-    The write load that Elasticsearch forecasts itself needs a licence, and is only for data streams.
+    Elasticsearch's own write load forecast needs a license, and only covers data streams.
     """
     holders = {s.node for s in state.shards or ()}
-    asked = [i for i in deployment.instances if node_name(i) in holders]
+    instances = [i for i in deployment.instances if node_name(i) in holders]
 
     def sample() -> dict[tuple[str, int, str], int]:
-        got = read_all({i.name: partial(_indexing_ms, i, timeout_s) for i in asked}, timeout_s=timeout_s)
+        got = read_all({i.name: partial(_indexing_ms, i, timeout_s) for i in instances}, timeout_s=timeout_s)
         for name, why in got.unread.items():
-            raise StateUnknown(f"its writes are not known: {why}", where=name, hint="bdops es nodes")
-        return {key: ms for told in got.values.values() for key, ms in told.items()}
+            raise StateUnknown(f"the node's write load is unknown: {why}", where=name, hint="bdops es nodes")
+        return {key: ms for response in got.values.values() for key, ms in response.items()}
 
     before = sample()
     time.sleep(for_s)
     copies: dict[tuple[str, int], list[float]] = defaultdict(list)
     for key, ms in sample().items():
-        # A copy that was made or moved meanwhile counts from 0.
+        # A copy that was created or moved in the meantime counts from 0.
         copies[key[:2]].append((ms - before[key] if ms >= before.get(key, ms + 1) else ms) / 1000 / for_s)
     return {shard: sum(loads) / len(loads) for shard, loads in copies.items()}
 
 
 def _indexing_ms(instance: Instance, timeout_s: float) -> dict[tuple[str, int, str], int]:
-    """How long each copy on a node has spent on writes since it was started, by index, shard and node."""
+    """Return each copy's indexing time since it started, by index, shard and node."""
     wanted = {"level": "shards", "filter_path": "nodes.*.indices.shards.*.*.indexing.index_time_in_millis"}
     with closing(Node(instance)) as node:
-        told = node.get("_nodes/_local/stats/indices/indexing", wanted, timeout_s=timeout_s)
+        response = node.get("_nodes/_local/stats/indices/indexing", wanted, timeout_s=timeout_s)
     return {
         (index, int(number), instance.name): copy["indexing"]["index_time_in_millis"]
-        for found in told.get("nodes", {}).values()
-        for index, entries in found["indices"]["shards"].items()
+        for stats in response.get("nodes", {}).values()
+        for index, entries in stats["indices"]["shards"].items()
         for entry in entries
         for number, copy in entry.items()
     }
@@ -93,23 +90,23 @@ def _indexing_ms(instance: Instance, timeout_s: float) -> dict[tuple[str, int, s
 def move(
     node: Node, moves: Sequence[ShardMove], *, timeout_s: float, dry_run: bool = False
 ) -> dict[ShardMove, tuple[str, str]]:
-    """Begin moves, but for those that a rule of the cluster forbids: these, each with the rule and why.
+    """Start moves, and return the refused ones, each with its decider and reason.
 
-    `dry_run`: only ask. Elasticsearch looks at its limits of recoveries at a time, and begins all the same.
+    `dry_run` only validates them. Elasticsearch starts a move even if its recovery limits are reached.
     """
     refused: dict[ShardMove, tuple[str, str]] = {}
-    for start in range(0, len(moves), AT_ONCE):
-        some = moves[start : start + AT_ONCE]
+    for start in range(0, len(moves), COMMANDS_PER_REQUEST):
+        chunk = moves[start : start + COMMANDS_PER_REQUEST]
         commands = [
-            {"move": {"index": m.index, "shard": m.shard, "from_node": m.source, "to_node": m.target}} for m in some
+            {"move": {"index": m.index, "shard": m.shard, "from_node": m.source, "to_node": m.target}} for m in chunk
         ]
-        told = reroute(node, commands, dry_run=dry_run, timeout_s=timeout_s)
-        refused |= {one: no for one, no in zip(some, told, strict=True) if no}
+        response = reroute(node, commands, dry_run=dry_run, timeout_s=timeout_s)
+        refused |= {shard_move: refusal for shard_move, refusal in zip(chunk, response, strict=True) if refusal}
     return refused
 
 
 def cancel(node: Node, moves: Sequence[ShardMove], *, timeout_s: float) -> None:
-    """End moves that were just seen on their way: the copies stay where they were."""
+    """Cancel running moves. The copies stay at their sources."""
     commands = [{"cancel": {"index": m.index, "shard": m.shard, "node": m.target}} for m in moves]
     reroute(node, commands, dry_run=False, timeout_s=timeout_s)
 
@@ -117,14 +114,14 @@ def cancel(node: Node, moves: Sequence[ShardMove], *, timeout_s: float) -> None:
 def reroute(
     node: Node, commands: Sequence[Mapping[str, Any]], *, dry_run: bool, timeout_s: float
 ) -> list[tuple[str, str] | None]:
-    """Give commands of `_cluster/reroute`. For each: the rule that refuses it and why, or None. Raises BdopsError.
+    """Send `_cluster/reroute` commands, and return each one's refusal (decider, reason) or None.
 
-    With explanations one command that is refused does not stop the others.
+    With `explain`, one refused command does not stop the others. Raises BdopsError.
     """
-    answer = node.calls(timeout_s=timeout_s).cluster.reroute(
+    reply = node.calls(timeout_s=timeout_s).cluster.reroute(
         commands=commands, dry_run=dry_run, explain=True, metric=["none"], filter_path=["explanations"]
     )
     return [
-        next(((d["decider"], d["explanation"]) for d in told["decisions"] if d["decision"] == "NO"), None)
-        for told in answer["explanations"]
+        next(((d["decider"], d["explanation"]) for d in response["decisions"] if d["decision"] == "NO"), None)
+        for response in reply["explanations"]
     ]

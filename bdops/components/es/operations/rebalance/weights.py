@@ -1,9 +1,8 @@
-"""Elasticsearch's own balance: what a node weighs, and from which threshold on it leaves a layout alone. Pure.
+"""Models Elasticsearch's balancer: node weights, and the threshold from which it leaves a layout alone.
 
-Source: `WeightFunction` and `BalancedShardsAllocator` of Elasticsearch 8.19. A node weighs so much for each shard and
-each byte on it, and for an index so much more for each of its shards. A shard is moved from a heavy node to a light one
-when they differ by more than `threshold` times what the shard itself weighs. The write load, which a licence pays for
-and no statistics tell, is left out.
+Source: `WeightFunction` and `BalancedShardsAllocator` of Elasticsearch 8.19. A node's weight is a sum over its shards,
+its bytes, and its shards of the same index. A shard moves if two nodes differ by more than `threshold` times the
+shard's own weight. The write load is left out: it needs a license, and no statistic reports it.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.components.es.facts.allocation import CLUSTER
-from bdops.components.es.facts.nodes import fraction
+from bdops.components.es.facts.nodes import parse_java_float
 from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.operations.rebalance.pools import Pool
 from bdops.components.es.state import ClusterSettings
@@ -24,16 +23,16 @@ from bdops.placement.model import Request
 
 BALANCE = f"{CLUSTER}balance."
 _ROUNDING = 0.001
-"""So much more than the threshold, in parts of all factors together, Elasticsearch takes for the threshold itself."""
+"""Elasticsearch tolerates this fraction of the sum of all factors above the threshold."""
 _ROWS = 500
-"""So many shards are compared with all nodes at a time."""
+"""This many shards are compared with all nodes at a time."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Factors:
-    """What one shard, one shard of the same index, and one byte weigh; and the threshold in force.
+    """The weights of one shard, one shard of the same index and one byte, and the effective threshold.
 
-    `slack`: a difference of weights that is no difference yet.
+    A difference in weight below `slack` is ignored.
     """
 
     shard: float
@@ -42,54 +41,54 @@ class Factors:
     threshold: float
     slack: float
 
-    def of_nodes(self, pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
-        """What each node weighs with these copies, whatever the index."""
+    def node_weights(self, pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
+        """Return each node's weight with this placement, without the per-index term."""
         return self.shard * shards_on(pool, copies) + self.byte * bytes_on(pool, copies)
 
 
-def factors(settings: ClusterSettings) -> Factors:
-    """Those of a cluster; before 8.6, and in OpenSearch, bytes weigh nothing. Raises StateUnknown: not told."""
+def balance_factors(settings: ClusterSettings) -> Factors:
+    """Return the cluster's factors. Bytes have no weight before 8.6 and in OpenSearch."""
     told = {name: settings.value(f"{BALANCE}{name}") for name in ("shard", "index", "disk_usage", "write_load")}
     threshold = settings.value(THRESHOLD)
     if threshold is None or told["shard"] is None or told["index"] is None:
         raise StateUnknown(f"{BALANCE}* is not known: the state was saved without it", hint="read the cluster itself")
-    value = {name: fraction(text or "0") for name, text in told.items()}
+    value = {name: parse_java_float(text or "0") for name, text in told.items()}
     return Factors(
         shard=value["shard"],
         index=value["index"],
         byte=value["disk_usage"],
-        threshold=fraction(threshold),
+        threshold=parse_java_float(threshold),
         slack=_ROUNDING * sum(value.values()),
     )
 
 
 def shards_on(pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
-    """How many copies each node has."""
+    """Return the number of copies on each node."""
     return np.bincount(copies[copies >= 0], minlength=len(pool.names)).astype(np.float64)
 
 
 def bytes_on(pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
-    """The bytes of the copies that each node has."""
+    """Return the bytes on each node."""
     row, column = np.nonzero(copies >= 0)
     size = pool.layout.size_bytes[row].astype(np.float64)
     return np.bincount(copies[row, column], weights=size, minlength=len(pool.names)).astype(np.float64)
 
 
-def left_alone_from(pool: Pool, copies: NDArray[np.int16], by: Factors) -> float:
-    """The threshold from which on Elasticsearch moves none of these copies to even out nodes.
+def stable_threshold(pool: Pool, copies: NDArray[np.int16], by: Factors) -> float:
+    """Return the lowest threshold at which Elasticsearch moves none of these copies.
 
-    For every copy: by how much its node outweighs the lightest one that may take it, in parts of its own weight.
+    For each copy, that is its node's excess weight over the lightest eligible node, divided by the copy's own weight.
     """
     layout, need = pool.layout, 0.0
     where = domains(layout, Request(exclude=pool.shut))
     caps = row_caps(layout.factors, where.zone_sizes)
-    group, weight = layout.group_of(), by.of_nodes(pool, copies)
+    group, weight = layout.group_of(), by.node_weights(pool, copies)
     held = np.zeros(pool.most_held.shape, dtype=np.int16)
     row, column = np.nonzero(copies >= 0)
     np.add.at(held, (group[row], copies[row, column]), 1)
     own = by.shard + by.index + by.byte * layout.size_bytes
     may = (pool.most_held > 0) & where.receivers
-    # No shard needs more than it would if zones did not matter: most need not be looked at.
+    # Ignoring zones gives an upper bound for each shard, so most shards can be skipped.
     heaviest = np.where(copies >= 0, by.index * held[group[:, None], copies] + weight[copies], -np.inf).max(axis=1)
     by_weight = np.argsort(weight)
     lightest = weight[by_weight[may.take(by_weight, axis=1).argmax(axis=1)]] + by.index * held.min(axis=1)

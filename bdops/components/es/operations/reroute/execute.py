@@ -10,7 +10,7 @@ from typing import Any
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect import parse
 from bdops.components.es.collect.recoveries import Recoveries, watching
-from bdops.components.es.facts.nodes import holds_data, roles
+from bdops.components.es.facts.nodes import holds_data, node_roles
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.rebalance.requests import reroute
 from bdops.components.es.operations.reroute import plan
@@ -50,7 +50,7 @@ class Rerouter:
             return (missing,)
         recoveries = Recoveries(self.entry)
         if act == RETRY:
-            failed, known = plan.failed(state), roles(state)
+            failed, known = plan.failed(state), node_roles(state)
             asked = failed if len(failed) <= _EXPLAINED else []
             nodes = [m.name for m in state.members or () if holds_data(known[m.name])]
             return plan.against_retry([parse.explanation(recoveries.explained(s)) for s in asked], nodes)

@@ -13,10 +13,10 @@ from datetime import datetime
 from typing import Any
 
 from bdops.components.es.facts.allocation import MAX_RETRIES
-from bdops.components.es.facts.movement import Movement, given_up_moving, with_cure
-from bdops.components.es.facts.nodes import holds_data, roles
+from bdops.components.es.facts.movement import Movement, are_moves_exhausted, describe_refusal
+from bdops.components.es.facts.nodes import holds_data, node_roles
 from bdops.components.es.facts.shard_copies import copy_sizes
-from bdops.components.es.facts.snapshot_coverage import newest_with, of_this_cluster
+from bdops.components.es.facts.snapshot_coverage import newest_by_index, own_repositories
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.rebalance.moves import ShardMove
 from bdops.components.es.state import EsState, Explanation, Shard
@@ -201,7 +201,7 @@ def loss(state: EsState, act: str, order: Order, found: Stores) -> str:
 
 
 def _snapshot(state: EsState, index: str) -> str:
-    held = newest_with(of_this_cluster(state), [i for i in state.indices or () if i.name == index]).get(index)
+    held = newest_by_index(own_repositories(state), [i for i in state.indices or () if i.name == index]).get(index)
     if held:
         repository, snapshot = held
         restore = command("bdops es snapshot restore", snapshot.name, "--repository", repository.name, "--index", index)
@@ -218,13 +218,13 @@ def against_move(state: EsState, move: ShardMove) -> tuple[str, str] | None:
     """The decider that would refuse an order for a move and why, where the cluster cannot be asked; None: none."""
     movement = Movement(state)
     shard = next(s for s in movement.shards if (s.index, s.shard, s.node) == (move.index, move.shard, move.source))
-    if not holds_data(roles(state).get(move.target)):
+    if not holds_data(node_roles(state).get(move.target)):
         return "role", f"{move.target} is no data node"
     answers = movement.answers(shard, [move.target]) if move.target != move.source else {}
     if move.target not in answers:
         return "same_shard", f"{move.target} has a copy already"
-    no = movement.stays(shard) if given_up_moving(shard) else answers[move.target]
-    return (no.decider, with_cure(no)) if no and no.sure else None
+    no = movement.stays(shard) if are_moves_exhausted(shard) else answers[move.target]
+    return (no.decider, describe_refusal(no)) if no and no.sure else None
 
 
 def against_retry(explained: Sequence[Explanation], nodes: Sequence[str]) -> tuple[Reason, ...]:
@@ -274,7 +274,7 @@ def against_loss(state: EsState, act: str, primary: Shard, found: Stores) -> Ite
 
 def _away(state: EsState, primary: Shard) -> list[str]:
     """The inventory's data nodes that are not in the cluster; else the one that had the primary, if it is not."""
-    there, known = {name for m in state.members or () for name in (m.name, m.id)}, roles(state)
+    there, known = {name for m in state.members or () for name in (m.name, m.id)}, node_roles(state)
     away = [n.name for n in state.expected or () if n.name not in there and holds_data(known[n.name])]
     last = primary.unassigned.last_node if primary.unassigned else None
     return away or ([last] if last and last not in there else [])

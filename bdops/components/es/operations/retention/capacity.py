@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.components.es.facts.nodes import data_roles, roles
+from bdops.components.es.facts.nodes import data_roles, node_roles
 from bdops.components.es.operations.retention.selection import Aged, Wish
 from bdops.components.es.state import EsState
 from bdops.core.units import format_list, format_size
@@ -121,7 +121,7 @@ def stays_over(
 
 def _require_one_tier(state: EsState, places: Collection[tuple[str, str]]) -> None:
     """The oldest lie on the coldest nodes, and would go for a hot one that they do not fill."""
-    known = roles(state)
+    known = node_roles(state)
     filters = {
         index.name: frozenset(item for item in index.allocation.items() if _FILTER.search(item[0]) and item[1])
         for index in state.indices or ()

@@ -10,7 +10,7 @@ from datetime import datetime
 from fnmatch import fnmatchcase
 from typing import Literal
 
-from bdops.components.es.facts.snapshot_coverage import newest_with, of_this_cluster
+from bdops.components.es.facts.snapshot_coverage import newest_by_index, own_repositories
 from bdops.components.es.operations.retention.dates import end_of_period, start_of_period, week_as_written
 from bdops.components.es.operations.retention.usage import IndexFacts
 from bdops.components.es.state import EsState, Shard
@@ -148,8 +148,8 @@ def aged(state: EsState, facts: Iterable[IndexFacts], wish: Wish, newest: Mappin
     A snapshot counts if it began after the moment from which the age counts, and after the index was made
     and rolled over.
     """
-    repositories, used = of_this_cluster(state), usage(state)
-    held = newest_with(repositories, state.indices or ())
+    repositories, used = own_repositories(state), usage(state)
+    held = newest_by_index(repositories, state.indices or ())
     mounted = {i.name: i.mounted_from for i in state.indices or ()}
     all_read = state.repositories is not None and all(r.complete and not r.damaged for r in repositories)
     found = []

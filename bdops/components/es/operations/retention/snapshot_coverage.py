@@ -15,7 +15,7 @@ from typing import Any
 
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape
-from bdops.components.es.operations.job_marker import Templates
+from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.retention.selection import OUTDATED, Aged
 from bdops.components.es.snapshots.indices import CALL_S, live_indices
 from bdops.components.es.snapshots.primaries import primary_stats
@@ -92,7 +92,7 @@ def _open_is_unchanged(node: Node, index: str, shards: int, snapshot: StoredSnap
     stats = {number: copy["translog"] for _, number, copy in primary_stats(node, [index], "translog")}
     if len(stats) < shards:
         return False
-    now_ms = Templates(node).now_ms()
+    now_ms = TemplateStore(node).now_ms()
     translogs = [
         Translog(
             operations=one["operations"],

@@ -8,12 +8,12 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.es.client.errors import reason_of
+from bdops.components.es.client.errors import error_reason
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
 from bdops.components.es.collect.lifecycle import policies_of_ism
-from bdops.components.es.facts.indices import is_internal
-from bdops.components.es.operations.job_marker import Templates
+from bdops.components.es.facts.indices import is_system_index
+from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.retention.dates import require_majority_time, require_same_time
 from bdops.errors import NotAuthorised, StateUnknown
 
@@ -95,7 +95,7 @@ def facts_of(metadata: Json, aliases: Json) -> dict[str, IndexFacts]:
             known_as=(*body.get("aliases", ()), *streams.get(name, ())),
             uuid=settings["uuid"],
             open=body.get("state") != "close",
-            system=bool(body.get("system")) or is_internal(name),
+            system=bool(body.get("system")) or is_system_index(name),
             hidden=settings.get("hidden") == "true",
             written_by=writers.get(name) or ("replication from another cluster" if follows else None),
             alone_in=() if on_purpose else tuple(a for a, mark in marks.items() if mark is None and shared[a] == 1),
@@ -139,7 +139,7 @@ def _policies_of_ism(node: Node, names: Iterable[str]) -> dict[str, str | None]:
             more = (node.get(f"{plugin}/_ism/explain/{part}", timeout_s=CALL_S) for part in parts[1:])
             return {name: policy for body in (answer.body, *more) for name, policy in policies_of_ism(body).items()}
         if answer.status not in (400, 405):
-            raise StateUnknown(f"could not read which indices ISM manages: {reason_of(answer)}", where=node.where)
+            raise StateUnknown(f"could not read which indices ISM manages: {error_reason(answer)}", where=node.where)
     if refused:
         raise refused
     return {}
@@ -175,7 +175,7 @@ def require_right_clock(node: Node, now: datetime) -> None:
 
     The master alone is not enough, as it may be the machine that runs bdops.
     """
-    require_same_time(now, _from_ms(Templates(node).now_ms()))
+    require_same_time(now, _from_ms(TemplateStore(node).now_ms()))
     params = {"filter_path": "nodes.*.timestamp", "timeout": "5s"}
     nodes = node.get("_nodes/stats/os", params, timeout_s=CALL_S).get("nodes", {})
     require_majority_time(now, [_from_ms(node["timestamp"]) for node in nodes.values()])
