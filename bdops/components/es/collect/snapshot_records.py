@@ -14,8 +14,8 @@ from datetime import UTC, datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
+from bdops.components.es.collect.global_state import GlobalState, Noted, decode, encode
 from bdops.components.es.facts.indices import is_system_index
-from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
 from bdops.snapshots.record import (
     GLOBAL_STATE,
     IN_PART,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 
+from bdops.components.es.collect.global_state import PARTS, Difference, Noted, global_differences
 from bdops.components.es.collect.snapshot_records import IndexSize
-from bdops.components.es.snapshots.global_state import PARTS, Difference, Noted, global_differences
 from bdops.core.report import Report
 from bdops.snapshots.reports import difference_report
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from bdops.components.es.client.http import Node
+from bdops.components.es.collect.global_state import read_global_state
 from bdops.components.es.snapshots import policies
-from bdops.components.es.snapshots.global_state import read_global_state
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.placement import POLICY, UNAVAILABLE_SHARDS
 from bdops.components.es.snapshots.primaries import Primaries, current_documents, read_primaries

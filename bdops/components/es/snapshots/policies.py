@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.components.es.client.errors import error_reason
 from bdops.components.es.client.http import Node
-from bdops.components.es.snapshots.global_state import ALL, BUILT_IN, SNAPSHOT_POLICIES, GlobalState, global_differences
+from bdops.components.es.collect.global_state import ALL, BUILT_IN, SNAPSHOT_POLICIES, GlobalState, global_differences
 from bdops.components.es.snapshots.indices import CALL_S
 from bdops.errors import NotAuthorised, StateUnknown
 

@@ -6,11 +6,11 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from bdops.components.es.collect.global_state import PARTS, Difference
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.facts.indices import BACKING_PREFIX
 from bdops.components.es.facts.nodes import parse_version
 from bdops.components.es.snapshots.difference import Side, differences
-from bdops.components.es.snapshots.global_state import PARTS, Difference
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.restore import Over

@@ -14,10 +14,10 @@ from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
 from bdops.components.es.client.snapshot_errors import fallback_params, snapshot_error_hint
 from bdops.components.es.collect import snapshot_records
+from bdops.components.es.collect.global_state import Noted, read_global_state
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots import confirmation, document_counts, registration, restore, restore_test
 from bdops.components.es.snapshots.difference import Side
-from bdops.components.es.snapshots.global_state import Noted, read_global_state
 from bdops.components.es.snapshots.indices import (
     CALL_S,
     LiveIndex,

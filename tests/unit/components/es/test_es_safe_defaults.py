@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.es.collect import parse
+from bdops.components.es.collect.global_state import BUILT_IN, GlobalState, noted_part
 from bdops.components.es.facts.stale_settings import ENABLE, stale_settings
 from bdops.components.es.gates import can_stop_facts, gate_facts
 from bdops.components.es.operations.reroute import plan
@@ -18,7 +19,6 @@ from bdops.components.es.operations.retention.snapshot_coverage import Translog,
 from bdops.components.es.operations.retention.steps import against_closing
 from bdops.components.es.operations.retention.usage import facts_of
 from bdops.components.es.snapshots import policies, registration
-from bdops.components.es.snapshots.global_state import BUILT_IN, GlobalState, noted_part
 from bdops.components.es.snapshots.losses import unavailable_shards
 from bdops.components.es.snapshots.primaries import parse_primaries
 from bdops.components.es.snapshots.restore import requests_over

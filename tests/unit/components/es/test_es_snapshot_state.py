@@ -11,9 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.components.es.collect import snapshot_records
-from bdops.components.es.collect.snapshot_records import IndexSize
-from bdops.components.es.snapshots.difference import INDICES, Side, differences
-from bdops.components.es.snapshots.global_state import (
+from bdops.components.es.collect.global_state import (
     ALL,
     BUILT_IN,
     CHUNK_CHARS,
@@ -26,6 +24,8 @@ from bdops.components.es.snapshots.global_state import (
     global_differences,
     noted_part,
 )
+from bdops.components.es.collect.snapshot_records import IndexSize
+from bdops.components.es.snapshots.difference import INDICES, Side, differences
 
 AT = datetime(2026, 11, 26, 1, 2, 3, tzinfo=UTC)
 names = st.text(min_size=1, max_size=40)

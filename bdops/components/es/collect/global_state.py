@@ -6,8 +6,6 @@ itself brings along (its names begin with a dot, or it is marked as managed) is 
 
 from __future__ import annotations
 
-from bdops.components.es.client.names import LEASE_PREFIX
-
 import base64
 import binascii
 import hashlib
@@ -18,6 +16,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from bdops.components.es.client.names import LEASE_PREFIX
 from bdops.core.redaction import redact_setting
 from bdops.errors import NotAuthorised, StateUnknown
 
