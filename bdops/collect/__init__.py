@@ -1,0 +1,1 @@
+"""Parallel collection with deadlines, saved states, and endpoint probes."""

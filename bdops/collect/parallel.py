@@ -1,4 +1,4 @@
-"""Reading many servers at once, so that one that hangs costs its own reading and not the run."""
+"""Queries many servers at once, so that one that hangs only delays its own result."""
 
 from __future__ import annotations
 
@@ -18,10 +18,7 @@ from bdops.errors import BdopsError
 
 @dataclass(frozen=True, slots=True)
 class Collected:
-    """`values` holds what was read in time; `unread` why each of the others was not, by the same names.
-
-    late: those of `unread` that did not answer in time; the others did, or failed here.
-    """
+    """The results by task name. `unread` has the reason for each missing one, and `late` those that timed out."""
 
     values: Mapping[str, Any]
     unread: Mapping[str, str]
@@ -29,20 +26,19 @@ class Collected:
 
 
 def describe_error(error: BaseException) -> str:
-    """One line for people: an error of ours as it is, another with its type."""
+    """Describe an error in one line. An error that is not bdops' own includes its type."""
     if isinstance(error, BdopsError):
         return f"{error.message} ({error.where})" if error.where else error.message
     if isinstance(error, KeyError):
-        return f"the server's answer has no {error}: its version may be one that bdops does not know"
+        return f"the server's response has no {error}; bdops may not support its version"
     text = str(error).strip().splitlines()
     return f"{type(error).__name__}: {text[0]}" if text else type(error).__name__
 
 
 def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_once: int | None = None) -> Collected:
-    """Call all tasks at once, or so many; return when all have answered or `timeout_s` has passed.
+    """Run the tasks concurrently, at most `at_once` at a time, until all have finished or `timeout_s` has passed.
 
-    A task that fails or is late is in `unread` with the reason. Threads are daemons: a late one never
-    delays the end of the process, and what it returns is dropped.
+    The threads are daemons: a late one never delays the process's exit, and its result is dropped.
     """
     done: SimpleQueue[tuple[str, Any, BaseException | None]] = SimpleQueue()
 
@@ -78,5 +74,5 @@ def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_onc
 
 
 def addresses_of(name: str) -> frozenset[str]:
-    """The IP addresses that a host's name leads to."""
+    """Resolve a host name to its IP addresses."""
     return frozenset(str(entry[4][0]) for entry in socket.getaddrinfo(name, None, type=socket.SOCK_STREAM))

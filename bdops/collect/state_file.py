@@ -1,7 +1,7 @@
-"""States as files: what the checks read, saved and loaded strictly, and the JSON Schemas of the formats.
+"""Saves and loads states, and generates their JSON Schemas.
 
-A state is a frozen dataclass; pydantic validates a file into it. Unknown keys are errors; a key that may be
-absent is None, which checks read as UNKNOWN.
+A state is a frozen dataclass that pydantic validates. Unknown keys are errors. A missing optional key becomes None,
+which checks report as UNKNOWN.
 """
 
 from __future__ import annotations
@@ -23,17 +23,17 @@ VERSION = 1
 
 
 def save_state(state: Any, path: Path) -> None:
-    """Write a component's state as JSON, whole or not at all, readable by its owner alone. Raises OperationFailed."""
+    """Write a state as JSON, atomically and readable only by its owner. Raises OperationFailed."""
     data = _adapter(state.__class__).dump_json(redact_data(state), indent=1, exclude_none=True)
     with write_output_file(path, "the state") as file:
         file.write(data + b"\n")
 
 
 def load_state(path: Path, types: Mapping[str, type]) -> Any:
-    """Read a state file. `types` maps a file's `component` to its state type.
+    """Read a state file. `types` maps the file's `component` to its state type.
 
-    A type with `from_text` is asked for text that is no JSON: the output of the system's own tool.
-    Raises ConfigError naming the file, the path in it, and what was expected there.
+    If the file is not JSON, each type's `from_text` gets to parse it as the output of the system's own tool. Raises
+    ConfigError with the file, the position in it, and what was expected.
     """
     text = read_file(path, "the state file")
     try:
@@ -49,7 +49,7 @@ def load_state(path: Path, types: Mapping[str, type]) -> Any:
 
 
 def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
-    """The state in a file's parsed JSON. Raises like `load_state`; `path` is named in the errors."""
+    """Validate a file's parsed JSON. Raises like `load_state`, and names `path` in the errors."""
     from pydantic import ValidationError
 
     if isinstance(head, dict):
@@ -71,7 +71,7 @@ def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
                     f"at {_path(error['loc'])}: {error['msg']}",
                     where=str(path),
                     code="STATE_INVALID",
-                    hint=f"compare it with what `state save` writes, or with `{show_schema}`",
+                    hint=f"Compare it with the schema: `{show_schema}`",
                 )
                 for error in e.errors(include_url=False, include_context=False, include_input=False)
             ]
@@ -79,13 +79,13 @@ def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
 
 
 def state_schema(state_type: type) -> dict[str, Any]:
-    """The JSON Schema of a component's state file."""
+
     return _adapter(state_type).json_schema()
 
 
 @cache
 def _adapter(state_type: type) -> Any:
-    """Making one costs far more than reading a state with it."""
+    """Return a cached adapter. Creating one costs far more than reading a state with it."""
     from pydantic import TypeAdapter
 
     return TypeAdapter(state_type)

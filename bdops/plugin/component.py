@@ -1,4 +1,4 @@
-"""What a component tells the rest of bdops about itself."""
+"""The description of a component, which is all that the rest of bdops knows about it."""
 
 from __future__ import annotations
 
@@ -26,11 +26,10 @@ StateT_co = TypeVar("StateT_co", bound=State, covariant=True)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Role:
-    """A role of a component's servers. `defaults` are settings of this role; `ports` name the port settings in use.
+    """A role of a component's servers. `defaults` are its default settings, and `ports` names its port settings.
 
-    `by_default`: a host of the component plays the role when the inventory does not say who plays which.
-    `many_clusters`: one process may serve several clusters, which then have it on the same port.
-    `other_names` are what it is called elsewhere, such as in the groups of an Ansible inventory.
+    A host gets the `by_default` roles if the inventory assigns none. With `many_clusters`, one process may serve
+    several clusters on the same port. `other_names` are aliases, such as group names in an Ansible inventory.
     """
 
     name: str
@@ -43,13 +42,14 @@ class Role:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ComponentSettings:
-    """What the inventory may say of a component.
+    """A component's inventory settings.
 
-    `type` is a frozen dataclass whose every field has a default; the inventory validates the merged values
-    of all levels into it, once for the component and once for each instance. `shared_process`: roles given
-    to one host are played by one process (Kafka's combined mode); otherwise each role is a process.
-    `other_names` are what people call it. `snapshot_files`: how the files of its snapshots end, by which those in a
-    shared folder are told apart. `engine`: it runs work and keeps no data, so `bdops host drain` takes it off a host.
+    `type` is a frozen dataclass with a default for every field. The inventory validates the merged values into it, once
+    for the component and once for each instance. With `shared_process`, one process plays all roles of a host, as in
+    Kafka's combined mode.
+
+    `other_names` are aliases of the component. `snapshot_files` are the suffixes that identify its snapshots in a
+    shared directory. An `engine` runs work and stores no data, so `bdops host drain` removes it from a host.
     """
 
     type: type
@@ -61,10 +61,10 @@ class ComponentSettings:
 
 
 class ReadState(Protocol[StateT_co]):
-    """Read what is asked from the live servers.
+    """Collects a state from the live servers, and returns within `timeout_s` even if servers hang.
 
-    `readings` are the fields of the state that are wanted (None: all). Never raises for a server that does
-    not answer: the reading is then None and `unread` says why. Returns by `timeout_s`, whatever hangs.
+    `readings` are the state fields to collect; None means all. If a server does not respond, its fields are None,
+    `unread` says why, and nothing is raised.
     """
 
     def __call__(
@@ -74,27 +74,7 @@ class ReadState(Protocol[StateT_co]):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Component(Generic[StateT]):
-    """A component's reader, state and checks.
-
-    `causation` tells `bdops why` which of its checks can explain which. `stands_on` names the components that it needs:
-    on a host they are stopped after it, and started before it.
-    `serving` answers, for each instance by name, whether it serves on its own API; None where that is unknown.
-    `silence` tells when none of its servers is reached. One that refuses the login, or has no quorum, is reached.
-    `gate` gives what may go down in a state, `gate_rules` are the rules that it can name, each with its meaning,
-    `gate_readings` the readings that it needs. `actor` makes the deployment's side of a job, of
-    it and of the connections to its hosts (hosts.ssh.SshPool); hosts have none of these.
-    `candidate_readings`: further readings for a gate about these instances, where reading all would cost too much.
-    `messages` are those of its logs that bdops can explain. `entrance`: how `bdops inventory init` finds a cluster.
-    `in_force`: its settings as they are shown, with what the files say that they name; no secret, and no error.
-    `doors`: the ports that `bdops doctor connect` goes to; without them it only sees whether something listens.
-    `lists`: what `bdops watch` shows besides checks and servers. `traces`: what `bdops changes` learns from a state.
-    `work`: the applications or jobs of a state that a word names, for `bdops why`.
-    `kept_files`: the files of its servers that no job of another system may change. It never raises.
-    `file_sizes` and `read_file`: of a system that stores files, a directory's files within so many seconds, and the
-    content of a file. Both raise BdopsError.
-    `missing_right`: for a command that changes something (its words after the component's name), what the inventory's
-    login is not allowed, without changing anything. None: nothing is known to be missing. Raises BdopsError.
-    """
+    """A component's state, collector, checks and optional features."""
 
     name: str
     title: str
@@ -102,31 +82,55 @@ class Component(Generic[StateT]):
     checks: tuple[Check[Any], ...]
     read_state: ReadState[StateT]
     serving: Callable[[StateT], Mapping[str, bool | None]]
+    """Returns whether each instance serves on its own API. None means unknown."""
     causation: Causation = field(default_factory=Causation)
+    """Says which checks can explain which others."""
     silence: Callable[[StateT], Outage | None] | None = None
+    """Returns the outage if no server is reachable. A server that rejects the login or has no quorum is reachable."""
     depends_on: tuple[str, ...] = ()
+    """The components that must start before this one on a host, and stop after it."""
     gate: Callable[[StateT], GateFacts] | None = None
+    """Returns what may stop in a state."""
     gate_rules: Mapping[str, str] = field(default_factory=dict)
+    """The meaning of each rule that a gate can name."""
     gate_readings: frozenset[str] = frozenset()
+    """The state fields that `gate` needs."""
     candidate_readings: Callable[[Collection[str]], frozenset[str]] | None = None
+    """Returns further fields for a gate about these instances, where collecting them for all would cost too much."""
     driver: Callable[[Deployment, Any], Driver[Any]] | None = None
+    """Creates the job driver from the deployment and an `SshPool`."""
     messages: LogRules | None = None
+    """The rules that explain its logs."""
     discoverer: Discoverer | None = None
+    """Finds a cluster for `bdops inventory init`."""
     endpoints: Endpoints | None = None
+    """The ports that `bdops doctor connect` probes. Without them, it only checks that something listens."""
     lists: tuple[Listing[StateT], ...] = ()
+    """What `bdops watch` shows besides checks and servers."""
     changes: ChangeTracking[StateT] = field(default_factory=ChangeTracking)
+    """What `bdops changes` compares between runs."""
     missing_permission: Callable[[Deployment, str, float], str | None] | None = None
+    """Returns the permission that a changing command lacks, or None, without changing anything. Raises BdopsError."""
     kept_files: Callable[[Deployment, float], Sequence[AccessFile]] | None = None
+    """Returns the files on its servers that no other component's job may change. Never raises."""
     file_sizes: Callable[[Deployment, str, float], Mapping[str, int]] | None = None
+    """For a file system: lists a directory's files within the timeout. Raises BdopsError."""
     advise_unknown: AdviseUnknown | None = None
+    """Returns the advice for an UNKNOWN result that has none of its own."""
     read_file: Callable[[Deployment, str], Iterable[bytes]] | None = None
+    """For a file system: streams a file's content. Raises BdopsError."""
     work: Callable[[StateT, str], Sequence[Work]] = lambda state, word: ()
+    """Returns the applications or jobs that a word names, for `bdops why`."""
     effective_settings: Callable[[Any], Any] | None = None
+    """Returns the settings to display, including values from the files that they name.
+
+    Never includes secrets or raises.
+    """
 
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """One run of checks, and by `cluster/component` each state that it judged, with its component."""
+    """One run of checks, with each evaluated state and its component by `cluster/component`."""
 
     survey: Survey
     states: Mapping[str, tuple[Component[Any], Any]] = field(default_factory=dict)

@@ -1,4 +1,4 @@
-"""What one server tells of its cluster: enough for a first inventory."""
+"""What one server reports about its cluster, for a first inventory."""
 
 from __future__ import annotations
 
@@ -9,24 +9,22 @@ from typing import Any
 from bdops.core.model import Instance
 
 WILDCARD_ADDRESSES = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
-"""Where a server listens, and nobody can be reached."""
+"""A server can listen on these addresses, but clients cannot connect to them."""
 LOOPBACK_ADDRESSES = frozenset(
     {"localhost", "localhost.localdomain", "127.0.0.1", "127.0.1.1", "::1", "0:0:0:0:0:0:0:1"}
 )
-"""What each machine calls itself; Debian's /etc/hosts has its name at 127.0.1.1."""
+"""Debian's /etc/hosts maps the host's own name to 127.0.1.1."""
 
 
-def reachable_address(told: Iterable[str], asked: str) -> str:
-    """The address by which a server is reached from here: the first one told that leads there from other machines.
-
-    Who tells none is on the host that was `asked`. Pure.
-    """
-    return next((t for t in told if t and t not in WILDCARD_ADDRESSES | LOOPBACK_ADDRESSES), asked)
+def reachable_address(reported: Iterable[str], queried: str) -> str:
+    """Return the first reported address that other machines can use, or else the host that was queried."""
+    unusable = WILDCARD_ADDRESSES | LOOPBACK_ADDRESSES
+    return next((address for address in reported if address and address not in unusable), queried)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DiscoveredServer:
-    """One server: where it is, which roles it plays, and its own settings, in the words of the inventory."""
+    """One server, with its roles and settings as the inventory names them."""
 
     address: str
     roles: Sequence[str]
@@ -36,7 +34,7 @@ class DiscoveredServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Discovery:
-    """All servers of a cluster, as one of them tells. `notes` say what it did not."""
+    """The servers of a cluster. `notes` say what could not be discovered."""
 
     servers: Sequence[DiscoveredServer]
     settings: Mapping[str, Any] = field(default_factory=dict)
@@ -45,10 +43,10 @@ class Discovery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Discoverer:
-    """How a cluster is found by one of its servers.
+    """Finds a cluster from one of its servers.
 
-    ask: with that server as an instance, and so many seconds. Raises BdopsError when it does not tell.
-    port: the setting that has the port to ask at; role: whose port that is, where roles have their own.
+    `ask` takes that server as an instance, and a timeout. It raises BdopsError. `port` is the inventory key of the port
+    to query, and `role` is the role that the port belongs to, if roles have different ports.
     """
 
     ask: Callable[[Instance, float], Discovery]

@@ -1,4 +1,4 @@
-"""The doors of a server: the ports through which bdops goes in, what it must find there, and what it found."""
+"""A server's endpoints: the ports that bdops connects to, how to recognize them, and the result of a probe."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from typing import Literal
 from bdops.core.model import Instance, Tls
 
 HTTP_PROBE = b"GET / HTTP/1.0\r\nHost: bdops\r\n\r\n"
-"""What most ports are known by: many that speak no HTTP have an answer to it all the same."""
+"""This request identifies most ports. Many that do not speak HTTP also respond to it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Signature:
-    """How a port is known, whatever the inventory takes it for.
+    """Identifies the service on a port, whatever the inventory says it is.
 
-    `answer` is a regular expression, found in the first bytes that come back when `ask` is sent. `system` is for
-    people, and what a `Door` names: "this is SYSTEM".
+    `ask` is sent, and the regular expression `answer` is searched in the first bytes of the response. `system` names
+    the service for people, and is what `Endpoint.system` refers to.
     """
 
     system: str
@@ -30,45 +30,54 @@ class Signature:
         return re.search(self.answer, answer, re.DOTALL) is not None
 
 
+def http_signature(system: str, path: str, pattern: bytes) -> Signature:
+    """Return the signature of a web server whose response for `path` contains `pattern`."""
+    return Signature(system=system, ask=HTTP_PROBE.replace(b"/", path.encode(), 1), answer=pattern)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """One port of a server, and how bdops goes in there."""
+    """One port of a server, and how bdops connects to it."""
 
     name: str
     probe: Callable[[float], str] | None = None
-    """Goes in as the other commands do, within so many seconds, and returns what is there in a few words. Raises
-    BdopsError. None: it is enough that something listens."""
+    """Connects as the other commands do, within the timeout, and describes the server in a few words.
+
+    Raises BdopsError. Without a probe, it is enough that something listens.
+    """
     address: str | None = None
-    """None where this machine need not know it: only a library does, or a jump host."""
+    """None if only a library or a jump host needs to resolve it."""
     port: int | None = None
     system: str | None = None
-    """Of the `Sign` that the port must have."""
+    """The `Signature.system` that the port must have."""
     is_http: bool = False
-    """Whether HTTP is spoken there: a web server that shows no sign may then be the right one."""
+    """Whether the port speaks HTTP. A web server without a known signature may then be the right one."""
     login: str | None = None
-    """Who bdops is there, for people."""
+    """The identity that bdops uses, for display."""
     tls: Tls | None = None
-    """As the inventory has it; None: plain text."""
+    """The inventory's TLS settings, or None for plain text."""
     port_key: str = "port"
-    """The setting that has the port."""
+    """The inventory key of the port."""
     usual_ports: Sequence[int] = ()
-    """Where else such a port often is."""
+    """Other ports on which this service often listens."""
     with_tls: str = "tls: {}"
-    """The inventory's line for a port that speaks TLS."""
+    """The inventory line to suggest if the port uses TLS."""
     without_tls: str = "tls: null"
-    """And for one that does not."""
+    """The inventory line to suggest if it does not."""
     suggest_fix: Callable[[str, bool, float], str | None] | None = None
-    """The line for a port of the right system that does not let us in: by the error's code, and by whether the port
-    speaks TLS, within so many seconds. None: it knows of no such line."""
+    """Returns an inventory line, or None, if the right service rejects bdops.
+
+    The arguments are the error code, whether the port uses TLS, and a timeout.
+    """
     disable_setting: str | None = None
-    """The line where there is none on purpose."""
+    """The inventory line that disables an optional endpoint."""
     shared: bool = False
-    """One for all servers, such as a KDC."""
+    """Whether all servers share this endpoint, as they do a KDC."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoints:
-    """The doors of a component's servers, and the signs of all of its ports."""
+    """The endpoints of a component's servers, and the signatures of all its ports."""
 
     of: Callable[[Instance], Sequence[Endpoint]]
     signatures: Sequence[Signature] = ()
@@ -76,9 +85,10 @@ class Endpoints:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Certificate:
-    """What a server shows of itself over TLS. `trusted` is None where the inventory has it not checked.
+    """The certificate that a server presents.
 
-    `names` are those that it is good for, `issuer` who signed it; `problem` says why it is not trusted.
+    `names` are the names that it is valid for. `trusted` is None if the inventory disables verification, and `problem`
+    says why it is not trusted.
     """
 
     names: tuple[str, ...] = ()
@@ -90,36 +100,36 @@ class Certificate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProbeResult:
-    """What came of one door."""
+    """The result of probing one endpoint. The field names are JSON keys; `door` is the endpoint's name."""
 
     subject: str
-    """`prod/kafka`; for SSH `prod/host`."""
+    """For example `prod/kafka`, or `prod/host` for SSH."""
     server: str
-    """The host, with the process where that has a name: `node1/datanode`. Nothing for a door that all share."""
+    """The host and, if it has a name, the process: `node1/datanode`. Empty for a shared endpoint."""
     door: str
     address: str | None = None
     port: int | None = None
     state: Literal["open", "shut", "none"] = "shut"
-    """`none`: the inventory says that there is no such door."""
+    """`open` is reachable and `shut` is not. `none` means that the inventory disables the endpoint."""
     resolves_to: tuple[str, ...] = ()
-    """The addresses that the name leads to."""
+    """The IP addresses of the host name."""
     listens: bool | None = None
-    """None where that was not found out."""
+    """None means unknown."""
     speaks: str | None = None
-    """What answers at a door that is shut, as far as it is known."""
+    """The service that responds on a failed endpoint, if it is known."""
     login: str | None = None
     said: str = ""
-    """What is there, or why we are not in: the server's words, where it has some."""
+    """The server's description, or the error."""
     certificate: Certificate | None = None
     change: str | None = None
-    """The line of the inventory to change."""
+    """The inventory line that would fix the failure."""
     hint: str | None = None
-    """What to do where no such line is known."""
+    """What to do if no such line is known."""
     code: str | None = None
-    """Of the error."""
+    """The error code."""
 
     @property
     def name(self) -> str:
-        """As a selector has it: `prod/kafka/node1`, `prod/node1` for SSH, `prod/kafka` for what its servers share."""
+        """Return the selector: `prod/kafka/node1`, `prod/node1` for SSH, or `prod/kafka` for a shared endpoint."""
         subject = self.subject.removesuffix("/host")
         return f"{subject}/{self.server}" if self.server else subject

@@ -1,4 +1,4 @@
-"""A list that a component offers to whoever looks around in `bdops watch`: partitions, shards, DataNodes."""
+"""A list that a component offers in `bdops watch`, such as partitions, shards or DataNodes."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ Values = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Listing(Generic[S]):
-    """`report` makes the list of a state: its first table. It may raise BdopsError where the state lacks a reading.
+    """One list. It is the first table of `report`, which may raise BdopsError if the state lacks a field.
 
-    `key`: what a row is called, as findings call it; by default its first cell. `servers`: the instances that hold it.
-    `opens` names the list that a row leads to, and `within` of that one says to which row each of its own belongs.
+    `key` names a row as findings do; the default is its first cell. `servers` returns the instances that hold a row.
+    `opens` names the list that a row leads to, and that list's `within` returns the parent row of each of its rows.
     """
 
     name: str

@@ -22,7 +22,7 @@ from bdops.components.es.collect import mappings, parse
 from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.collect.cluster_state import STATE_PATH, VERSION_PATH
 from bdops.components.es.collect.collector import read_state
-from bdops.components.es.collect.lifecycle import lifecycle, managed_by_ism
+from bdops.components.es.collect.lifecycle import lifecycle, stuck_in_ism
 from bdops.components.es.snapshots.planning import pick, require_whole
 from bdops.components.es.state import (
     ClusterSettings,
@@ -278,7 +278,7 @@ def test_a_policy_of_opensearch_that_failed() -> None:
         "logs-2": {"index": "logs-2", "action": {"name": "rollover", "failed": False}, "info": {"message": "Waiting"}},
         "total_managed_indices": 2,
     }
-    found = check_of(cluster(lifecycle=Lifecycle(stuck=managed_by_ism(answer))), "ES_LIFECYCLE")
+    found = check_of(cluster(lifecycle=Lifecycle(stuck=stuck_in_ism(answer))), "ES_LIFECYCLE")
     assert [o.object for o in found.objects] == ["logs-1"]
     assert (found.hint or "").endswith("`POST _plugins/_ism/retry/INDEX`")
 
@@ -480,7 +480,7 @@ def test_by_which_version_an_index_was_made(id: str | None, version: str | None)
 def test_a_trial_that_ended() -> None:
     """https://github.com/deviantony/docker-elk/issues/1030"""
     answer = {"license": {"type": "trial", "status": "expired", "expiry_date_in_millis": 1_700_000_000_000}}
-    found = check_of(cluster(license=parse.license_of(answer)), "ES_LICENSE")
+    found = check_of(cluster(license=parse.license_info(answer)), "ES_LICENSE")
     assert (found.severity, "start_basic" in (found.hint or "")) == (Severity.CRITICAL, True)
     assert check_of(cluster(license=License(type="basic")), "ES_LICENSE").severity is Severity.OK
 

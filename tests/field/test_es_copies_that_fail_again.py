@@ -40,7 +40,7 @@ def without_replica(why: Unassigned, decision: Decision, nodes: tuple[str, ...])
 
 
 def given_up(details: str) -> str:
-    why = Unassigned(reason="ALLOCATION_FAILED", details=parse.cause_of(details), failed_attempts=5)
+    why = Unassigned(reason="ALLOCATION_FAILED", details=parse.root_cause(details), failed_attempts=5)
     no = Decision(node="node2", decider="max_retry", decision="NO", explanation="too many retries")
     return without_replica(why, no, ("node1", "node2"))
 

@@ -14,7 +14,7 @@ import pytest
 from bdops.checks.model import Severity
 from bdops.components.es.collect import mappings, parse
 from bdops.components.es.collect.collector import with_node_reports
-from bdops.components.es.collect.lifecycle import managed_by_ism
+from bdops.components.es.collect.lifecycle import stuck_in_ism
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Lifecycle
 from bdops.logs.matcher import explain, find_exit_cause
@@ -193,7 +193,7 @@ FULL = (
 )
 def test_a_policy_that_is_to_be_tried_again_has_failed(told: dict[str, Any], reason: str | None) -> None:
     one = {"index": "logs-1", "action": {"name": "rollover", "failed": False}, "retry_info": {"failed": False}, **told}
-    stuck = managed_by_ism({"logs-1": one, "total_managed_indices": 1})
+    stuck = stuck_in_ism({"logs-1": one, "total_managed_indices": 1})
     assert [s.error for s in stuck] == ([reason] if reason else [])
     if reason == FULL:
         assert "see ES_SHARD_LIMIT" in hint(cluster(lifecycle=Lifecycle(stuck=stuck)), "ES_LIFECYCLE")
@@ -203,7 +203,9 @@ def test_a_policy_that_is_to_be_tried_again_has_failed(told: dict[str, Any], rea
 
 
 def told_of(*paths: dict[str, Any]) -> EsState:
-    own = parse.own({"nodes": {"a": {"host": "h", "roles": ["data"], "fs": {"total": {}, "data": list(paths)}}}})
+    own = parse.node_report(
+        {"nodes": {"a": {"host": "h", "roles": ["data"], "fs": {"total": {}, "data": list(paths)}}}}
+    )
     state = cluster(["node1"], copies("logs", 0, ["node1"]))
     return with_node_reports(state, {instance("node1"): own})
 

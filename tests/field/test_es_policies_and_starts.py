@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.es.collect.lifecycle import managed_by_ism
+from bdops.components.es.collect.lifecycle import stuck_in_ism
 from bdops.components.es.state import (
     Decision,
     EsState,
@@ -38,7 +38,7 @@ def hint_of(state: EsState, code: str) -> str:
 
 def failed_policy(action: str, step: str, message: str) -> str:
     told = {"action": {"name": action, "failed": True}, "step": {"name": step}, "info": {"message": message}}
-    stuck = managed_by_ism({"logs-1": told})
+    stuck = stuck_in_ism({"logs-1": told})
     return hint_of(replace(with_index(Index(name="logs-1")), lifecycle=Lifecycle(stuck=stuck)), "ES_LIFECYCLE")
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.lifecycle import left_out, lifecycle, policies_of_ism
+from bdops.components.es.collect.lifecycle import ism_policies, lifecycle, unmanaged_indices
 from bdops.components.es.collect.schedules import retentions, undeleted
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
@@ -143,8 +143,8 @@ def test_indices_that_are_older_than_their_policy_are_named_and_no_alarm() -> No
     """
     key = "index.plugins.index_state_management.policy_id"
     names = {"logs-9": None, "logs-10": "p", "logs-11": "p", "orders": None}
-    known = policies_of_ism({**{n: {key: policy} for n, policy in names.items()}, "total_managed_indices": 2})
-    assert left_out(known) == ("logs-9",)
+    known = ism_policies({**{n: {key: policy} for n, policy in names.items()}, "total_managed_indices": 2})
+    assert unmanaged_indices(known) == ("logs-9",)
     settings = {n: {"settings": {"index.lifecycle.name": policy} if policy else {}} for n, policy in names.items()}
     found = lifecycle({"index_lifecycle": {"operation_mode": "RUNNING"}, "indices": settings})
     said = check_of(cluster(lifecycle=found), "ES_LIFECYCLE")

@@ -48,7 +48,7 @@ def pruned(
     known: tuple[SnapshotRecord, ...], live: set[str], *, match: str | None = "*", forget_deleted: bool = False
 ) -> tuple[Fate, ...]:
     chosen = to_prune(known, "shop", match)
-    gone = snapshot_records.gone(chosen, live)
+    gone = snapshot_records.deleted_contents(chosen, live)
     backups = for_retention(chosen, gone, forget_deleted=forget_deleted)
     return decide(backups, parse_keep("1d"), min_good=1, zone=ZoneInfo("UTC"), gone=gone)
 
@@ -103,20 +103,20 @@ def test_half_an_index_is_no_reason_to_delete_a_whole_one() -> None:
     half = snapshot("half", 1, "orders", "customers", state="PARTIAL", metadata=allowed, failures=failures)
     known = recorded(snapshot("whole", 5, "orders", "customers"), half)
     assert going(pruned(known, {"orders", "customers"})) == []
-    assert snapshot_records.newest_of(known, None, ["orders"]).id == "whole"
-    assert snapshot_records.newest_of(known, None, ["customers"]).id == "half"
+    assert snapshot_records.select_snapshot(known, None, ["orders"]).id == "whole"
+    assert snapshot_records.select_snapshot(known, None, ["customers"]).id == "half"
 
 
 def test_a_restore_of_an_index_takes_the_newest_snapshot_that_has_it() -> None:
-    assert snapshot_records.newest_of(CURATOR, None, ["orders"]).id == "weekly"
-    assert snapshot_records.newest_of(CURATOR, None, ["cust*"]).id == "customers-3"
-    assert snapshot_records.newest_of(CURATOR, None, None).id == "customers-3"
-    assert snapshot_records.newest_of(CURATOR, "customers-1", ["orders"]).id == "customers-1", (
+    assert snapshot_records.select_snapshot(CURATOR, None, ["orders"]).id == "weekly"
+    assert snapshot_records.select_snapshot(CURATOR, None, ["cust*"]).id == "customers-3"
+    assert snapshot_records.select_snapshot(CURATOR, None, None).id == "customers-3"
+    assert snapshot_records.select_snapshot(CURATOR, "customers-1", ["orders"]).id == "customers-1", (
         "who names one gets that one"
     )
-    assert snapshot_records.left_behind(CURATOR[3], CURATOR, ["*", "-logs-*"]) == ["orders"]
+    assert snapshot_records.only_in_other_snapshots(CURATOR[3], CURATOR, ["*", "-logs-*"]) == ["orders"]
     with pytest.raises(UsageError, match="no good snapshot has an index like invoices"):
-        snapshot_records.newest_of(CURATOR, None, ["invoices"])
+        snapshot_records.select_snapshot(CURATOR, None, ["invoices"])
 
 
 @pytest.mark.parametrize("forget_deleted", [False, True])

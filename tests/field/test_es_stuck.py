@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.lifecycle import managed_by_ism
+from bdops.components.es.collect.lifecycle import stuck_in_ism
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     ClusterSettings,
@@ -265,7 +265,7 @@ def test_a_rollover_that_nobody_runs_is_late(days: float, rolled_over: bool, lat
     born = int((NOW - timedelta(days=days)).timestamp() * 1000)
     age = {"condition": "1d", "current": "9.5h", "creationDate": born}
     one = {"action": {"name": "rollover"}, "info": {"message": "Pending", "conditions": {"min_index_age": age}}}
-    stuck = managed_by_ism({"logs-2": {**one, "rolled_over": rolled_over}, "total_managed_indices": 1}, NOW)
+    stuck = stuck_in_ism({"logs-2": {**one, "rolled_over": rolled_over}, "total_managed_indices": 1}, NOW)
     assert bool(stuck) is late
     state = cluster(lifecycle=Lifecycle(indices="RUNNING", stuck=stuck))
     assert ("does not run these policies" in hint(state, "ES_LIFECYCLE")) is late

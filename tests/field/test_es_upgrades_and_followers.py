@@ -213,7 +213,7 @@ def test_a_follower_of_elasticsearch_without_a_task_is_paused_and_one_with_a_fat
     metadata["persistent_tasks"]["tasks"].append({"task": others})
     why = {"fatal_exception": {"reason": "Unable to open any connections to remote cluster [main]"}}
     stats = {"follow_stats": {"indices": [{"index": "b", "shards": [{}, why]}]}}
-    failed = replace(state, followers=followers.failed(following(metadata).followers or (), stats))
+    failed = replace(state, followers=followers.with_failures(following(metadata).followers or (), stats))
     found = check_of(failed, "ES_FOLLOWERS")
     assert "b is failed: Unable to open any connections" in found.summary
     assert "_ccr/resume_follow" in (found.hint or "")

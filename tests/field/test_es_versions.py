@@ -50,7 +50,9 @@ def read(version: str, *, available: int = 900, told: tuple[str, ...] = NAMES, *
     """The state that comes of these answers; `told`: the nodes that tell about themselves."""
     found = parse.cluster_state(cluster_state())
     state = cluster(members=found.members, **changed)
-    return with_node_reports(state, {instance(n): parse.own(node_stats(n, ROLES[version], available)) for n in told})
+    return with_node_reports(
+        state, {instance(n): parse.node_report(node_stats(n, ROLES[version], available)) for n in told}
+    )
 
 
 @pytest.mark.parametrize("version", ROLES)

@@ -17,7 +17,7 @@ import pytest
 
 from bdops.checks.model import Severity
 from bdops.components.es.client.errors import trust_hint
-from bdops.components.es.collect.discovery import found as es_node
+from bdops.components.es.collect.discovery import parse_node as es_node
 from bdops.components.kafka.collect.discovery import VOTERS, described
 from bdops.components.kafka.state import Broker
 from bdops.components.zk.client import four_letter

@@ -248,7 +248,7 @@ def test_a_drain_of_shards_without_replicas_is_waited_for() -> None:
 def test_data_paths_on_one_device_have_its_room_once(mounts: tuple[str | None, ...], disks: int) -> None:
     sizes = {"total_in_bytes": 1000 * GB, "available_in_bytes": 250 * GB}
     paths = [{"path": f"/p{n}", **sizes, **({"mount": m} if m else {})} for n, m in enumerate(mounts)]
-    told = parse.own({"nodes": {"id": {"fs": {"data": paths}}}}).disks
+    told = parse.node_report({"nodes": {"id": {"fs": {"data": paths}}}}).disks
     state = sized(NODES[:2], spread("logs", 2, ["node2"]), gb=100)
     state = replace(state, servers=tuple(replace(s, disks=told) for s in state.servers or ()))
     (pool,) = build_pools(state)

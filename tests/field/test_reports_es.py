@@ -133,12 +133,12 @@ def test_an_index_whose_snapshot_is_gone_is_told_while_all_is_green() -> None:
         "index.store.snapshot.snapshot_name": "ilm-1",
     }
     mounted = read_of({"partial-test-1": {"settings": settings}}).indices
-    lacks = parse.lacking("found-snapshots", mounted, {"snapshots": [{"snapshot": "ilm-2"}]})
+    lacks = parse.missing_snapshots("found-snapshots", mounted, {"snapshots": [{"snapshot": "ilm-2"}]})
     state = load("es-frozen-node-back-during-an-upgrade")
     repository = replace(state.repositories[0], name="found-snapshots", lacks=lacks)
     found = check_of(replace(state, indices=mounted, repositories=(repository,)), "ES_BACKUP_MISSING")
     assert (found.severity, found.objects[0].object) == (Severity.CRITICAL, "partial-test-1")
-    assert parse.lacking("found-snapshots", mounted, {"snapshots": [{"snapshot": "ilm-1"}]}) == ()
+    assert parse.missing_snapshots("found-snapshots", mounted, {"snapshots": [{"snapshot": "ilm-1"}]}) == ()
 
 
 # Restarts

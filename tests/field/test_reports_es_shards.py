@@ -221,7 +221,7 @@ def test_masters_of_elasticsearch_6_are_counted_without_a_voting_configuration()
     state = cluster(["m0", "m1", "m2", "d0", "d1"], members=read.members, coordination=read.coordination)
     state = replace(state, expected=tuple(replace(n, roles=()) for n in state.expected or ()))
     kinds = {"m0": "master", "m1": "master", "m2": "master", "d0": "data", "d1": "data"}
-    own = {instance(n): parse.Own(host=n, roles=(kind,), disks=()) for n, kind in kinds.items()}
+    own = {instance(n): parse.NodeReport(host=n, roles=(kind,), disks=()) for n, kind in kinds.items()}
     told = with_node_reports(with_node_reports(state, {}), own)
     assert told.coordination is not None
     assert told.coordination.voting == ("m0", "m1", "m2"), "the gate asks for the roles later than for the rest"

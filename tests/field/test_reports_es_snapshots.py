@@ -18,7 +18,7 @@ from bdops.components.es.client.snapshot_errors import asked_again
 from bdops.components.es.collect import parse
 from bdops.components.es.collect import snapshot_records as snapshots
 from bdops.components.es.collect.lifecycle import lifecycle
-from bdops.components.es.collect.repositories import NEWEST_FIRST, described
+from bdops.components.es.collect.repositories import NEWEST_FIRST, parse_repository
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.replacement import Replacement, policy_notes
 from bdops.components.es.snapshots.restore import requests_over, without_aliases
@@ -41,7 +41,7 @@ def taken(name: str, days_old: float, *indices: str, state: str = "SUCCESS", **m
 def holding(*found: dict[str, Any], name: str = "s3", **settings: str) -> Repository:
     """A repository with these snapshots."""
     body = {"type": "s3", "settings": {"bucket": name, **settings}}
-    return replace(described(name, body), snapshots=tuple(parse.snapshots({"snapshots": found})["snapshots"]))
+    return replace(parse_repository(name, body), snapshots=tuple(parse.snapshots({"snapshots": found})["snapshots"]))
 
 
 def with_indices(*names: str, **more: Any) -> EsState:
@@ -76,8 +76,8 @@ def test_what_is_whole_in_a_partial_snapshot_can_be_restored_by_name() -> None:
     """The same cluster: a restore of another index need not wait for the broken one."""
     failures = [{"index": "idx1", "shard_id": 3, "reason": "NoSuchKey"}]
     known = snapshots.records("s3", {"snapshots": [taken("n", 1, "idx1", "idx2", state="PARTIAL", failures=failures)]})
-    record = snapshots.newest_of(known, None, ["idx2"])
-    assert snapshots.whole_ones(record, ["idx1", "idx2"]) == ["idx2"]
+    record = snapshots.select_snapshot(known, None, ["idx2"])
+    assert snapshots.complete_indices(record, ["idx1", "idx2"]) == ["idx2"]
     lost = [{"index": i, "shard_id": 0, "reason": "x"} for i in ("idx1", "idx2")]
     (none,) = snapshots.records("s3", {"snapshots": [taken("n", 1, "idx1", "idx2", state="PARTIAL", failures=lost)]})
     assert not none.good

@@ -7,7 +7,7 @@ from bdops.components.es.checks import CHECKS
 from bdops.components.es.checks.causation import CAUSATION, find_outage
 from bdops.components.es.checks.common import advise_unknown
 from bdops.components.es.client.permissions import missing_permission
-from bdops.components.es.collect.endpoints import DOORS
+from bdops.components.es.collect.endpoints import ENDPOINTS
 from bdops.components.es.facts.drain_feasibility import RULES as DRAIN_RULES
 from bdops.components.es.facts.nodes import serving
 from bdops.components.es.gates import REQUIRED_FIELDS, RULES, can_stop_facts
@@ -69,7 +69,7 @@ COMPONENT: Component[EsState] = Component(
     driver=_driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="port"),
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
     changes=CHANGES,
     missing_permission=missing_permission,

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from bdops.__main__ import run
-from bdops.components.es.collect.discovery import found as es_node
+from bdops.components.es.collect.discovery import parse_node as es_node
 from bdops.components.kafka.collect.discovery import controllers_of
 from bdops.components.zk.collect.discovery import discovered_server as zk_member
 from bdops.components.zk.state import Member

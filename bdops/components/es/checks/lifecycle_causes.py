@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from bdops.checks.advice import Advice
 from bdops.components.es.checks.allocation_causes import diagnose_replica_count
 from bdops.components.es.client.snapshot_errors import diagnose_snapshot_error
-from bdops.components.es.collect.lifecycle import FOR_SNAPSHOT, ROLLS_OVER
+from bdops.components.es.collect.lifecycle import ROLLOVER_STEP, WAIT_FOR_SNAPSHOT
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.facts.deciders import REMEDIES
 from bdops.components.es.facts.movement import Movement
@@ -71,7 +71,7 @@ def _diagnose_errors(errors: Iterable[str], *, is_ism: bool) -> Iterator[Advice]
 
 def _diagnose_waiting(state: EsState, stuck: Sequence[StuckIndex]) -> list[Advice]:
     """Explain indices that wait without an error."""
-    if index := next((s.index for s in stuck if s.step == ROLLS_OVER), None):
+    if index := next((s.index for s in stuck if s.step == ROLLOVER_STEP), None):
         return [Advice("es.lifecycle.rollover_overdue", index=index)]
     if any(s.action == "rollover" for s in stuck):
         return [Advice("es.lifecycle.ism_not_running")]
@@ -80,7 +80,7 @@ def _diagnose_waiting(state: EsState, stuck: Sequence[StuckIndex]) -> list[Advic
         return too_many
     if index := next((s.index for s in stuck if "shrunk index to be created" in s.waits_for), None):
         return [Advice("es.lifecycle.shrunk_index_missing", index=index)]
-    if any(s.action == FOR_SNAPSHOT for s in stuck):
+    if any(s.action == WAIT_FOR_SNAPSHOT for s in stuck):
         return [Advice("es.lifecycle.waiting_for_snapshot")]
     return list(_diagnose_allocation(state, stuck)) or [_diagnose_step(stuck)]
 

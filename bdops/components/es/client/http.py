@@ -1,7 +1,7 @@
-"""One Elasticsearch node over HTTP: deadlines, typed errors in plain words, no sniffing and no retries.
+"""The HTTP client for one node, with deadlines and typed errors, and without sniffing or retries.
 
-It uses `net.transport` and not Elastic's client, which has no deadline for a whole exchange, no size limit, and a node
-pool that would hide which node answers. Changes use the client's typed calls, which `calls.py` sends through this.
+Elastic's client has no deadline for a whole exchange and no size limit, and its node pool hides which node responded.
+Changes use its typed calls, which `typed` sends through this client.
 """
 
 from __future__ import annotations
@@ -47,10 +47,7 @@ class TooManyRequestsError(StateUnknown):
 
 
 class Node:
-    """One node's HTTP interface; safe to use from many threads. Secrets are resolved once, when it is made.
-
-    Raises ConfigError when a secret or a file of TLS cannot be had.
-    """
+    """A thread-safe client for one node. It resolves secrets once, and raises ConfigError if one is unavailable."""
 
     def __init__(self, instance: Instance) -> None:
         settings: Settings = instance.settings
@@ -60,7 +57,7 @@ class Node:
         self._scheme = "https" if tls else "http"
         self.where = f"{self._scheme}://{instance.host.address}:{settings.port}"
         named = f"the user {settings.user}" if settings.user and settings.password else None
-        self._who = BY_KEY if settings.api_key is not None else named
+        self._identity = BY_KEY if settings.api_key is not None else named
         self._headers = {"accept": "application/json", **_authorization(settings)}
         context = tls_context(tls, where=instance.name) if tls else None
         self._pool = pool_of(instance.host.address, settings.port, context)
@@ -73,43 +70,43 @@ class Node:
         return node
 
     def get(self, path: str, params: Params | None = None, *, timeout_s: float) -> Any:
-        """The JSON object at `path`. Raises Unreachable, NotAuthorised, or StateUnknown for another error status."""
-        answer = self.request("GET", path, params, timeout_s=timeout_s)
-        if answer.status >= 400:
-            raise StateUnknown(f"GET /{path} failed: {error_reason(answer)}", where=self.where)
-        if not isinstance(answer.body, dict):
-            raise not_elasticsearch(self.where, f"a JSON {type(answer.body).__name__}")
-        return answer.body
+        """Return the JSON object at `path`. Raises Unreachable, NotAuthorised, or StateUnknown for other errors."""
+        response = self.request("GET", path, params, timeout_s=timeout_s)
+        if response.status >= 400:
+            raise StateUnknown(f"GET /{path} failed: {error_reason(response)}", where=self.where)
+        if not isinstance(response.body, dict):
+            raise not_elasticsearch(self.where, f"a JSON {type(response.body).__name__}")
+        return response.body
 
     def put(self, path: str, body: Any = None, params: Params | None = None, *, timeout_s: float) -> Any:
-        """PUT and return the answer's body. Raises OperationFailed with Elasticsearch's reason."""
+        """Send a PUT and return the response's body. Raises OperationFailed with Elasticsearch's reason."""
         return self.change("PUT", path, body, params, timeout_s=timeout_s)
 
     def post(self, path: str, body: Any = None, params: Params | None = None, *, timeout_s: float) -> Any:
-        """POST and return the answer's body; `body` may be newline-delimited JSON as text."""
+        """Send a POST and return the response's body. A string `body` is sent as newline-delimited JSON."""
         return self.change("POST", path, body, params, timeout_s=timeout_s)
 
     def delete(self, path: str, params: Params | None = None, *, timeout_s: float) -> Any:
-        """DELETE; what is not there is deleted already."""
+        """Send a DELETE. A 404 counts as success."""
         return self.change("DELETE", path, None, params, timeout_s=timeout_s)
 
     def calls(self, *, timeout_s: float) -> TypedClient:
-        """The typed calls of Elastic's client, to this node: `calls(timeout_s=10).indices.open(index="orders")`.
+        """Return Elastic's typed API for this node, as in `calls(timeout_s=10).indices.open(index="orders")`.
 
-        They return and raise what `change` does.
+        Its calls return and raise like `change`.
         """
         from bdops.components.es.client.typed import TypedClient
 
         return TypedClient(self, timeout_s)
 
     def close(self) -> None:
-        """Let go of the connections."""
+
         self._pool.close()
 
     def request(
         self, method: str, path: str, params: Params | None = None, body: Any = None, *, timeout_s: float
     ) -> JsonResponse:
-        """One HTTP exchange, which ends within `timeout_s`. Most error statuses are returned as answers.
+        """Run one HTTP exchange within `timeout_s`. Most error statuses are returned, not raised.
 
         Raises Unreachable, NotAuthorised, OperationFailed for a block, StateUnknown for an oversized response, and
         TooManyRequestsError for a GET that is rejected with 429.
@@ -127,10 +124,10 @@ class Node:
             raw = _read_body(response, self.where)
         except urllib3.exceptions.HTTPError as e:
             raise transport_error(e, self.where, timeout_s) from None
-        answer = self._decode(method, response.status, raw)
-        if (method, answer.status) == ("GET", 429):
-            raise TooManyRequestsError(f"GET /{path} failed: {error_reason(answer)}", where=self.where)
-        return answer
+        decoded = self._decode(method, response.status, raw)
+        if (method, decoded.status) == ("GET", 429):
+            raise TooManyRequestsError(f"GET /{path} failed: {error_reason(decoded)}", where=self.where)
+        return decoded
 
     def _decode(self, method: str, status: int, raw: bytearray) -> JsonResponse:
         try:
@@ -140,19 +137,22 @@ class Node:
             start = bytes(raw[:CHUNK_BYTES])
             if status in (401, 403):
                 nothing = JsonResponse(status=status, body=None)
-                raise authorization_error(nothing, self._who, self.where, body_excerpt(start)) from None
+                raise authorization_error(nothing, self._identity, self.where, body_excerpt(start)) from None
             raise non_json_error(status, start, self.where) from None
-        answer = JsonResponse(status=status, body=decoded)
+        response = JsonResponse(status=status, body=decoded)
         if status in (401, 403):
-            raise block_error(answer, self.where) or authorization_error(answer, self._who, self.where)
-        return answer
+            raise block_error(response, self.where) or authorization_error(response, self._identity, self.where)
+        return response
 
     def change(self, method: str, path: str, body: Any, params: Params | None, *, timeout_s: float) -> Any:
-        """The answer's body. Raises OperationFailed with Elasticsearch's reason; what is gone is deleted already."""
-        answer = self.request(method, path, params, body, timeout_s=timeout_s)
-        if answer.status >= 400 and (method, answer.status) != ("DELETE", 404):
-            raise OperationFailed(f"{method} /{path} failed: {error_reason(answer)}", where=self.where)
-        return answer.body
+        """Return the response's body.
+
+        Raises OperationFailed with Elasticsearch's reason, except for a 404 of DELETE.
+        """
+        response = self.request(method, path, params, body, timeout_s=timeout_s)
+        if response.status >= 400 and (method, response.status) != ("DELETE", 404):
+            raise OperationFailed(f"{method} /{path} failed: {error_reason(response)}", where=self.where)
+        return response.body
 
 
 def _read_body(response: urllib3.HTTPResponse, where: str) -> bytearray:
@@ -166,7 +166,7 @@ def _read_body(response: urllib3.HTTPResponse, where: str) -> bytearray:
 
 
 def node_name(instance: Instance) -> str:
-    """The node's `node.name`: as set in the inventory, else the host's name."""
+    """Return the `node.name` from the inventory, or else the host's name."""
     return instance.settings.node_name or instance.host.name
 
 
@@ -177,7 +177,7 @@ def _authorization(settings: Settings) -> dict[str, str]:
         from bdops.transport.secrets import reveal
 
         key = reveal(settings.api_key)
-        # Older versions tell its two parts alone.
+        # Older versions only return the key's two parts.
         encoded = base64.b64encode(key.encode()).decode() if ":" in key else key
         return {"authorization": f"ApiKey {encoded}"}
     assert settings.password is not None

@@ -26,7 +26,7 @@ STATE_PARAMS = {
         "cluster_uuid,version,state_uuid,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.transport_address,"
         "nodes.*.roles,nodes.*.attributes,nodes.*.version,snapshots,blocks,metadata.cluster_coordination,"
         "metadata.node_shutdown,metadata.cluster_uuid,snapshot_deletions,metadata.indices.*.settings,"
-        f"metadata.indices.*.state,routing_table.indices.*.shards,{lifecycle.WANTED},{followers.WANTED}"
+        f"metadata.indices.*.state,routing_table.indices.*.shards,{lifecycle.STATE_FILTER},{followers.STATE_FILTER}"
     ),
 }
 

@@ -231,13 +231,13 @@ def _with_policies(lifecycle: Lifecycle, values: Mapping[str, Any]) -> Lifecycle
     return replace(lifecycle, schedules=values["schedules"]) if values.get("schedules") else lifecycle
 
 
-def collect_node_reports(nodes: Mapping[str, Node], *, timeout_s: float) -> dict[str, parse.Own]:
+def collect_node_reports(nodes: Mapping[str, Node], *, timeout_s: float) -> dict[str, parse.NodeReport]:
     """Return these nodes' disks, roles and hosts, by instance. Nodes that do not respond in time are omitted."""
     reader = _Reader(nodes, time.monotonic() + timeout_s)
     return dict(read_all({n: partial(reader.own, node) for n, node in nodes.items()}, timeout_s=timeout_s).values)
 
 
-def with_node_reports(state: EsState, reports: Mapping[str, parse.Own]) -> EsState:
+def with_node_reports(state: EsState, reports: Mapping[str, parse.NodeReport]) -> EsState:
     """Add what nodes reported about themselves, including roles that the cluster state lacks.
 
     Before Elasticsearch 7, the roles also determine the voters.
@@ -389,11 +389,11 @@ class _Reader:
             self.master_failure = "timeout"
             raise Unreachable(f"{error.message}: the elected master may hang (queried through {node.name})") from None
 
-    def own(self, node: Node) -> parse.Own:
+    def own(self, node: Node) -> parse.NodeReport:
         """Query the disks separately: the node fetches its watermarks from the master, and hangs if that hangs."""
         wanted = "nodes.*.host,nodes.*.roles,nodes.*.fs.data"
         stats = node.get("_nodes/_local/stats/fs", {"filter_path": wanted}, timeout_s=self.left_s())
-        return _parsed(node, lambda: parse.own(stats))
+        return _parsed(node, lambda: parse.node_report(stats))
 
     def sizes(self, node: Node) -> tuple[ShardSize, ...]:
         shard = "nodes.*.indices.shards.*.*"
@@ -466,7 +466,7 @@ class _Reader:
         tasks = {name: task for name, task in simple.items() if name in wanted}
         if "lifecycle" in wanted:
             tasks |= {
-                "ism": partial(self._optional, policies.lifecycle_of_ism),
+                "ism": partial(self._optional, policies.ism_lifecycle),
                 "schedules": partial(self._optional, policies.snapshot_schedules),
             }
         if "pending_tasks" in wanted or "explanations" in wanted:
@@ -581,7 +581,7 @@ class _Reader:
             with suppress(NotAuthorised):
                 response = node.request("GET", path, timeout_s=self.left_s())
                 if response.status == 200 and "license" in response.body:
-                    result: License = _parsed(node, partial(parse.license_of, response.body))
+                    result: License = _parsed(node, partial(parse.license_info, response.body))
                     return result
         return License()
 
@@ -612,7 +612,9 @@ class _Reader:
         if self._state is None:
             raise StateUnknown("needs the shards")
         node = self.entry()
-        result: tuple[Recovery, ...] = _parsed(node, partial(recoveries.watched, node, self._state.shards, self.left_s))
+        result: tuple[Recovery, ...] = _parsed(
+            node, partial(recoveries.watch_recoveries, node, self._state.shards, self.left_s)
+        )
         return result
 
     def _indices(self) -> Sequence[Index]:

@@ -1,4 +1,4 @@
-"""An Elasticsearch cluster as one of its nodes tells of it."""
+"""Discovers a cluster through one of its nodes."""
 
 from __future__ import annotations
 
@@ -12,37 +12,37 @@ from bdops.core.model import Instance
 from bdops.errors import StateUnknown
 from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_address
 
-WANTED = ",".join(
+_FILTER = ",".join(
     f"nodes.*.{part}" for part in ("name", "ip", "http", "transport_address", "roles", "attributes", "settings.path")
 )
-OTHER_NAMES = {"cluster_manager": "master"}
-"""OpenSearch's, by what Elasticsearch calls it."""
-RACKS = ("rack", "rack_id", "zone", "availability_zone")
-"""Attributes that say where a node is."""
+_ROLE_NAMES = {"cluster_manager": "master"}
+"""OpenSearch's role names, mapped to Elasticsearch's."""
+_RACK_ATTRIBUTES = ("rack", "rack_id", "zone", "availability_zone")
+"""Node attributes that name a rack or zone."""
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """All nodes of the cluster. Raises what the node's client does, and StateUnknown where no node has an address."""
+    """Return all nodes of the cluster. Raises the client's errors, and StateUnknown if no node has an address."""
     node = Node(instance)
     try:
-        answer = node.get("_nodes", {"filter_path": WANTED}, timeout_s=timeout_s)
+        response = node.get("_nodes", {"filter_path": _FILTER}, timeout_s=timeout_s)
     finally:
         node.close()
-    nodes = list(answer.get("nodes", {}).values())
+    nodes = list(response.get("nodes", {}).values())
     if nodes and not any("ip" in node or "http" in node for node in nodes):
         raise StateUnknown(
-            f"the cluster does not say where its {len(nodes)} nodes are: a service such as AWS hides them behind one "
+            f"the cluster reports no address for its {len(nodes)} nodes: a service such as AWS hides them behind one "
             "address",
             where=node.where,
             hint=ONE_ADDRESS,
         )
-    return Discovery(servers=[found(node, instance.host.address) for node in nodes])
+    return Discovery(servers=[parse_node(node, instance.host.address) for node in nodes])
 
 
-def found(node: Mapping[str, Any], asked: str) -> DiscoveredServer:
-    """One entry of `GET _nodes`, of the node that was `asked` or another one. Pure."""
+def parse_node(node: Mapping[str, Any], queried: str) -> DiscoveredServer:
+    """Parse one entry of `GET _nodes`. `queried` is the address that the request was sent to."""
     known = {role.name for role in SETTINGS.roles}
-    roles = [OTHER_NAMES.get(r, r) for r in node.get("roles", ())]
+    roles = [_ROLE_NAMES.get(r, r) for r in node.get("roles", ())]
     address, _, port = str(node.get("http", {}).get("publish_address", "")).rpartition("/")[2].rpartition(":")
     transport = str(node.get("transport_address", "")).rpartition(":")[2]
     paths = node.get("settings", {}).get("path", {})
@@ -56,8 +56,8 @@ def found(node: Mapping[str, Any], asked: str) -> DiscoveredServer:
     }
     attributes = node.get("attributes", {})
     return DiscoveredServer(
-        address=reachable_address((address.strip("[]"), node.get("ip", "")), asked),
+        address=reachable_address((address.strip("[]"), node.get("ip", "")), queried),
         roles=[r for r in roles if r in known] or ["coordinating"],
         settings={key: value for key, value in settings.items() if value},
-        rack=next((attributes[name] for name in RACKS if name in attributes), None),
+        rack=next((attributes[name] for name in _RACK_ATTRIBUTES if name in attributes), None),
     )

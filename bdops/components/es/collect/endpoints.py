@@ -1,4 +1,4 @@
-"""The port of Elasticsearch's nodes through which bdops goes in. The client is loaded by whoever does."""
+"""The endpoint that `bdops doctor connect` probes on each node. The client is only imported for a probe."""
 
 from __future__ import annotations
 
@@ -7,47 +7,43 @@ from functools import partial
 
 from bdops.components.es.settings import Settings
 from bdops.core.model import Instance
-from bdops.plugin.endpoints import HTTP_PROBE, Endpoint, Endpoints, Signature
+from bdops.plugin.endpoints import Endpoint, Endpoints, http_signature
 
-HTTP_PORT, TRANSPORT_PORT = "Elasticsearch's HTTP port", "Elasticsearch's transport port (`port` is that of HTTP)"
-SIGNS = (
-    Signature(system=TRANSPORT_PORT, ask=HTTP_PROBE, answer=rb"This is not an? HTTP port"),
-    Signature(
-        system=HTTP_PORT,
-        ask=HTTP_PROBE,
-        answer=rb'(?i)"tagline"|x-elastic-product|realm="(security|opensearch)|opensearch',
-    ),
+HTTP_PORT, TRANSPORT_PORT = "Elasticsearch's HTTP port", "Elasticsearch's transport port (`port` must be the HTTP port)"
+SIGNATURES = (
+    http_signature(TRANSPORT_PORT, "/", rb"This is not an? HTTP port"),
+    http_signature(HTTP_PORT, "/", rb'(?i)"tagline"|x-elastic-product|realm="(security|opensearch)|opensearch'),
 )
 
 
-def ports(instance: Instance) -> Sequence[Endpoint]:
-    """The HTTP layer."""
-    s: Settings = instance.settings
+def endpoints(instance: Instance) -> Sequence[Endpoint]:
+
+    settings: Settings = instance.settings
     return [
         Endpoint(
             name="HTTP",
-            probe=partial(_enter, instance),
+            probe=partial(_probe, instance),
             address=instance.host.address,
-            port=s.port,
+            port=settings.port,
             usual_ports=(9200,),
             system=HTTP_PORT,
             is_http=True,
-            login="an API key" if s.api_key else s.user,
-            tls=s.web_tls,
-            without_tls="tls: null" if s.tls else "scheme: http",
+            login="an API key" if settings.api_key else settings.user,
+            tls=settings.web_tls,
+            without_tls="tls: null" if settings.tls else "scheme: http",
         )
     ]
 
 
-def _enter(instance: Instance, timeout_s: float) -> str:
+def _probe(instance: Instance, timeout_s: float) -> str:
     from bdops.components.es.client.http import Node
 
     node = Node(instance)
     try:
-        told = node.get("_nodes/_local", {"filter_path": "nodes.*.version"}, timeout_s=timeout_s)
+        response = node.get("_nodes/_local", {"filter_path": "nodes.*.version"}, timeout_s=timeout_s)
     finally:
         node.close()
-    return ", ".join(f"version {one['version']}" for one in told.get("nodes", {}).values()) or "answers"
+    return ", ".join(f"version {info['version']}" for info in response.get("nodes", {}).values()) or "responds"
 
 
-DOORS = Endpoints(of=ports, signatures=SIGNS)
+ENDPOINTS = Endpoints(of=endpoints, signatures=SIGNATURES)

@@ -1,7 +1,7 @@
-"""What a snapshot with global state would bring back, noted beside it: no API reads it out of a snapshot.
+"""Records the cluster's global state next to a snapshot, because no API reads it back from the snapshot.
 
-Noted are short texts: values of settings, digests of templates, policies and pipelines, by name. What Elasticsearch
-itself brings along (its names begin with a dot, or it is marked as managed) is one entry of each part.
+The record holds short texts by name: the values of settings, and digests of templates, policies and pipelines. Built-in
+objects (named with a dot, or marked as managed) share one entry in each part.
 """
 
 from __future__ import annotations
@@ -20,15 +20,15 @@ from bdops.components.es.client.names import LEASE_PREFIX
 from bdops.core.redaction import redact_setting
 from bdops.errors import NotAuthorised, StateUnknown
 
-if TYPE_CHECKING:  # The checks come by here, and need no client for a saved state.
+if TYPE_CHECKING:  # Checks of a saved state do not need the HTTP client.
     from bdops.components.es.client.http import Node
 
 CALL_S = 30.0
 BUILT_IN, ALL = "(built in)", "(all)"
 CHUNK_CHARS = 640
-"""A snapshot's metadata may have 1,024 bytes, and its name 255 of them."""
+"""A snapshot's metadata is limited to 1,024 bytes, of which its name may use 255."""
 MAX_CHUNKS = 16
-"""Each is a snapshot without an index: more than these, and digests of whole parts must do."""
+"""Each chunk is a marker snapshot. Beyond this many, only a digest of each part is stored."""
 MAX_VALUE = 60
 DIGEST_CHARS = 12
 _SECRETIVE = re.compile(r"passw|secret|token|credential|api_?key|private", re.IGNORECASE)
@@ -39,7 +39,7 @@ Part = Mapping[str, str]
 
 @dataclass(frozen=True, slots=True)
 class GlobalState:
-    """By part and name. A part that could not be read is None; one that the server does not have is not there."""
+    """The objects by part and name. An unreadable part is None, and one that the server lacks is absent."""
 
     parts: Mapping[str, Part | None]
 
@@ -49,64 +49,66 @@ class GlobalState:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Noted:
-    """A global state as it was noted beside a snapshot. `changed`: it was another one when the snapshot was begun."""
+class RecordedState:
+    """A recorded global state. `changed` means that it differed when the snapshot began."""
 
     state: GlobalState
     changed: bool = False
 
 
 def _named(key: str, content: str) -> Callable[[Any], dict[str, Any]]:
-    return lambda answer: {e["name"]: e[content] for e in answer.get(key, ())}
+    return lambda response: {e["name"]: e[content] for e in response.get(key, ())}
 
 
 PARTS: Mapping[str, tuple[str, Callable[[Any], dict[str, Any]]]] = {
-    "settings": ("_cluster/settings?flat_settings=true", lambda answer: dict(answer.get("persistent", {}))),
+    "settings": ("_cluster/settings?flat_settings=true", lambda response: dict(response.get("persistent", {}))),
     "index_templates": ("_index_template", _named("index_templates", "index_template")),
     "component_templates": ("_component_template", _named("component_templates", "component_template")),
     "templates": ("_template", dict),
-    "policies": ("_ilm/policy", lambda answer: {name: body["policy"] for name, body in answer.items()}),
+    "policies": ("_ilm/policy", lambda response: {name: body["policy"] for name, body in response.items()}),
     "pipelines": ("_ingest/pipeline", dict),
 }
-"""What a restore of the global state replaces: where it is read, and how the answer is one by name."""
+"""What a restore of the global state replaces: each part's path, and a function that indexes its response by name."""
 
 SNAPSHOT_POLICIES = "snapshot_policies"
 _RECORDED = {
     **PARTS,
-    SNAPSHOT_POLICIES: ("_slm/policy", lambda answer: {name: body["policy"] for name, body in answer.items()}),
+    SNAPSHOT_POLICIES: ("_slm/policy", lambda response: {name: body["policy"] for name, body in response.items()}),
 }
 """SLM policies are recorded for the safety check of a restore. `diff` omits them, as older snapshots lack them."""
 
 
 def read_global_state(node: Node) -> GlobalState:
-    """What lives now. A part that we may not read is None. Raises Unreachable, StateUnknown."""
+    """Collect the current global state. A forbidden part is None. Raises Unreachable or StateUnknown."""
     parts: dict[str, Part | None] = {}
     for part, (path, by_name) in _RECORDED.items():
         try:
-            answer = node.request("GET", path, timeout_s=CALL_S)
+            response = node.request("GET", path, timeout_s=CALL_S)
         except NotAuthorised:
             parts[part] = None
             continue
-        if answer.status in (400, 405):
-            continue  # the server does not have such things
-        if answer.status not in (200, 404) or not isinstance(answer.body, dict):
-            raise StateUnknown(f"GET /{path} failed: HTTP {answer.status}", where=node.where)
-        parts[part] = noted_part(part, by_name(answer.body) if answer.status == 200 else {})
+        if response.status in (400, 405):
+            continue  # The server does not have this API.
+        if response.status not in (200, 404) or not isinstance(response.body, dict):
+            raise StateUnknown(f"GET /{path} failed: HTTP {response.status}", where=node.where)
+        parts[part] = summarize_part(part, by_name(response.body) if response.status == 200 else {})
     return GlobalState(parts)
 
 
-def noted_part(part: str, bodies: Mapping[str, Any]) -> Part:
-    """Short texts of one part's things, without the leases of jobs, which are no configuration. Pure."""
+def summarize_part(part: str, bodies: Mapping[str, Any]) -> Part:
+    """Return the short texts of one part's objects. Job markers are not configuration, so they are left out."""
     bodies = {name: body for name, body in bodies.items() if not name.startswith(LEASE_PREFIX)}
     if part == "settings":
         return {name: _value(name, value) for name, value in sorted(bodies.items())}
-    found = {name: _digest(_lasting(body)) for name, body in sorted(bodies.items()) if not _built_in(name, body)}
-    own = {name: _digest(_lasting(body)) for name, body in sorted(bodies.items()) if name not in found}
-    return {**found, **({BUILT_IN: _digest(own)} if own else {})}
+    custom = {
+        name: _digest(_without_timestamps(body)) for name, body in sorted(bodies.items()) if not _built_in(name, body)
+    }
+    built_in = {name: _digest(_without_timestamps(body)) for name, body in sorted(bodies.items()) if name not in custom}
+    return {**custom, **({BUILT_IN: _digest(built_in)} if built_in else {})}
 
 
 def encode(state: GlobalState) -> list[str]:
-    """As texts that fit into the metadata of a snapshot each. Pure."""
+    """Encode the state as chunks that each fit in a snapshot's metadata."""
     chunks = _chunks(state)
     return (
         chunks if len(chunks) <= MAX_CHUNKS else _chunks(GlobalState({p: _folded(x) for p, x in state.parts.items()}))
@@ -114,7 +116,7 @@ def encode(state: GlobalState) -> list[str]:
 
 
 def decode(chunks: Iterable[str]) -> GlobalState | None:
-    """What `encode` made; None when that is damaged or not all there. Pure."""
+    """Decode the result of `encode`, or return None if it is corrupt or incomplete."""
     try:
         parts = json.loads(zlib.decompress(base64.b64decode("".join(chunks), validate=True)))
     except (binascii.Error, zlib.error, ValueError):
@@ -124,7 +126,7 @@ def decode(chunks: Iterable[str]) -> GlobalState | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """One thing of one part. None: not there. `what` says which figure of it differs."""
+    """One object that differs. None means absent, and `what` names the property that differs."""
 
     part: str
     name: str
@@ -138,26 +140,26 @@ class Difference:
 
 
 def global_differences(before: GlobalState, after: GlobalState) -> tuple[list[Difference], list[str]]:
-    """What differs, and the parts that could not be read on one side. Pure."""
-    found: list[Difference] = []
-    unread: list[str] = []
+    """Return the differences, and the parts that could not be read on either side."""
+    differences: list[Difference] = []
+    unreadable: list[str] = []
     for part in PARTS:
         old, new = before.parts.get(part, {}), after.parts.get(part, {})
         if old is None or new is None:
-            unread.append(part)
+            unreadable.append(part)
             continue
         if ALL in old or ALL in new:
             old, new = _folded(old) or {}, _folded(new) or {}
-        found += [
+        differences += [
             Difference(part=part, name=name, before=old.get(name), after=new.get(name))
             for name in sorted({*old, *new})
             if old.get(name) != new.get(name)
         ]
-    return found, unread
+    return differences, unreadable
 
 
 def _folded(part: Part | None) -> Part | None:
-    """One digest of a whole part."""
+    """Reduce a part to one digest."""
     return part if part is None or ALL in part else {ALL: _digest(part)}
 
 
@@ -176,8 +178,8 @@ def _built_in(name: str, body: Any) -> bool:
     return name.startswith(".") or bool(isinstance(body, dict) and (body.get("_meta") or {}).get("managed"))
 
 
-def _lasting(body: Any) -> Any:
-    """Without the times that a server notes of its own accord."""
+def _without_timestamps(body: Any) -> Any:
+    """Remove the timestamps that the server adds."""
     return {k: v for k, v in body.items() if not _TIMES.match(k)} if isinstance(body, dict) else body
 
 

@@ -1,4 +1,4 @@
-"""How many fields the mappings of indices have: of those that are written to now, for mappings are large. Pure."""
+"""Counts the mapped fields of the indices that receive writes. Mappings are too large to read them all."""
 
 from __future__ import annotations
 
@@ -9,40 +9,40 @@ from bdops.components.es.client.names import name_lists
 from bdops.components.es.facts.indices import newest_of_series
 from bdops.components.es.state import Index
 
-MOST = 40
-"""A mapping of a thousand fields has 100 kB."""
+MAX_INDICES = 40
+"""The limit of indices per request. A mapping with a thousand fields is 100 kB."""
 
 
 def written_to(indices: Iterable[Index]) -> str:
-    """The newest index of each series, as the names of one request."""
+    """Return the newest index of each series, as the path segment of one request."""
     names = [i.name for i in newest_of_series(indices)]
-    return next(iter(name_lists(names[:MOST])), "")
+    return next(iter(name_lists(names[:MAX_INDICES])), "")
 
 
 def fields(body: Mapping[str, Any]) -> dict[str, int]:
-    """By index, from `_cluster/state/metadata/NAMES` with the mappings: of those to which documents add fields."""
+    """Return the field count of each index with a dynamic mapping, from `_cluster/state/metadata/NAMES`."""
     indices = body.get("metadata", {}).get("indices", {})
-    mapped = {name: found.get("mappings") or {} for name, found in indices.items()}
-    return {name: _count(mapping) for name, mapping in mapped.items() if _grows(mapping)}
+    mapped = {name: metadata.get("mappings") or {} for name, metadata in indices.items()}
+    return {name: _count(mapping) for name, mapping in mapped.items() if _is_dynamic(mapping)}
 
 
-def _grows(mapping: Mapping[str, Any]) -> bool:
-    """Whether a document with a new field changes it. Without the name of a type it has its `properties` itself."""
+def _is_dynamic(mapping: Mapping[str, Any]) -> bool:
+    """Return whether a new field changes the mapping. A mapping without a type name has `properties` itself."""
     if "properties" in mapping:
-        return _is_open(mapping, "true")
+        return _has_dynamic_object(mapping, "true")
     types = [t for t in mapping.values() if isinstance(t, dict) and "properties" in t]
-    return not types or any(_is_open(t, "true") for t in types)
+    return not types or any(_has_dynamic_object(t, "true") for t in types)
 
 
-def _is_open(part: Mapping[str, Any], inherited: str) -> bool:
-    """An object has the `dynamic` of what it is in, unless it has its own."""
+def _has_dynamic_object(part: Mapping[str, Any], inherited: str) -> bool:
+    """Return whether an object or one of its children is dynamic. `dynamic` is inherited."""
     dynamic = str(part.get("dynamic", inherited)).lower()
     inner = part.get("properties", {}).values()
-    return dynamic not in ("false", "strict") or any(_is_open(p, dynamic) for p in inner)
+    return dynamic not in ("false", "strict") or any(_has_dynamic_object(p, dynamic) for p in inner)
 
 
 def _count(mapping: Mapping[str, Any]) -> int:
-    """As `MappingLookup.checkFieldLimit` counts: fields, objects, fields of fields, and runtime fields."""
+    """Count like `MappingLookup.checkFieldLimit`: fields, objects, multi-fields and runtime fields."""
     count = 0
     for name, value in mapping.items():
         if not isinstance(value, dict):

@@ -1,4 +1,4 @@
-"""Elasticsearch's JSON into the state's words. Pure; a missing or odd key raises KeyError, TypeError or ValueError."""
+"""Parses Elasticsearch's JSON into state objects. Unexpected input raises KeyError, TypeError or ValueError."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from bdops.components.es.collect.followers import followers
 from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.collect.schedules import Retention, retentions
-from bdops.components.es.collect.snapshot_records import in_part_of, is_mark
+from bdops.components.es.collect.snapshot_records import incomplete_indices, is_mark
 from bdops.components.es.facts.allocation import TIER_PREFERENCE
 from bdops.components.es.state import (
     Breaker,
@@ -55,7 +55,7 @@ DEFAULTS_NEEDED = (
     "indices.recovery.max_bytes_per_sec",
     "search.max_open_*",
 )
-"""The settings whose defaults, or values in elasticsearch.yml, are read."""
+"""The settings whose defaults, or values from elasticsearch.yml, are collected."""
 
 _STILL_WRITING = ("INIT", "WAITING", "QUEUED", "PAUSED_FOR_NODE_REMOVAL", "ABORTED")
 
@@ -67,13 +67,13 @@ DETAILS_KEPT = 300
 _END_KEPT = 100
 EXPLANATION_KEPT = 600
 _NODE = re.compile(r"(\{[^{}]*\}\{[^{}]*\})(?:\{[^{}]*\})+")
-"""A node in Elasticsearch's messages: of its eight parts the first two will do, its name and its id."""
+"""A node in Elasticsearch's messages. Only the first two of its eight parts are kept: the name and the ID."""
 
 
-class Own(NamedTuple):
-    """What only a node itself tells: under which name it is published, its roles, its disks.
+class NodeReport(NamedTuple):
+    """What only a node itself reports: its publish host, roles and disks.
 
-    `sizeless`: data paths whose size the system does not tell, as of some network shares.
+    `sizeless` lists the data paths whose size the operating system does not report, as on some network shares.
     """
 
     host: str | None
@@ -83,7 +83,7 @@ class Own(NamedTuple):
 
 
 class ClusterState(NamedTuple):
-    """What one answer of `_cluster/state` says."""
+    """One parsed response of `_cluster/state`."""
 
     cluster_uuid: str
     master: str
@@ -101,12 +101,12 @@ class ClusterState(NamedTuple):
 
 
 def cluster_state(body: Json) -> ClusterState:
-    """From `_cluster/state/master_node,nodes,metadata,routing_table,blocks,customs` with flat settings."""
+    """Parse `_cluster/state/master_node,nodes,metadata,routing_table,blocks,customs` with flat settings."""
     names = {node_id: node["name"] for node_id, node in body["nodes"].items()}
     master_id = body.get("master_node")
     shards = tuple(_shards(body.get("routing_table", {}).get("indices", {}), names))
     return ClusterState(
-        # Before 6.4 it is among the metadata alone.
+        # Before 6.4, only the metadata has the UUID.
         cluster_uuid=body.get("cluster_uuid") or body["metadata"]["cluster_uuid"],
         master=names.get(master_id, "") if master_id else "",
         members=tuple(
@@ -129,7 +129,7 @@ def cluster_state(body: Json) -> ClusterState:
         snapshot_deletions=tuple(
             _deletion(entry)
             for entry in body.get("snapshot_deletions", {}).get("snapshot_deletions", ())
-            if entry.get("state") != "WAITING"  # for a snapshot that runs, or for another deletion
+            if entry.get("state") != "WAITING"  # It waits for a snapshot or another deletion.
         ),
         shutdowns=tuple(_shutdowns(body["metadata"].get("node_shutdown", {}).get("nodes", {}), names)),
         lifecycle=lifecycle(body["metadata"]),
@@ -138,11 +138,11 @@ def cluster_state(body: Json) -> ClusterState:
     )
 
 
-def _coordination(told: Json, names: Mapping[str, str]) -> Coordination:
+def _coordination(reported: Json, names: Mapping[str, str]) -> Coordination:
     return Coordination(
-        voting=tuple(sorted(names.get(i, i) for i in told.get("last_committed_config", ()))),
-        exclusions=tuple(_excluded(e, names) for e in told.get("voting_config_exclusions", ())),
-        term=told.get("term"),
+        voting=tuple(sorted(names.get(i, i) for i in reported.get("last_committed_config", ()))),
+        exclusions=tuple(_excluded(e, names) for e in reported.get("voting_config_exclusions", ())),
+        term=reported.get("term"),
     )
 
 
@@ -159,13 +159,13 @@ def _shutdowns(records: Json, names: Mapping[str, str]) -> Iterator[Shutdown]:
 
 
 def _roles(node: Json) -> tuple[str, ...] | None:
-    """None where the answer has none: an empty list is a coordinating node. OpenSearch has another word for masters."""
-    told = node.get("roles")
-    return None if told is None else tuple("master" if r == "cluster_manager" else r for r in told)
+    """Return the roles, or None if they are not reported. A coordinating node has an empty list."""
+    reported = node.get("roles")
+    return None if reported is None else tuple("master" if r == "cluster_manager" else r for r in reported)
 
 
 def _excluded(entry: Json, names: Mapping[str, str]) -> str:
-    """A node without a vote, by its name. Elasticsearch calls `_absent_` what it was not told of a node."""
+    """Return the name of an excluded voter. Elasticsearch reports `_absent_` for an unknown name."""
     name, node_id = entry["node_name"], entry["node_id"]
     return str(names.get(node_id, node_id) if name == "_absent_" else name)
 
@@ -173,7 +173,7 @@ def _excluded(entry: Json, names: Mapping[str, str]) -> str:
 def _running_snapshots(
     entries: Iterable[Json], names: Mapping[str, str], shards: Iterable[Shard]
 ) -> Iterator[RunningSnapshot]:
-    """Of the cluster state's SnapshotsInProgress. A queued shard has no node yet: its primary's will write it."""
+    """Parse SnapshotsInProgress. A queued shard has no node yet, so its primary's node is used."""
     primaries: dict[str, str] = {}
     for entry in entries:
         writing: dict[str, list[str]] = {}
@@ -189,12 +189,12 @@ def _running_snapshots(
         yield RunningSnapshot(
             repository=entry["repository"],
             name=entry["snapshot"],
-            writing={node: tuple(found) for node, found in writing.items()},
+            writing={node: tuple(names_found) for node, names_found in writing.items()},
         )
 
 
 def _deletion(entry: Json) -> SnapshotDeletion:
-    """Of the cluster state's SnapshotDeletionsInProgress. Before version 7 it is of one snapshot."""
+    """Parse SnapshotDeletionsInProgress. Before version 7, an entry has only one snapshot."""
     return SnapshotDeletion(
         repository=entry["repository"],
         snapshots=tuple(entry["snapshots"]) if "snapshots" in entry else (entry["snapshot"],),
@@ -223,7 +223,7 @@ def _shards(indices: Json, names: Mapping[str, str]) -> Iterator[Shard]:
 
 
 def _failure(info: Json) -> str | None:
-    return cause_of(info["details"]) if info.get("reason") == "ALLOCATION_FAILED" and info.get("details") else None
+    return root_cause(info["details"]) if info.get("reason") == "ALLOCATION_FAILED" and info.get("details") else None
 
 
 def _unassigned(info: Json, names: Mapping[str, str]) -> Unassigned:
@@ -231,7 +231,7 @@ def _unassigned(info: Json, names: Mapping[str, str]) -> Unassigned:
     return Unassigned(
         reason=info["reason"],
         since=_time(info["at"]) if info.get("at") else None,
-        details=cause_of(info["details"]) if info.get("details") else None,
+        details=root_cause(info["details"]) if info.get("details") else None,
         delayed=bool(info.get("delayed", False)),
         failed_attempts=int(info.get("failed_attempts") or info.get("failed_allocation_attempts") or 0),
         last_node=names.get(last, last) if last else None,
@@ -241,7 +241,7 @@ def _unassigned(info: Json, names: Mapping[str, str]) -> Unassigned:
 def _indices(metadata: Json, blocks: Json) -> Iterator[Index]:
     for name in sorted(metadata):
         settings = metadata[name].get("settings", {})
-        of_opensearch = settings.get("index.store.type") == "remote_snapshot"
+        is_remote_snapshot = settings.get("index.store.type") == "remote_snapshot"
         preferred = _flat(settings.get(TIER_PREFERENCE, "")).split(",")
         yield Index(
             name=name,
@@ -249,11 +249,11 @@ def _indices(metadata: Json, blocks: Json) -> Iterator[Index]:
             replicas=int(settings.get("index.number_of_replicas", 1)),
             open=metadata[name].get("state", "open") == "open",
             active_for_writes=str(settings.get("index.write.wait_for_active_shards", "1")),
-            from_snapshot=of_opensearch or settings.get("index.store.type") == "snapshot",
+            from_snapshot=is_remote_snapshot or settings.get("index.store.type") == "snapshot",
             mounted_from=_mounted_from(settings),
-            partial=of_opensearch or str(settings.get("index.store.snapshot.partial", "false")).lower() == "true",
-            # OpenSearch has no tiers: what it mounts lies on nodes of a role, called `search` before 3.0.
-            tiers=("warm", "search") if of_opensearch else tuple(t.strip() for t in preferred if t.strip()),
+            partial=is_remote_snapshot or str(settings.get("index.store.snapshot.partial", "false")).lower() == "true",
+            # OpenSearch has no tiers. It mounts snapshots on nodes with the `warm` role (`search` before 3.0).
+            tiers=("warm", "search") if is_remote_snapshot else tuple(t.strip() for t in preferred if t.strip()),
             auto_expand=str(settings.get("index.auto_expand_replicas", "false")),
             blocks=tuple(
                 sorted(k for k, v in settings.items() if k.startswith("index.blocks.") and str(v).lower() == "true")
@@ -276,9 +276,9 @@ def _indices(metadata: Json, blocks: Json) -> Iterator[Index]:
 
 
 def created_by(version_id: str | None) -> str | None:
-    """`7.17.3` of 7170399, and `8` of the ids since 8.11 (`IndexVersions`); None where it is not told.
+    """Return `7.17.3` for 7170399, only the major version for IDs since 8.11 (`IndexVersions`), or None.
 
-    OpenSearch's ids are made in the same way, with one more bit set (`Version.MASK`).
+    OpenSearch's IDs have the same format, with one more bit set (`Version.MASK`).
     """
     number = int(version_id or 0) & ~0x0800_0000
     major, minor, patch = number // 1_000_000, number // 10_000 % 100, number // 100 % 100
@@ -288,7 +288,7 @@ def created_by(version_id: str | None) -> str | None:
 
 
 def _mounted_from(settings: Json) -> str | None:
-    """By the settings of Elasticsearch, then of OpenSearch."""
+    """Return `repository/snapshot` from Elasticsearch's or OpenSearch's index settings."""
     for repository, snapshot in (
         ("index.store.snapshot.repository_name", "index.store.snapshot.snapshot_name"),
         ("index.searchable_snapshot.repository", "index.searchable_snapshot.snapshot_id.name"),
@@ -298,17 +298,17 @@ def _mounted_from(settings: Json) -> str | None:
     return None
 
 
-def lacking(repository: str, indices: Iterable[Index], body: Json) -> tuple[str, ...]:
-    """The snapshots that indices are mounted from, and that `_snapshot/REPOSITORY/_all` does not have."""
-    there = {f"{repository}/{s['snapshot']}" for s in body.get("snapshots", ())}
+def missing_snapshots(repository: str, indices: Iterable[Index], body: Json) -> tuple[str, ...]:
+    """Return the snapshots that indices are mounted from, and that `_snapshot/REPOSITORY/_all` does not list."""
+    existing = {f"{repository}/{s['snapshot']}" for s in body.get("snapshots", ())}
     wanted = {i.mounted_from for i in indices if i.mounted_from and i.mounted_from.startswith(f"{repository}/")}
-    return tuple(sorted(name.removeprefix(f"{repository}/") for name in wanted - there))
+    return tuple(sorted(name.removeprefix(f"{repository}/") for name in wanted - existing))
 
 
 def server(instance: str, name: str, info: Json, stats: Json, master: Json) -> Server:
-    """From a node's own `_nodes/_local` info and stats, and its own view of `_cluster/state/master_node,nodes`."""
+    """Parse a node's `_nodes/_local` info and stats, and its local `_cluster/state/master_node,nodes`."""
     (node,) = info["nodes"].values()
-    (figures,) = stats["nodes"].values()
+    (node_stats,) = stats["nodes"].values()
     names = {node_id: n["name"] for node_id, n in master.get("nodes", {}).items()}
     master_id = master.get("master_node")
     return Server(
@@ -318,71 +318,76 @@ def server(instance: str, name: str, info: Json, stats: Json, master: Json) -> S
         started_at=datetime.fromtimestamp(node["jvm"]["start_time_in_millis"] / 1000, UTC),
         master=names.get(master_id, master_id) if master_id else "",
         cluster_uuid=uuid(master),
-        heap_used_bytes=figures["jvm"]["mem"]["heap_used_in_bytes"],
-        heap_max_bytes=figures["jvm"]["mem"]["heap_max_in_bytes"],
+        heap_used_bytes=node_stats["jvm"]["mem"]["heap_used_in_bytes"],
+        heap_max_bytes=node_stats["jvm"]["mem"]["heap_max_in_bytes"],
         breakers={
             name: Breaker(
                 used_bytes=b["estimated_size_in_bytes"],
                 limit_bytes=b["limit_size_in_bytes"],
                 refused=b.get("tripped", 0),
             )
-            for name, b in figures.get("breakers", {}).items()
+            for name, b in node_stats.get("breakers", {}).items()
         }
-        | dict(_in_hand(figures.get("indexing_pressure", {}).get("memory", {}))),
-        queues=dict(_queues(node.get("thread_pool", {}), figures.get("thread_pool", {}))),
-        open_files=_positive(figures.get("process", {}).get("open_file_descriptors")),
-        most_files=_positive(figures.get("process", {}).get("max_file_descriptors")),
-        load=_load(node.get("os", {}), figures.get("os", {})),
-        contexts=dict(_contexts(figures.get("indices", {}).get("search", {}))),
+        | dict(_indexing_pressure(node_stats.get("indexing_pressure", {}).get("memory", {}))),
+        queues=dict(_queues(node.get("thread_pool", {}), node_stats.get("thread_pool", {}))),
+        open_files=_positive(node_stats.get("process", {}).get("open_file_descriptors")),
+        most_files=_positive(node_stats.get("process", {}).get("max_file_descriptors")),
+        load=_load(node.get("os", {}), node_stats.get("os", {})),
+        contexts=dict(_contexts(node_stats.get("indices", {}).get("search", {}))),
     )
 
 
-def _contexts(figures: Json) -> Iterator[tuple[str, int]]:
-    """Points in time are told by OpenSearch alone."""
+def _contexts(node_stats: Json) -> Iterator[tuple[str, int]]:
+    """Yield the open search contexts by kind. Only OpenSearch reports points in time."""
     for kind, name in (("scroll", "scroll_current"), ("pit", "point_in_time_current")):
-        if name in figures:
-            yield kind, figures[name]
+        if name in node_stats:
+            yield kind, node_stats[name]
 
 
-def _in_hand(figures: Json) -> Iterator[tuple[str, Breaker]]:
-    """What the writes have that are being worked on (`IndexingPressure`). Over the limit new ones are refused."""
-    if "limit_in_bytes" in figures:
-        refused = figures.get("total", {})
+def _indexing_pressure(node_stats: Json) -> Iterator[tuple[str, Breaker]]:
+    """Yield the memory of running writes (`IndexingPressure`) as a breaker."""
+    if "limit_in_bytes" in node_stats:
+        refused = node_stats.get("total", {})
         yield (
             "indexing",
             Breaker(
-                used_bytes=figures["current"]["combined_coordinating_and_primary_in_bytes"],
-                limit_bytes=figures["limit_in_bytes"],
+                used_bytes=node_stats["current"]["combined_coordinating_and_primary_in_bytes"],
+                limit_bytes=node_stats["limit_in_bytes"],
                 refused=refused.get("coordinating_rejections", 0) + refused.get("primary_rejections", 0),
             ),
         )
 
 
 def _positive(number: int | None) -> int | None:
-    """The servers say -1 for what the system does not tell."""
+    """Return None for -1, which the servers report for an unknown value."""
     return number if number is not None and number > 0 else None
 
 
-def _load(system: Json, figures: Json) -> float | None:
-    """The load for each processor. None in a container with a quota: the load is the host's, the processors are not."""
-    if figures.get("cgroup", {}).get("cpu", {}).get("cfs_quota_micros", -1) > 0:
+def _load(system: Json, node_stats: Json) -> float | None:
+    """Return the load per processor, or None in a container with a CPU quota, which sees the whole host's load."""
+    if node_stats.get("cgroup", {}).get("cpu", {}).get("cfs_quota_micros", -1) > 0:
         return None
-    over_5_minutes = figures.get("cpu", {}).get("load_average", {}).get("5m")
+    over_5_minutes = node_stats.get("cpu", {}).get("load_average", {}).get("5m")
     processors = system.get("available_processors")
     return round(over_5_minutes / processors, 2) if over_5_minutes is not None and processors else None
 
 
-def _queues(pools: Json, figures: Json) -> Iterator[tuple[str, Queue]]:
-    """Of writes and searches. Before 6.3 writes in bulk had a queue of their own."""
+def _queues(pools: Json, node_stats: Json) -> Iterator[tuple[str, Queue]]:
+    """Yield the write and search queues. Before 6.3, bulk writes had their own queue."""
     for name in ("write", "bulk", "search"):
-        if name in figures:
-            most = int(pools.get(name, {}).get("queue_size") or -1)
-            found = figures[name]
-            yield name, Queue(waiting=found["queue"], most=most if most > 0 else None, refused=found["rejected"])
+        if name in node_stats:
+            capacity = int(pools.get(name, {}).get("queue_size") or -1)
+            pool_stats = node_stats[name]
+            yield (
+                name,
+                Queue(
+                    waiting=pool_stats["queue"], most=capacity if capacity > 0 else None, refused=pool_stats["rejected"]
+                ),
+            )
 
 
 def certificates(body: Any) -> tuple[Certificate, ...]:
-    """From a node's `_ssl/certificates`: those that it shows itself, not those of authorities that it trusts."""
+    """Parse the node's own certificates in `_ssl/certificates`, without the trusted CAs."""
     return tuple(
         Certificate(path=c["path"], expires_at=_time(c["expiry"]))
         for c in sorted(body, key=lambda c: str(c["path"]))
@@ -391,16 +396,16 @@ def certificates(body: Any) -> tuple[Certificate, ...]:
 
 
 def uuid(view: Json) -> str | None:
-    """The cluster of a node, by its own `_cluster/state`; None: it was never in one."""
-    told = view.get("cluster_uuid")
-    return None if told == "_na_" else told
+    """Return a node's cluster UUID, or None if it has never joined a cluster."""
+    reported = view.get("cluster_uuid")
+    return None if reported == "_na_" else reported
 
 
-def own(stats: Json) -> Own:
-    """From a node's own `_nodes/_local/stats/fs`."""
-    (figures,) = stats["nodes"].values()
-    # What the system does not tell is left out by the servers (`FsInfo.Path`).
-    told = [d for d in figures["fs"]["data"] if "total_in_bytes" in d and "available_in_bytes" in d]
+def node_report(stats: Json) -> NodeReport:
+    """Parse `_nodes/_local/stats/fs`."""
+    (node_stats,) = stats["nodes"].values()
+    # The servers omit sizes that the operating system does not report (`FsInfo.Path`).
+    reported = [d for d in node_stats["fs"]["data"] if "total_in_bytes" in d and "available_in_bytes" in d]
     disks = tuple(
         Disk(
             path=d["path"],
@@ -408,15 +413,15 @@ def own(stats: Json) -> Own:
             available_bytes=d["available_in_bytes"],
             mount=d.get("mount"),
         )
-        for d in told
+        for d in reported
     )
-    sizeless = tuple(d["path"] for d in figures["fs"]["data"] if d not in told)
-    return Own(host=figures.get("host"), roles=_roles(figures), disks=disks, sizeless=sizeless)
+    sizeless = tuple(d["path"] for d in node_stats["fs"]["data"] if d not in reported)
+    return NodeReport(host=node_stats.get("host"), roles=_roles(node_stats), disks=disks, sizeless=sizeless)
 
 
 def sizes(name: str, stats: Json) -> tuple[ShardSize, ...]:
-    """From a node's own `_nodes/_local/stats/indices?level=shards`."""
-    (figures,) = stats["nodes"].values()
+    """Parse `_nodes/_local/stats/indices?level=shards`."""
+    (node_stats,) = stats["nodes"].values()
     return tuple(
         ShardSize(
             index=index,
@@ -426,7 +431,7 @@ def sizes(name: str, stats: Json) -> tuple[ShardSize, ...]:
             store_bytes=shard["store"]["size_in_bytes"],
             deleted=shard["docs"].get("deleted", 0),
         )
-        for index, copies in figures.get("indices", {}).get("shards", {}).items()
+        for index, copies in node_stats.get("indices", {}).get("shards", {}).items()
         for copy in copies
         for number, shard in copy.items()
     )
@@ -448,7 +453,7 @@ def health(body: Json) -> Health:
 
 
 def settings(body: Json) -> ClusterSettings:
-    """From `_cluster/settings?flat_settings=true`. Secret values are redacted, so that no state or plan has them."""
+    """Parse `_cluster/settings?flat_settings=true`. Secret values are redacted, so that no state or plan has them."""
     levels = {
         level: {name: redact_setting(name, _flat(value)) for name, value in body.get(level, {}).items()}
         for level in ("persistent", "transient")
@@ -457,7 +462,7 @@ def settings(body: Json) -> ClusterSettings:
 
 
 def stability(body: Json) -> MasterStability:
-    """From `_health_report/master_is_stable`."""
+    """Parse `_health_report/master_is_stable`."""
     indicator = body["indicators"]["master_is_stable"]
     details = indicator.get("details", {})
     recent = details.get("recent_masters", ())
@@ -470,21 +475,21 @@ def stability(body: Json) -> MasterStability:
     )
 
 
-def license_of(body: Json) -> License:
-    """From `_license`."""
-    told = body["license"]
-    expires_ms = told.get("expiry_date_in_millis")
+def license_info(body: Json) -> License:
+    """Parse `_license`."""
+    reported = body["license"]
+    expires_ms = reported.get("expiry_date_in_millis")
     return License(
-        type=told["type"],
-        status=told["status"],
+        type=reported["type"],
+        status=reported["status"],
         expires_at=datetime.fromtimestamp(expires_ms / 1000, UTC) if expires_ms else None,
     )
 
 
 def pending_tasks(body: Json) -> PendingTasks:
-    # The reader's own question for the health waits in this queue too.
+    # The collector's own health request waits in this queue too.
     others = (t for t in body["tasks"] if not t["source"].startswith("cluster_health (wait_for_events"))
-    # Of many that wait only some are kept, and what the master is at tells whether it moves at all.
+    # Only some tasks are kept. The executing one is always among them, because it shows whether the queue moves.
     tasks = sorted(others, key=lambda t: (not t.get("executing"), -t["time_in_queue_millis"]))
     kept = sorted(tasks[:OLDEST_TASKS_KEPT], key=lambda t: -t["time_in_queue_millis"])
     return PendingTasks(
@@ -513,13 +518,13 @@ def snapshot(body: Json) -> Snapshot:
         indices=tuple(body["indices"]) if "indices" in body else None,
         failed_shards=shards.get("failed"),
         total_shards=shards.get("total", 0),
-        in_part=in_part_of(body),
-        reason=body.get("reason") or (f"{first}{cause_of(str(failures[0].get('reason')))}" if failures else None),
+        in_part=incomplete_indices(body),
+        reason=body.get("reason") or (f"{first}{root_cause(str(failures[0].get('reason')))}" if failures else None),
     )
 
 
 def snapshots(body: Json) -> dict[str, Any]:
-    """A page of `_snapshot/NAME/*`: its snapshots, and the `next` page's key or None. Our marks are none of them."""
+    """Parse one page of `_snapshot/NAME/*` without bdops' marker snapshots. `next` is the next page's key."""
     return {
         "snapshots": [snapshot(s) for s in body["snapshots"] if not is_mark(s["snapshot"])],
         "next": body.get("next"),
@@ -527,7 +532,7 @@ def snapshots(body: Json) -> dict[str, Any]:
 
 
 def explanation(body: Json) -> Explanation:
-    """From `_cluster/allocation/explain` for an unassigned copy."""
+    """Parse `_cluster/allocation/explain` for an unassigned copy."""
     return Explanation(
         index=body["index"],
         shard=body["shard"],
@@ -561,14 +566,14 @@ def _store(store: Json) -> str:
 
 
 def _short(text: str) -> str:
-    """An explanation without the stack traces that `max_retry` quotes in it."""
+    """Return an explanation without the stack traces that `max_retry` quotes."""
     return text.split(" [unassigned_info[")[0].strip().partition("\n")[0][:EXPLANATION_KEPT]
 
 
-def cause_of(details: str) -> str:
-    """The root of a failure in one line: the details are a Java stack trace of many kilobytes."""
+def root_cause(details: str) -> str:
+    """Return the root cause of a Java stack trace in one line."""
     root = next(iter(re.split(r"Caused by: |; nested: |, failure ", details)[-1].strip().splitlines()), "")
-    # The root does not tell whether the files of a snapshot are meant, or those of the node.
+    # The root cause does not say whether it is about the snapshot's files or the node's.
     restored = "restore failed: " if "RestoreFailed" in details and "RestoreFailed" not in root else ""
     root = re.sub(r"\b(?:[a-z]\w*\.)+(?=[A-Z]\w*(?:Exception|Error)\b)", "", root)
     # The cause often comes last, after a long path or the names of nodes.

@@ -16,7 +16,7 @@ from functools import cached_property
 from math import ceil
 
 from bdops.checks.advice import Advice
-from bdops.components.es.facts.filters import all_of, any_of, means
+from bdops.components.es.facts.filters import all_of, any_of, filter_matches
 from bdops.components.es.facts.nodes import (
     holds_data,
     is_dedicated_frozen,
@@ -537,7 +537,7 @@ def _apply_filters(prefix: str, settings: Mapping[str, str], member: Member) -> 
         if name.startswith(prefix) and kind in _KINDS and value.strip() and name != TIER_PREFERENCE:
             result[kind][attribute] = value
     for kind, filters in result.items():
-        answers = [means(member, a, v, every=kind == "require") for a, v in filters.items()]
+        answers = [filter_matches(member, a, v, every=kind == "require") for a, v in filters.items()]
         allowed = all_of(answers) if kind == "require" else any_of(answers)
         if kind == "exclude" and allowed is not None:
             allowed = not allowed

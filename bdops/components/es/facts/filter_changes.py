@@ -1,7 +1,8 @@
-"""How one allocation filter of the cluster is changed without switching the others off.
+"""Changes one cluster allocation filter without disabling the others.
 
-Elasticsearch builds the filters of a kind (exclude, include, require) anew from those that a request changes. The
-others are still shown, and no longer heeded (its issue 55815; seen on 8.19). To send the same value is no change.
+Elasticsearch rebuilds the filters of a kind (exclude, include, require) from those that a request changes. The others
+are still shown, but no longer applied (Elasticsearch issue 55815, seen on 8.19). Sending the same value is not a
+change.
 """
 
 from __future__ import annotations
@@ -12,17 +13,17 @@ from typing import Any
 from bdops.components.es.facts.stale_settings import FILTERS
 
 Levels = Mapping[str, Mapping[str, Any]]
-"""Flat settings by `persistent` and `transient`: what the cluster has, or the body of a request."""
+"""Flat settings by level (`persistent`, `transient`), of the cluster or of a request."""
 
 
-def requests(now: Levels, level: str, name: str, value: str | None) -> tuple[Levels, ...]:
-    """The requests that set a filter to `value` (None: remove it), and leave the others of its kind in force.
+def requests(current: Levels, level: str, name: str, value: str | None) -> tuple[Levels, ...]:
+    """Return the requests that set a filter to `value`, or remove it for None, and keep the others applied.
 
-    Where there are others, the first request also repeats a word in each filter, and the second takes that back. The
-    filters mean the same all the time, so no harm is done if only the first is sent.
+    If there are other filters, the first request repeats a word in each, and the second undoes that. Their meaning
+    never changes, so it is harmless if only the first is sent.
     """
     kind = next(prefix for prefix in FILTERS if name.startswith(prefix))
-    before, after = _in_force(now, kind), _in_force({**now, level: {**now[level], name: value}}, kind)
+    before, after = _effective(current, kind), _effective({**current, level: {**current[level], name: value}}, kind)
     if after.keys() <= {name}:
         return ({level: {name: value}},)
     first: dict[str, dict[str, Any]] = {level: {name: value}}
@@ -34,15 +35,15 @@ def requests(now: Levels, level: str, name: str, value: str | None) -> tuple[Lev
     return first, second
 
 
-def _in_force(levels: Levels, kind: str) -> dict[str, tuple[str, Any]]:
-    """Level and value of each filter of a kind that names somebody. A transient one hides the persistent one."""
-    found = {
+def _effective(levels: Levels, kind: str) -> dict[str, tuple[str, Any]]:
+    """Return the level and value of each non-empty filter of a kind. A transient value hides the persistent one."""
+    filters = {
         key: (level, value)
         for level in ("persistent", "transient")
         for key, value in levels[level].items()
         if key.startswith(kind) and value is not None
     }
-    return {key: (level, value) for key, (level, value) in found.items() if _words(value)}
+    return {key: (level, value) for key, (level, value) in filters.items() if _words(value)}
 
 
 def _words(value: str | list[str]) -> list[str]:

@@ -1,7 +1,7 @@
-"""Which nodes an allocation filter means, as Elasticsearch matches them, or that it cannot be told. Pure.
+"""Matches allocation filters against nodes, as Elasticsearch does. None means that the result is unknown.
 
-Source: `DiscoveryNodeFilters` and `FilterAllocationDecider` of Elasticsearch. `_host` is compared with the name under
-which a node is published and with its address; only `*` is a wildcard; of `require` every value must match.
+Source: `DiscoveryNodeFilters` and `FilterAllocationDecider`. `_host` matches the publish host and the address. Only `*`
+is a wildcard. With `require`, every value must match.
 """
 
 from __future__ import annotations
@@ -16,31 +16,31 @@ from bdops.core.model import is_ip
 _NAMES = ("_name", "name")
 _ADDRESSES = ("_ip", "_host_ip", "_publish_ip")
 _NOT_KEPT = ("xpack.", "ml.")
-"""Attributes that every node has, and that a state leaves out."""
+"""Attributes that every node has, and that a state omits."""
 
 
-def means(member: Member, attribute: str, value: str, *, every: bool = False) -> bool | None:
-    """Whether one of the comma-separated patterns matches the node (`every`: all of them). None: it cannot be told."""
-    answers = [_matches(member, attribute, p.strip()) for p in value.split(",") if p.strip()]
-    # Elasticsearch is content with one matching address, whatever the kind of filter.
-    return all_of(answers) if every and attribute not in _ADDRESSES else any_of(answers)
+def filter_matches(member: Member, attribute: str, value: str, *, every: bool = False) -> bool | None:
+    """Return whether any of the comma-separated patterns matches the node, or all of them with `every`."""
+    results = [_matches(member, attribute, p.strip()) for p in value.split(",") if p.strip()]
+    # For addresses, one match is enough in every kind of filter.
+    return all_of(results) if every and attribute not in _ADDRESSES else any_of(results)
 
 
-def any_of(answers: Iterable[bool | None]) -> bool | None:
-    """True when one is, None when that hangs on what is not known."""
-    found = set(answers)
-    return True if True in found else None if None in found else False
+def any_of(results: Iterable[bool | None]) -> bool | None:
+    """Return a three-valued OR, in which None is unknown."""
+    values = set(results)
+    return True if True in values else None if None in values else False
 
 
-def all_of(answers: Iterable[bool | None]) -> bool | None:
-    """False when one is, None when that hangs on what is not known."""
-    found = set(answers)
-    return False if False in found else None if None in found else True
+def all_of(results: Iterable[bool | None]) -> bool | None:
+    """Return a three-valued AND, in which None is unknown."""
+    values = set(results)
+    return False if False in values else None if None in values else True
 
 
 def _matches(member: Member, attribute: str, pattern: str) -> bool | None:
     if attribute in _NAMES:
-        return _like(pattern, member.name)
+        return _wildcard_match(pattern, member.name)
     if attribute == "_id":
         return None if member.id is None else pattern == member.id
     if attribute in _ADDRESSES:
@@ -52,34 +52,34 @@ def _matches(member: Member, attribute: str, pattern: str) -> bool | None:
     if attribute.startswith(_NOT_KEPT):
         return None
     actual = member.attributes.get(attribute)
-    return actual is not None and _like(pattern, actual)
+    return actual is not None and _wildcard_match(pattern, actual)
 
 
 def _is_address(member: Member, pattern: str) -> bool | None:
-    """Addresses are compared without their port; IPv6 has many spellings."""
+    """Compare an address without its port. IPv6 addresses have several spellings."""
     if member.address is None:
         return None
     address = member.address.rsplit(":", 1)[0].strip("[]")
-    return _like(pattern, address) or _spelled(pattern) == _spelled(address)
+    return _wildcard_match(pattern, address) or _normalized(pattern) == _normalized(address)
 
 
 def _is_host(member: Member, pattern: str) -> bool | None:
-    """A name that differs in case or domain alone: Elasticsearch does not match it, but it may be meant."""
+    """Compare a host name. One that only differs in case or domain is unknown: it does not match, but may be meant."""
     if member.host is None:
         return None
-    if _like(pattern, member.host):
+    if _wildcard_match(pattern, member.host):
         return True
     alike = pattern.lower().partition(".")[0] == member.host.lower().partition(".")[0]
     return None if alike and not is_ip(pattern) else False
 
 
-def _spelled(text: str) -> object:
-    """The address itself; a text that is none as it is."""
+def _normalized(text: str) -> object:
+    """Return the parsed IP address, or the text if it is not one."""
     try:
         return ip_address(text)
     except ValueError:
         return text
 
 
-def _like(pattern: str, text: str) -> bool:
+def _wildcard_match(pattern: str, text: str) -> bool:
     return re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), text, re.DOTALL) is not None

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Literal
 
-from bdops.components.es.facts.filters import means
+from bdops.components.es.facts.filters import filter_matches
 from bdops.components.es.facts.lookups import shards_by_index
 from bdops.components.es.facts.nodes import holds_data, node_roles
 from bdops.components.es.facts.shutdowns import effective_shutdowns
@@ -283,13 +283,13 @@ def _resolve_filter(
     state: EsState, owner: str, level: Level, name: str, value: str, attribute: str
 ) -> NonDefaultSetting:
     """Resolve a filter. An inventory node that is down or has unknown attributes may be one that it matches."""
-    answers = {m.name: means(m, attribute, value, every=".require." in name) for m in state.members or ()}
+    answers = {m.name: filter_matches(m, attribute, value, every=".require." in name) for m in state.members or ()}
     unsure = [f"{n} (its {attribute.lstrip('_')} is unknown)" for n, known in answers.items() if known is None]
     if state.members is None:
         unsure.append("any node (the members are unknown)")
     for node in state.expected or ():
         by_name = attribute in ("_name", "name")
-        if node.name not in answers and (not by_name or means(Member(name=node.name), attribute, value)):
+        if node.name not in answers and (not by_name or filter_matches(Member(name=node.name), attribute, value)):
             unsure.append(f"{node.name} (it is down)")
     return NonDefaultSetting(
         object=owner,

@@ -13,7 +13,7 @@ from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import name_batches
 from bdops.components.es.collect.cluster_state import StateCache
 from bdops.components.es.collect.collector import collect_node_reports, collect_through, with_node_reports
-from bdops.components.es.collect.parse import Own
+from bdops.components.es.collect.parse import NodeReport
 from bdops.components.es.collect.recoveries import Recoveries
 from bdops.components.es.facts import drain_feasibility, filter_changes
 from bdops.components.es.facts.stale_settings import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
@@ -92,7 +92,7 @@ class EsDriver(BaseDriver):
         self._failover = Failover()
         settings: Settings = deployment.settings
         self.rules: RestartRules = settings.restart
-        self._reports: dict[str, tuple[float, Own]] = {}
+        self._reports: dict[str, tuple[float, NodeReport]] = {}
         self._cache = StateCache()
         self._lock = threading.Lock()
 

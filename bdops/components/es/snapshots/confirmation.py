@@ -63,7 +63,7 @@ def _changed(reliance: Reliance, files_of: FilesOf) -> list[str]:
     testable = {name for name in snapshot_records.indices_of(kept) if not is_system_index(name)}
     return [
         name
-        for name in snapshot_records.whole_ones(kept, sorted(testable.intersection(reliance.series)))
+        for name in snapshot_records.complete_indices(kept, sorted(testable.intersection(reliance.series)))
         if not _shared([files_of(record).get(name) for record in reliance.series[name]])
     ]
 

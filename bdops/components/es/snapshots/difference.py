@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 
-from bdops.components.es.collect.global_state import PARTS, Difference, Noted, global_differences
+from bdops.components.es.collect.global_state import PARTS, Difference, RecordedState, global_differences
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.core.report import Report
 from bdops.snapshots.reports import difference_report
@@ -26,7 +26,7 @@ class Side:
 
     name: str
     indices: Mapping[str, IndexSize]
-    state: Noted | None = None
+    state: RecordedState | None = None
     without: bool = False
     live: bool = False
     why_not: str = ""

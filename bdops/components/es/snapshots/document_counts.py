@@ -87,7 +87,7 @@ def censuses(
     for record in records:
         counted, measures = _unpacked(record, marks.get(record.id, {})), []
         counters = _counters(marks.get(record.id, {}))
-        for name in snapshot_records.whole_ones(record, _indices(record)):
+        for name in snapshot_records.complete_indices(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
             thing, internal = f"index {name}", is_system_index(name)
             refilled = bool(counters) and counters.get(short_digest(name), 0) < 0

@@ -122,20 +122,20 @@ def pick(known: Iterable[SnapshotRecord], id: str | None, patterns: Sequence[str
     Raises UsageError for a pattern that no index is like. Pure.
     """
     known = list(known)
-    record = snapshot_records.newest_of(known, id, patterns)
+    record = snapshot_records.select_snapshot(known, id, patterns)
     indices = snapshot_records.indices_of(record)
     notes = []
-    if id is None and patterns and (others := snapshot_records.left_behind(record, known, patterns)):
+    if id is None and patterns and (others := snapshot_records.only_in_other_snapshots(record, known, patterns)):
         notes.append(f"from {record.id}, which has no {format_list(others, 4)}; other snapshots have")
     for pattern in patterns or ():
-        if not any(snapshot_records.asked_for(i, [pattern.removeprefix("-")]) for i in indices):
+        if not any(snapshot_records.is_selected(i, [pattern.removeprefix("-")]) for i in indices):
             raise UsageError(
                 f"--index {pattern}: {record.id} has none like that", hint=f"it has {format_list(indices, 6)}"
             )
-    if own := snapshot_records.kept_out(record, patterns):
+    if own := snapshot_records.skipped_system_indices(record, patterns):
         taking = command("--index", own[0])
         notes.append(f"without {format_list(own, 4)}, which the servers made for themselves: {taking} takes it")
-    if not (found := [i for i in indices if snapshot_records.asked_for(i, patterns) and i not in own]):
+    if not (found := [i for i in indices if snapshot_records.is_selected(i, patterns) and i not in own]):
         raise UsageError(f"{record.id} has no index that is asked for", hint=f"it has {format_list(indices, 6)}")
     return Picked(record, found, tuple(notes))
 
@@ -144,12 +144,12 @@ def drill(vault: EsVault, id: str | None, patterns: Sequence[str] | None, at: da
     """Restore indices beside what lives, compare, and remove them. Those that are not whole are left out."""
     picked = pick(vault.records(), id, patterns)
     require_not_newer(picked.record, vault.version())
-    if not (indices := snapshot_records.whole_ones(picked.record, picked.indices)):
+    if not (indices := snapshot_records.complete_indices(picked.record, picked.indices)):
         raise UsageError(f"{picked.record.id} has no such index with all its shards", hint="bdops es snapshot list")
     args = picked.beside(drill_prefix(at), indices)
     note = f"{len(indices)} indices restored beside, compared, removed"
-    every = set(snapshot_records.whole_ones(picked.record, snapshot_records.indices_of(picked.record)))
-    left_out = every.difference(snapshot_records.kept_out(picked.record, None), indices)
+    every = set(snapshot_records.complete_indices(picked.record, snapshot_records.indices_of(picked.record)))
+    left_out = every.difference(snapshot_records.skipped_system_indices(picked.record, None), indices)
     limits = (command("--index", *sorted(patterns or ())),) if left_out else ()
     return Proposal((restore_test_target(picked.record, args, note, at, limits=limits),), picked.notes)
 
@@ -219,7 +219,7 @@ def require_whole(picked: Picked) -> None:
 
 
 def _not_whole(picked: Picked) -> list[str]:
-    return sorted(set(picked.indices).difference(snapshot_records.whole_ones(picked.record, picked.indices)))
+    return sorted(set(picked.indices).difference(snapshot_records.complete_indices(picked.record, picked.indices)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -296,7 +296,7 @@ def sides(
     old = vault.side(first)
     new = vault.side(second) if second else vault.live_side(old.indices if INDICES in parts else None)
     old, new = (
-        replace(s, indices={n: i for n, i in s.indices.items() if snapshot_records.asked_for(n, patterns)})
+        replace(s, indices={n: i for n, i in s.indices.items() if snapshot_records.is_selected(n, patterns)})
         for s in (old, new)
     )
     return old, new

@@ -14,7 +14,7 @@ from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
 from bdops.components.es.client.snapshot_errors import fallback_params, snapshot_error_hint
 from bdops.components.es.collect import snapshot_records
-from bdops.components.es.collect.global_state import Noted, read_global_state
+from bdops.components.es.collect.global_state import RecordedState, read_global_state
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots import confirmation, document_counts, registration, restore, restore_test
 from bdops.components.es.snapshots.difference import Side
@@ -155,7 +155,7 @@ class EsVault:
         return _of(snapshot_records.records(self.destination, self._read(escape(id))), id)
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return snapshot_records.gone(records, all_names(self.entry()))
+        return snapshot_records.deleted_contents(records, all_names(self.entry()))
 
     def deletion_order_constraint(self) -> str | None:
         return None
@@ -205,7 +205,7 @@ class EsVault:
         return Side(
             name=record.id,
             indices=snapshot_records.index_sizes(answer, record.id),
-            state=None if without else snapshot_records.noted_state(answer, record.id),
+            state=None if without else snapshot_records.recorded_state(answer, record.id),
             without=without,
             why_not=f"of {record.id} no global state is noted: `create --global-state` of this bdops notes it",
         )
@@ -219,7 +219,7 @@ class EsVault:
             name="the cluster",
             live=True,
             indices={n: IndexSize(shards=i.shards, size_bytes=bytes_of.get(n)) for n, i in live.items()},
-            state=Noted(state=read_global_state(node)),
+            state=RecordedState(state=read_global_state(node)),
         )
 
     def verify(self) -> tuple[str, ...]:
@@ -273,7 +273,7 @@ class EsVault:
         _require_good(record)
         if new.hold and not record.hold:
             return pending("its hold to be recorded")
-        noted = not new.body[GLOBAL] or snapshot_records.noted_state(answer, id)
+        noted = not new.body[GLOBAL] or snapshot_records.recorded_state(answer, id)
         return DONE if noted else pending("its global state to be noted")
 
     def _deleted(self, step: Step) -> Progress:

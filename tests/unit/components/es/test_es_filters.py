@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.es.facts.filters import means
+from bdops.components.es.facts.filters import filter_matches
 from bdops.components.es.state import Member
 
 NODE = Member(
@@ -45,10 +45,10 @@ CASES: dict[str, tuple[Member, str, str, bool | None]] = {
 @pytest.mark.parametrize("name", CASES)
 def test_a_filter_is_matched_or_it_cannot_be_told(name: str) -> None:
     member, attribute, value, expected = CASES[name]
-    assert means(member, attribute, value) is expected
+    assert filter_matches(member, attribute, value) is expected
 
 
 def test_of_require_every_value_must_match_but_one_address_will_do() -> None:
-    assert means(NODE, "_name", "data-3,data-*", every=True) is True
-    assert means(NODE, "_name", "data-3,data-4", every=True) is False
-    assert means(NODE, "_ip", "10.0.0.3,10.0.0.4", every=True) is True
+    assert filter_matches(NODE, "_name", "data-3,data-*", every=True) is True
+    assert filter_matches(NODE, "_name", "data-3,data-4", every=True) is False
+    assert filter_matches(NODE, "_ip", "10.0.0.3,10.0.0.4", every=True) is True

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.collect.recoveries import LONG_S, compared
+from bdops.components.es.collect.recoveries import LONG_S, mark_stalled
 from bdops.components.es.state import Recovery
 
 OLD = Recovery(index="logs", shard=0, node="node1", stage="INDEX", running_s=LONG_S, copied_bytes=5, total_bytes=9)
@@ -20,10 +20,10 @@ OLD = Recovery(index="logs", shard=0, node="node1", stage="INDEX", running_s=LON
 def test_an_old_one_stands_still_when_nothing_but_its_time_has_changed(
     changes: dict[str, Any], still_s: float | None
 ) -> None:
-    (found,) = compared([OLD], [replace(OLD, running_s=LONG_S + 3, **changes)])
+    (found,) = mark_stalled([OLD], [replace(OLD, running_s=LONG_S + 3, **changes)])
     assert found.still_s == still_s
 
 
 def test_a_young_one_may_rest() -> None:
-    (found,) = compared([replace(OLD, running_s=1)], [replace(OLD, running_s=4)])
+    (found,) = mark_stalled([replace(OLD, running_s=1)], [replace(OLD, running_s=4)])
     assert found.still_s is None

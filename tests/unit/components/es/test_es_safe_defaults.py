@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.global_state import BUILT_IN, GlobalState, noted_part
+from bdops.components.es.collect.global_state import BUILT_IN, GlobalState, summarize_part
 from bdops.components.es.facts.stale_settings import ENABLE, stale_settings
 from bdops.components.es.gates import can_stop_facts, gate_facts
 from bdops.components.es.operations.reroute import plan
@@ -173,7 +173,7 @@ def test_a_job_may_restart_the_node_with_the_only_copy_that_can_stop_refuses() -
 def test_no_secret_setting_reaches_a_state_or_a_plan() -> None:
     settings = {"xpack.monitoring.exporters.a.auth.password": "canary", "cluster.metadata.a": "https://u:canary@h"}
     assert "canary" not in repr(parse.settings({"persistent": settings, "transient": settings}))
-    assert "canary" not in repr(noted_part("settings", settings))
+    assert "canary" not in repr(summarize_part("settings", settings))
     before = registration.definition("url", {"url": "https://u:canary@h/backups"})
     with pytest.raises(UsageError, match="url contains a secret"):
         registration.register_target("backups", registration.definition("fs", {"location": "/b"}), before)

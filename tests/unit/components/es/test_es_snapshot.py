@@ -62,7 +62,7 @@ def test_marks_say_what_a_snapshot_cannot_and_are_none_themselves() -> None:
     assert (two.hold, two.proved_at) == ("newer", None)
     assert len(snapshot_records.marks_of(answer, "n1")) == 2, snapshot_records.marks_of(answer, "n1")
     assert len(snapshot_records.marks_of(answer, "n1", "hold")) == 1
-    assert [r.proved_at for r in snapshot_records.drill_results(answer)] == [datetime(2026, 11, 20, tzinfo=UTC)]
+    assert [r.proved_at for r in snapshot_records.restore_test_results(answer)] == [datetime(2026, 11, 20, tzinfo=UTC)]
 
 
 def test_system_indices_are_not_restored_by_name_but_with_their_feature() -> None:

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.es.collect.snapshot_records import IndexSize, asked_for
+from bdops.components.es.collect.snapshot_records import IndexSize, is_selected
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.progress import Pace
 from bdops.components.es.snapshots.replacement import SHOWN, Replacement, require_no_data_stream, shown
@@ -56,9 +56,9 @@ def test_what_is_behind_a_data_stream_is_not_restored_into_place() -> None:
 
 def test_a_pattern_with_a_minus_leaves_out() -> None:
     every = ["logs-1", "logs-2", "orders"]
-    assert [n for n in every if asked_for(n, ["logs-*", "-*-2"])] == ["logs-1"]
-    assert [n for n in every if asked_for(n, ["-logs-*"])] == ["orders"]
-    assert [n for n in every if asked_for(n, None)] == every
+    assert [n for n in every if is_selected(n, ["logs-*", "-*-2"])] == ["logs-1"]
+    assert [n for n in every if is_selected(n, ["-logs-*"])] == ["orders"]
+    assert [n for n in every if is_selected(n, None)] == every
 
 
 def test_a_copy_is_told_with_its_rate_and_what_is_left() -> None:

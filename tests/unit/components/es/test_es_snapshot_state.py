@@ -18,11 +18,11 @@ from bdops.components.es.collect.global_state import (
     MAX_CHUNKS,
     PARTS,
     GlobalState,
-    Noted,
+    RecordedState,
     decode,
     encode,
     global_differences,
-    noted_part,
+    summarize_part,
 )
 from bdops.components.es.collect.snapshot_records import IndexSize
 from bdops.components.es.snapshots.difference import INDICES, Side, differences
@@ -35,7 +35,9 @@ states = st.dictionaries(
 
 
 def big(things: int) -> GlobalState:
-    return GlobalState({"index_templates": noted_part("index_templates", {f"t{n}": {"n": n} for n in range(things)})})
+    return GlobalState(
+        {"index_templates": summarize_part("index_templates", {f"t{n}": {"n": n} for n in range(things)})}
+    )
 
 
 @given(states)
@@ -64,20 +66,20 @@ def test_each_mark_fits_into_what_a_snapshot_may_have_of_metadata(snapshot: str)
 
 
 def test_secrets_are_not_noted_and_what_the_server_brings_along_is_one_entry() -> None:
-    settings = noted_part("settings", {"xpack.mail.password": "hunter2", "cluster.max_shards_per_node": "900"})
+    settings = summarize_part("settings", {"xpack.mail.password": "hunter2", "cluster.max_shards_per_node": "900"})
     assert "hunter2" not in json.dumps(settings)
     assert settings["cluster.max_shards_per_node"] == "900"
     mine, theirs = {"index_patterns": ["mine-*"]}, {"_meta": {"managed": True}}
     bodies = {"mine": mine, "logs": theirs, ".watches": mine}
-    assert list(noted_part("index_templates", bodies)) == ["mine", BUILT_IN]
-    newer = noted_part("index_templates", {**bodies, "metrics": theirs})
-    before = GlobalState({"index_templates": noted_part("index_templates", bodies)})
+    assert list(summarize_part("index_templates", bodies)) == ["mine", BUILT_IN]
+    newer = summarize_part("index_templates", {**bodies, "metrics": theirs})
+    before = GlobalState({"index_templates": summarize_part("index_templates", bodies)})
     assert [d.name for d in global_differences(before, GlobalState({"index_templates": newer}))[0]] == [BUILT_IN]
 
 
 def test_the_lease_of_a_job_is_no_difference() -> None:
     """The job that takes the snapshot has one itself, kept in a component template."""
-    assert not noted_part("component_templates", {"bdops-lease-3": {"template": {}}})
+    assert not summarize_part("component_templates", {"bdops-lease-3": {"template": {}}})
 
 
 def test_a_policy_is_the_same_whenever_the_server_has_stored_it() -> None:
@@ -85,9 +87,9 @@ def test_a_policy_is_the_same_whenever_the_server_has_stored_it() -> None:
     policy: dict[str, Any] = {"phases": {"delete": {"min_age": "30d", "actions": {"delete": {}}}}}
     stored = {"version": 1, "modified_date": "2026-01-01T00:00:00Z", "policy": policy, "in_use_by": {"indices": []}}
     again = {**stored, "version": 2, "modified_date": "2026-02-01T00:00:00Z", "in_use_by": {"indices": ["a"]}}
-    one, two = (noted_part("policies", by_name({"month": body})) for body in (stored, again))
+    one, two = (summarize_part("policies", by_name({"month": body})) for body in (stored, again))
     assert one == two
-    changed = noted_part("policies", by_name({"month": {**stored, "policy": {"phases": {}}}}))
+    changed = summarize_part("policies", by_name({"month": {**stored, "policy": {"phases": {}}}}))
     assert changed != one
 
 
@@ -111,24 +113,26 @@ def answer(state: GlobalState, begun: str, *generations: datetime, without: int 
 def test_the_noted_state_is_whole_or_none() -> None:
     state = big(300)
     assert len(encode(state)) > 2
-    assert snapshot_records.noted_state(answer(state, state.digest, AT), "n1") == Noted(state=state)
-    assert snapshot_records.noted_state(answer(state, "another", AT), "n1") == Noted(state=state, changed=True)
-    assert snapshot_records.noted_state(answer(state, state.digest, AT, without=1), "n1") is None
-    assert snapshot_records.noted_state(answer(state, state.digest), "n1") is None
+    assert snapshot_records.recorded_state(answer(state, state.digest, AT), "n1") == RecordedState(state=state)
+    assert snapshot_records.recorded_state(answer(state, "another", AT), "n1") == RecordedState(
+        state=state, changed=True
+    )
+    assert snapshot_records.recorded_state(answer(state, state.digest, AT, without=1), "n1") is None
+    assert snapshot_records.recorded_state(answer(state, state.digest), "n1") is None
     # A run was killed between the first and the second mark; the next one has noted all of it anew.
     killed = answer(state, state.digest, AT)
     killed["snapshots"] = killed["snapshots"][:2] + answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:]
-    found = snapshot_records.noted_state(killed, "n1")
+    found = snapshot_records.recorded_state(killed, "n1")
     assert found is not None
     assert found.state == state
     # And one was killed in the middle of noting it again: halves of two are none.
     mixed = answer(state, state.digest, AT)
     mixed["snapshots"] += answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:2]
-    assert snapshot_records.noted_state(mixed, "n1") is None
+    assert snapshot_records.recorded_state(mixed, "n1") is None
 
 
 def side(name: str, state: GlobalState | None, size: int = 1000, **more: Any) -> Side:
-    noted = Noted(state=state) if state else None
+    noted = RecordedState(state=state) if state else None
     return Side(name=name, indices={"orders": IndexSize(shards=2, size_bytes=size)}, state=noted, **more)
 
 

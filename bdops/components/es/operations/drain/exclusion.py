@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from bdops.checks.advice import Advice
-from bdops.components.es.collect.recoveries import Arrival, Meter, watching
+from bdops.components.es.collect.recoveries import Arrival, Meter, with_progress_timeout
 from bdops.components.es.facts.drain_feasibility import absent_nodes, copies_on, describe_remaining, drain_obstacles
 from bdops.components.es.facts.pinned_shards import lost_shards_on
 from bdops.components.es.facts.shard_copies import copy_sizes
@@ -190,7 +190,7 @@ class Drainer:
         has returned while its shards are still unassigned.
         """
         rate, meter, sizes = Rate(STALLED_S), Meter(self.copied_bytes), copy_sizes(self.read_with_sizes())
-        read = watching(self.read)
+        read = with_progress_timeout(self.read)
         while True:
             state = read()
             remaining = copies_on(state, nodes)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.components.es.collect.recoveries import Arrival, Meter, watching
+from bdops.components.es.collect.recoveries import Arrival, Meter, with_progress_timeout
 from bdops.components.es.facts.stale_settings import CLUSTER, REBALANCE, THRESHOLD
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.overrides import Change, override_setting, setting_level
@@ -63,7 +63,7 @@ class Mover:
         batch = step_arguments(step, Batch)
         override_setting(context, self._settings(), REBALANCE, "none", self.change)
         rate, meter, refused = Rate(STALLED_S), Meter(self.copied_bytes), dict[ShardMove, str]()
-        read = watching(self.read)
+        read = with_progress_timeout(self.read)
         while True:
             state = read()
             moves = move_progress(state, batch.moves) if state.shards is not None else ()

@@ -9,7 +9,7 @@ from typing import Any
 
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect import parse
-from bdops.components.es.collect.recoveries import Recoveries, watching
+from bdops.components.es.collect.recoveries import Recoveries, with_progress_timeout
 from bdops.components.es.facts.nodes import holds_data, node_roles
 from bdops.components.es.facts.suggestions import why_command
 from bdops.components.es.operations.rebalance.requests import reroute
@@ -97,7 +97,7 @@ class Rerouter:
     def _await_started(self, wanted: Mapping[str, int], context: ActionContext) -> None:
         """Until each shard has so many started copies, or all that it has. Raises OperationFailed with the cause."""
         pace = Rate(STALLED_S)
-        read = watching(self.read)
+        read = with_progress_timeout(self.read)
         while True:
             state = read()
             there = plan.started(state)

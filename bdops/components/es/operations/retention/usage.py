@@ -11,7 +11,7 @@ from typing import Any
 from bdops.components.es.client.errors import error_reason
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape, name_lists
-from bdops.components.es.collect.lifecycle import policies_of_ism
+from bdops.components.es.collect.lifecycle import ism_policies
 from bdops.components.es.facts.indices import is_system_index
 from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.retention.dates import require_majority_time, require_same_time
@@ -137,7 +137,7 @@ def _policies_of_ism(node: Node, names: Iterable[str]) -> dict[str, str | None]:
             continue
         if answer.status == 200:
             more = (node.get(f"{plugin}/_ism/explain/{part}", timeout_s=CALL_S) for part in parts[1:])
-            return {name: policy for body in (answer.body, *more) for name, policy in policies_of_ism(body).items()}
+            return {name: policy for body in (answer.body, *more) for name, policy in ism_policies(body).items()}
         if answer.status not in (400, 405):
             raise StateUnknown(f"could not read which indices ISM manages: {error_reason(answer)}", where=node.where)
     if refused:
