@@ -15,13 +15,9 @@ from enum import Enum
 from fractions import Fraction
 from functools import cached_property
 from itertools import chain
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from bdops.core.units import format_list
-
-if TYPE_CHECKING:
-    from bdops.checks.model import State
-
 
 BROKEN_CONFIG = "BROKEN_CONFIG"
 BROKEN_CONFIG_RULE = {BROKEN_CONFIG: "a configuration file is not valid XML, so the server would not start again"}
@@ -287,11 +283,18 @@ class GateResult:
         return worst_verdict(reason.verdict for reason in self.reasons)
 
 
-def unknown_reason(state: State, needed: Iterable[str], rule: str) -> Reason | None:
+class CollectedState(Protocol):
+    """A state with the error of each field that could not be collected."""
+
+    @property
+    def unread(self) -> Mapping[str, str]: ...
+
+
+def unknown_reason(state: CollectedState, needed: Iterable[str], rule: str) -> Reason | None:
     """Return an UNKNOWN reason if any of the needed state fields is missing."""
     missing = tuple(name for name in needed if getattr(state, name) is None)
-    why = "; ".join(f"{name}: {state.unread.get(name, 'not collected')}" for name in missing)
-    return Reason(rule=rule, verdict=Permission.UNKNOWN, objects=missing, harm=why) if missing else None
+    errors = "; ".join(f"{name}: {state.unread.get(name, 'not collected')}" for name in missing)
+    return Reason(rule=rule, verdict=Permission.UNKNOWN, objects=missing, harm=errors) if missing else None
 
 
 def describe(reason: Reason) -> str:

@@ -55,10 +55,17 @@ class Incident:
 
     @property
     def advice(self) -> tuple[Hint, ...]:
-        """The root's advice. A service manager knows less than the component, whose warnings always apply."""
-        if self.root is self.headline or self.root.tier is Tier.PROCESS:
+        """The root's advice, with the headline's warnings.
+
+        A component knows more about its own server and disk than a host check does, so its advice comes first.
+        """
+        if self.root.tier is Tier.PROCESS:
             return self.headline.advice
-        return (*self.root.advice, *(hint for hint in self.headline.advice if hint.warning))
+        local = (part for part in self.parts if part.tier in (Tier.RESOURCES, Tier.STORAGE))
+        first = [hint for part in local for hint in part.advice] if self.root.tier is Tier.MACHINE else []
+        return tuple(
+            dict.fromkeys((*first, *self.root.advice, *(hint for hint in self.headline.advice if hint.warning)))
+        )
 
 
 def group_incidents(
@@ -111,9 +118,11 @@ def _group_by_root(
 
 
 def _system_of(problem: Problem) -> str:
-    """Return the component that a host check blames. Stopped services of two systems are two incidents."""
-    blames_instance = problem.subject.endswith("/host") and problem.blames and problem.blames[0].count("/") > 1
-    return problem.blames[0].split("/")[1] if blames_instance else ""
+    """Return the kind of server that a host check blames. A stopped broker and a stopped NameNode are two incidents."""
+    if not problem.subject.endswith("/host") or not problem.blames or problem.blames[0].count("/") < 2:
+        return ""
+    _, component, _, *process = problem.blames[0].split("/")
+    return "/".join((component, *process))
 
 
 def _incident(

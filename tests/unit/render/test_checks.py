@@ -71,6 +71,12 @@ def test_stopped_services_of_two_systems_are_two_blocks():
     assert sorted(incident.headline.result.code for incident in checked.incidents) == [DOWN.code, "ZK_SERVER_DOWN"]
 
 
+def test_a_full_disk_gets_the_components_advice_before_the_hosts():
+    full = result("KAFKA_DISK_USE", ("node3:/data", "full", BROKER))
+    (incident,) = survey(full, DISK).incidents
+    assert [hint.id for hint in incident.advice] == [full.cause, DISK.cause]
+
+
 def test_findings_of_one_check_are_one_block_whatever_they_blame():
     throttles = result("KAFKA_THROTTLE_LEFT", ("broker 3", "rate", BROKER), ("topic t", "replicas", ()))
     assert len(survey(throttles).incidents) == 1
