@@ -243,31 +243,31 @@ Plans and their waves:
         if refused:
   new: |2
         if False:
-  test: tests/unit/jobs/test_planning.py::test_a_plan_that_a_gate_refuses_or_cannot_judge_is_not_made
+  test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_if_a_gate_refuses_or_is_unknown
 - file: bdops/jobs/planning.py
   function: _judge
   change: an unknown verdict is planned all the same
   old: reason.verdict is Permission.WAIT or
   new: reason.verdict in (Permission.WAIT, Permission.UNKNOWN) or
-  test: tests/unit/jobs/test_planning.py::test_a_plan_that_a_gate_refuses_or_cannot_judge_is_not_made
+  test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_if_a_gate_refuses_or_is_unknown
 - file: bdops/jobs/planning.py
   function: make_plan
   change: moves that their gate refuses are planned all the same
   old: answers += deciding
   new: answers += []
-  test: tests/unit/jobs/test_planning.py::test_moves_that_their_gate_refuses_are_refused_before_anybody_is_asked
+  test: tests/unit/jobs/test_planning.py::test_refused_moves_are_refused_before_the_prompt
 - file: bdops/jobs/planning.py
   function: _read
   change: a cluster without an id is taken for the right one
   old: 'if identity is None and not part.nameless:'
   new: 'if False:'
-  test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_for_a_cluster_that_does_not_say_which_it_is
+  test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_without_a_cluster_id
 - file: bdops/jobs/planning.py
   function: stale_differences
   change: a plan for another inventory is carried out
   old: if before[key] != after[key]
   new: if False
-  test: tests/unit/jobs/test_planning.py::test_a_changed_port_and_a_moved_host_are_told_and_nothing_else
+  test: tests/unit/jobs/test_planning.py::test_only_the_changed_port_and_address_are_reported
 - file: bdops/jobs/launch.py
   function: require_same_clusters
   change: a plan is carried out on another cluster
@@ -281,13 +281,13 @@ Plans and their waves:
   change: a resume restarts again what was restarted
   old: already = _is_done(run, step, act)
   new: already = False
-  test: tests/unit/jobs/test_engine.py::test_killed_again_and_again_it_ends_all_the_same
+  test: tests/unit/jobs/test_engine.py::test_a_job_killed_repeatedly_still_finishes
 - file: bdops/jobs/steps.py
   function: carry_out_step
   change: no gate before the act
   old: 'if index <= step.last_gated and act != EMPTY:'
   new: 'if False:'
-  test: tests/unit/jobs/test_engine.py::test_a_gate_that_cannot_tell_stays_shut
+  test: tests/unit/jobs/test_engine.py::test_an_unknown_gate_refuses
 - file: bdops/jobs/steps.py
   function: carry_out_step
   change: the next one goes before this one is back
@@ -305,7 +305,7 @@ Plans and their waves:
   change: an unknown verdict opens the gate
   old: 'if answer.verdict is Permission.OK:'
   new: 'if answer.verdict in (Permission.OK, Permission.UNKNOWN):'
-  test: tests/unit/jobs/test_engine.py::test_a_gate_that_cannot_tell_stays_shut
+  test: tests/unit/jobs/test_engine.py::test_an_unknown_gate_refuses
 - file: bdops/jobs/steps.py
   function: answer_for
   change: the others of the wave are not counted
@@ -319,20 +319,20 @@ Plans and their waves:
         if news:
   new: |2
         if False:
-  test: tests/unit/jobs/test_engine.py::test_a_server_that_goes_down_meanwhile_pauses_the_job_and_nothing_more_is_taken_down
+  test: tests/unit/jobs/test_engine.py::test_an_unexpected_outage_pauses_the_job_before_the_next_stop
 - file: bdops/jobs/steps.py
   function: _perform
   change: an act is not in the journal before it is done
   old: |2
         run.note("act_announced", step=step.id, act=act, attempt=attempt, **({"anew": True} if anew else {}))
   new: ''
-  test: tests/unit/jobs/test_ledger.py::test_the_journal_has_the_act_and_the_former_value_before_anything_is_changed
+  test: tests/unit/jobs/test_ledger.py::test_the_action_and_the_previous_value_are_journaled_before_the_change
 - file: bdops/jobs/steps.py
   function: _wait_until_done
   change: a server is taken for back after one good reading
   old: readings = rules.stable_reads if step.instance and not prepares else 1
   new: readings = 1
-  test: tests/unit/jobs/test_engine.py::test_a_server_that_is_back_for_a_moment_is_not_back
+  test: tests/unit/jobs/test_engine.py::test_a_briefly_healthy_server_is_not_verified
 - file: bdops/jobs/executor.py
   function: _narrow
   change: a wave is not made smaller when fewer may go by now
@@ -346,7 +346,7 @@ The order of a restart:
   change: who has become the leader since the plan does not go last
   old: 'if run.actors[step.component].leads(state, step.instance):'
   new: 'if False:'
-  test: tests/unit/jobs/test_engine.py::test_who_leads_by_now_goes_last
+  test: tests/unit/jobs/test_engine.py::test_a_new_leader_goes_last
 - file: bdops/components/kafka/operations/restart.py
   function: targets
   change: the active controller goes with the others
@@ -409,7 +409,7 @@ The journal:
   old: |2
                     os.fsync(self._file)
   new: ''
-  test: tests/unit/jobs/test_journal.py::test_an_event_is_on_the_disk_before_anybody_goes_on
+  test: tests/unit/jobs/test_journal.py::test_an_event_is_synced_before_append_returns
 - file: bdops/jobs/state.py
   function: JobState
   change: a step that was begun counts as done
@@ -417,13 +417,13 @@ The journal:
     step.started = True
   new: |
     step.started = step.done = True
-  test: tests/unit/jobs/test_journal.py::test_a_step_is_done_only_when_the_journal_says_so
+  test: tests/unit/jobs/test_journal.py::test_a_step_is_done_only_after_its_done_event
 - file: bdops/jobs/state.py
   function: JobState._restore
   change: after a pause a setting is not borrowed again
   old: step.verified.discard(loan.acts.get(holder, ""))
   new: pass
-  test: tests/unit/jobs/test_fold_loans.py::test_an_act_that_borrowed_is_done_again_after_a_pause_before_the_server_went_down
+  test: tests/unit/jobs/test_fold_loans.py::test_an_override_is_repeated_after_a_pause_before_the_stop
 
 Settings that a job borrows:
 - file: bdops/jobs/executor.py
@@ -431,19 +431,19 @@ Settings that a job borrows:
   change: after a failure nothing is put back
   old: left = _give_everything_back(run)
   new: left = _give_everything_back(run) if error is None else []
-  test: tests/unit/jobs/test_engine.py::test_a_process_that_ends_at_once_is_told_when_its_service_manager_says_so
+  test: tests/unit/jobs/test_engine.py::test_a_process_that_exits_at_once_is_reported_early
 - file: bdops/jobs/state.py
   function: JobState._borrow
   change: the second borrower's value is taken for the former one
   old: 'if loan and not loan.restored:'
   new: 'if False:'
-  test: tests/unit/jobs/test_journal.py::test_a_loan_is_open_until_it_is_restored_and_keeps_the_first_previous_value
+  test: tests/unit/jobs/test_journal.py::test_an_override_is_active_until_restored_and_keeps_the_first_previous_value
 - file: bdops/jobs/run.py
   function: Run.give_back
   change: a setting is put back while another step needs it
   old: 'if not loan.holders:'
   new: 'if True:'
-  test: tests/unit/jobs/test_ledger.py::test_what_two_steps_need_is_put_back_by_the_last_of_them
+  test: tests/unit/jobs/test_ledger.py::test_a_shared_override_is_restored_by_its_last_holder
 - file: bdops/jobs/run.py
   function: Run.restore_all
   change: one setting that cannot be put back keeps the others from it
@@ -453,13 +453,13 @@ Settings that a job borrows:
   new: |2
                     except BdopsError as e:
                         return [(loan.borrowed, e)]
-  test: tests/unit/jobs/test_ledger.py::test_one_that_cannot_be_put_back_keeps_no_other_from_it
+  test: tests/unit/jobs/test_ledger.py::test_one_failed_restore_does_not_block_the_others
 - file: bdops/jobs/run.py
   function: Run.restore_all
   change: a setting is put back while it is being set
   old: 'if loan.holders & self.acting:'
   new: 'if False:'
-  test: tests/unit/jobs/test_engine.py::test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothing_set
+  test: tests/unit/jobs/test_engine.py::test_an_exit_between_ledger_entry_and_change_leaves_nothing_set
 - file: bdops/components/es/operations/driver.py
   function: EsActor._restrict_allocation
   change: allocation is changed before the ledger knows
@@ -489,7 +489,7 @@ One job at a time for each cluster:
   change: a lease that has run out is taken for good
   old: 'if self._lost is None and time.monotonic() >= self._good_until:'
   new: 'if False:'
-  test: tests/unit/jobs/test_lease.py::test_who_was_stopped_for_too_long_looks_again_before_the_next_act
+  test: tests/unit/jobs/test_lease.py::test_a_suspended_job_renews_the_lease_before_its_next_action
 - file: bdops/jobs/lease.py
   function: _SCRIPT
   change: a lease that another has is taken
@@ -504,14 +504,14 @@ One job at a time for each cluster:
         run.control.check()
   new: |2
         run.control.check()
-  test: tests/unit/jobs/test_engine.py::test_without_the_lease_nothing_is_changed_any_more
+  test: tests/unit/jobs/test_engine.py::test_nothing_is_changed_without_the_lease
 - file: bdops/jobs/run.py
   function: Context.borrow
   change: a setting is changed without the lease
   old: |2
             self.run.lease.check()
   new: ''
-  test: tests/unit/jobs/test_engine.py::test_without_the_lease_nothing_is_changed_any_more
+  test: tests/unit/jobs/test_engine.py::test_nothing_is_changed_without_the_lease
 
 Snapshots that stay:
 - file: bdops/snapshots/retention.py

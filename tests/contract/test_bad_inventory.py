@@ -1,4 +1,4 @@
-"""Malformed inventories in a hundred ways: each a ConfigError that names the file, never another exception."""
+"""Every malformed inventory raises a ConfigError that names the file, and never another exception."""
 
 from __future__ import annotations
 
@@ -128,7 +128,7 @@ def load_bytes(folder: Path, content: bytes) -> None:
 
 
 def require_clear(error: ConfigError, folder: Path) -> None:
-    """The error and each of its parts says where and what, in words for a person."""
+    """Assert that the error and each of its parts has a location and a readable message."""
     for each in error.errors if isinstance(error, ConfigErrors) else [error]:
         assert (each.where or "").startswith(str(folder)), (each.message, each.where)
         assert 8 < len(each.message) < 2000
@@ -157,12 +157,12 @@ def attempt(folder: Path, content: bytes) -> None:
 
 
 @given(st.binary(max_size=200))
-def test_any_bytes_are_judged(tmp_path: Path, content: bytes) -> None:
+def test_arbitrary_bytes_load_or_raise_config_error(tmp_path: Path, content: bytes) -> None:
     attempt(tmp_path, content)
 
 
 @given(st.text(alphabet="abc: \n\t-[]{}&*!|>'\"#%@,?~<1.0", max_size=120))
-def test_any_text_of_yaml_characters_is_judged(tmp_path: Path, text: str) -> None:
+def test_arbitrary_yaml_load_or_raise_config_error(tmp_path: Path, text: str) -> None:
     attempt(tmp_path, text.encode())
 
 
@@ -170,7 +170,7 @@ def test_any_text_of_yaml_characters_is_judged(tmp_path: Path, text: str) -> Non
     st.sampled_from([VALID, LARGE]),
     st.lists(st.tuples(st.floats(0, 1), st.integers(0, 12), st.binary(max_size=6)), min_size=1, max_size=4),
 )
-def test_a_valid_inventory_with_bytes_changed_is_judged(
+def test_mutated_bytes_load_or_raise_config_error(
     tmp_path: Path, text: str, edits: list[tuple[float, int, bytes]]
 ) -> None:
     content = text.encode()
@@ -199,7 +199,7 @@ TOKENS = [
 
 
 @given(st.sampled_from([VALID, LARGE]), st.data())
-def test_a_valid_inventory_with_lines_changed_is_judged(tmp_path: Path, text: str, data: st.DataObject) -> None:
+def test_mutated_lines_load_or_raise_config_error(tmp_path: Path, text: str, data: st.DataObject) -> None:
     lines = text.splitlines()
     for _ in range(data.draw(st.integers(1, 3))):
         at = data.draw(st.integers(0, len(lines) - 1))
@@ -219,13 +219,13 @@ def test_a_valid_inventory_with_lines_changed_is_judged(tmp_path: Path, text: st
 
 
 @given(st.text(alphabet="ab1[]:=#;'\" \n{}-vars children,%$!", max_size=150), st.sampled_from(["h", "h.ini", "h.yml"]))
-def test_any_ansible_inventory_is_judged(tmp_path: Path, text: str, name: str) -> None:
+def test_arbitrary_ansible_inventories_load_or_raise_config_error(tmp_path: Path, text: str, name: str) -> None:
     (tmp_path / name).write_text(text)
     with suppress(ConfigError):
         import_inventory(tmp_path / name, "x")
 
 
-def test_an_unreadable_place_is_an_error(tmp_path: Path) -> None:
+def test_an_unreadable_path_is_an_error(tmp_path: Path) -> None:
     loop = tmp_path / "loop.yaml"
     loop.symlink_to(loop)
     for path in (tmp_path / "absent.yaml", loop, tmp_path / "a" / "b.yaml"):
@@ -248,7 +248,6 @@ def test_a_file_without_read_permission_is_an_error(tmp_path: Path) -> None:
         os.seteuid(user)
 
 
-# Through the command line -----------------------------------------------------------------------------------
 
 COMMANDS = [
     "empty",
@@ -277,7 +276,7 @@ def test_the_command_exits_3_without_a_traceback(name: str, tmp_path: Path) -> N
     assert "s3cr3t" not in done.stderr
 
 
-def test_every_error_is_in_the_json_with_its_place(tmp_path: Path) -> None:
+def test_every_error_is_in_the_json_with_its_location(tmp_path: Path) -> None:
     file = tmp_path / "inventory.yaml"
     file.write_text("version: 1\nclusters:\n  a:\n    hosts: {b: {adress: c}}\n    components: {zk: {hosts: d}}\n")
     done = bdops("inventory", "validate", "-i", str(file), "-o", "json")

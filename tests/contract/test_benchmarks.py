@@ -1,4 +1,4 @@
-"""The generators and the runners of `make bench` keep working as bdops changes. Nothing here judges a time."""
+"""The generators and runners of `make bench` keep working. These tests assert no timings."""
 
 from __future__ import annotations
 

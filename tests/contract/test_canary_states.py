@@ -38,7 +38,7 @@ def with_passwords(data: Any, key: str = "") -> Any:
 
 
 def commands_with_state(name: str) -> list[str]:
-    """Return the commands of a system that answer from a saved state, without arguments."""
+    """Return a system's commands that accept a saved state and need no arguments."""
     group: Any = root_command().get_command(None, name)  # type: ignore[attr-defined]
     params = {verb: group.get_command(None, verb).params for verb in group.list_commands(None)}
     return [

@@ -1,4 +1,4 @@
-"""Exit codes, the envelope, and the options that work anywhere: the promises of every command."""
+"""The contract of every command: exit codes, the JSON envelope and the common options."""
 
 from __future__ import annotations
 
@@ -61,12 +61,12 @@ def test_errors_before_dispatch_are_in_the_envelope_too(tmp_path: Path) -> None:
         ("--columns", "a", "zk", "check", "--nonsense"),
     ],
 )
-def test_whatever_stops_a_check_is_unknown(argv: tuple[str, ...], tmp_path: Path) -> None:
+def test_any_error_in_a_check_exits_3(argv: tuple[str, ...], tmp_path: Path) -> None:
     assert bdops(*argv, home=tmp_path).returncode == 3
 
 
 @pytest.mark.parametrize("argv", [("run", "check", "--nonsense"), ("cron", "check")])
-def test_what_has_check_for_another_word_is_no_plugin(argv: tuple[str, ...], tmp_path: Path) -> None:
+def test_check_as_an_argument_does_not_make_a_command_a_plugin(argv: tuple[str, ...], tmp_path: Path) -> None:
     assert bdops(*argv, home=tmp_path).returncode == 2
 
 
@@ -76,14 +76,14 @@ def test_a_monitoring_system_gets_a_status_line_even_for_an_error(tmp_path: Path
     assert done.stdout.startswith("BDOPS UNKNOWN - ")
 
 
-def test_no_inventory_says_how_to_give_one(tmp_path: Path) -> None:
+def test_a_missing_inventory_suggests_the_option(tmp_path: Path) -> None:
     done = bdops("kafka", "status", home=tmp_path)
     assert done.returncode == 3
     assert "-i FILE" in done.stderr
 
 
 @pytest.mark.parametrize("command", ["check", "why"])
-def test_an_inventory_without_components_is_not_well_and_says_what_to_add(command: str, tmp_path: Path) -> None:
+def test_an_inventory_without_components_is_unknown_and_suggests_adding_one(command: str, tmp_path: Path) -> None:
     file = tmp_path / "inventory.yaml"
     file.write_text("version: 1\nclusters: {prod: {hosts: {node1: }}}\n")
     done = bdops(command, "-i", str(file), home=tmp_path)
@@ -131,14 +131,14 @@ def test_a_cluster_that_is_down_is_not_ok_and_the_run_ends(tmp_path: Path, inven
     assert done.json["status"] in ("critical", "unknown")
 
 
-def test_a_reader_that_went_away_is_no_error(inventory: Path) -> None:
+def test_a_closed_pipe_is_no_error(inventory: Path) -> None:
     script = f"{sys.executable} -m bdops inventory hosts -i {inventory} | true; exit ${{PIPESTATUS[0]}}"
     done = subprocess.run(["bash", "-c", script], capture_output=True, text=True, timeout=60)
     assert (done.returncode, done.stderr) == (0, "")
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_says_what_it_is_for_with_an_example(name: str) -> None:
+def test_every_command_has_help_with_an_example(name: str) -> None:
     app = load_app(name)
     command = typer.main.get_command(app)
     leaves = list(command.commands.items()) if hasattr(command, "commands") else [(name, command)]
@@ -162,7 +162,7 @@ def test_a_group_may_be_a_command_too(argv: tuple[str, ...], command: str, tmp_p
     assert bdops(*argv, home=tmp_path).stdout.startswith(f"Usage: bdops {command}")
 
 
-def test_a_door_that_is_shut_is_exit_code_4_and_whatever_was_not_reached_leads_there(inventory: Path) -> None:
+def test_an_unreachable_endpoint_exits_4_and_suggests_doctor_connect(inventory: Path) -> None:
     done = bdops("doctor", "connect", "prod/zk", "-i", str(inventory), "-o", "json", home=inventory.parent)
     assert done.returncode == 4
     assert done.json["command"] == "doctor connect"
@@ -173,7 +173,7 @@ def test_a_door_that_is_shut_is_exit_code_4_and_whatever_was_not_reached_leads_t
 
 
 @pytest.mark.parametrize("argv", [("zk", "restart"), ("zk", "can-stop", "node1"), ("host", "restart", "node1")])
-def test_a_risk_that_no_gate_knows_is_usage_with_the_likely_rule(argv: tuple[str, ...], inventory: Path) -> None:
+def test_an_unknown_risk_suggests_the_closest_rule(argv: tuple[str, ...], inventory: Path) -> None:
     done = bdops(*argv, "-i", str(inventory), "--accept-risk", "ZK_QUORM", home=inventory.parent)
     assert done.returncode == 2, done.stderr
     assert "Did you mean ZK_QUORUM" in done.stderr
@@ -185,7 +185,7 @@ def config(home: Path, text: str) -> None:
     (folder / "config.yaml").write_text(text)
 
 
-def test_the_config_file_has_defaults_and_the_command_line_goes_before_them(tmp_path: Path, inventory: Path) -> None:
+def test_the_command_line_overrides_the_config_file(tmp_path: Path, inventory: Path) -> None:
     config(tmp_path, "inventory: ../../inventory.yaml\ncluster: nowhere\n")
     assert inventory.exists()
     done = bdops("zk", "status", home=tmp_path)
@@ -219,7 +219,7 @@ def test_every_mistake_in_the_config_file_is_named_with_its_line(tmp_path: Path,
         (("cron", "print", "--", "chekc"), "check"),
     ],
 )
-def test_what_is_misspelt_is_answered_with_the_likely_spelling(
+def test_a_typo_gets_a_suggestion(
     argv: tuple[str, ...], likely: str, tmp_path: Path, inventory: Path
 ) -> None:
     done = bdops(*argv[:1], "-i", str(inventory), "--timeout", "2", *argv[1:], home=tmp_path)

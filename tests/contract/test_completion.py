@@ -1,4 +1,4 @@
-"""Completion in real shells, driven as a person does it: by TAB, on a terminal."""
+"""Completion in real shells, driven by TAB on a terminal."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
 LIGHT = "import dataclasses, json, pathlib, re, subprocess"
-"""Half of what an answer may cost: with typer or pydantic it would cost more."""
+"""Half of the allowed cost of one completion. Importing typer or pydantic would exceed it."""
 
 
 @pytest.fixture(scope="module")
 def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A home whose names are known, as after any command: clusters, jobs, playbooks."""
+    """A home directory with cached cluster, job and playbook names."""
     folder = tmp_path_factory.mktemp("home")
     inventory = folder / "inventory.yaml"
     inventory.write_text(
@@ -40,7 +40,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "states/kafka.json").touch()
     program = folder / "bin/bdops"
     program.parent.mkdir()
-    # Completes as bdops does; called to do something it only says with which words.
+    # This wrapper completes like bdops, but otherwise only prints its arguments.
     program.write_text(
         f'#!/bin/sh\n[ -z "$_BDOPS_COMPLETE" ] || exec {sys.executable} -m bdops "$@"\nprintf "words:<%s>\\n" "$*"\n'
     )
@@ -75,7 +75,7 @@ SHELLS = {
 
 @pytest.fixture(scope="module", params=SHELLS)
 def shell(request: pytest.FixtureRequest, home: Path):
-    """A shell on a terminal, the script of completions/ loaded."""
+    """Start a shell on a terminal, with the script from completions/ loaded."""
     program = requirements.program(request.param)
     argv, load = SHELLS[request.param]
     env = environment(home)
@@ -86,7 +86,7 @@ def shell(request: pytest.FixtureRequest, home: Path):
     )
     child.shell = request.param
     child.sendline(load.format(ROOT / "completions"))
-    # The two halves are put together by the shell: what is typed does not look like what is printed.
+    # The shell joins the two halves, so that the typed text differs from the printed text.
     child.sendline("echo rea''dy")
     child.expect("ready")
     yield child
@@ -118,7 +118,7 @@ def test_a_tab_finishes_the_word(shell: pexpect.spawn, typed: str, whole: str) -
 @pytest.mark.parametrize(
     "words", [["kaf"], ["check", "production/"], ["jobs", "show", ""], ["kafka", "partitions", "--topic", ""], ["-"]]
 )
-def test_an_answer_costs_little(home: Path, words: list[str]) -> None:
+def test_completion_is_cheap(home: Path, words: list[str]) -> None:
     def cpu_s(*argv: str) -> float:
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
         env = {**environment(home), "_BDOPS_COMPLETE": "fish"}

@@ -1,4 +1,4 @@
-"""`bdops cron` with a real crontab(1), in a spool folder of its own."""
+"""`bdops cron` with a real crontab(1) and a private spool directory."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ step damaged; echo '# BEGIN bdops check' | crontab -; bdops cron install -i "$IN
 """
 
 
-def test_the_life_of_two_blocks_in_a_real_crontab(tmp_path: Path, inventory: str) -> None:
+def test_two_blocks_are_installed_and_removed_in_a_real_crontab(tmp_path: Path, inventory: str) -> None:
     requirements.root("a folder of crontabs of its own")
     requirements.program("crontab")
     (tmp_path / "others").write_bytes(OTHERS)
@@ -103,13 +103,13 @@ def test_the_life_of_two_blocks_in_a_real_crontab(tmp_path: Path, inventory: str
 
 
 def printed(inventory: str, home: Path, *argv: str) -> str:
-    """What sh gets of the line that is printed."""
+    """Return the shell command of the printed crontab line."""
     done = bdops("cron", "print", "-i", inventory, "--jitter", "0", *argv, home=home)
     assert done.returncode == 0, done.stderr
     return done.stdout.splitlines()[1].split(" ", 5)[5].replace("\\%", "%")
 
 
-def test_the_printed_line_tells_what_is_wrong_once(tmp_path: Path, inventory: str) -> None:
+def test_the_scheduled_check_reports_a_problem_once(tmp_path: Path, inventory: str) -> None:
     command = printed(inventory, tmp_path, "--", "check", "prod/zk", "--record", "--only-changes")
     env = {"HOME": str(tmp_path), "PATH": "/usr/bin:/bin"}
     first, second = (
@@ -131,13 +131,13 @@ def test_the_printed_line_tells_what_is_wrong_once(tmp_path: Path, inventory: st
         (("--", "check", "a\nb"), "line break"),
     ],
 )
-def test_what_cannot_be_a_line_is_usage(argv: tuple[str, ...], words: str, tmp_path: Path, inventory: str) -> None:
+def test_invalid_arguments_are_a_usage_error(argv: tuple[str, ...], words: str, tmp_path: Path, inventory: str) -> None:
     done = bdops("cron", "print", "-i", inventory, *argv, home=tmp_path)
     assert done.returncode == 2
     assert words in done.stderr
 
 
-def test_a_machine_without_crontab_says_so(tmp_path: Path, inventory: str) -> None:
+def test_a_missing_crontab_program_is_reported(tmp_path: Path, inventory: str) -> None:
     done = bdops("cron", "install", "-i", inventory, "--yes", home=tmp_path, PATH=str(tmp_path))
     assert done.returncode == 3
     assert "bdops cron print" in done.stderr

@@ -42,6 +42,6 @@ def test_each_action_has_exactly_one_declaration(actor):
         assert isinstance(effect, NoLoss | Destroys), name
 
 
-def test_no_actor_runs_an_action_that_is_not_in_its_table(actor):
+def test_no_driver_runs_an_undeclared_action(actor):
     with pytest.raises(KeyError):
         actor.act(Step(id="1", component=actor.component, name="x", acts=()), "undeclared")

@@ -1,4 +1,4 @@
-"""What is installed is used, and what is used is declared."""
+"""Every declared dependency is imported, and every imported library is declared."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Every option, code and key is documented: one that is added without a word for it fails here."""
+"""Every option, code and key is documented."""
 
 from __future__ import annotations
 
@@ -46,11 +46,10 @@ ROOT = root_command()
 EVERY = [leaf for name in COMMANDS for leaf in leaves(f"bdops {name}", ROOT.get_command(None, name))]
 
 
-# Commands ---------------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(("path", "command"), EVERY, ids=[path for path, _ in EVERY])
-def test_a_command_its_options_and_its_words_are_explained(path: str, command: Any) -> None:
+def test_a_command_and_its_parameters_have_help(path: str, command: Any) -> None:
     about, _, example = inspect.cleandoc(command.help or "").partition("Example:")
     assert len(about.strip()) > 15, "what is it for?"
     assert example.strip().startswith("bdops "), "an example?"
@@ -70,11 +69,10 @@ def test_every_option_of_a_command_is_on_its_page(path: str, command: Any) -> No
                 assert re.search(rf"[`, ]{re.escape(name)}[`, ]", section + everywhere), name
 
 
-# Codes ------------------------------------------------------------------------------------------------------
 
 
 def written_codes() -> Iterator[tuple[str, str]]:
-    """The codes in the source, by a plain reading of its text: the page itself is made from its syntax."""
+    """Yield the codes in the source by text search, independently of the generator, which parses it."""
     for file in sorted(SOURCE.rglob("*.py")):
         if file.name.endswith("_pb2.py"):
             continue
@@ -96,11 +94,10 @@ def test_every_rule_of_a_gate_is_on_a_page() -> None:
             assert f"| {rule} | {meaning}" in page("errors.md").replace("\\|", "|")
 
 
-# Keys -------------------------------------------------------------------------------------------------------
 
 
 def members(kind: Any) -> Iterator[type]:
-    """The classes in a type: of `Annotated[dict[str, HostDoc] | None, ...]` that is HostDoc."""
+    """Yield the classes in a type, such as HostDoc in `Annotated[dict[str, HostDoc] | None, ...]`."""
     if typing.get_origin(kind) is typing.Annotated:
         yield from members(typing.get_args(kind)[0])
     elif typing.get_origin(kind) in (typing.Union, UnionType, Mapping, dict, list, tuple):
@@ -111,7 +108,7 @@ def members(kind: Any) -> Iterator[type]:
 
 
 def keys(kind: Any, seen: set[type]) -> Iterator[str]:
-    """The keys that a file may have by a model or settings, all levels of it."""
+    """Yield the keys of a model or settings class, at all levels."""
     for member in members(kind):
         if member in seen:
             continue

@@ -15,7 +15,7 @@ ROOT = Path(__file__).parents[2]
 STATE = str(ROOT / "tests/unit/components/kafka/data/skewed.json")
 INVENTORY = str(ROOT / "inventory/three-hosts.yaml")
 FILE = "FILE"
-"""The place of the file in a command, if that is not the end."""
+"""The file's position in a command, where it is not the last argument."""
 READERS = {
     "state": ["check", "--state"],
     "layout": ["kafka", "rebalance", "--state"],
@@ -44,7 +44,7 @@ def with_file(argv: list[str], file: Path) -> list[str]:
 
 @pytest.fixture(scope="module")
 def results(tmp_path_factory: pytest.TempPathFactory) -> dict[str, tuple[int, str]]:
-    """The exit code and the error of each reader for each file, from one process."""
+    """Run each reader on each file in one process, and return the exit codes and errors."""
     folder = tmp_path_factory.mktemp("limits")
     (folder / "deep.yaml").write_text('{"a": ' * 30_000 + "1" + "}" * 30_000)
     (folder / "below-recursion-limit.yaml").write_text('{"a": ' * 400 + "1" + "}" * 400)

@@ -35,7 +35,7 @@ def test_mutations_fit_the_code() -> None:
 
 
 @pytest.mark.parametrize("name", [*COMPONENTS, "host"])
-def test_every_check_says_what_it_means_and_what_to_do(name: str) -> None:
+def test_every_check_has_a_meaning_and_a_remedy(name: str) -> None:
     documented = set(DOCUMENTED.findall((ROOT / "docs/checks.md").read_text()))
     for check in component(name).checks:
         assert check.code.startswith(f"{name.upper()}_")
@@ -46,7 +46,7 @@ def test_every_check_says_what_it_means_and_what_to_do(name: str) -> None:
         assert len(text.remedy.splitlines()[0]) < 200, f"{check.code}: its first line is the hint"
 
 
-def test_no_text_and_no_word_is_left_without_a_check() -> None:
+def test_every_check_text_and_placeholder_is_used() -> None:
     unused, used = set(), set()
     for name in (*COMPONENTS, "host"):
         sections = read_sections(name)

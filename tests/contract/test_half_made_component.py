@@ -24,7 +24,7 @@ clusters:
 
 @pytest.fixture
 def beacon(tmp_path: Path) -> Path:
-    """A copy of the made-up component, to take parts out of. Its one server is down."""
+    """An editable copy of the example component. Its only server is down."""
     shutil.copytree(ROOT / "tests/lab/new_component", tmp_path / "more", ignore=shutil.ignore_patterns("__pycache__"))
     (tmp_path / "inventory.yaml").write_text(INVENTORY)
     return tmp_path / "more/beacon"
@@ -61,5 +61,5 @@ def test_a_refusal_without_objects_has_no_gap() -> None:
 
 @pytest.mark.parametrize("name", COMPONENTS)
 def test_settings_refuse_a_key_that_they_do_not_know(name: str) -> None:
-    """Without this line in the class, a misspelt key of an inventory is dropped without a word."""
+    """Without that line in the class, a misspelled inventory key would be ignored silently."""
     assert getattr(settings(name).type, "__pydantic_config__", {}).get("extra") == "forbid"

@@ -1,4 +1,4 @@
-"""`--timeout` of exec, push and pull counts wherever it stands, also when it is 10s, the default of readings."""
+"""`--timeout` of exec, push and pull applies in any position, even if it equals the common default of 10s."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support.sshd import running_sshd
 
 @pytest.fixture
 def mute(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    """A host that lets us in, and on which no command ends before its connection does."""
+    """A host that accepts logins, and whose commands never finish."""
     never = "ForceCommand tail --pid=$PPID -f /dev/null"
     with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.91.1", eventually, never) as one:
         yield one
@@ -43,7 +43,7 @@ def test_ten_seconds_are_ten_seconds_before_and_after_the_command(mute: Host, tm
         return bdops(*argv, home=tmp_path, timeout_s=45)
 
     run(("--version",))  # the first call starts what all others share
-    # Side by side: each takes its ten seconds.
+    # Run in parallel, because each takes ten seconds.
     with ThreadPoolExecutor(len(lines)) as threads:
         for argv, done in zip(lines, threads.map(run, lines), strict=True):
             assert "hosts" in done.json["data"], (argv, done.stdout)

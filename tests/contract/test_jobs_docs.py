@@ -1,4 +1,4 @@
-"""What a job writes and can be told is documented."""
+"""The journal's events and the job timeouts are documented."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ def test_every_event_of_the_journal_is_documented_and_no_other() -> None:
         for path in (SOURCE / "jobs").glob("*.py")
         for event in re.findall(r"\bnote\(\s*\"(\w+)\"", path.read_text())
     }
-    # How a run is closed is said by a variable.
+    # A variable holds the event that ends a run.
     written |= {"aborted"}
     documented = set(re.findall(r"^\| (\w+) \|", (ROOT / "docs/journal.md").read_text(), re.MULTILINE)) - {"event"}
     assert written == documented
 
 
-def test_every_rule_of_patience_is_documented_with_its_default() -> None:
+def test_every_restart_rule_is_documented_with_its_default() -> None:
     page = (ROOT / "docs/jobs.md").read_text()
     for field in fields(RestartRules):
         assert f"| {field.name} | {field.default:g} |" in page

@@ -25,7 +25,7 @@ def test_a_page_has_a_name_that_whatis_finds(page: Path) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: p.name)
-def test_groff_has_nothing_to_say(page: Path) -> None:
+def test_groff_prints_no_warning(page: Path) -> None:
     done = subprocess.run(
         [requirements.program("groff"), "-man", "-ww", "-Tutf8", str(page)], capture_output=True, text=True, timeout=30
     )

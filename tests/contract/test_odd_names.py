@@ -105,7 +105,7 @@ def test_redaction_changes_no_check_result(name: str) -> None:
 
 
 @pytest.mark.parametrize("form", ["Run `{}` first.", "see what it reads: {}", "Delete it with {}. Then check again."])
-def test_the_search_tells_quoted_from_unquoted_names(form: str, tmp_path: Path) -> None:
+def test_the_search_distinguishes_quoted_from_unquoted_names(form: str, tmp_path: Path) -> None:
     for quotes in ("", '"', "'"):
         unquoted = suggested_commands([form.format(f"bdops kafka members {quotes}{ODD_NAME}{quotes}")])
         assert unsafe_commands(unquoted, tmp_path), quotes

@@ -1,4 +1,4 @@
-"""`bdops run` as a person and an editor meet it; every playbook that is shipped, and every operation."""
+"""`bdops run` on the command line and in an editor, with every shipped playbook and operation."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ def test_an_editor_marks_what_bdops_refuses(step: dict[str, object], tmp_path: P
     assert f"{path}:" in done.stderr
 
 
-def test_every_operation_is_a_command_and_has_words_of_its_own() -> None:
+def test_every_operation_is_a_command_with_distinct_option_names() -> None:
     for name, operation in operations().items():
         assert operation.help, name
         keys = [o.key for o in operation.options]
@@ -101,7 +101,7 @@ def test_every_operation_is_a_command_and_has_words_of_its_own() -> None:
         assert f"| `{name}`" in PAGE
 
 
-def test_what_a_value_says_is_never_an_option() -> None:
+def test_a_value_is_never_parsed_as_an_option() -> None:
     run = operations()["exec"]
     hostile = {"selector": "--sudo", "command": ["--yes", "-o", "x"], "parallel": 3, "sudo": False, "batch": "--yes"}
     assert words(run, hostile) == ["--parallel=3", "--batch=--yes", "--", "--sudo", "--yes", "-o", "x"]
@@ -109,7 +109,7 @@ def test_what_a_value_says_is_never_an_option() -> None:
         words(run, {"sudo": "yes"})
 
 
-def test_without_its_parameter_and_with_a_wrong_one_it_is_usage(inventory: Path, book: Path) -> None:
+def test_a_missing_or_invalid_parameter_is_a_usage_error(inventory: Path, book: Path) -> None:
     for argv in ((), ("-e", "n=many"), ("-e", "m=3"), ("-e", "n")):
         done = bdops("run", str(book), *argv, "-i", str(inventory), home=inventory.parent)
         assert (done.returncode, done.stdout) == (2, ""), done.stderr
@@ -139,7 +139,7 @@ def test_a_selector_that_names_nothing_is_found_before_anything_is_done(inventor
     assert not list((inventory.parent / "state").glob("jobs/*"))
 
 
-def test_words_that_a_command_does_not_take_are_refused_with_the_step(inventory: Path, tmp_path: Path) -> None:
+def test_invalid_arguments_are_reported_with_their_step(inventory: Path, tmp_path: Path) -> None:
     path = tmp_path / "words.yaml"
     path.write_text("version: 1\nhelp: h\nsteps:\n  - {do: zk restart, with: {waves: sideways}}\n")
     done = bdops("run", str(path), "-i", str(inventory), "--dry-run", home=inventory.parent)
@@ -155,7 +155,7 @@ def test_one_cluster_at_a_time(inventory: Path, book: Path) -> None:
     assert "-c CLUSTER" in done.stderr
 
 
-def test_a_hostile_playbook_is_refused_before_anything_is_asked_of_a_cluster(inventory: Path) -> None:
+def test_a_hostile_playbook_is_refused_before_any_cluster_is_queried(inventory: Path) -> None:
     path = inventory.parent / "hostile.yaml"
     path.write_text(
         "version: 1\nhelp: h\nsteps:\n"
@@ -178,5 +178,5 @@ def test_without_a_name_each_playbook_has_a_line_that_fits_80_columns(tmp_path: 
     assert max(map(len, done.stdout.splitlines())) <= 80
     for name in shipped_playbooks():
         assert re.search(rf"^{name} +[A-Z].*\.$", done.stdout, re.MULTILINE), name
-    # From cron, with a variable that is empty, a list would pass for a night's work.
+    # With an empty variable in cron, printing the list would look like a successful run.
     assert bdops("run", "--yes", home=tmp_path).returncode == 2

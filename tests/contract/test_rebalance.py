@@ -1,4 +1,4 @@
-"""The planning commands of Kafka, run as a person runs them: exit codes, the envelope, files, words of refusal."""
+"""Kafka's planning commands: exit codes, the JSON envelope, output files and refusals."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def state(tmp_path: Path) -> str:
         ("leaders", "balance", "--survive-loss"),
     ],
 )
-def test_every_planning_command_answers_from_a_file_with_the_same_figures(
+def test_every_planning_command_gives_the_same_figures_from_a_file(
     argv: tuple[str, ...], state: str, tmp_path: Path
 ) -> None:
     done = bdops("kafka", *argv, "--state", state, "-o", "json", home=tmp_path)
@@ -125,7 +125,7 @@ def test_a_plan_and_the_files_for_kafkas_tool_are_written_and_explained(state: s
         (("disks",), 3, "log directory"),
     ],
 )
-def test_what_cannot_be_is_refused_in_words(
+def test_an_impossible_plan_is_refused_with_a_reason(
     argv: tuple[str, ...], code: int, said: str, state: str, tmp_path: Path
 ) -> None:
     done = bdops("kafka", *argv, "--state", state, home=tmp_path)
@@ -133,7 +133,7 @@ def test_what_cannot_be_is_refused_in_words(
     assert said in done.stderr
 
 
-def test_nothing_is_planned_while_the_imbalance_is_not_worse_than_asked(state: str, tmp_path: Path) -> None:
+def test_nothing_is_planned_below_the_imbalance_threshold(state: str, tmp_path: Path) -> None:
     """The file's first broker has 5 of 10 replicas, twice its share."""
     plan = tmp_path / "plan.json"
     argv = ("kafka", "rebalance", "--balance", "count", "--state", state, "--plan-out", str(plan), "-o", "json")
@@ -152,7 +152,7 @@ def test_brokers_are_not_added_to_a_cluster(tmp_path: Path) -> None:
     assert "adds to a file" in done.stderr
 
 
-def test_a_file_that_is_none_is_named_in_the_error(state: str, tmp_path: Path) -> None:
+def test_an_invalid_file_is_named_in_the_error(state: str, tmp_path: Path) -> None:
     (tmp_path / "bad.json").write_text(json.dumps({**STATE, "brokers": []}))
     done = bdops("kafka", "rebalance", "--state", str(tmp_path / "bad.json"), "-o", "json", home=tmp_path)
     assert done.returncode == 3
@@ -176,7 +176,7 @@ def test_disks_move_within_a_broker(tmp_path: Path) -> None:
     ]
 
 
-def test_every_option_has_its_field_and_what_is_not_given_has_its_default() -> None:
+def test_every_option_maps_to_a_field_with_a_default() -> None:
     assert {f.name for f in fields(Asked)} >= OPTIONS.keys()
     taken: list[Asked] = []
 
@@ -191,7 +191,7 @@ def test_every_option_has_its_field_and_what_is_not_given_has_its_default() -> N
     assert taken == [Asked(), Asked(balance=["bytes"], slots=2, max_move=10**9)]
 
 
-def test_the_time_of_a_plan_goes_by_its_throttle(state: str, tmp_path: Path) -> None:
+def test_the_time_estimate_uses_the_throttle(state: str, tmp_path: Path) -> None:
     def rate(*more: str) -> int:
         done = bdops("kafka", "drain", "1", "--state", state, "-o", "json", *more, home=tmp_path)
         return done.json["data"]["rate_bytes_per_s"]
@@ -201,7 +201,7 @@ def test_the_time_of_a_plan_goes_by_its_throttle(state: str, tmp_path: Path) -> 
     assert rate() == 50_000_000
 
 
-def test_a_drain_keeps_racks_apart_unless_it_is_told_to_ignore_them(tmp_path: Path) -> None:
+def test_a_drain_keeps_racks_apart_unless_they_are_ignored(tmp_path: Path) -> None:
     """Broker 3 is the only other one in the rack of broker 1, and has the most already."""
     racks = {1: "a", 2: "b", 3: "a", 4: "b"}
     orders = {"name": "orders", "width": 2, "replicas": [1, 2] * 2, "leaders": [1, 1], "size_bytes": [100] * 2}

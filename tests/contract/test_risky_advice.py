@@ -1,4 +1,4 @@
-"""Advice that names a step which can lose data says so, or says when the step is safe."""
+"""Advice about a step that can lose data includes a warning, or the condition under which it is safe."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ WARNINGS = {
     r"--cascade=orphan`, and apply": "volume claim",
     r"dataLogDir a disk": "loses",
 }
-"""By a step, the words that must come with it."""
+"""The warning that each risky step requires."""
 
 
 @pytest.mark.parametrize(("step", "warning"), WARNINGS.items())

@@ -1,4 +1,4 @@
-"""What a user gets: a bdops that works without its extras, the documentation with it, and release notes."""
+"""The distribution: bdops works without its extras, and includes its manual and release notes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ INSTALL_BY_NAME = re.compile(r"(?:pipx?|uv tool) install +(?:--?[\w-]+ +)*['\"]?
 
 
 def test_no_page_or_hint_installs_bdops_by_name() -> None:
-    """The name is in no package index, so anybody could publish a package under it."""
+    """The name is not registered in a package index, so anyone could publish a package under it."""
     folders = ("bdops", "docs", "inventory", "man", "monitoring", "playbooks", "tools")
     files = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *(f for name in folders for f in (ROOT / name).rglob("*"))]
     texts = {file: file.read_text(errors="replace") for file in files if file.is_file() and file.suffix != ".pyc"}
@@ -36,7 +36,7 @@ def test_no_page_or_hint_installs_bdops_by_name() -> None:
     ],
     ids=["page", "page as hints name it", "check", "error", "example"],
 )
-def test_docs_prints_what_is_asked_for(topic: str, begins: str, lacks: str, tmp_path: Path) -> None:
+def test_docs_prints_the_requested_page(topic: str, begins: str, lacks: str, tmp_path: Path) -> None:
     said = bdops("docs", topic, home=tmp_path).stdout
     assert said.startswith(begins)
     assert lacks not in said
@@ -59,7 +59,7 @@ def test_the_index_names_every_page() -> None:
     assert set(shipped_pages()) - linked == {"index"}
 
 
-def test_the_site_builds_with_whole_links_and_loads_nothing_from_a_network(tmp_path: Path) -> None:
+def test_the_site_builds_without_broken_links_or_network_resources(tmp_path: Path) -> None:
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", tmp_path]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=280)
     assert done.returncode == 0, done.stderr

@@ -1,4 +1,4 @@
-"""The commands that pages show are commands, with options that there are; the messages are those of bdops."""
+"""The commands, options and messages that the manual shows exist in bdops."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def blocks(page: Path, *languages: str) -> list[str]:
 
 
 def shown(page: Path) -> Iterator[str]:
-    """The lines of code that call bdops, and what is called in the middle of a sentence."""
+    """Yield the bdops command lines in code blocks and in inline code."""
     yield from re.findall(r"^(?:\$ )?(bdops (?!ALL=).*)", "\n".join(blocks(page, "", "console")), re.MULTILINE)
     prose = FENCED.sub("", page.read_text())
     yield from re.findall(r"^    (?:\$ )?(bdops .*)", prose, re.MULTILINE)
@@ -38,9 +38,9 @@ def shown(page: Path) -> Iterator[str]:
 
 
 def complaint(line: str) -> str | None:
-    """What is wrong with a command that is shown; None for nothing. A group of commands may be named alone."""
+    """Return the problem with a documented command, or None. A group may be named without a subcommand."""
     first, *rest = re.split(r" #| [>|] | && ", line)[0].strip().removeprefix("bdops ").split(" -- ")
-    # What comes after `--` is bdops' own in a line for cron alone.
+    # Only `cron` has a bdops command after `--`.
     for call in [first, *rest] if first.startswith("cron ") else [first]:
         words = iter(shlex.split(call))
         node, options = COMMANDS, COMMANDS["common"]
@@ -63,17 +63,17 @@ def complaint(line: str) -> str | None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
-def test_the_commands_that_a_page_shows_are_commands_with_options_that_there_are(page: Path) -> None:
+def test_documented_commands_and_options_exist(page: Path) -> None:
     assert [found for line in shown(page) if (found := complaint(line))] == []
 
 
 @pytest.mark.parametrize("line", ["bdops kafka chekc", "bdops check --sinse 1h", "bdops cron install -- chekc"])
-def test_one_that_is_not_is_found(line: str) -> None:
+def test_an_invalid_command_is_detected(line: str) -> None:
     assert complaint(line)
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
-def test_what_a_page_refers_to_is_there(page: Path) -> None:
+def test_link_targets_exist(page: Path) -> None:
     text = FENCED.sub("", page.read_text())
     for target in re.findall(r"\]\(([^)#\s]*(?:#[^)\s]*)?)\)", text):
         if target.startswith("http"):
@@ -100,14 +100,13 @@ def test_the_output_of_a_command_on_an_example_state_is_shown_unedited(tmp_path:
         assert [line for line in output.splitlines() if line not in ("...", *lines)] == [], command
 
 
-# What docs/troubleshooting.md quotes -------------------------------------------------------------------------
 
 QUOTING = DOCS / "troubleshooting.md"
 
 
 @cache
 def source_texts() -> str:
-    """Every text in the source as people see it, its placeholders as `...`."""
+    """Return every string in the source, with `...` for its placeholders."""
     found = set()
     for file in SOURCE.rglob("*.py"):
         for node in ast.walk(ast.parse(file.read_text())):
@@ -125,7 +124,7 @@ def quoted() -> list[str]:
 
 
 @pytest.mark.parametrize("line", quoted())
-def test_a_message_that_is_quoted_is_one_of_bdops(line: str) -> None:
+def test_quoted_messages_exist_in_the_source(line: str) -> None:
     for part in line.removeprefix("bdops: ").split("..."):
         words = part.strip(" :()[];,")
         assert words in source_texts(), f"{words!r} of {line!r}"

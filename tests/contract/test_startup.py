@@ -1,4 +1,4 @@
-"""What `--help`, `--version` and completion may load, held as a list: start-up is a promise."""
+"""Start-up stays fast: `--help`, `--version`, completion and checks import only what they need."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def heavy(modules: set[str]) -> set[str]:
 
 
 @pytest.mark.parametrize("argv", [("--help",), ("--version",), ()])
-def test_help_and_version_load_the_frame_alone(argv: tuple[str, ...]) -> None:
+def test_help_and_version_load_only_the_base_modules(argv: tuple[str, ...]) -> None:
     modules = loaded(*argv)
     assert of_bdops(modules) <= FRAME
     assert not heavy(modules)
@@ -91,7 +91,7 @@ def test_completion_loads_nothing_heavy_and_completes(words: str, expected: str)
 
 
 @pytest.mark.parametrize("component", ["hdfs", "zk"])
-def test_a_saved_state_is_judged_without_a_client_for_http(component: str, tmp_path: Path) -> None:
+def test_a_saved_state_is_checked_without_an_http_client(component: str, tmp_path: Path) -> None:
     state = {"component": component, "version": 1, "cluster": "prod", "taken_at": "2026-03-01T12:00:00Z"}
     file = tmp_path / "state.json"
     file.write_text(json.dumps(state))
@@ -100,7 +100,7 @@ def test_a_saved_state_is_judged_without_a_client_for_http(component: str, tmp_p
     assert "urllib3" not in modules
 
 
-def test_elastics_client_is_for_changes_alone() -> None:
+def test_the_elasticsearch_client_is_imported_only_for_changes() -> None:
     code = (
         "import sys, bdops.components.es.collect.collector, bdops.components.es.operations.driver; "
         "print('elasticsearch' in sys.modules)"
@@ -109,7 +109,7 @@ def test_elastics_client_is_for_changes_alone() -> None:
     assert done.stdout.strip() == "False"
 
 
-def test_a_saved_state_of_elasticsearch_is_judged_without_its_client() -> None:
+def test_a_saved_elasticsearch_state_is_checked_without_its_client() -> None:
     state = Path(__file__).parents[1] / "unit/components/es/data/red.json"
     modules = loaded("es", "check", "--state", str(state))
     assert "bdops.components.es.checks" in modules

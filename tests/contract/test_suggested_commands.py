@@ -13,7 +13,7 @@ from bdops.registry import COMPONENTS
 
 PACKAGE = Path(__file__).parents[2] / "bdops"
 VALUE = "\0"
-"""Stands for a value in the text of an f-string."""
+"""The placeholder for a value in an f-string."""
 
 _GROUPS = "|".join((*COMPONENTS, "check|changes|cron|docs|doctor|exec|inventory|jobs|lab|logs|pull|push|run|ssh|why"))
 _PROGRAMS = (

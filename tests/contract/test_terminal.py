@@ -1,4 +1,4 @@
-"""What holds for every command at a terminal: options that fit it, TAB for each argument, ids that do not break."""
+"""Every command on a terminal: fitting options, completion for each argument, and unbroken IDs."""
 
 from __future__ import annotations
 
@@ -38,12 +38,12 @@ def answers_from_a_state(command: Any) -> bool:
 
 
 def command_of(operation: str) -> Any:
-    """Playbooks say `snapshot` to every system, also where its command is `savepoint`."""
+    """Return an operation's command. Playbooks use `snapshot` even where the command is `savepoint`."""
     return COMMANDS.get(operation) or COMMANDS[operation.replace(" snapshot ", " savepoint ")]
 
 
 def test_a_command_that_only_reads_offers_no_option_of_changes() -> None:
-    # What `exec` runs may change anything; a planner takes a saved state too, and has a throttle or a limit of moves.
+    # `exec` may change anything. Planners also accept a saved state, but have `--accept-risk`.
     reading = {name for name, o in operations().items() if o.kind == "reads"} - {"exec"}
     reading |= {name for name in COMMANDS if name.split()[-1] in READING_VERBS}
     reading |= {n for n, c in COMMANDS.items() if answers_from_a_state(c) and "--accept-risk" not in offered(c)}
@@ -52,7 +52,7 @@ def test_a_command_that_only_reads_offers_no_option_of_changes() -> None:
     assert not wrong, "declare them with `@app.command(reads=True)`"
 
 
-def test_a_command_that_changes_is_not_declared_as_reading() -> None:
+def test_a_command_that_changes_is_not_declared_read_only() -> None:
     assert not [
         n for n, o in operations().items() if o.kind == "changes" and isinstance(command_of(n), ReadOnlyCommand)
     ]
@@ -64,13 +64,13 @@ def test_a_script_may_still_give_yes_to_a_command_that_reads(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("line", ["jobs abort --dry-run", "--dry-run jobs resume", "lab down --dry-run"])
-def test_a_command_without_a_dry_run_does_not_act_on_one(line: str, tmp_path: Path) -> None:
+def test_a_command_without_a_dry_run_rejects_the_option(line: str, tmp_path: Path) -> None:
     done = bdops(*line.split(), home=tmp_path)
     assert (done.returncode, "has no dry run" in done.stderr) == (2, True), done.stderr
 
 
 def arguments(node: dict[str, Any], path: tuple[str, ...]) -> Iterator[tuple[list[str], str]]:
-    """The words before each argument of each command, and its kind."""
+    """Yield the preceding words and the kind of each command's arguments."""
     for number, (kind, _) in enumerate(node.get("arguments", [])):
         yield [*path, *["x"] * number], kind
     for name, below in node.get("commands", {}).items():
@@ -119,9 +119,9 @@ def test_no_word_is_broken_or_lost_at_80_columns(name: str, tmp_path: Path) -> N
         argv = [*name.split(), "--state", str(state), "-v", *(["--max"] if name.endswith("can-stop") else [])]
         piped = printed(argv, tmp_path, None)
         on_screen = "\n".join(screen(printed(argv, tmp_path, 80), 80)).lower()
-        # A command that is longer than a line is left to the terminal, so that it can be copied.
+        # A command that is longer than a line is not wrapped, so that it can be copied.
         words = _WORD.findall(_COMMAND.sub(lambda found: " " if len(found[0]) > 70 else found[0], piped))
-        # Titles are in capitals, and those of empty columns go.
+        # Titles are upper case, and those of empty columns are omitted.
         ids = {word.lower() for word in words if len(word) <= 70 and (not word.isupper() or _CODE.match(word))}
         assert not [word for word in ids - {"-"} if word not in on_screen], state.name
 
@@ -131,7 +131,7 @@ def test_the_captures_in_the_docs_are_what_bdops_prints() -> None:
     assert captures.PICTURE.read_text() == captures.picture(), "run `make generate`"
 
 
-def test_a_command_that_waits_says_so_at_once_and_leaves_nothing_of_it(tmp_path: Path) -> None:
+def test_a_waiting_command_shows_a_status_line_and_erases_it(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         port = silent.getsockname()[1]
         (tmp_path / "inventory.yaml").write_text(

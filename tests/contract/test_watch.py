@@ -60,7 +60,7 @@ def watch(home: Path, *argv: str) -> pexpect.spawn:
 
 
 def looks(child: pexpect.spawn, is_there: Callable[[str], bool]) -> str:
-    """What is on the terminal once it is as wanted; fails with what was there last."""
+    """Wait until the terminal shows the expected text, or fail with its last content."""
     display = pyte.Screen(100, 24)
     stream = pyte.Stream(display)
     deadline = time.monotonic() + 30
@@ -87,14 +87,14 @@ def test_the_screen_shows_components_the_worst_checks_and_the_job_and_q_quits(ho
     looks(child, lambda text: all(re.search(pattern, text) for pattern in shown))
     child.send("q")
     child.expect(pexpect.EOF)
-    # The other screen is left, and so what was on the terminal is there again.
+    # Leaving the alternate screen restores the terminal's earlier content.
     assert "\x1b[?1049l" in child.before
     child.close()
     assert child.exitstatus == 0
 
 
 @pytest.mark.parametrize(("number", "code"), [(signal.SIGINT, 130), (signal.SIGTERM, 143)])
-def test_whoever_ends_it_gets_the_terminal_back(home: Path, number: signal.Signals, code: int) -> None:
+def test_the_terminal_is_restored_however_watch_ends(home: Path, number: signal.Signals, code: int) -> None:
     child = watch(home)
     looks(child, lambda t: "q quits" in t)
     child.kill(number)
@@ -106,7 +106,7 @@ def test_whoever_ends_it_gets_the_terminal_back(home: Path, number: signal.Signa
     assert child.exitstatus == code
 
 
-def test_without_a_terminal_it_is_a_line_a_check(home: Path) -> None:
+def test_without_a_terminal_each_round_prints_a_line(home: Path) -> None:
     argv = ("-i", str(home / "inventory.yaml"), "--timeout", "2s", "--every", "1s", "--count", "2")
     done = bdops("watch", *argv, home=home)
     assert done.returncode == 0, done.stderr
@@ -116,16 +116,16 @@ def test_without_a_terminal_it_is_a_line_a_check(home: Path) -> None:
     assert "\x1b" not in done.stdout
 
 
-def test_a_job_at_work_is_shown_with_what_is_in_hand_and_the_time_left(home: Path) -> None:
+def test_a_running_job_shows_its_current_step_and_remaining_time(home: Path) -> None:
     argv = ("-i", str(home / "inventory.yaml"), "--timeout", "1s", "--count", "1")
     with Job(home / "state/jobs/20260301-zk-restart-abc").locked():
         done = bdops("watch", *argv, home=home)
-    # Two waves are left, and the one step that is done took 90 s.
+    # Two waves remain, and the finished step took 90 s.
     assert "running, wave 2 of 3, 1/3 steps, 3 m left, prod/zk/node2: restart" in done.stdout
 
 
 def restarting(home: Path, age: timedelta) -> Job:
-    """A job that has taken the one server down, so long ago."""
+    """Create a job that stopped the only server some time ago."""
     folder = home / "state/jobs/20260302-zk-restart-def"
     folder.mkdir()
     at = (datetime.now(UTC) - age).isoformat()
@@ -141,10 +141,10 @@ def restarting(home: Path, age: timedelta) -> Job:
 
 
 @pytest.mark.parametrize(("age_m", "runs", "planned"), [(1, True, True), (16, True, False), (1, False, False)])
-def test_check_textfile_and_watch_agree_on_what_a_job_has_in_hand(
+def test_check_textfile_and_watch_agree_on_expected_alerts(
     home: Path, age_m: int, runs: bool, planned: bool
 ) -> None:
-    """It counts again when its time is over, and when nobody carries the job out."""
+    """The alert returns when the job is overdue or no longer running."""
     job, textfile = restarting(home, timedelta(minutes=age_m)), home / "bdops.prom"
     common = ("-i", str(home / "inventory.yaml"), "--timeout", "5s")
     with job.locked() if runs else nullcontext():
@@ -162,13 +162,13 @@ def test_check_textfile_and_watch_agree_on_what_a_job_has_in_hand(
     assert watched.stdout.splitlines()[0].endswith(checked.json["data"]["summary"])
 
 
-def test_programs_are_sent_to_check(home: Path) -> None:
+def test_json_output_suggests_check(home: Path) -> None:
     done = bdops("watch", "-o", "json", "-i", str(home / "inventory.yaml"), home=home)
     assert done.returncode == 2
     assert "bdops check -o json" in done.stderr
 
 
-def test_keys_that_come_at_once_have_their_effect_in_order(home: Path) -> None:
+def test_keys_that_arrive_together_apply_in_order(home: Path) -> None:
     child = watch(home, "--state", str(ROOT / "tests/unit/components/kafka/data/broker_down.json"))
     looks(child, lambda text: "prod/kafka" in text)
     child.send(":part\r/^ord\rjj\r")
@@ -177,7 +177,7 @@ def test_keys_that_come_at_once_have_their_effect_in_order(home: Path) -> None:
     child.expect(pexpect.EOF)
 
 
-def test_changes_has_the_job_with_who_ran_it_and_says_what_it_cannot_know(home: Path) -> None:
+def test_changes_lists_the_job_its_user_and_unavailable_sources(home: Path) -> None:
     done = bdops("changes", "--since", "1h", "-i", str(home / "inventory.yaml"), "--timeout", "2s", home=home)
     assert done.returncode == 0, done.stderr
     for said in (

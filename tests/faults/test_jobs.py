@@ -1,4 +1,4 @@
-"""Jobs under everything that may befall them, on a real ZooKeeper ensemble: signals, rivals, lost connections, lies."""
+"""Jobs on a real ZooKeeper ensemble, with signals, competing jobs, lost connections and clock skew."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ Eventually = Callable[..., Any]
 
 @pytest.fixture(autouse=True)
 def nothing_is_left(lab: Lab, bdops: Bdops) -> Iterator[None]:
-    """Every test ends with a whole ensemble, no open job, and nothing on the hosts."""
+    """Assert that the ensemble is healthy, with no open job and no files left on the hosts."""
     yield
     open_jobs = job_control.abort_open(lab, bdops)
     assert not job_control.remains(lab)
@@ -41,7 +41,7 @@ def nothing_is_left(lab: Lab, bdops: Bdops) -> Iterator[None]:
 def running(
     lab: Lab, home: Path, eventually: Eventually, *argv: str, until: str = "act_announced"
 ) -> subprocess.Popen[str]:
-    """bdops at work on a new job, which has come as far as an event."""
+    """Start a job, and wait until its journal has an event."""
     known = set(job_control.job_folders(lab))
     process = job_control.started(lab, home, *argv)
 
@@ -87,7 +87,7 @@ def test_one_signal_finishes_the_step_and_pauses(
 @pytest.mark.parametrize(
     ("number", "code"), [(signal.SIGINT, 130), pytest.param(signal.SIGTERM, 143, marks=pytest.mark.thorough)]
 )
-def test_two_signals_leave_at_once_and_the_act_is_adopted(
+def test_two_signals_exit_at_once_and_the_action_is_adopted(
     number: int, code: int, lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
     before = job_control.spawns(lab, "zk")
@@ -101,10 +101,10 @@ def test_two_signals_leave_at_once_and_the_act_is_adopted(
 
 
 @pytest.mark.thorough  # tests/lab/test_leases.py has two operators
-def test_a_second_operator_is_told_who_is_at_work(lab: Lab, home: Path, bdops: Bdops, eventually: Eventually) -> None:
+def test_a_second_operator_sees_who_holds_the_lease(lab: Lab, home: Path, bdops: Bdops, eventually: Eventually) -> None:
     process = running(lab, home, eventually, "zk", "restart", "--yes")
     (job,) = [j for j in bdops("jobs", "list", "-o", "json").json["data"]["jobs"] if j["status"] == "running"]
-    # Another operator, with a state folder of their own, knows of it by the hosts alone.
+    # A second operator has a separate state directory, and so sees only the lease on the hosts.
     rival = bdops("zk", "restart", "--yes", BDOPS_STATE_DIR=str(home / "rival"))
     assert rival.returncode == 75, rival.stderr
     assert job["job"] in rival.stderr
@@ -116,7 +116,7 @@ def test_a_second_operator_is_told_who_is_at_work(lab: Lab, home: Path, bdops: B
     assert code == 0, stderr
 
 
-def test_a_dead_owners_lease_is_taken_over_when_it_has_run_out_and_a_live_ones_is_not(lab: Lab) -> None:
+def test_only_an_expired_lease_is_taken_over(lab: Lab) -> None:
     hosts = list({i.host.name: i.host for i in lab.deployment("zk").instances}.values())
     with SshPool(hosts) as pool:
         mine, other = (Lease(pool, "faults", hosts, LeaseOwner(job=j, command="x", by="ops")) for j in ("one", "two"))
@@ -126,7 +126,7 @@ def test_a_dead_owners_lease_is_taken_over_when_it_has_run_out_and_a_live_ones_i
                 other.take()
             mine.check()
             for host in hosts:
-                # As if the owner had died a minute ago: the first line is the end, by the host's own clock.
+                # Simulate an owner that died a minute ago. The first line is the expiry by the host's clock.
                 file = Path(host.work_dir) / "faults.lease"
                 file.write_text("1\n" + file.read_text().split("\n", 1)[1])
             other.take()
@@ -238,7 +238,7 @@ def test_an_inventory_that_changed_under_a_paused_job_is_refused_with_the_differ
 
 
 @pytest.mark.thorough  # a resume is a resume
-def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdops: Bdops) -> None:
+def test_a_repeated_restart_resumes_the_paused_job(lab: Lab, bdops: Bdops) -> None:
     before = job_control.spawns(lab, "zk")
     for count in (1, 2):
         paused = bdops("zk", "restart", "--yes", "--stop-after", "1")
@@ -257,13 +257,13 @@ def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdo
 
 
 @pytest.mark.thorough  # tests/unit/jobs/test_journal.py has disks that fail
-def test_a_full_disk_under_the_journal_stops_the_job_before_the_act(
+def test_a_full_disk_stops_the_job_before_the_action(
     lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
     before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
     journal = job_control.job_folders(lab)[0] / "journal.jsonl"
-    # As on a full disk, not one byte more goes into any file of the process.
+    # Simulate a full disk: the process cannot write another byte to any file.
     resource.prlimit(process.pid, resource.RLIMIT_FSIZE, (journal.stat().st_size, resource.RLIM_INFINITY))
     code, stderr = finished(process)
     assert code == 7, stderr
@@ -277,7 +277,7 @@ def test_a_full_disk_under_the_journal_stops_the_job_before_the_act(
 def test_an_operators_clock_may_be_wrong(
     skew_s: int, lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    """The lease is by each host's clock, and a restart is told by the process: an hour's skew changes neither."""
+    """An hour of skew is harmless, because leases use the hosts' clocks and restarts are detected by process."""
     before = job_control.spawns(lab, "zk")
     paused = bdops("zk", "restart", "--yes", "--stop-after", "1")
     assert paused.returncode == 7, paused.stderr
@@ -302,7 +302,7 @@ def test_a_window_that_is_too_short_begins_nothing(lab: Lab, bdops: Bdops) -> No
     assert job_control.spawns(lab, "zk") == before
 
 
-def test_only_those_that_are_stale_or_old_are_restarted(lab: Lab, bdops: Bdops) -> None:
+def test_only_stale_or_old_instances_are_restarted(lab: Lab, bdops: Bdops) -> None:
     done = bdops("zk", "restart", "--only", "not-restarted-since=365d", "--dry-run", "-o", "json")
     assert done.json["data"]["waves"] == []
     everything = bdops("zk", "restart", "--only", "not-restarted-since=2126-01-01", "--dry-run", "-o", "json")

@@ -1,4 +1,4 @@
-"""bdops is killed at the events of its journal; whatever the moment, a resume comes to the same end.
+"""A resume reaches the same result at whichever journal event bdops was killed.
 
 `make test` takes one moment of one system, for the engine is the same for all. `make test-all` sets BDOPS_EVERY_EVENT
 and takes them all: before and after each event of each kind of restart, and a restart of the whole ensemble besides.
@@ -46,7 +46,7 @@ def test_a_restart_that_is_killed_at_any_event_is_resumed_to_the_same_end(
         )
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=900)
-        # A run may have had an event less than the undisturbed one, and have ended; or its last event was written.
+        # The run may have finished, because it had fewer events than the undisturbed run or wrote its last one.
         over = "no job is paused" in resumed.stderr
         assert resumed.returncode == 0 or over, f"{moment}: {resumed.stderr}"
         state = job_control.newest_state(lab)

@@ -1,4 +1,4 @@
-"""Playbooks on a real ensemble: killed, failed, paused and resumed, approved or not; what is done is not done again."""
+"""Playbooks on a real ensemble: killed, failed, paused, resumed and approved. No finished step is repeated."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Play = Callable[..., Ran]
 
 @pytest.fixture
 def play(lab: Lab, bdops: Bdops, tmp_path: Path) -> Any:
-    """Writes a playbook of these steps and runs it; afterwards no job is open and no lease or act is left."""
+    """Write and run a playbook, then assert that no job, lease or action directory is left."""
     known = job_control.job_folders(lab)
 
     def run(steps: str, *argv: str, ok: int | None = 0) -> Ran:
@@ -55,12 +55,12 @@ def written(folder: Path, steps: str) -> str:
 
 
 def note(file: Path, word: str) -> str:
-    """A step that leaves a word in a file, by a command on a host of the lab, which is this machine."""
+    """Return a step that appends a word to a file, through a command on a lab host."""
     return f"do: exec\n    with: {{selector: node1, command: [sh, -c, 'echo {word} >> {file}']}}"
 
 
 def children(lab: Lab) -> list[Job]:
-    """The jobs of the steps of the newest playbook, the oldest first."""
+    """Return the child jobs of the newest playbook, oldest first."""
     return JobStore(job_control.job_folders(lab)[0]).jobs()[::-1]
 
 
@@ -74,8 +74,8 @@ def snapshots(bdops: Bdops, destination: Path) -> list[dict[str, Any]]:
     return listed.json["data"]["snapshots"]
 
 
-def test_the_nightly_playbook_makes_proves_and_prunes(lab: Lab, bdops: Bdops, play: Play, tmp_path: Path) -> None:
-    # Of ZooKeeper alone, whatever else the lab has: what others have made is not to be pruned.
+def test_the_nightly_playbook_creates_tests_and_prunes(lab: Lab, bdops: Bdops, play: Play, tmp_path: Path) -> None:
+    # Restrict this to ZooKeeper, so that other systems' snapshots are not pruned.
     inventory = yaml.safe_load(lab.inventory.read_text())
     components = inventory["clusters"][lab.name]["components"]
     inventory["clusters"][lab.name]["components"] = {"zk": components["zk"]}
@@ -157,7 +157,7 @@ finally:
         assert not job_control.drills(lab), moment
 
 
-def test_after_a_failure_its_steps_and_the_last_ones_run_and_a_resume_goes_on(
+def test_a_failure_runs_the_handlers_and_a_resume_continues(
     lab: Lab, bdops: Bdops, play: Play, tmp_path: Path
 ) -> None:
     out, marker = tmp_path / "out", tmp_path / "marker"
@@ -218,7 +218,7 @@ steps:
 """
 
 
-def test_nobody_is_there_to_approve(lab: Lab, play: Play, tmp_path: Path) -> None:
+def test_an_approval_without_a_terminal_pauses_the_job(lab: Lab, play: Play, tmp_path: Path) -> None:
     known = job_control.job_folders(lab)
     out = tmp_path / "out"
     refused = play(APPROVE.format(count=3, step=note(out, "after")), ok=2)
@@ -227,7 +227,7 @@ def test_nobody_is_there_to_approve(lab: Lab, play: Play, tmp_path: Path) -> Non
 
 
 @pytest.mark.thorough  # tests/unit/jobs has approvals
-def test_a_person_says_no_and_later_yes(lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path) -> None:
+def test_a_declined_approval_can_be_given_on_resume(lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path) -> None:
     out = tmp_path / "out"
     late = APPROVE.replace("register: sure", "plan_late: it is asked within the job")
     file = written(tmp_path, late.format(count=3, step=note(out, "after")))
@@ -243,7 +243,7 @@ def test_a_person_says_no_and_later_yes(lab: Lab, home: Path, bdops: Bdops, play
 
 
 def at_a_terminal(lab: Lab, home: Path, answers: list[tuple[str, str]], *argv: str) -> tuple[int, str]:
-    """Run bdops with a terminal, and answer each question when it is there."""
+    """Run bdops on a terminal, and answer each prompt when it appears."""
     main, other = pty.openpty()
     process = subprocess.Popen(
         [sys.executable, "-m", "bdops", *argv],
@@ -317,7 +317,7 @@ def wait_for(probe: Callable[[], bool], timeout_s: float = 60) -> None:
 
 
 @pytest.mark.thorough
-def test_while_a_playbook_is_at_work_no_other_job_is_and_closing_it_closes_its_step(
+def test_a_playbook_holds_the_lease_and_aborting_it_aborts_its_child(
     lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path
 ) -> None:
     file = written(tmp_path, "steps:\n  - {do: zk restart, with: {selector: node1}}\n")
@@ -331,7 +331,7 @@ def test_while_a_playbook_is_at_work_no_other_job_is_and_closing_it_closes_its_s
     assert all(c.is_over() for c in children(lab) if c.journal_path.exists())
 
 
-def test_what_a_step_found_is_kept_without_secrets_and_goes_to_an_archive(lab: Lab, play: Play, tmp_path: Path) -> None:
+def test_step_results_are_stored_and_archived_without_secrets(lab: Lab, play: Play, tmp_path: Path) -> None:
     play(
         f"""\
 steps:

@@ -1,4 +1,4 @@
-"""Signals and cut connections in the middle of a restart; ZooKeeper's are in test_jobs."""
+"""Signals and dropped connections during a restart. The ZooKeeper cases are in test_jobs."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Eventually = Callable[..., Any]
 
 @pytest.fixture
 def processes() -> Iterator[list[subprocess.Popen[str]]]:
-    """Those that a test started; none of them outlives it."""
+    """The processes that a test started. They are killed when it ends."""
     started: list[subprocess.Popen[str]] = []
     yield started
     for process in started:
@@ -39,7 +39,7 @@ def processes() -> Iterator[list[subprocess.Popen[str]]]:
         ("hdfs", "node[3-4]/datanode"),
     ],
 )
-def test_a_restart_is_told_to_stop_and_to_leave_and_loses_its_connections(
+def test_a_restart_survives_signals_and_dropped_connections(
     component: str,
     selector: str,
     lab: Lab,
@@ -48,12 +48,12 @@ def test_a_restart_is_told_to_stop_and_to_leave_and_loses_its_connections(
     eventually: Eventually,
     processes: list[subprocess.Popen[str]],
 ) -> None:
-    """One signal: the step is finished. Two: bdops leaves, and the act is adopted. Cut: bdops connects again."""
+    """One signal finishes the step. Two exit, and the action is adopted later. A dropped connection is reopened."""
     before = job_control.spawns(lab, component)
     known = job_control.job_folders(lab)
 
     def at_work(*argv: str) -> subprocess.Popen[str]:
-        """bdops in the middle of taking something down, or whatever a former run had left to do of that."""
+        """Start bdops, and wait until it is stopping an instance or finishing an earlier run's stop."""
         seen = len(job_control.events_of(lab, "started")) if job_control.job_folders(lab) != known else 0
         process = job_control.started(lab, home, *argv)
         processes.append(process)

@@ -35,7 +35,7 @@ def by_host(done: Any) -> dict[str, dict[str, Any]]:
 
 @pytest.fixture
 def crippled(lab: Any, tmp_path: Path) -> str:
-    """The lab's inventory with a port of node3 where nothing listens, and a host key of node4 that is not known."""
+    """The lab's inventory with a closed SSH port for node3 and an unknown host key for node4."""
     content = yaml.safe_load(lab.inventory.read_text())
     (cluster,) = content["clusters"].values()
     cluster["hosts"]["node3"]["ssh"] = {"port": 1}
@@ -46,19 +46,19 @@ def crippled(lab: Any, tmp_path: Path) -> str:
 
 
 class TestExec:
-    def test_what_is_the_same_is_told_once(self, bdops, lab, hosts: list[str]) -> None:
+    def test_identical_output_is_grouped(self, bdops, lab, hosts: list[str]) -> None:
         done = bdops("exec", lab.name, "--", "echo", "same")
         assert (done.returncode, done.stdout) == (0, f"node[1-{len(hosts)}]:\nsame\n")
         assert f"{len(hosts)} hosts: {len(hosts)} ok" in done.stderr
 
-    def test_differing_output_and_exit_statuses_are_told_apart(self, bdops, lab) -> None:
+    def test_different_output_and_exit_statuses_are_separate(self, bdops, lab) -> None:
         script = "case $SSH_CONNECTION in *.2.1\\ *) echo two; exit 3;; *) echo one;; esac"
         done = bdops("exec", "node[1-3]", "--", "sh", "-c", script)
         assert done.returncode == 1
         assert done.stdout == "node[1,3]:\none\nnode2 (exit 3):\ntwo\n"
         assert "3 hosts: 2 ok, 1 failed" in done.stderr
 
-    def test_words_are_not_shell(self, bdops, lab) -> None:
+    def test_arguments_are_not_interpreted_by_a_shell(self, bdops, lab) -> None:
         words = ["a b", "$HOME", "'", "; false", "*", "-o", "--parallel"]
         done = bdops("exec", "node1", "-o", "json", "--", "printf", "%s|", *words)
         assert by_host(done)["node1"]["stdout"] == "".join(f"{w}|" for w in words)
@@ -77,7 +77,7 @@ class TestExec:
         done = bdops("exec", "node1", "-o", "yaml", "--", "echo", "hello")
         assert yaml.safe_load(done.stdout)["data"]["hosts"][0]["stdout"] == "hello\n"
 
-    def test_unreachable_and_not_let_in_end_in_4_and_are_told(self, bdops, crippled: str) -> None:
+    def test_unreachable_and_rejected_hosts_exit_4(self, bdops, crippled: str) -> None:
         done = bdops("exec", "node[1-4]", "-i", crippled, "--", "echo", "here")
         assert done.returncode == 4
         assert "node[1-2]:\nhere\n" in done.stdout
@@ -89,7 +89,7 @@ class TestExec:
         assert found["node4"]["error"]["code"] == "HOST_KEY_UNKNOWN"
         assert found["node1"]["outcome"] == "ok"
 
-    def test_failed_weighs_more_than_unreachable_and_both_are_told(self, bdops, crippled: str) -> None:
+    def test_a_failure_takes_precedence_over_an_unreachable_host(self, bdops, crippled: str) -> None:
         done = bdops("exec", "node[1-3]", "-i", crippled, "-o", "json", "--", "false")
         assert done.returncode == 1
         assert done.json["data"]["counts"] == {"ok": 0, "failed": 2, "unreachable": 1, "not_run": 0}
@@ -117,7 +117,7 @@ class TestExec:
         script = f"echo start >>{tmp_path}/log; sleep 0.3; echo end >>{tmp_path}/log"
         done = bdops("exec", "node[1-4]", "--batch", "1,50%", "--", "sh", "-c", script)
         assert done.returncode == 0
-        # One, then two at once, then the one that is left.
+        # The batches are one host, two hosts, and the remaining one.
         log = (tmp_path / "log").read_text().split()
         assert (log[:2], sorted(log[2:6]), log[6:]) == (["start", "end"], ["end"] * 2 + ["start"] * 2, ["start", "end"])
 
@@ -143,18 +143,18 @@ class TestExec:
             (("node1",), "COMMAND"),
         ],
     )
-    def test_what_does_not_fit_together_is_a_usage_error(self, bdops, lab, argv: tuple[str, ...], words: str) -> None:
+    def test_conflicting_options_are_a_usage_error(self, bdops, lab, argv: tuple[str, ...], words: str) -> None:
         done = bdops("exec", *argv)
         assert done.returncode == 2
         assert words in done.stderr
 
-    def test_output_is_bounded_and_says_so(self, bdops, lab) -> None:
+    def test_long_output_is_truncated_with_a_note(self, bdops, lab) -> None:
         done = bdops("exec", "node1", "-o", "json", "--", "head", "-c", "20000000", "/dev/zero")
         row = by_host(done)["node1"]
         assert row["truncated"]
         assert len(row["stdout"]) == 8 << 20
 
-    def test_an_interrupt_says_where_it_may_still_run_and_exits_130(self, lab, home: Path, tmp_path: Path) -> None:
+    def test_an_interrupt_lists_running_hosts_and_exits_130(self, lab, home: Path, tmp_path: Path) -> None:
         script = f"echo x >>{tmp_path}/ran; case $SSH_CONNECTION in *.1.1\\ *) ;; *) sleep 20;; esac"
         child = subprocess.Popen(
             [sys.executable, "-m", "bdops", "exec", "node[1-3]", "--", "sh", "-c", script],
@@ -185,7 +185,7 @@ def source(tmp_path: Path) -> Path:
 
 
 class TestPush:
-    """The lab's hosts share one file system: one host at a time."""
+    """These tests use one host at a time, because the lab's hosts share a file system."""
 
     def push(self, bdops: Any, *argv: object, **more: Any) -> Any:
         return bdops("push", *map(str, argv), "--yes", "-o", "json", **more)
@@ -202,7 +202,7 @@ class TestPush:
         assert (target.stat().st_ino, target.stat().st_mtime_ns) == (before.st_ino, before.st_mtime_ns)
         assert [p.name for p in target.parent.iterdir()] == ["a file"]
 
-    def test_a_folder_takes_the_files_name(self, bdops, source: Path, tmp_path: Path) -> None:
+    def test_a_directory_target_gets_the_files_name(self, bdops, source: Path, tmp_path: Path) -> None:
         (tmp_path / "there").mkdir()
         for target in (tmp_path / "there", f"{tmp_path}/there/"):
             done = self.push(bdops, source, "node1", target)
@@ -219,7 +219,7 @@ class TestPush:
         before = target.stat()
         with target.open() as reader:
             self.push(bdops, source, "node1", target)
-            # Whoever has the old one open reads it to its end.
+            # A process that has the old file open can still read all of it.
             assert reader.read() == "old"
         after = target.stat()
         assert (after.st_mode, after.st_uid, after.st_gid) == (before.st_mode, before.st_uid, before.st_gid)
@@ -250,14 +250,14 @@ class TestPush:
         assert link.is_symlink()
 
     @pytest.mark.parametrize("target", ["/proc/version", "/no/such/folder/file", "/dev/null"])
-    def test_what_cannot_be_written_is_told_with_its_path(self, bdops, source: Path, target: str) -> None:
+    def test_a_write_error_names_the_path(self, bdops, source: Path, target: str) -> None:
         done = self.push(bdops, source, "node1", target)
         error = by_host(done)["node1"]["error"]
         assert done.returncode == 1
         assert error["code"] in ("FILE_FAILED", "FILE_TARGET")
         assert Path(target).parent.as_posix() in error["message"]
 
-    def test_a_host_that_cannot_be_reached_is_told_apart(
+    def test_an_unreachable_host_is_reported_separately(
         self, bdops, crippled: str, source: Path, tmp_path: Path
     ) -> None:
         done = self.push(bdops, source, "node1,node3", tmp_path / "there", "-i", crippled)
@@ -274,7 +274,7 @@ class TestPush:
             (("/etc", "node1", "/tmp/x"), "/etc"),
         ],
     )
-    def test_what_makes_no_sense_is_a_usage_error(self, bdops, lab, argv: tuple[str, ...], words: str) -> None:
+    def test_invalid_arguments_are_a_usage_error(self, bdops, lab, argv: tuple[str, ...], words: str) -> None:
         done = bdops("push", *argv)
         assert done.returncode == 2
         assert words in done.stderr
@@ -286,7 +286,7 @@ class TestPush:
             for _ in range(64):
                 file.write(os.urandom(1 << 20))
         program = (
-            # Not ru_maxrss, in which the memory of these tests is: a process has it from the one that starts it.
+            # ru_maxrss would include the test process's memory, because a child inherits it.
             "import re, sys; from bdops.__main__ import run; code = run(sys.argv[1:])\n"
             "print(re.search(r'VmHWM:\\s*(\\d+)', open('/proc/self/status').read())[1], file=sys.stderr)\n"
             "sys.exit(code)"
@@ -297,7 +297,7 @@ class TestPush:
                 [sys.executable, "-c", program, *argv], env=env, capture_output=True, text=True, timeout=170
             )
             assert done.returncode == 0, done.stderr
-            # In KiB; without a file it is some 60,000.
+            # The unit is KiB. Without a file, bdops uses about 60,000.
             assert int(done.stderr.splitlines()[-1]) < 110_000, argv[0]
         sums = {
             hashlib.sha256(p.read_bytes()).hexdigest() for p in (big, tmp_path / "copy", tmp_path / "back/node1/big")
@@ -305,7 +305,7 @@ class TestPush:
         assert len(sums) == 1
 
     @pytest.mark.parametrize("wrong", [{"sha256": "0" * 64}, {"size_bytes": 299_999}])
-    def test_what_arrives_otherwise_than_it_was_read_replaces_nothing(
+    def test_a_corrupted_transfer_replaces_nothing(
         self, lab, source: Path, tmp_path: Path, wrong: dict[str, Any]
     ) -> None:
         host = lab.deployment("zk").instances[0].host
@@ -321,7 +321,7 @@ class TestPush:
 
 
 class TestPull:
-    def test_each_hosts_file_gets_a_folder_of_its_own(
+    def test_each_hosts_file_gets_its_own_directory(
         self, bdops, lab, hosts: list[str], source: Path, tmp_path: Path
     ) -> None:
         done = bdops("pull", lab.name, str(source), str(tmp_path / "got"))
@@ -350,7 +350,7 @@ class TestPull:
         assert log.read_bytes().startswith(got)
 
     @pytest.mark.parametrize(("path", "code"), [("/no/such/file", "FILE_MISSING"), ("/etc", "FILE_TARGET")])
-    def test_what_is_not_there_or_no_file_is_told(self, bdops, lab, tmp_path: Path, path: str, code: str) -> None:
+    def test_a_missing_or_special_file_is_reported(self, bdops, lab, tmp_path: Path, path: str, code: str) -> None:
         done = bdops("pull", "node1", path, str(tmp_path / "got"), "-o", "json")
         assert done.returncode == 1
         assert by_host(done)["node1"]["error"]["code"] == code

@@ -1,4 +1,4 @@
-"""Clusters whose hosts cannot be reached by SSH keep the lease themselves, and a job on them needs no SSH."""
+"""Without SSH, a cluster stores the lease in its own job markers, and jobs on it need no SSH."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ BOB = LeaseOwner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
 
 @pytest.fixture
 def no_ssh(lab: Lab, tmp_path: Path) -> Path:
-    """The lab's inventory, with a port of SSH where nobody listens."""
+    """The lab's inventory with a closed SSH port."""
     inventory = yaml.safe_load(lab.inventory.read_text())
     for host in inventory["clusters"][lab.name]["hosts"].values():
         host["ssh"] = {**host.get("ssh", {}), "port": 1}
@@ -41,7 +41,7 @@ def no_ssh(lab: Lab, tmp_path: Path) -> Path:
 
 @pytest.fixture(params=["kafka", "es"])
 def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], JobMarker]]:
-    """Makes one operator's view of the cluster's board."""
+    """A factory for one operator's job marker."""
     made = []
 
     def new() -> JobMarker:
@@ -71,7 +71,7 @@ def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[
 
 
 @pytest.mark.thorough
-def test_who_was_killed_has_the_board_for_a_minute_at_most(
+def test_a_killed_jobs_marker_expires_within_a_minute(
     board: Callable[[], JobMarker], eventually: Callable[..., Any]
 ) -> None:
     assert board().post(ANN, must=True) is None
@@ -81,7 +81,7 @@ def test_who_was_killed_has_the_board_for_a_minute_at_most(
     other.clear()
 
 
-def test_a_job_that_needs_no_ssh_runs_without_and_not_beside_another(lab: Lab, bdops: Bdops, no_ssh: Path) -> None:
+def test_a_job_runs_without_ssh_but_not_beside_another(lab: Lab, bdops: Bdops, no_ssh: Path) -> None:
     here = {"BDOPS_INVENTORY": str(no_ssh)}
     kafka_client.create_topic(lab, "leased", [[1, 2], [2, 3]])
     change = ("kafka", "set-replication", "1", "--topic", "leased", "--yes")
@@ -96,8 +96,8 @@ def test_a_job_that_needs_no_ssh_runs_without_and_not_beside_another(lab: Lab, b
     kafka_client.delete_topics(lab, ["leased"])
 
 
-def test_where_nobody_can_tell_the_operator_may(lab: Lab, bdops: Bdops, no_ssh: Path) -> None:
-    """ZooKeeper has no place for a lease of its own: a restart is refused for the lease, and then for SSH itself."""
+def test_alone_overrides_an_unavailable_lease(lab: Lab, bdops: Bdops, no_ssh: Path) -> None:
+    """ZooKeeper has no job marker, so a restart is refused first for the lease, and then for SSH."""
     refused = bdops("zk", "snapshot", "create", "--yes", BDOPS_INVENTORY=str(no_ssh))
     assert refused.returncode == 3, refused.stderr
     assert "--alone" in refused.stderr

@@ -1,4 +1,4 @@
-"""`ssh: none` on real servers, as of a managed cluster: what their own APIs do works, the rest says why not."""
+"""`ssh: none` on real servers: API operations work, and the others explain why they cannot."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_no_check_misses_a_host(managed: Callable[..., Ran], eventually: Callabl
 
 
 @pytest.mark.parametrize("name", default_components())
-def test_a_restart_is_somebody_elses_and_its_gate_is_here(name: str, managed: Callable[..., Ran]) -> None:
+def test_a_restart_is_refused_but_can_stop_works(name: str, managed: Callable[..., Ran]) -> None:
     refused = managed(name, "restart", "node3", "--yes")
     assert refused.returncode == 3, refused.stderr
     assert "its host takes no logins" in refused.stderr
@@ -74,7 +74,7 @@ def test_each_system_keeps_the_lease_itself(name: str, inventory: Path) -> None:
 
 
 @pytest.mark.thorough
-def test_the_nightly_snapshots_are_made_and_proved(lab: Lab, managed: Callable[..., Ran]) -> None:
+def test_the_nightly_snapshots_are_created_and_tested(lab: Lab, managed: Callable[..., Ran]) -> None:
     done = managed("run", "nightly", "-e", "drill=true", "--yes", timeout_s=500)
     assert done.returncode == 0, (done.stdout, done.stderr)
     assert not job_control.remains(lab)

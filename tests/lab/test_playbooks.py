@@ -1,4 +1,4 @@
-"""The playbooks that are shipped, on real clusters: planned whole, and carried out where the lab is then as it was."""
+"""The shipped playbooks on real clusters. All are planned, and those that leave the lab unchanged are also run."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ COMPONENTS = ("zk", "kafka", "hdfs", "es")
 pytestmark = [pytest.mark.lab(*COMPONENTS), pytest.mark.timeout(900)]
 
 FOUR_COPIES = "hdfs_risk=HDFS_LEAVE_COPIES"
-"""Some of the lab's files want a copy on each of its four DataNodes."""
+"""Some of the lab's files need a replica on each of its four DataNodes."""
 TOLD = {
     "nightly": (),
     "patch-rack": ("hosts=rack:r2", "command=true"),
@@ -73,7 +73,7 @@ def test_a_host_is_patched_with_all_that_runs_on_it(lab: Lab, bdops: Bdops, tmp_
 
 
 @pytest.mark.thorough
-def test_a_host_that_came_back_empty_handed_is_started_and_waited_for(lab: Lab, bdops: Bdops) -> None:
+def test_a_host_that_came_back_without_services_is_started(lab: Lab, bdops: Bdops) -> None:
     for program in ("kafka", "datanode"):
         lab.stop(program, "node4")
     done = bdops(*argv("replace-dead-host", "host=node4", "prepare=true"), "--yes", timeout_s=800)
@@ -109,7 +109,7 @@ def test_the_first_look_keeps_everything_in_one_archive(lab: Lab, bdops: Bdops, 
 
 
 @pytest.mark.thorough  # tests/unit/jobs has the ledger of steps
-def test_what_the_job_of_a_step_borrowed_is_known_and_given_back(
+def test_a_child_jobs_override_is_reported_and_restored(
     lab: Lab, home: Path, bdops: Bdops, tmp_path: Path
 ) -> None:
     book = tmp_path / "book.yaml"
@@ -118,7 +118,7 @@ def test_what_the_job_of_a_step_borrowed_is_known_and_given_back(
         await_event("child")
         borrowing = Job(job_control.job_folders(lab)[0])
         deadline = time.monotonic() + 60
-        # The journal has what is borrowed before it is; the setting is there when the next thing is noted.
+        # The journal records an override before it is applied, so the setting exists once the next event is written.
         while not any(
             "borrowed" in [e["event"] for e in read_journal(c.journal_path)][:-1] for c in borrowing.children()
         ):
@@ -135,8 +135,8 @@ def test_what_the_job_of_a_step_borrowed_is_known_and_given_back(
 
 
 @pytest.mark.thorough  # each system's own tests empty a server
-def test_a_host_goes_for_good_and_comes_back(lab: Lab, bdops: Bdops, eventually: Callable[..., Any]) -> None:
-    # The lab's Elasticsearch is not on node4, and its other hosts have a NameNode: the selector takes one node of it.
+def test_a_host_is_removed_and_added_again(lab: Lab, bdops: Bdops, eventually: Callable[..., Any]) -> None:
+    # node4 has no Elasticsearch, and the other hosts have a NameNode, so the selector picks one Elasticsearch node.
     host = "host=node4,es/node1"
     gone = {"kafka": "kafka/node4", "hdfs": "hdfs/node4/datanode", "es": "es/node1"}
     before = spawns(lab), job_control.job_folders(lab)
@@ -163,7 +163,7 @@ def test_a_host_goes_for_good_and_comes_back(lab: Lab, bdops: Bdops, eventually:
 
 
 @pytest.mark.thorough
-def test_the_nightly_playbook_proves_a_snapshot_of_each_component(lab: Lab, bdops: Bdops) -> None:
+def test_the_nightly_playbook_tests_a_snapshot_of_each_component(lab: Lab, bdops: Bdops) -> None:
     done = bdops(*argv("nightly"), "--yes", timeout_s=800)
     assert done.returncode == 0, (done.stdout, done.stderr)
     for component in ("zk", "kafka", "es"):

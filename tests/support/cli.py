@@ -1,4 +1,4 @@
-"""Running the real bdops as a person, cron or a monitoring system would."""
+"""Runs the real bdops, as a user, cron or a monitoring system would."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ class Ran:
 
 
 def environment(home: Path) -> dict[str, str]:
-    """That of a person who has nothing but a home."""
+    """Return the environment of a user who has only a home directory."""
     clean = {k: v for k, v in os.environ.items() if not k.startswith(("BDOPS_", "XDG_"))}
     return {**clean, "HOME": str(home), "BDOPS_STATE_DIR": str(home / "state")}
 
 
 def bdops(*argv: str, home: Path, timeout_s: float = 60, **env: str) -> Ran:
-    """Run bdops with a home of its own, so that nobody's config file, lab or inventory plays a part."""
+    """Run bdops with its own home directory, isolated from any config file, lab or inventory."""
     return ran(*argv, env={**environment(home), **env}, timeout_s=timeout_s)
 
 

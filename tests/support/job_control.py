@@ -1,4 +1,4 @@
-"""What the fault tests ask of a job and of a lab, without bdops' own engine where it can be told otherwise."""
+"""Controls and inspects jobs and labs for the fault tests, independently of the job engine where possible."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ from tests.support.cli import ran
 
 ROOT = Path(__file__).parents[2]
 EVERY = bool(os.environ.get("BDOPS_EVERY_EVENT"))
-"""Kill at every event of a journal, before and after it, and not at a few."""
+"""Whether to kill bdops before and after every journal event, instead of at a sample."""
 
 
 def environment(lab: Lab, home: Path, **more: str) -> dict[str, str]:
-    """What bdops runs with, so that it finds this lab and keeps its jobs in the lab's state folder."""
+    """Return the environment in which bdops finds this lab and stores its jobs in the lab's state directory."""
     return {
         **{k: v for k, v in os.environ.items() if not k.startswith("BDOPS_")},
         "HOME": str(home),
@@ -44,7 +44,7 @@ def environment(lab: Lab, home: Path, **more: str) -> dict[str, str]:
 
 
 def started(lab: Lab, home: Path, *argv: str, **more: str) -> subprocess.Popen[str]:
-    """bdops, running by itself."""
+    """Start bdops in the background."""
     return subprocess.Popen(
         [sys.executable, "-m", "bdops", *argv],
         cwd=ROOT,
@@ -62,7 +62,7 @@ class Observed(dict[str, Any]):
 
 @contextmanager
 def observing(component: str, *argv: str, timeout_s: float) -> Iterator[Observed]:
-    """Its observer's clients (a process of their own) work while this lasts; then their report is there."""
+    """Run an observer's clients in a separate process during the context, and collect their report afterwards."""
     process = subprocess.Popen(
         [sys.executable, "-m", f"tests.faults.{component}.observer", *argv],
         cwd=ROOT,
@@ -88,7 +88,7 @@ def observing(component: str, *argv: str, timeout_s: float) -> Iterator[Observed
 def running(
     lab: Lab, home: Path, *argv: str, **env: str
 ) -> Iterator[tuple[subprocess.Popen[str], Callable[..., None]]]:
-    """bdops at work on a new job, and what waits until its journal has an event; it is killed at the end."""
+    """Start a job, yield a function that waits for a journal event, and kill the job at the end."""
     known = job_folders(lab)
     process = started(lab, home, *argv, **env)
 
@@ -111,7 +111,7 @@ def running(
 
 
 def killed(lab: Lab, home: Path, when: str, number: int | str, *argv: str) -> int:
-    """Run bdops and kill it at an event, by number or name; its exit status, -9 when it came to that.
+    """Run bdops and kill it at an event, given by number or name. Return its exit status, which is -9 if killed.
 
     A sample is from the middle: there it must come to it. Of all events a run may have one less than another.
     """
@@ -122,25 +122,25 @@ def killed(lab: Lab, home: Path, when: str, number: int | str, *argv: str) -> in
 
 
 def moments(events: int, sample: int) -> list[tuple[str, int]]:
-    """Before and after each event but the first, which begins the job; or a sample, from the middle outwards."""
+    """Return the kill points around each event but the first, or a sample of them from the middle outwards."""
     every = [(when, number) for number in range(2, events + 1) for when in ("before", "after")]
     return every if EVERY else [every[(i + 1) * len(every) // (sample + 1)] for i in range(sample)]
 
 
 def job_folders(lab: Lab) -> list[Path]:
-    """The folders of all jobs, the newest first."""
+    """Return the directories of all jobs, newest first."""
     jobs = lab.folder.parent.parent / "jobs"
     return sorted(jobs.iterdir(), key=_begun, reverse=True) if jobs.is_dir() else []
 
 
 def _begun(folder: Path) -> tuple[list[str], int]:
-    """An id has only the second, and two quick jobs can share that."""
+    """Order jobs by time. A job ID has only seconds, which two quick jobs can share."""
     plan = folder / "plan.json"
     return folder.name.split("-")[:2], (plan if plan.exists() else folder).stat().st_mtime_ns
 
 
 def abort_open(lab: Lab, bdops: Bdops) -> list[str]:
-    """Abort the jobs that are neither done nor aborted; which these were."""
+    """Abort the jobs that are neither done nor aborted, and return them."""
     left = [f.name for f in job_folders(lab) if Job(f).state().status not in ("done", "aborted")]
     for name in left:
         bdops("jobs", "abort", name, timeout_s=120)
@@ -161,12 +161,12 @@ def newest_plan(lab: Lab) -> Plan:
 
 
 def events_of(lab: Lab, kind: str) -> list[Event]:
-    """Those of one kind in the journal of the newest job."""
+    """Return the events of one kind in the newest job's journal."""
     return [e for e in newest_events(lab) if e["event"] == kind]
 
 
 def signal_again(process: subprocess.Popen[str], number: int) -> bool:
-    """Send the second signal, once bdops says that it took the first: two at once are one to the kernel."""
+    """Send a second signal once bdops has acknowledged the first. The kernel merges simultaneous signals."""
     assert process.stderr is not None
     for line in process.stderr:
         if "Repeat to exit now" in line:
@@ -183,7 +183,7 @@ def sshd_sessions_of(client: int) -> list[int]:
 
 
 def settings_left(bdops: Bdops) -> list[str]:
-    """What `bdops doctor` finds that a job may have left: none of it may be there after one that is done."""
+    """Return the settings that `bdops doctor` reports. A finished job must leave none."""
     found = bdops("doctor", "-o", "json").json["data"]["remains"]
     return [r["what"] for r in found if r["kind"] in ("setting", "act", "lease")]
 
@@ -208,7 +208,7 @@ def spawns(lab: Lab, component: str) -> dict[str, int]:
 
 
 def remains(lab: Lab) -> list[str]:
-    """Leases and acts that are left on the lab's hosts."""
+    """Return the leases and action directories that are left on the lab's hosts."""
     cluster = lab.deployment(lab.components[0]).instances[0].cluster
     hosts = list({i.host.name: i.host for c in lab.components for i in lab.deployment(c).instances}.values())
     with SshPool(hosts) as pool:
@@ -225,12 +225,12 @@ def restarts(lab: Lab, component: str, before: dict[str, int]) -> dict[str, int]
 
 
 def steps_done(lab: Lab) -> list[str]:
-    """The instances in the order in which they were finished by the newest job, named like those of `restarts`."""
+    """Return the instances in the order in which the newest job finished them, named as in `restarts`."""
     return ["/".join(e["instance"].split("/")[2:]) for e in newest_events(lab) if e["event"] == "step_done"]
 
 
 def drills(lab: Lab) -> list[str]:
-    """What drills have left on this machine: the folders and the processes of throw-away servers."""
+    """Return the directories and processes that restore tests have left on this machine."""
     folder = lab.folder.parent.parent / "drills"
     found = [str(p) for p in folder.iterdir()] if folder.is_dir() else []
     for entry in Path("/proc").iterdir():
@@ -245,7 +245,7 @@ def drills(lab: Lab) -> list[str]:
 
 @contextmanager
 def small_volume(folder: Path, size_kb: int) -> Iterator[Path]:
-    """A file system of so many KiB at a folder."""
+    """Mount a file system of the given size in KiB on a directory."""
     requirements.root("mounting a small volume")
     folder.mkdir(parents=True, exist_ok=True)
     subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size_kb}k", "bdops-test", str(folder)], check=True)
@@ -256,7 +256,7 @@ def small_volume(folder: Path, size_kb: int) -> Iterator[Path]:
 
 
 def fill(folder: Path) -> Path:
-    """Leave no room in a small volume; the file that takes it."""
+    """Fill a small volume, and return the filler file."""
     filler = folder / "filler"
     try:
         with filler.open("wb", buffering=0) as out:

@@ -1,4 +1,4 @@
-"""A simulated ensemble for the engine: servers with processes, a leader, a quorum; restarts take a few readings.
+"""A simulated ensemble for the job engine, with processes, a leader and a quorum. A restart takes a few polls.
 
 Nothing of it stands for a client library: it is an Actor like any component's, over a world that is plain data.
 """
@@ -50,7 +50,7 @@ SETTING = ("cluster", "allocation")
 
 @dataclass
 class World:
-    """The servers: who runs (by a number that is new at each start), who leads, what is set, what ever happened."""
+    """The simulated servers: their process IDs, the leader, the settings, and a log of all changes."""
 
     names: list[str]
     processes: dict[str, int | None] = field(default_factory=dict)
@@ -60,21 +60,21 @@ class World:
     fewest_up: int = 99
     numbers: Iterator[int] = field(default_factory=lambda: itertools.count(100))
     end_at_once: set[str] = field(default_factory=set)
-    """Servers whose process ends as soon as it is started."""
+    """The servers whose process exits as soon as it starts."""
     relapse: set[str] = field(default_factory=set)
-    """Servers that serve for one reading after their start, and are away once more."""
+    """The servers that are healthy for one poll after their start, and then down again."""
     leads: str | None = None
-    """Who leads while it serves; else it is the last by name."""
+    """The leader while it is up. Otherwise the last server by name leads."""
     more_needed: int = 0
-    """So many more than a majority must stay up."""
+    """How many servers must stay up beyond a majority."""
     ticket: Ticket | None = None
-    """Without one that lasts nobody answers us."""
+    """No server responds once this ticket has expired."""
     bdops_is_dead: bool = False
     before_setting: Callable[[], None] = lambda: None
-    """What happens between the ledger's entry and the change that it announces."""
+    """A hook that runs between journaling an override and applying it."""
 
     def require_life(self) -> None:
-        """A process that was killed does nothing more, whatever its threads were about to."""
+        """Stop all threads of a killed process from having any further effect."""
         if self.bdops_is_dead:
             raise Killed
 
@@ -216,7 +216,7 @@ class Killed(BaseException):
 
 
 class MortalJournal(Journal):
-    """Dies right before (even) or right after (odd) an event; a dead process' threads do nothing more."""
+    """A journal that dies just before (even) or just after (odd) an event."""
 
     def __init__(self, path: Path, world: World, dies_at: int | None) -> None:
         super().__init__(path)
@@ -236,7 +236,7 @@ class MortalJournal(Journal):
 
 @contextmanager
 def simulated_services(world: World) -> Iterator[None]:
-    """The host's side: a restart that was begun is finished there, whoever has died meanwhile."""
+    """Simulate the hosts, where a restart that has begun finishes even if bdops dies."""
 
     def act(pool: Any, instance: Instance, name: str, action_id: str, **_: Any) -> None:
         world.require_life()
@@ -251,7 +251,7 @@ def simulated_services(world: World) -> Iterator[None]:
         return ServiceProcess(status, None if number is None else identity(number))
 
     with pytest.MonkeyPatch.context() as patch:
-        # Processes die here, and not the machine: what is written is there, and a busy disk need not be waited for.
+        # Only processes die here, not the machine, so fsync is unnecessary and slow.
         patch.setattr(os, "fsync", lambda file: None)
         patch.setattr(steps.services, "run_service_action", act)
         patch.setattr(steps.services, "read_process", process)
@@ -288,7 +288,7 @@ def carry_out(
     limits: Limits | None = None,
     control: Control | None = None,
 ) -> tuple[Outcome | None, Journal]:
-    """One run of a job over the world; None for an outcome when it died."""
+    """Run a job once against the world. The outcome is None if it was killed."""
     world.bdops_is_dead = False
     journal = MortalJournal(path, world, dies_at)
     run = run_of(world, plan, journal, control)
@@ -302,7 +302,7 @@ def carry_out(
 
 
 def instance_of(name: str, ssh: Ssh = Ssh()) -> Instance:  # noqa: B008 - frozen
-    """The instance of the inventory that a server is."""
+    """Return the inventory instance for a simulated server."""
     host = Host(name=name.rpartition("/")[2], address="127.0.0.1", ssh=ssh)
     return Instance(cluster="sim", component="sim", host=host, roles=frozenset(), settings=None, service=Service())
 

@@ -25,7 +25,7 @@ def main() -> None:
 
     def append_and_die(self: Journal, event: str, **fields: Any) -> Any:
         nonlocal seen
-        # Of all journals together: a playbook has one, and each of its jobs another.
+        # Count events across all journals, since a playbook and each of its child jobs have one.
         seen += 1
         here = max(seen, len(self.events) + 1)
         is_due = here >= int(which) if which.isdigit() else event == which

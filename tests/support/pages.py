@@ -27,7 +27,7 @@ UNIT = Path(__file__).parents[1] / "unit/components"
 NOW = datetime(2026, 12, 1, 3, tzinfo=UTC)
 SECRET = "hunter2"
 HOSTILE = f'"><img src=http://127.0.0.1:9/x><script>alert(1)</script>`<i>`\u202e\x1b[2J password={SECRET} {"w" * 150}'
-"""What a server might call something: markup, codes, a secret, and a word longer than a phone is wide."""
+"""A hostile name, with markup, control codes, a secret, and a word that is wider than a phone."""
 
 
 def survey_of(hosts: int, words: str = "it does not answer") -> Survey:
@@ -79,7 +79,7 @@ def plan_of(hosts: int, words: str = "in sync") -> Plan:
 
 
 def write_paused_job(session: Session, folder: Path, plan: Plan, words: str) -> None:
-    """Of a job whose first step is done, and whose second has failed with a setting borrowed."""
+    """Write the page of a job whose first step is done, and whose second failed with an active override."""
     job = JobStore(folder).create(plan)
     with closing(Journal(job.journal_path)) as journal:
         journal.append("started", by="ops@admin1")
@@ -97,7 +97,7 @@ def write_paused_job(session: Session, folder: Path, plan: Plan, words: str) -> 
 
 
 def write_pages(folder: Path) -> dict[str, Path]:
-    """The pages by their names. Those called hostile have HOSTILE wherever a server's words go."""
+    """Write the pages and return them by name. The hostile ones have HOSTILE in all server text."""
 
     def session(name: str) -> Session:
         return Session(html=folder / f"{name}.html", command=name)

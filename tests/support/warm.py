@@ -1,4 +1,4 @@
-"""Runs bdops in a process of its own that has its imports already: forked from one that waits, for each command.
+"""Runs each bdops command in a fork of a process that has already imported everything.
 
 Imports are two thirds of what most commands cost. What is imported when has tests of its own (test_startup.py).
 """
@@ -26,12 +26,12 @@ LATE = (
     "cryptography.x509", "filelock", "kafka.admin", "kazoo.client", "kazoo.security", "paramiko", "prometheus_client",
     "pydantic", "rich.console", "rich.live", "rich.table", "yaml",
 )  # fmt: skip
-"""What bdops imports only when it is needed."""
+"""The libraries that bdops imports lazily."""
 
 
 @cache
 def _waiting() -> tuple[str, IO[bytes]]:
-    """Start the process that waits, once; the address that it listens at, and what it lives by: it ends with this."""
+    """Start the fork server once. Return its address, and the pipe whose closing ends it."""
     name = f"bdops-warm-{os.getpid()}"
     command = [sys.executable, "-m", "tests.support.warm", name]
     root = Path(__file__).parents[2]
@@ -68,7 +68,7 @@ def run(
 
 
 def _serve(name: str) -> None:
-    """Fork for each connection, until the one who started this is gone."""
+    """Fork for each connection, until the parent process exits."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as listening:
         listening.bind(f"\0{name}")
         listening.listen(32)
@@ -92,7 +92,7 @@ def _serve(name: str) -> None:
 
 
 def _answer(connection: socket.socket) -> None:
-    """Run one command in a child, and tell its process id and how it ended."""
+    """Run one command in a child process, and send back its PID and exit status."""
     message, fds, _, _ = socket.recv_fds(connection, MESSAGE_BYTES, 2)
     asked = json.loads(message)
     pid = os.fork()
@@ -127,7 +127,7 @@ def _become(module: str, argv: Sequence[str], env: Mapping[str, str], cwd: str, 
 
 
 def _end(code: int) -> None:
-    """As the interpreter ends: threads are waited for, what is registered is called, all is written."""
+    """Shut down as the interpreter does: join threads, run exit handlers, and flush output."""
     import atexit
     import threading
 

@@ -1,4 +1,4 @@
-"""The arguments of steps: what an earlier bdops has written into a plan is read, and written again, as it was."""
+"""Step arguments that earlier releases stored in plans are read and written back unchanged."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from bdops.snapshots.arguments import DeleteArgs, MarkArgs, TempServerArgs
 from bdops.snapshots.record import RESTORE
 
 STEPS = {s.name: s for s in load_plan((Path(__file__).parent / "plan-0.1.json").read_text()).steps}
-"""One step of each kind, from the plans of bdops 0.1 when their arguments were no dataclasses yet."""
+"""One step of each kind, from plans of bdops 0.1."""
 KINDS: dict[str, type] = {
     "moves of partitions": Batch,
     "an election": Election,
@@ -72,9 +72,9 @@ KINDS: dict[str, type] = {
 @pytest.mark.parametrize("name", KINDS)
 def test_the_plan_of_a_job_that_was_begun_before_is_read(name: str) -> None:
     step, kind = STEPS[name], KINDS[name]
-    # What proves a backup is noted by an act of its own.
+    # A separate action records the result of a restore test.
     known = {key: value for key, value in step.args.items() if key != "mark" or kind is MarkArgs}
-    # What was added since is empty in an old plan.
+    # Fields that were added later are empty in an old plan.
     if kind is Restoring:
         known["topic_ids"] = {}
     if kind is CopyArgs:
@@ -87,13 +87,13 @@ def test_each_step_of_that_plan_is_read() -> None:
     assert STEPS.keys() == KINDS.keys()
 
 
-def test_what_elasticsearch_restores_is_told_by_what_the_step_has() -> None:
+def test_an_elasticsearch_restore_is_identified_by_its_arguments() -> None:
     found = {name: type(wanted_of(s)) for name, s in STEPS.items() if s.component == "es" and RESTORE in s.acts}
     assert found == {name: KINDS[name] for name in found}
     assert set(found.values()) == {Beside, Over, GlobalState}
 
 
-def test_an_act_is_found_by_its_former_name() -> None:
+def test_an_action_is_found_by_its_former_name() -> None:
     step = STEPS["a broker that goes"]
     actor = KafkaActor(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
     assert "require-empty" in step.acts
@@ -106,7 +106,7 @@ def test_what_later_versions_have_added_may_be_absent() -> None:
     assert step_arguments(replace(step, args=older), Batch).taken_down == ()
 
 
-def test_a_plan_of_another_version_is_told_by_what_it_lacks() -> None:
+def test_a_plan_of_another_version_reports_the_missing_fields() -> None:
     step = replace(STEPS["moves of partitions"], args={"slots": "many"})
     with pytest.raises(
         ConfigError, match=r"another version of bdops planned this step: throttle: .*; slots: "

@@ -1,4 +1,4 @@
-"""Files that are whole or not there: under errors, under a kill, and where something else has the name."""
+"""Atomic writes under errors, under a kill, and when something else has the target's name."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def names(folder: Path) -> list[str]:
 
 
 @pytest.mark.parametrize("write", [atomic_replace, atomic_create])
-def test_it_has_its_name_when_it_is_whole_and_is_its_owners_alone(write: Write, tmp_path: Path) -> None:
+def test_a_file_appears_complete_and_private(write: Write, tmp_path: Path) -> None:
     place = tmp_path / "one"
     with write(place) as file:
         file.write(b"half, ")
@@ -34,7 +34,7 @@ def test_it_has_its_name_when_it_is_whole_and_is_its_owners_alone(write: Write, 
 
 
 @pytest.mark.parametrize("mode", [0o640, 0o755])
-def test_a_mode_is_had_whatever_the_umask(mode: int, tmp_path: Path) -> None:
+def test_the_mode_ignores_the_umask(mode: int, tmp_path: Path) -> None:
     with atomic_replace(tmp_path / "one", mode) as file:
         file.write(b"new")
     assert stat.S_IMODE((tmp_path / "one").stat().st_mode) == mode
@@ -55,7 +55,7 @@ def test_an_error_leaves_what_was_there(error: BaseException, tmp_path: Path) ->
     assert (tmp_path / "one").read_bytes() == b"old"
 
 
-def test_one_that_is_killed_leaves_what_was_there_and_a_file_that_is_known(tmp_path: Path) -> None:
+def test_a_killed_writer_leaves_the_old_file_and_a_recognizable_partial(tmp_path: Path) -> None:
     place = tmp_path / "one.json"
     place.write_bytes(b"old")
     if (pid := os.fork()) == 0:
@@ -82,7 +82,7 @@ def test_a_link_is_replaced_and_what_it_leads_to_stays(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("make", [os.mkfifo, os.mkdir], ids=["pipe", "folder"])
-def test_what_is_no_file_is_not_replaced(make: Callable[[Path], None], tmp_path: Path) -> None:
+def test_a_special_file_is_not_replaced(make: Callable[[Path], None], tmp_path: Path) -> None:
     make(tmp_path / "one")
     before = (tmp_path / "one").stat().st_mode
     with pytest.raises(OSError, match=r"not a regular file|directory"), atomic_replace(tmp_path / "one") as file:
@@ -92,7 +92,7 @@ def test_what_is_no_file_is_not_replaced(make: Callable[[Path], None], tmp_path:
 
 
 @pytest.mark.parametrize("write", [atomic_replace, atomic_create])
-def test_where_output_goes_is_not_replaced(write: Write, tmp_path: Path) -> None:
+def test_a_link_to_standard_output_is_not_replaced(write: Write, tmp_path: Path) -> None:
     (tmp_path / "stdout").symlink_to("/proc/self/fd/0")
     (tmp_path / "fd").symlink_to("/proc/self/fd")
     for path in (tmp_path / "stdout", tmp_path / "fd" / "0"):
@@ -102,7 +102,7 @@ def test_where_output_goes_is_not_replaced(write: Write, tmp_path: Path) -> None
     assert names(tmp_path) == ["fd", "stdout"]
 
 
-def test_a_new_one_never_takes_the_place_of_one_that_came_meanwhile(tmp_path: Path) -> None:
+def test_create_never_replaces_a_file_that_appeared_meanwhile(tmp_path: Path) -> None:
     place = tmp_path / "one"
 
     def write() -> None:
@@ -117,7 +117,7 @@ def test_a_new_one_never_takes_the_place_of_one_that_came_meanwhile(tmp_path: Pa
 
 
 @pytest.mark.parametrize("name", ["x" * 255, "ü" * 127])
-def test_a_name_may_be_as_long_as_names_are(name: str, tmp_path: Path) -> None:
+def test_the_longest_file_name_works(name: str, tmp_path: Path) -> None:
     with atomic_replace(tmp_path / name) as file:
         file.write(b"new")
         assert partial_file_target(*(set(names(tmp_path))))
@@ -134,5 +134,5 @@ def test_a_name_may_be_as_long_as_names_are(name: str, tmp_path: Path) -> None:
         ("one.metadata", None),
     ],
 )
-def test_what_is_being_written_is_known_by_its_name(name: str, of: str | None) -> None:
+def test_a_partial_file_is_recognized_by_its_name(name: str, of: str | None) -> None:
     assert partial_file_target(name) == of

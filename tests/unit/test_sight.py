@@ -1,4 +1,4 @@
-"""How long a step waits without a reading."""
+"""How long a step waits while its progress is unreadable."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.errors import StateUnknown
 from bdops.jobs.progress_timeout import ProgressTimeout
 
 
-def test_only_an_unbroken_row_of_failed_readings_ends_a_wait(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_consecutive_failed_polls_end_a_wait(monkeypatch: pytest.MonkeyPatch) -> None:
     clock = [0.0]
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
     sight = ProgressTimeout("the moves", limit_s=60)

@@ -88,7 +88,7 @@ def offered(names: Names, line: str) -> list[str]:
         ("nonsense ", []),
     ],
 )
-def test_what_is_offered(names: Names, line: str, expected: list[str]) -> None:
+def test_candidates_fit_the_position(names: Names, line: str, expected: list[str]) -> None:
     assert offered(names, line) == expected
 
 
@@ -104,7 +104,7 @@ def test_options_of_this_command_and_the_common_ones_and_no_others(names: Names)
     assert "--open" not in found
 
 
-def test_an_inventory_that_is_named_has_names_of_its_own(names: Names, tmp_path: Path) -> None:
+def test_each_inventory_has_its_own_cache(names: Names, tmp_path: Path) -> None:
     remember_inventory(tmp_path / "other.yaml", {"lab": CLUSTERS["test"]})
     assert offered(names, "-i other.yaml check -c ") == ["lab"]
     assert offered(names, f"check -i {tmp_path}/other.yaml -c ") == ["lab"]
@@ -126,7 +126,7 @@ def test_a_name_that_a_shell_would_run_is_not_offered(names: Names) -> None:
     assert offered(names, "kafka groups --group ") == ["billing"]
 
 
-def test_a_cache_that_is_damaged_offers_nothing_and_is_made_again(names: Names, tmp_path: Path) -> None:
+def test_a_damaged_cache_offers_nothing_and_is_rebuilt(names: Names, tmp_path: Path) -> None:
     (file,) = (tmp_path / FOLDER).iterdir()
     for damage in ("", "[]", '{"clusters": 3}', '{"clusters": {"prod": 3, "test": {}}}', "\x00"):
         file.write_text(damage)
@@ -152,6 +152,6 @@ def test_any_unfinished_line_is_split_into_something(line: str) -> None:
 
 
 @given(st.lists(st.sampled_from(LINE), max_size=6))
-def test_no_line_breaks_it(line: list[str]) -> None:
+def test_no_input_raises_an_exception(line: list[str]) -> None:
     for incomplete in ("", "-", "p", "--cluster="):
         complete(COMMANDS, line, incomplete, Names(lambda: Path("/nowhere")))

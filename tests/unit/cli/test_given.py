@@ -1,4 +1,4 @@
-"""What a person gives on the command line or types counts as given."""
+"""Explicit options and typed answers are distinguished from defaults and typeahead."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from bdops.errors import UsageError
 
 
 @pytest.mark.parametrize("given_s", [10.0, 11.0])
-def test_a_deadline_that_is_given_is_taken_also_when_it_is_the_usual_one(given_s: float) -> None:
+def test_an_explicit_timeout_applies_even_if_it_equals_the_default(given_s: float) -> None:
     assert deadline_s(Session(timeout_s=given_s, given={"timeout_s"}), None, 600.0) == given_s
     assert deadline_s(Session(timeout_s=given_s), None, 600.0) == 600.0
 
 
 class AnswersWhenAsked(io.StringIO):
-    """A terminal's screen, and a person who types `no` once the question is on it."""
+    """A terminal on which the user types `no` once the prompt appears."""
 
     def __init__(self, keyboard: int) -> None:
         super().__init__()
@@ -33,7 +33,7 @@ class AnswersWhenAsked(io.StringIO):
             os.write(self.keyboard, b"no\n")
 
 
-def test_a_yes_that_was_typed_before_the_question_is_no_answer(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_yes_typed_before_the_prompt_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     keyboard, screen = pty.openpty()
     os.write(keyboard, b"y\n")
     with os.fdopen(screen, encoding="utf-8") as stdin, os.fdopen(keyboard, "wb", buffering=0):

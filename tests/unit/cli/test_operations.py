@@ -1,4 +1,4 @@
-"""From what a playbook gives an operation to the words of its command line."""
+"""A playbook step's options become command-line arguments."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from bdops.commands.operations import operations, words
 from bdops.errors import UsageError
 
 
-def test_an_empty_word_of_a_command_is_a_word_and_an_empty_option_is_none() -> None:
+def test_an_empty_argument_is_kept_and_an_empty_option_is_omitted() -> None:
     run = operations()["exec"]
     assert words(run, {"selector": "node1", "command": ["grep", "", "f"]})[-4:] == ["node1", "grep", "", "f"]
     create = operations()["zk snapshot create"]
     assert words(create, {"name": "", "destination": "/b"}) == ["--destination=/b"]
 
 
-def test_no_word_takes_the_place_of_one_that_is_left_out() -> None:
+def test_an_argument_after_an_omitted_one_is_refused() -> None:
     for name, given in (
         ("exec", {"selector": "", "command": ["node1", "reboot"]}),
         ("zk snapshot drill", {"snapshot": "", "selector": "zk/node1"}),

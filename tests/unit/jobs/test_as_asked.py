@@ -1,4 +1,4 @@
-"""Jobs as a command runs them, with the real lease and store: `--between` night after night, and `--alone`."""
+"""Jobs as commands run them, with the real lease and store: `--between` over several nights, and `--alone`."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
 
 
 def planned(world: World, site: Site) -> Plan:
-    """One server a wave; the last is of a kind of its own."""
+    """Plan one server per wave. The last server has a different role."""
     plan = plan_of(world)
     steps = [replace(s, component="zk", role="large" if s.instance == NAMES[-1] else "small") for s in plan.steps]
     inventory = {name: fingerprint(instance) for name, instance in site.instances.items()}
@@ -62,13 +62,13 @@ def restart(driver: SimActor, session: Session, between: str | None = None) -> N
 
 
 def hours(begins: float, ends: float) -> str:
-    """A window, counted from now."""
+    """Return a time window relative to now."""
     return "-".join(f"{(datetime.now(UTC) + timedelta(hours=h)).astimezone():%H:%M}" for h in (begins, ends))
 
 
 @pytest.fixture
 def slow(world: World) -> SimActor:
-    """The last time the large server took three hours, and the others a minute."""
+    """Record an earlier job in which the large server took three hours, and the others a minute."""
     with open_site(Session(), "sim", ["zk"], {"zk": lambda *_: SimActor(world)}) as site:
         plan = planned(world, site)
     journal = Journal(store().create(plan).journal_path)
@@ -87,13 +87,13 @@ def stopped(driver: SimActor, session: Session, between: str | None = None) -> B
     return raised.value
 
 
-def test_what_fits_is_said_before_the_question(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_window_fit_is_shown_before_the_prompt(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
     assert "there is no terminal" in stopped(slow, Session(), hours(-1, 2)).message
     assert "2 of 3 waves fit into the window" in capsys.readouterr().err
     assert set(slow.world.starts.values()) == {0}
 
 
-def test_the_next_night_goes_on_where_this_one_stopped(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_next_night_resumes_the_job(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
     paused = stopped(slow, Session(yes=True, alone=True), hours(-1, 2))
     assert (paused.code, paused.exit_code) == ("WINDOW_ENDS", ExitCode.PAUSED)
     assert stopped(slow, Session(yes=True, alone=True), hours(6, 12)).code == "WINDOW_CLOSED"
@@ -107,12 +107,12 @@ def test_the_next_night_goes_on_where_this_one_stopped(slow: SimActor, capsys: p
     assert [job.state().status for job in store().jobs()] == ["done", "done"]
 
 
-def test_a_night_that_is_too_short_for_the_rest_says_so_before_the_question(slow: SimActor) -> None:
+def test_a_window_too_short_for_the_rest_is_refused_before_the_prompt(slow: SimActor) -> None:
     stopped(slow, Session(yes=True, alone=True), hours(-1, 2))
     assert stopped(slow, Session(), hours(-1, 2)).code == "WINDOW_TOO_SHORT"
 
 
-def test_without_ssh_a_job_runs_only_for_one_who_knows_to_be_alone(world: World) -> None:
+def test_without_ssh_a_job_needs_alone(world: World) -> None:
     refused = stopped(SimActor(world), Session(yes=True))
     assert (refused.code, "--alone" in str(refused.hint)) == ("LEASE_UNKNOWN", True)
     assert (set(world.starts.values()), list(store().jobs())) == ({0}, [])
@@ -121,7 +121,7 @@ def test_without_ssh_a_job_runs_only_for_one_who_knows_to_be_alone(world: World)
 
 
 class Taken:
-    """A board that another job is on."""
+    """A job marker that another job holds."""
 
     def holder(self) -> LeaseOwner:
         return LeaseOwner(job="other", command="zk restart", by="bob")
@@ -133,7 +133,7 @@ class Taken:
         return None
 
 
-def test_who_is_wrong_about_being_alone_is_told_who_else_works(world: World) -> None:
+def test_alone_does_not_override_another_jobs_lease(world: World) -> None:
     class Shared(SimActor):
         def job_marker(self) -> Taken:
             return Taken()
@@ -151,7 +151,7 @@ def test_a_late_yes_does_not_move_the_window(slow: SimActor, monkeypatch: pytest
     assert set(slow.world.starts.values()) == {0}
 
 
-def test_the_window_of_a_fix_begins_before_hive_is_asked(world: World) -> None:
+def test_the_window_of_a_fix_is_checked_before_hive_is_queried(world: World) -> None:
     """This inventory has no Hive."""
     argv = (sys.executable, "-m", "bdops", "hive", "tables", "--fix", "--between", hours(6, 12))
     assert "outside the window" in subprocess.run(argv, capture_output=True, text=True, check=False).stderr

@@ -23,13 +23,13 @@ def test_each_kind_of_step_counts_with_its_own_time() -> None:
     assert Countdown(plan_of("quick", "quick", "slow"), JobState(), before).left_s() == 320
 
 
-def test_nothing_is_told_without_a_measurement_or_of_moves() -> None:
+def test_there_is_no_estimate_without_measurements_or_for_moves() -> None:
     assert Countdown(plan_of("a", "a"), JobState(), {}).left_s() is None
     assert Countdown(plan_of("a", **{PAUSES: True}), JobState(), {("zk", "a"): [5.0]}).left_s() is None
 
 
 @given(st.lists(st.integers(1, 400), min_size=2, max_size=6))
-def test_it_never_grows_unless_that_is_said(seconds: list[int]) -> None:
+def test_the_estimate_never_grows_silently(seconds: list[int]) -> None:
     now = 0.0
     countdown = Countdown(plan_of(*"a" * len(seconds)), JobState(), {("zk", "a"): [60.0]}, lambda: now)
     last = countdown.left_s()
@@ -43,7 +43,7 @@ def test_it_never_grows_unless_that_is_said(seconds: list[int]) -> None:
         last = countdown.left_s()
 
 
-def test_a_forecast_that_was_far_off_is_not_held() -> None:
+def test_a_far_off_estimate_is_replaced() -> None:
     countdown = Countdown(plan_of("a", "a", "a"), JobState(), {("zk", "a"): [10.0]})
     assert countdown.left_s() == 30
     assert countdown.event({"event": "step_done", "step": "s0", "seconds": 600.0})

@@ -1,4 +1,4 @@
-"""A long drain as a step of a job: its deadline, what it tells, and its clock over a bdops that was killed."""
+"""A long drain as a job step: its deadline, its progress lines, and its timer across a killed run."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ class Job:
                 journal.close()
 
     def killed(self, ago_s: float) -> None:
-        """It began so long ago, and wrote nothing after it had announced the drain."""
+        """Simulate a run that announced the drain some time ago and was then killed."""
         self.run(lambda: (_ for _ in ()).throw(Killed))
         events = [json.loads(line) for line in self.path.read_text().splitlines()]
         last = next(i for i, event in enumerate(events) if event["event"] == "act_announced")
@@ -81,7 +81,7 @@ def counting_down(*counts: int) -> Callable[[], RemainingWork]:
     return lambda: RemainingWork(count := next(rest), f"{count} queries")
 
 
-def test_a_drain_tells_what_is_left_and_the_stop_comes_when_nothing_is(tmp_path: Path) -> None:
+def test_a_drain_reports_remaining_work_and_stops_the_server_when_empty(tmp_path: Path) -> None:
     job = Job(tmp_path)
     assert job.run(counting_down(3, 2, 0)).exit_code is ExitCode.OK
     assert job.is_stopped
@@ -99,7 +99,7 @@ def test_at_the_deadline_the_job_pauses_and_a_resume_waits_again(tmp_path: Path)
     assert job.run(counting_down(2, 1, 0)).exit_code is ExitCode.OK
 
 
-def test_a_server_that_does_not_answer_is_not_empty(tmp_path: Path) -> None:
+def test_an_unreachable_server_does_not_count_as_empty(tmp_path: Path) -> None:
     def left() -> RemainingWork:
         raise Unreachable("no answer")
 
@@ -110,14 +110,14 @@ def test_a_server_that_does_not_answer_is_not_empty(tmp_path: Path) -> None:
     assert not job.is_stopped
 
 
-def test_the_clock_goes_on_over_a_killed_bdops(tmp_path: Path) -> None:
+def test_the_timer_continues_across_a_killed_run(tmp_path: Path) -> None:
     job = Job(tmp_path)
     job.killed(ago_s=HOUR_S - 630)
     job.run(counting_down(1, 0))
     assert "deadline in 10 m" in job.waited[0]
 
 
-def test_with_the_risk_accepted_it_goes_on_at_the_deadline_and_the_journal_has_what_was_lost(tmp_path: Path) -> None:
+def test_an_accepted_deadline_continues_and_journals_the_lost_work(tmp_path: Path) -> None:
     job = Job(tmp_path)
     job.killed(ago_s=2 * HOUR_S)
     assert job.run(counting_down(2), DRAIN_DEADLINE).exit_code is ExitCode.OK
@@ -125,7 +125,7 @@ def test_with_the_risk_accepted_it_goes_on_at_the_deadline_and_the_journal_has_w
     assert "still has 2 queries: going on" in job.path.read_text()
 
 
-def test_a_drain_that_a_pause_took_back_gets_its_whole_time_again(tmp_path: Path) -> None:
+def test_a_drain_reverted_by_a_pause_gets_its_full_timeout_again(tmp_path: Path) -> None:
     job = Job(tmp_path, borrows=True)
 
     def interrupted() -> RemainingWork:
@@ -151,7 +151,7 @@ def test_no_sigterm_is_sent_where_the_manager_would_kill_too_early(
     assert stops or (outcome.error and outcome.error.code == STOP_TIMEOUT)
 
 
-def test_the_gate_is_asked_again_after_a_slow_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_gate_runs_again_after_a_slow_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def passes(fresh_s: int) -> int:
         monkeypatch.setattr(steps, "FRESH_FOR_S", fresh_s)
         (folder := tmp_path / str(fresh_s)).mkdir()
@@ -184,7 +184,7 @@ def test_a_file_that_breaks_during_the_drain_holds_the_stop(tmp_path: Path, monk
 
 @pytest.mark.parametrize("last", ["act_announced", "verified"])
 @pytest.mark.parametrize("is_new", [True, False])
-def test_a_server_that_was_started_again_since_its_drain_is_drained_again_with_the_whole_time(
+def test_a_server_restarted_since_its_drain_is_drained_again(
     tmp_path: Path, last: str, is_new: bool
 ) -> None:
     job = Job(tmp_path)

@@ -26,7 +26,7 @@ from bdops.plugin.driver import Ticket
 from bdops.render.jobs import JobProgress
 from tests.support.job_simulation import SimActor, SimLease, World, carry_out, plan_of, run_of, simulated_services
 
-# A thread of a process that was killed ends with it, without a word.
+# The threads of a killed process end silently.
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
 
 THREE = ["sim/sim/a", "sim/sim/b", "sim/sim/c"]
@@ -34,7 +34,7 @@ FIVE = [*THREE, "sim/sim/d", "sim/sim/e"]
 
 
 class LostLease(SimLease):
-    """A lease that is lost once it was asked for `good_for` times."""
+    """A lease that is lost after `good_for` checks."""
 
     def __init__(self, good_for: int) -> None:
         self.good_for = good_for
@@ -46,7 +46,7 @@ class LostLease(SimLease):
 
 
 def is_good(world: World) -> None:
-    """Everybody was restarted once, the quorum never lost, and the setting is what it was."""
+    """Assert that each server restarted once, the quorum held, and the setting was restored."""
     assert set(world.starts.values()) == {1}, world.starts
     assert world.fewest_up >= len(world.names) // 2 + 1
     assert world.setting == "all"
@@ -66,7 +66,7 @@ def test_a_restart_goes_wave_by_wave_with_the_leader_last(tmp_path: Path) -> Non
     assert journal.events[-1]["event"] == "done"
 
 
-def test_who_leads_by_now_goes_last(tmp_path: Path) -> None:
+def test_a_new_leader_goes_last(tmp_path: Path) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world)
     world.leads = "sim/sim/a"
@@ -99,7 +99,7 @@ def test_the_gate_counts_the_others_that_are_going_down(tmp_path: Path) -> None:
         assert steps.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.REFUSE
 
 
-def test_a_gate_that_cannot_tell_stays_shut(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unknown_gate_refuses(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world)
     silent = Obstacle(rule="SIM_SILENT", object="b", harm="no answer", verdict=Permission.UNKNOWN)
@@ -113,7 +113,7 @@ def test_a_gate_that_cannot_tell_stays_shut(tmp_path: Path, monkeypatch: pytest.
     assert set(world.starts.values()) == {0}
 
 
-def test_one_failed_reading_ends_no_long_wait(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_failed_poll_does_not_end_a_wait(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world)
     verdicts = [Permission.UNKNOWN, *[Permission.WAIT] * 100, Permission.UNKNOWN]
@@ -130,7 +130,7 @@ def test_one_failed_reading_ends_no_long_wait(tmp_path: Path, monkeypatch: pytes
     assert (verdicts, journal.events[-1]["event"]) == ([], "gate_passed")
 
 
-def test_a_server_that_is_back_for_a_moment_is_not_back(tmp_path: Path) -> None:
+def test_a_briefly_healthy_server_is_not_verified(tmp_path: Path) -> None:
     world = World(THREE, setting="all", relapse={"sim/sim/a"})
     with simulated_services(world):
         outcome, _ = carry_out(world, plan_of(world), tmp_path / "j")
@@ -141,8 +141,8 @@ def test_a_server_that_is_back_for_a_moment_is_not_back(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("good_for", "changed"), [(0, False), (1, False), (2, True)])
-def test_without_the_lease_nothing_is_changed_any_more(good_for: int, changed: bool, tmp_path: Path) -> None:
-    """It is asked for before the first act, before that changes a setting, and before the restart."""
+def test_nothing_is_changed_without_the_lease(good_for: int, changed: bool, tmp_path: Path) -> None:
+    """The lease is checked before the first action, before its override, and before the restart."""
     world = World(THREE, setting="all")
     set_by_us = []
     world.before_setting = lambda: set_by_us.append(True)
@@ -178,7 +178,7 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(names: list[str], tm
         assert died is None or len(names) > 3, "waves of two may order their events otherwise"
 
 
-def test_killed_again_and_again_it_ends_all_the_same(tmp_path: Path) -> None:
+def test_a_job_killed_repeatedly_still_finishes(tmp_path: Path) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world)
     outcome = None
@@ -192,8 +192,8 @@ def test_killed_again_and_again_it_ends_all_the_same(tmp_path: Path) -> None:
     is_good(world)
 
 
-def test_what_somebody_else_has_set_does_not_count_as_done_for_a_step(tmp_path: Path) -> None:
-    """An act that a state alone does not tell is carried out by each step."""
+def test_a_setting_made_by_others_does_not_skip_the_action(tmp_path: Path) -> None:
+    """An action whose effect the state cannot attribute is performed by each step."""
     world = World(THREE, setting="primaries")
     with simulated_services(world):
         outcome, journal = carry_out(world, plan_of(world), tmp_path / "j")
@@ -203,7 +203,7 @@ def test_what_somebody_else_has_set_does_not_count_as_done_for_a_step(tmp_path: 
     assert len(set(announced)) == len(THREE)
 
 
-def test_a_step_that_is_given_up_is_cancelled_and_what_stands_of_it_is_noted(tmp_path: Path) -> None:
+def test_an_aborted_step_is_canceled_and_its_note_is_journaled(tmp_path: Path) -> None:
     world = World(THREE, setting="primaries")
     plan = plan_of(world)
     with closing(Journal(tmp_path / "j")) as journal:
@@ -211,7 +211,7 @@ def test_a_step_that_is_given_up_is_cancelled_and_what_stands_of_it_is_noted(tmp
         assert [(e["event"], e["text"]) for e in journal.events] == [("said", "it is primaries")]
 
 
-def test_a_server_that_goes_down_meanwhile_pauses_the_job_and_nothing_more_is_taken_down(tmp_path: Path) -> None:
+def test_an_unexpected_outage_pauses_the_job_before_the_next_stop(tmp_path: Path) -> None:
     world = World(FIVE, setting="all")
     plan = plan_of(world, mode="serial")
     with simulated_services(world):
@@ -230,12 +230,12 @@ def test_a_server_that_goes_down_meanwhile_pauses_the_job_and_nothing_more_is_ta
         outcome, journal = carry_out(world, plan, tmp_path / "j")
     assert outcome is not None
     assert outcome.exit_code is ExitCode.OK
-    # The one that was repaired has a new process already: it is not restarted again.
+    # The repaired server already has a new process, so it is not restarted again.
     is_good(world)
     assert journal.events[-1]["event"] == "done"
 
 
-def test_who_has_no_ticket_any_more_is_told_that_and_takes_no_server_for_down(tmp_path: Path) -> None:
+def test_an_expired_ticket_is_reported_instead_of_an_outage(tmp_path: Path) -> None:
     world = World(FIVE, setting="all")
     plan = plan_of(world, mode="serial")
     with simulated_services(world):
@@ -253,7 +253,7 @@ def test_who_has_no_ticket_any_more_is_told_that_and_takes_no_server_for_down(tm
     is_good(world)
 
 
-def test_what_was_read_without_a_ticket_is_kept_for_no_other_step() -> None:
+def test_a_state_read_with_an_expired_ticket_is_not_shared() -> None:
     since = time.monotonic()
     feed = Feed(SimActor(World(FIVE, ticket=Ticket(what="the ticket of ann", left_s=0, remedy="kinit"))))
     for _ in range(2):
@@ -261,7 +261,7 @@ def test_what_was_read_without_a_ticket_is_kept_for_no_other_step() -> None:
             feed.read(since)
 
 
-def test_a_process_that_ends_at_once_is_told_when_its_service_manager_says_so(
+def test_a_process_that_exits_at_once_is_reported_early(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(steps, "ENDED_FOR_S", 0.3)
@@ -290,7 +290,7 @@ def test_a_gate_that_refuses_before_anything_was_changed_closes_the_job(tmp_path
     assert not [e for e in journal.events if e["event"] == "act_announced"]
 
 
-def test_a_stop_leaves_down_what_it_stopped_and_says_so(tmp_path: Path) -> None:
+def test_a_stop_records_the_instances_that_it_left_down(tmp_path: Path) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world, verb="stop", mode="serial")
     with simulated_services(world):
@@ -303,10 +303,10 @@ def test_a_stop_leaves_down_what_it_stopped_and_says_so(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("leave_timeout_s", [10, 0.1])
-def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothing_set(
+def test_an_exit_between_ledger_entry_and_change_leaves_nothing_set(
     leave_timeout_s: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What was put back before it was set would be set after it: an act in hand is waited for, or its loan kept."""
+    """A setting restored too early would be set afterwards, so the job waits or keeps the ledger entry."""
     monkeypatch.setattr(executor, "EXIT_TIMEOUT_S", leave_timeout_s)
     world = World(THREE, setting="all")
     plan = plan_of(world)
@@ -334,7 +334,7 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     assert not replay(after.events).active_overrides
 
 
-def test_a_loan_on_what_is_gone_for_good_is_closed_with_a_note(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_override_of_a_deleted_object_is_closed_with_a_note(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(SimActor, "restore", lambda self, override: "it was deleted")
     world = World(THREE, setting="all")
     with simulated_services(world):
@@ -359,7 +359,7 @@ def emptying_and_stop(world: World) -> Plan:
 
 
 def test_an_instance_whose_stop_failed_is_emptied_again_before_the_next_try(tmp_path: Path) -> None:
-    """The pause has put back the setting that kept data off it."""
+    """The pause restored the setting that kept data off the instance."""
     world = World(THREE, setting="all")
     plan = emptying_and_stop(world)
     with simulated_services(world):
@@ -373,7 +373,7 @@ def test_an_instance_whose_stop_failed_is_emptied_again_before_the_next_try(tmp_
 
 
 def test_an_instance_is_emptied_again_after_a_pause_before_its_stop(tmp_path: Path) -> None:
-    """Kafka's EMPTY borrows nothing, and data may come back in a pause all the same."""
+    """Kafka's drain overrides no setting, but data may still return during a pause."""
     world = World(THREE, setting="all")
     plan = emptying_and_stop(world)
     with simulated_services(world):

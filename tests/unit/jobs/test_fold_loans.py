@@ -1,4 +1,4 @@
-"""What a pause puts back, a step that still needs it borrows again when the job is resumed."""
+"""A pause restores overrides, and a resumed step that still needs one sets it again."""
 
 from __future__ import annotations
 
@@ -25,35 +25,35 @@ GIVEN_BACK = {"event": "given_back", "step": "0001", **SETTING}
 RESTARTING = {"event": "act_announced", "step": "0001", "act": "restart", "attempt": 1}
 
 
-def test_an_act_that_borrowed_is_done_again_after_a_pause_before_the_server_went_down() -> None:
+def test_an_override_is_repeated_after_a_pause_before_the_stop() -> None:
     assert replay([*borrowing(), RESTORED]).step("0001").verified == {"flush"}
 
 
-def test_it_is_not_once_the_server_went_down_or_the_step_gave_it_back() -> None:
+def test_it_is_not_repeated_after_the_stop_or_its_release() -> None:
     assert replay([*borrowing(), RESTARTING, RESTORED]).step("0001").verified == {ACT, "flush"}
     assert replay([*borrowing(), GIVEN_BACK, RESTORED]).step("0001").verified == {ACT, "flush"}
 
 
-def test_of_several_steps_each_that_still_needs_it_borrows_again() -> None:
+def test_each_step_that_still_needs_an_override_repeats_it() -> None:
     state = replay([*borrowing(), *borrowing("0002"), GIVEN_BACK, RESTORED])
     assert state.step("0001").verified == {ACT, "flush"}
     assert state.step("0002").verified == {"flush"}
 
 
-def test_what_is_still_borrowed_after_a_kill_is_not_borrowed_again() -> None:
+def test_an_override_that_survived_a_kill_is_not_repeated() -> None:
     state = replay(borrowing())
     assert ACT in state.step("0001").verified
     assert len(state.active_overrides) == 1
 
 
-def test_what_is_to_stay_is_in_the_ledger_no_more_and_its_act_is_done() -> None:
+def test_a_kept_override_is_inactive_and_its_action_stays_done() -> None:
     state = replay([*borrowing(), {"event": "kept", "step": "0001", **SETTING}])
     assert state.active_overrides == []
     assert state.step("0001").verified == {ACT, "flush"}
 
 
-def test_an_act_whose_setting_was_put_back_before_it_was_verified_is_due_again() -> None:
-    """A second ^C puts settings back while the step's own thread still writes to the journal."""
+def test_an_action_restored_before_its_verification_is_repeated() -> None:
+    """A second Ctrl-C restores settings while the step's thread is still writing to the journal."""
     setting = {"component": "es", "object": "cluster", "key": "exclude"}
     events = [
         {"event": "act_announced", "step": "1", "act": "off", "attempt": 1},

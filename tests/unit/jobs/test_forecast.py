@@ -36,14 +36,14 @@ def test_a_step_that_can_pause_at_any_moment_fits_into_any_window() -> None:
     assert fitting(replace(plan(0), waves=((step,),)), {kind(step): [9000.0]}, 5) == 1
 
 
-def test_how_long_a_snapshot_takes_says_nothing_of_a_restore() -> None:
+def test_a_snapshots_duration_does_not_predict_a_restore() -> None:
     made, restored = (
         Step(id="1", component="hdfs", name="s1", acts=(act,), role="backup") for act in ("snapshot-create", "restore")
     )
     assert kind(made) != kind(restored)
 
 
-def test_a_ticket_that_ends_before_the_job_is_told(tmp_path: Path) -> None:
+def test_a_ticket_that_expires_before_the_job_ends_is_reported(tmp_path: Path) -> None:
     world, no_hosts = World(["a"]), Any
     site = Site(cluster=Cluster(name="p", hosts=(), deployments=()), drivers={"sim": SimActor(world)}, pool=no_hosts)
 

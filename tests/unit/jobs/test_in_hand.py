@@ -1,4 +1,4 @@
-"""What a running job has in hand is no alarm, and is one again when its time is over."""
+"""Alerts that a running job is expected to cause are suppressed until the job is overdue."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
     assert mute_planned_work([under_replicated((NODE3,))], [found], late)[0].severity is Severity.CRITICAL
 
 
-def test_a_throttle_that_the_job_has_borrowed_is_planned_until_it_is_put_back() -> None:
+def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
     key = "leader.replication.throttled.rate"
     loan = {"component": "kafka", "object": NODE3, "key": key, "previous": None, "value": "1000"}
     events = [

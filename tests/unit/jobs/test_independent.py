@@ -1,4 +1,4 @@
-"""A job goes on after an independent step has failed, and after no other."""
+"""A job continues after the failure of an independent step, and of no other."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ __all__ = ["world"]
 
 
 class Tables(SimActor):
-    """A step's name is its group, with a number or without."""
+    """A driver whose step names are their group, with an optional number."""
 
     def __init__(self, world: World, broken: str = "", refused: str = "") -> None:
         super().__init__(world)
@@ -99,7 +99,7 @@ def test_other_steps_stop_at_the_first_failure_and_their_job_stays(world: World)
 @pytest.mark.parametrize(
     "error", [Unreachable("gone"), StillRunning("late"), OperationFailed("lost", code="LEASE_LOST")]
 )
-def test_what_is_not_about_one_step_stops_all(world: World, error: BdopsError) -> None:
+def test_an_error_beyond_one_step_stops_the_job(world: World, error: BdopsError) -> None:
     actor = Tables(world)
     actor.errors = {"a": error}
     failure(actor, "a b")
@@ -114,7 +114,7 @@ def test_what_is_not_about_one_step_stops_all(world: World, error: BdopsError) -
         ("a b c d e f g h i j k", "a b c d e f g h i j", {"k"}),
     ],
 )
-def test_a_row_of_failures_ends_the_attempts(world: World, names: str, broken: str, untried: set[str]) -> None:
+def test_consecutive_failures_end_the_attempts(world: World, names: str, broken: str, untried: set[str]) -> None:
     error = failure(actor := Tables(world, broken), names)
     assert set(names.split()) - set(actor.tried) == untried
     assert ("1 not tried" in error.message) == bool(untried)
@@ -126,7 +126,7 @@ def test_a_plan_is_refused_only_if_nothing_may_begin(world: World, capsys: pytes
     assert "will be refused: STRAYS" in capsys.readouterr().out
 
 
-def test_the_next_night_closes_a_job_whose_rest_it_has(world: World) -> None:
+def test_a_new_job_aborts_the_one_that_it_replaces(world: World) -> None:
     failure(Tables(world, broken="a"), "a b")
     mend(Tables(world), "a", dry_run=True)
     mend(Tables(world), "b")

@@ -1,4 +1,4 @@
-"""The journal: what is on the disk is whole, and what does not fit on it is an error before the act."""
+"""The journal holds only complete events, and a write error comes before the action."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_a_line_that_was_cut_off_is_dropped_and_written_over(tmp_path: Path) -> 
     assert [(e["n"], e["event"]) for e in read_journal(path)] == [(1, "started"), (2, "done")]
 
 
-def test_an_event_is_on_the_disk_before_anybody_goes_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_event_is_synced_before_append_returns(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "journal.jsonl"
     synced: list[bytes] = []
     monkeypatch.setattr(os, "fsync", lambda file: synced.append(path.read_bytes()))
@@ -85,7 +85,7 @@ def test_a_disk_that_is_full_in_the_middle_of_a_line_leaves_whole_lines(tmp_path
     assert read_journal(path)[-1]["event"] == "done"
 
 
-def test_a_folder_that_cannot_be_written_says_so(tmp_path: Path) -> None:
+def test_an_unwritable_directory_is_reported(tmp_path: Path) -> None:
     with pytest.raises(OperationFailed) as error:
         Journal(tmp_path / "absent" / "journal.jsonl")
     assert error.value.code == "JOURNAL_UNWRITABLE"
@@ -98,7 +98,7 @@ def event(kind: str, **fields: object) -> dict[str, object]:
 LOAN = {"component": "es", "object": "cluster", "key": "persistent/x", "previous": None, "value": "primaries"}
 
 
-def test_a_loan_is_open_until_it_is_restored_and_keeps_the_first_previous_value() -> None:
+def test_an_override_is_active_until_restored_and_keeps_the_first_previous_value() -> None:
     events = [
         event("borrowed", step="0001", **LOAN),
         event("borrowed", step="0002", **{**LOAN, "previous": "primaries"}),
@@ -114,7 +114,7 @@ def test_a_loan_is_open_until_it_is_restored_and_keeps_the_first_previous_value(
     assert state.active_overrides[0].override.previous == "all"
 
 
-def test_a_step_is_done_only_when_the_journal_says_so() -> None:
+def test_a_step_is_done_only_after_its_done_event() -> None:
     events = [
         event("started", by="ops"),
         event("step_started", step="0001", instance="prod/zk/node1"),

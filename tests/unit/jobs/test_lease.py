@@ -1,4 +1,4 @@
-"""The lease on hosts that are folders of this machine: their shell runs its script as it is."""
+"""The lease script, run by a real shell in local directories that stand for the hosts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ BOB = LeaseOwner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
 
 
 class Hosts:
-    """Three hosts; `away` are those that nobody reaches."""
+    """Three hosts, of which those in `away` are unreachable."""
 
     def __init__(self, folder: Path) -> None:
         self.all = [Host(name=n, address=n, work_dir=str(folder / n / "work")) for n in ("node1", "node2", "node3")]
@@ -52,7 +52,7 @@ class Hosts:
         return Lease(pool, "prod", self.all, owner)
 
     def let_time_pass(self) -> None:
-        """As if all leases had run out: their end is the first line of their file."""
+        """Expire all leases. The first line of each file is its expiry."""
         for host in self.all:
             for file in Path(host.work_dir).glob("*.lease"):
                 file.write_text("0\n" + file.read_text().partition("\n")[2])
@@ -60,7 +60,7 @@ class Hosts:
 
 @pytest.fixture
 def hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hosts:
-    """On a busy machine nothing runs out, nor is renewed, in the middle of a test."""
+    """Use long timeouts, so that no lease expires or is renewed during a test on a busy machine."""
     requirements.program("flock")
     for name in ("TTL_S", "RENEW_EVERY_S"):
         monkeypatch.setattr(lease, name, 3600)
@@ -93,7 +93,7 @@ def test_a_majority_of_the_hosts_gives_it_and_no_fewer(hosts: Hosts) -> None:
         hosts.lease(ANN).take()
 
 
-def test_the_same_job_takes_its_own_again_and_another_one_that_has_run_out(hosts: Hosts) -> None:
+def test_a_job_retakes_its_own_lease_and_takes_an_expired_one(hosts: Hosts) -> None:
     killed, resumed, other = hosts.lease(ANN), hosts.lease(ANN), hosts.lease(BOB)
     killed.take()
     resumed.take()
@@ -108,7 +108,7 @@ def test_the_same_job_takes_its_own_again_and_another_one_that_has_run_out(hosts
         each.drop()
 
 
-def test_who_was_stopped_for_too_long_looks_again_before_the_next_act(
+def test_a_suspended_job_renews_the_lease_before_its_next_action(
     hosts: Hosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert lease.VALID_FOR_S + lease.CALL_TIMEOUT_S / 2 < TTL_S, "the owner gives up before others may take it"
@@ -125,8 +125,8 @@ def test_who_was_stopped_for_too_long_looks_again_before_the_next_act(
     other.drop()
 
 
-def test_hosts_without_logins_keep_no_lease(hosts: Hosts) -> None:
-    """Else a cluster of which most hosts are managed by others could never be worked on."""
+def test_hosts_without_ssh_store_no_lease(hosts: Hosts) -> None:
+    """Otherwise no job could run on a cluster whose hosts are mostly managed by others."""
     hosts.all[:2] = [replace(h, ssh=Ssh(none=True)) for h in hosts.all[:2]]
     hosts.away = {"node1", "node2"}
     first = hosts.lease(ANN)
@@ -135,14 +135,14 @@ def test_hosts_without_logins_keep_no_lease(hosts: Hosts) -> None:
     with pytest.raises(LeaseHeld, match="ann@laptop"):
         require_free(pool, "prod", hosts.all)
     first.drop()
-    # `bdops doctor` has nothing to say of hosts that are as they should be.
+    # `bdops doctor` does not report hosts that have no SSH by design.
     assert read_leases(pool, "prod", hosts.all[:2]) == []
     with pytest.raises(StateUnknown, match="does not answer"):
         Lease(pool, "prod", hosts.all[:2], ANN).take()
 
 
 class Post:
-    """core.board.Board: one system's, which may be away."""
+    """One system's job marker, which may be unreachable."""
 
     def __init__(self, *, away: bool = False) -> None:
         self.away = away
@@ -161,8 +161,8 @@ class Post:
         self.owner = None
 
 
-def test_where_no_host_takes_logins_most_of_the_systems_give_the_lease(hosts: Hosts) -> None:
-    """One of them may be down: a playbook that makes the snapshots of the others goes on."""
+def test_without_ssh_a_majority_of_markers_grants_the_lease(hosts: Hosts) -> None:
+    """One system may be down, and a playbook can still snapshot the others."""
 
     def lease_of(owner: LeaseOwner, boards: Sequence[Post], systems: int) -> Lease:
         closed = [replace(host, ssh=Ssh(none=True)) for host in hosts.all]
@@ -183,7 +183,7 @@ def test_where_no_host_takes_logins_most_of_the_systems_give_the_lease(hosts: Ho
 
 
 class Slow(Post):
-    """A board that takes its time to be renewed."""
+    """A job marker that is slow to renew."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -215,7 +215,7 @@ def test_a_renewal_that_is_under_way_does_not_outlive_the_lease(hosts: Hosts, mo
 def test_a_host_that_is_late_with_a_renewal_does_not_give_the_lease_again(
     hosts: Hosts, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A command that did not end in time may still run there, and after the one that gives the lease back."""
+    """A command that timed out may still run on the host, after the one that releases the lease."""
     late: list[tuple[Host, Sequence[str]]] = []
     run = hosts.run
 

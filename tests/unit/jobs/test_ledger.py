@@ -1,4 +1,4 @@
-"""What a job has borrowed is noted before it is changed, and put back when nobody needs it any more."""
+"""An override is journaled before the change, and restored once no step holds it."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def setting(run: Run) -> str | None:
     return actor.world.setting
 
 
-def test_the_journal_has_the_act_and_the_former_value_before_anything_is_changed(tmp_path: Path) -> None:
+def test_the_action_and_the_previous_value_are_journaled_before_the_change(tmp_path: Path) -> None:
     world = World(NAMES, setting="all")
     seen = []
     world.before_setting = lambda: seen.append([dict(e) for e in read_journal(tmp_path / "j")][-2:])
@@ -47,7 +47,7 @@ def test_the_journal_has_the_act_and_the_former_value_before_anything_is_changed
     assert (borrowed["event"], borrowed["previous"], borrowed["value"]) == ("borrowed", "all", "primaries")
 
 
-def test_what_two_steps_need_is_put_back_by_the_last_of_them(run: Run) -> None:
+def test_a_shared_override_is_restored_by_its_last_holder(run: Run) -> None:
     first, second = run.plan.steps[:2]
     run.release_override(first, *SETTING)
     assert setting(run) == "primaries"
@@ -56,7 +56,7 @@ def test_what_two_steps_need_is_put_back_by_the_last_of_them(run: Run) -> None:
     assert not run.state.active_overrides
 
 
-def test_one_that_cannot_be_put_back_keeps_no_other_from_it(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_failed_restore_does_not_block_the_others(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     run.record_override(run.plan.steps[0], "another", "key", previous=None, value="x")
     restored = []
 
@@ -72,7 +72,7 @@ def test_one_that_cannot_be_put_back_keeps_no_other_from_it(run: Run, monkeypatc
 
 
 @pytest.mark.parametrize(("done", "closing", "then"), [(False, True, "all"), (True, True, None), (False, False, None)])
-def test_what_was_to_stay_is_put_back_when_its_step_is_given_up(
+def test_a_kept_setting_is_restored_when_its_step_is_aborted(
     run: Run, done: bool, closing: bool, then: str | None
 ) -> None:
     first = run.plan.steps[0]

@@ -110,7 +110,7 @@ def test_a_loss_that_the_plan_covers_goes_ahead(planned, now, loss, tmp_path):
     assert run(tables, confirmed, tmp_path).exit_code is ExitCode.OK
 
 
-def test_the_job_pauses_when_the_way_back_has_gone(tmp_path):
+def test_the_job_pauses_when_a_loss_is_no_longer_recoverable(tmp_path):
     tables = Tables({"a": 5}, recovery="restore S")
     confirmed = plan(tables)
     tables.loss["recovery"] = None
@@ -146,7 +146,7 @@ def test_a_loss_that_a_playbook_did_not_preview_passes_only_in_a_prune(command, 
     assert tables.rows == left
 
 
-def test_a_playbook_step_pauses_when_a_previewed_way_back_has_gone(tmp_path):
+def test_a_playbook_step_pauses_when_a_previewed_loss_is_no_longer_recoverable(tmp_path):
     tables = Tables({"a": 5}, recovery="restore S")
     previewed = [entry.loss for entry in plan(tables).losses]
     tables.loss["recovery"] = None

@@ -1,4 +1,4 @@
-"""In which order a host's instances stop and start again."""
+"""The order in which a host's instances stop and start."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ CLUSTER = Cluster(
 )
 
 
-def test_what_others_need_stops_last_and_starts_first() -> None:
+def test_dependencies_stop_last_and_start_first() -> None:
     found = on_host(CLUSTER, "node2", STANDS_ON.__getitem__)
     assert [d.component for d in found] == ["kafka", "zk"]
     actors: Any = defaultdict(object)

@@ -32,12 +32,12 @@ def state(*done: tuple[str, float], current: str | None = None) -> JobState:
     return replay(events)
 
 
-def test_before_anything_was_measured_nobody_knows_how_long_it_takes() -> None:
+def test_there_is_no_estimate_before_the_first_measurement() -> None:
     found = estimate_job("j", PLAN, state(), "running")
     assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (1, 3, 0, 5, None)
 
 
-def test_the_rest_is_a_step_s_time_for_each_wave_that_is_left() -> None:
+def test_the_estimate_is_one_step_duration_per_remaining_wave() -> None:
     found = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), current="s3"), "running")
     assert (found.wave, found.done, found.current) == (2, 2, ("node3: restart",))
     assert found.left_s == 2 * 80
@@ -48,7 +48,7 @@ def test_at_the_end_nothing_is_left() -> None:
     assert (found.wave, found.done, found.left_s, found.current) == (3, 5, 0, ())
 
 
-def test_what_is_for_a_failure_counts_when_it_comes_to_that() -> None:
+def test_a_failure_handler_counts_only_once_started() -> None:
     mail = Step(id="s9", component="zk", name="mail", acts=("run",), role="on failure", phase="failure")
     plan = replace(PLAN, waves=(*PLAN.waves, (mail,)))
     found = estimate_job("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
@@ -71,7 +71,7 @@ def note(job: Job, *events: str) -> None:
 
 
 def spoil(job: Job) -> None:
-    """Other bytes of the same size and age: whoever reads them again falls over them."""
+    """Corrupt a journal without changing its size or mtime, so that rereading it would fail."""
     found = job.journal_path.stat()
     job.journal_path.write_bytes(b"x" * found.st_size)
     os.utime(job.journal_path, ns=(found.st_atime_ns, found.st_mtime_ns))
@@ -88,7 +88,7 @@ def test_a_journal_that_has_not_changed_is_not_read_again(tmp_path: Path) -> Non
     assert list(jobs.newest()) == [first]
 
 
-def test_what_a_job_has_done_since_is_seen_and_so_is_its_end(tmp_path: Path) -> None:
+def test_new_progress_and_the_end_of_a_job_are_noticed(tmp_path: Path) -> None:
     jobs = OpenJobs(JobStore(tmp_path))
     job = a_job(JobStore(tmp_path), "started", "step_started")
     assert [o.done for o in jobs.newest() if isinstance(o, JobEstimate)] == [0]
@@ -98,7 +98,7 @@ def test_what_a_job_has_done_since_is_seen_and_so_is_its_end(tmp_path: Path) -> 
     assert list(jobs.newest()) == []
 
 
-def test_a_journal_that_cannot_be_read_is_told_every_time(tmp_path: Path) -> None:
+def test_an_unreadable_journal_is_reported_every_time(tmp_path: Path) -> None:
     jobs = OpenJobs(JobStore(tmp_path))
     job = a_job(JobStore(tmp_path), "started", "paused")
     job.journal_path.write_bytes(b"x\n" + job.journal_path.read_bytes())

@@ -1,4 +1,4 @@
-"""What is refused when a plan is made, and a plan against the inventory and the cluster of today."""
+"""Refusals at planning time, and the detection of a changed inventory or cluster."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_a_fresh_plan_differs_in_nothing() -> None:
     assert differences(plan()) == []
 
 
-def test_a_changed_port_and_a_moved_host_are_told_and_nothing_else() -> None:
+def test_only_the_changed_port_and_address_are_reported() -> None:
     assert differences(plan(client_port=2182)) == ["prod/zk/node1: settings.client_port was 2182, and is 2181"]
     moved = replace(INSTANCE, host=Host(name="node1", address="10.0.0.9"))
     assert any("10.0.0.9" in d for d in differences(plan(), moved))
@@ -71,7 +71,7 @@ def test_a_setting_that_a_newer_bdops_brought_makes_no_plan_stale() -> None:
 
 
 class Unsure(SimActor):
-    """One that cannot tell whether anybody may go."""
+    """A driver whose gate is always unknown."""
 
     def gate(self, state: Seen, baseline: Mapping[str, Any]) -> GateFacts:
         silent = Obstacle(rule="SIM_SILENT", object="b", harm="no answer", verdict=Permission.UNKNOWN)
@@ -84,7 +84,7 @@ class Nameless(SimActor):
 
 
 NO_HOSTS: Any = None
-"""What is refused is refused before any host is asked."""
+"""No host is contacted before a refusal."""
 
 
 def make(driver: SimActor, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Planned:  # noqa: B008 - frozen
@@ -99,7 +99,7 @@ def make(driver: SimActor, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Pla
     return make_plan("sim restart", "sim", [part], NO_HOSTS, Options(**options))
 
 
-def test_a_plan_that_a_gate_refuses_or_cannot_judge_is_not_made() -> None:
+def test_no_plan_is_made_if_a_gate_refuses_or_is_unknown() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
     with pytest.raises(Refused, match="SIM_QUORUM"):
@@ -109,7 +109,7 @@ def test_a_plan_that_a_gate_refuses_or_cannot_judge_is_not_made() -> None:
 
 
 class Paused(Unsure):
-    """One whose first reading meets a server's pause."""
+    """A driver whose first read coincides with a server's pause."""
 
     readings = 0
 
@@ -118,7 +118,7 @@ class Paused(Unsure):
         return (Unsure if self.readings == 1 else SimActor).gate(self, state, baseline)
 
 
-def test_a_server_that_misses_one_reading_is_asked_again() -> None:
+def test_a_server_that_misses_one_poll_is_polled_again() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
     with pytest.raises(Refused) as caught:
@@ -126,14 +126,14 @@ def test_a_server_that_misses_one_reading_is_asked_again() -> None:
     assert [reason.rule for reason in caught.value.data["reasons"]] == ["SIM_QUORUM"]
 
 
-def test_what_cannot_be_restarted_from_here_is_told_before_what_speaks_against_it() -> None:
+def test_missing_ssh_is_reported_before_any_gate() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
     with pytest.raises(ConfigError, match="takes no logins"):
         make(SimActor(world), "sim/sim/a", ssh=Ssh(none=True))
 
 
-def test_no_plan_is_made_for_a_cluster_that_does_not_say_which_it_is() -> None:
+def test_no_plan_is_made_without_a_cluster_id() -> None:
     with pytest.raises(StateUnknown):
         make(Nameless(World(THREE)), "sim/sim/a")
 
@@ -148,7 +148,7 @@ def test_a_plan_is_for_the_cluster_that_it_was_made_for() -> None:
 
 
 class Drains(SimActor):
-    """One whose first server has a single copy; `acts` are those of its stop."""
+    """A driver whose first server has a single replica. `acts` are the actions of its stop."""
 
     acts: tuple[str, ...] = ("stop",)
 
@@ -165,7 +165,7 @@ class Drains(SimActor):
         return tuple(Target(name=name, instance=name, acts=self.acts) for name in instances)
 
 
-def test_a_stop_after_a_drain_is_refused_at_once_for_all_that_the_drain_does_not_mend() -> None:
+def test_a_stop_is_refused_at_once_for_problems_that_its_drain_does_not_fix() -> None:
     def refused(*names: str) -> set[str]:
         with pytest.raises(Refused) as caught:
             make(actor, *names)
@@ -179,7 +179,7 @@ def test_a_stop_after_a_drain_is_refused_at_once_for_all_that_the_drain_does_not
 
 
 class Full(SimActor):
-    """One whose cluster has no room for what is to be moved."""
+    """A driver whose cluster lacks the space for the planned moves."""
 
     def targets(self, state: Seen, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         return tuple(Target(name=f"batch {number}", acts=(GATE, "move"), rank=number) for number in (1, 2))
@@ -189,7 +189,7 @@ class Full(SimActor):
         return (Reason(rule="SIM_FULL", verdict=Permission.REFUSE, objects=("a",), harm="no room", instances=()),)
 
 
-def test_moves_that_their_gate_refuses_are_refused_before_anybody_is_asked() -> None:
+def test_refused_moves_are_refused_before_the_prompt() -> None:
     with pytest.raises(Refused, match="SIM_FULL: a: no room"):
         make(Full(World(THREE)), "sim/sim/a")
 
@@ -199,7 +199,7 @@ class SlowToEnd(SimActor):
         return tuple(Target(name=n, instance=n, acts=(verb,), args={STOP_TAKES_S: 240}) for n in instances)
 
 
-def test_a_manager_that_would_kill_too_early_is_refused_and_one_that_does_not_tell_is_in_the_plan(
+def test_a_short_stop_timeout_is_refused_and_an_unknown_one_is_noted(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(planning, "read_all_processes", lambda pool, instances: {})
@@ -211,7 +211,7 @@ def test_a_manager_that_would_kill_too_early_is_refused_and_one_that_does_not_te
     assert "is not told (plain commands)" in said
 
 
-def test_a_job_beside_others_asks_for_no_lease(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_job_beside_others_takes_no_lease(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Site, "lease", lambda *_: pytest.fail("it asked for one"))
     actor = SimActor(World(THREE))
     made = make(actor, beside=True).plan

@@ -34,7 +34,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExc
 
 @dataclass
 class Script:
-    """What the operations of the simulated playbook did, and what they are to do."""
+    """The scripted behavior of the simulated operations, and a record of their calls."""
 
     world: World
     seen: list[str] = field(default_factory=list)
@@ -51,7 +51,7 @@ class Lease(SimLease):
 
 
 class SimOperations:
-    """`sim restart` changes; everything else reads, by its word, and fails when it is told to."""
+    """Simulated operations. `sim restart` makes changes, and all others are read-only and fail on request."""
 
     def __init__(self, script: Script) -> None:
         self.script = script
@@ -135,7 +135,7 @@ def book(steps: Sequence[Target]) -> Plan:
 
 @contextmanager
 def mortal(script: Script) -> Iterator[None]:
-    """The process dies right before (even) or right after (odd) an event of whichever journal."""
+    """Kill the process just before (even) or just after (odd) an event in any journal."""
 
     class Mortal(Journal):
         def append(self, event: str, **fields: Any) -> Event:
@@ -157,7 +157,7 @@ def mortal(script: Script) -> Iterator[None]:
 def play(
     script: Script, plan: Plan, folder: Path, dies_at: int | None = None, control: Control | None = None
 ) -> Outcome | None:
-    """One run of the playbook's job, new or resumed; None when it was killed."""
+    """Start or resume the playbook's job. Return None if it was killed."""
     script.world.bdops_is_dead = False
     script.appended, script.dies_at = 0, dies_at
     folder.mkdir(exist_ok=True)
@@ -232,11 +232,11 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(fails: bool, tmp_pat
         assert children_are_over(folder), moment
         assert "failed" not in script.seen[len(before) :], moment
         assert script.seen[-1] == "end", moment
-        # What was done is not done again; what only reads may have been cut off.
+        # Finished steps are not repeated, but an interrupted read-only step may be.
         assert script.seen.count("look") <= 2, moment
 
 
-def test_a_failure_runs_its_steps_and_each_later_one_runs_them_again(tmp_path: Path) -> None:
+def test_every_failure_runs_the_handlers_again(tmp_path: Path) -> None:
     script = Script(World(THREE, setting="all"), fails={"after", "failed"})
     plan, folder = book(WHOLE), tmp_path / "j"
     for _ in range(2):
@@ -253,7 +253,7 @@ def test_a_failure_runs_its_steps_and_each_later_one_runs_them_again(tmp_path: P
 
 
 @pytest.mark.parametrize("fails", ["approve", "signal"])
-def test_a_pause_that_was_asked_for_is_no_failure_and_no_end(fails: str, tmp_path: Path) -> None:
+def test_a_requested_pause_runs_neither_handlers_nor_final_steps(fails: str, tmp_path: Path) -> None:
     script, control = Script(World(THREE, setting="all"), fails={fails}), Control()
 
     def signalled(event: str) -> None:
@@ -277,7 +277,7 @@ def test_a_pause_that_was_asked_for_is_no_failure_and_no_end(fails: str, tmp_pat
     assert script.seen == ["look", "after", "end"]
 
 
-def test_what_a_step_found_is_there_for_later_ones_and_a_failure_that_may_be_is_noted(tmp_path: Path) -> None:
+def test_results_reach_later_steps_and_a_tolerated_failure_is_recorded(tmp_path: Path) -> None:
     script = Script(World(THREE, setting="all"), fails={"look"})
     steps = (step("look", register="first", go_on=True), step("after", when="first"), step("end", "end"))
     outcome = play(script, book(steps), tmp_path / "j")
@@ -286,7 +286,7 @@ def test_what_a_step_found_is_there_for_later_ones_and_a_failure_that_may_be_is_
     assert script.seen == ["look", "end"], "it was skipped, for what it needs has failed"
 
 
-def test_a_wait_ends_with_what_is_missing(tmp_path: Path) -> None:
+def test_a_wait_times_out_with_the_unmet_condition(tmp_path: Path) -> None:
     script = Script(World(THREE, setting="all"), fails={"x"})
     outcome = play(script, book((step("wait", act="wait-for"),)), tmp_path / "j")
     assert outcome is not None

@@ -1,4 +1,4 @@
-"""A saved plan: it is the reviewed one, is begun once, and only while the cluster is as it was planned for."""
+"""A saved plan runs only if it is the reviewed one, is unused, and still fits the cluster."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def test_a_changed_plan_and_another_one_are_refused(plan: Plan, tmp_path: Path) 
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"moves": []}', '{"job": 1, "digest": ""}', "\xff", None])
-def test_what_is_no_plan_is_told(text: str | None, tmp_path: Path) -> None:
+def test_an_invalid_file_is_reported(text: str | None, tmp_path: Path) -> None:
     if text is not None:
         (tmp_path / "plan.json").write_bytes(text.encode("latin-1"))
     with pytest.raises(BdopsError, match="not a saved plan" if text is not None else "cannot read the plan"):
@@ -94,7 +94,7 @@ def test_a_plan_is_begun_once_unless_a_gate_refused_it_at_once(plan: Plan, tmp_p
     assert refusal.value.hint == f"bdops jobs resume {job.id}"
 
 
-def test_a_plan_holds_with_the_measurements_of_now(world: World, plan: Plan) -> None:
+def test_a_valid_plan_gets_a_fresh_baseline(world: World, plan: Plan) -> None:
     assert revalidate(plan, site_of(world)) == replace(plan, baseline={"sim": {}})
 
 

@@ -1,4 +1,4 @@
-"""Jobs by their names, and the jobs of a playbook's steps."""
+"""Finding jobs and child jobs by name."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ def plan(command: str) -> Plan:
 
 @pytest.fixture
 def family(tmp_path: Path) -> tuple[JobStore, Job, Job]:
-    """A playbook's job and the job of its one step."""
+    """Create a playbook's job with one child job."""
     store = JobStore(tmp_path)
     parent = store.create(plan("run nightly"))
     return store, parent, JobStore(parent.folder).create(plan("zk snapshot create"))
 
 
-def test_the_job_of_a_step_can_be_looked_at_by_its_id_or_a_part_of_it(family: tuple[JobStore, Job, Job]) -> None:
+def test_a_child_job_is_found_by_its_id_or_a_part_of_it(family: tuple[JobStore, Job, Job]) -> None:
     store, parent, child = family
     assert store.look_up(child.id) == child
     assert store.look_up("zk-snapshot") == child
@@ -36,7 +36,7 @@ def test_the_job_of_a_step_can_be_looked_at_by_its_id_or_a_part_of_it(family: tu
     assert store.look_up(None) == parent
 
 
-def test_what_acts_on_the_job_of_a_step_is_sent_to_its_playbook(family: tuple[JobStore, Job, Job]) -> None:
+def test_resuming_a_child_job_points_to_its_parent(family: tuple[JobStore, Job, Job]) -> None:
     store, parent, child = family
     with pytest.raises(UsageError, match=f"is a step of job {parent.id}") as refused:
         store.find(child.id)

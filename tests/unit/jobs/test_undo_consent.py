@@ -1,4 +1,4 @@
-"""`jobs undo` closes an open job for good, so it must ask first."""
+"""`jobs undo` aborts an open job permanently, so it must ask first."""
 
 from __future__ import annotations
 

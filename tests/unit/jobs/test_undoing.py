@@ -1,4 +1,4 @@
-"""An undo takes back only what its job did."""
+"""An undo reverts only what its job did."""
 
 from __future__ import annotations
 
@@ -28,6 +28,6 @@ def test_which_steps_are_undone(acts: tuple[str, ...], attempts: dict[str, int],
     assert bool(steps_to_undo(plan, state)) == is_undone
 
 
-def test_the_stop_of_a_server_that_ended_by_itself_is_undone() -> None:
+def test_the_stop_of_a_server_that_exited_on_its_own_is_undone() -> None:
     plan: Any = SimpleNamespace(steps=[Step(id="1", component="yarn", name="n", instance="n", acts=("stop",))])
     assert steps_to_undo(plan, JobState(stopped={"n"})) == plan.steps

@@ -1,4 +1,4 @@
-"""Jobs that wait to be gone on with: which they are, and which of them does what is asked for once more."""
+"""Finding unfinished jobs, and matching them with a repeated command."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def test_the_same_work_is_the_same_command_for_the_same_instances(store: JobStor
     assert same_work(found, "kafka stop", NODES) is None
 
 
-def test_a_new_plan_tells_of_the_jobs_that_wait(store: JobStore) -> None:
+def test_a_new_plan_lists_paused_jobs(store: JobStore) -> None:
     job = begun(store, plan(), done=1)
     words = [u.words for u in unfinished_jobs(store, "prod")]
     assert f"{job.id}: 1 of 3 steps done, paused after" in plan_report(plan(), paused=words).facts["paused jobs"]

@@ -1,4 +1,4 @@
-"""A playbook asks once, and its dry run finds a missing login or right: on a real sshd."""
+"""A playbook prompts once, and its dry run finds a missing login or permission on a real sshd."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., obj
 
 
 def run(folder: Path, host: Host, steps: str, *, work_dir: Path | None = None, **ssh: Any) -> list[str]:
-    """The words that run a playbook of these steps on the host."""
+    """Return the arguments that run a playbook with these steps on the host."""
     told = {"user": host.ssh.user, "port": host.ssh.port, "keys": host.ssh.keys, "known_hosts": host.ssh.known_hosts}
     node = {"address": host.address, "ssh": {**told, "agent": False, **ssh}}
     cluster = {"work_dir": str(work_dir or folder / "work"), "hosts": {"node1": node}}
@@ -106,7 +106,7 @@ def test_a_dry_run_finds_what_is_missing_and_does_nothing(host: Host, tmp_path: 
     assert not (tmp_path / "work").exists()
 
 
-def test_what_servers_say_of_rights_is_read() -> None:
+def test_missing_permissions_are_parsed_from_server_responses() -> None:
     describe, alter = frozenset({8, 10}), frozenset({7, 8, 10})
     assert kafka.lacking("drain", describe) == "the login needs the ACL Alter and AlterConfigs on Cluster"
     assert (kafka.lacking("restart", alter), kafka.lacking("snapshot create", describe)) == (None, None)

@@ -1,4 +1,4 @@
-"""Reading playbooks: every error with its line, and a hostile file refused within bounds."""
+"""Loading playbooks: every error has its line, and a hostile file is rejected quickly."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ HEAD = "version: 1\nhelp: A test.\n"
 
 
 def wrong(folder: Path, text: str) -> list[str]:
-    """`LINE: message` of every error."""
+    """Return `LINE: message` for every error."""
     with pytest.raises(ConfigError) as caught:
         read(folder, text)
     errors = caught.value.errors if isinstance(caught.value, ConfigErrors) else [caught.value]
@@ -101,7 +101,7 @@ finally:
         ("steps: {{ steps }}\n", 3, "plain text"),
     ],
 )
-def test_what_is_wrong_is_named_with_its_line(text: str, line: int, says: str, tmp_path: Path) -> None:
+def test_each_error_has_its_line(text: str, line: int, says: str, tmp_path: Path) -> None:
     errors = wrong(tmp_path, HEAD + text)
     assert any(e.startswith(f"{line}: ") and says in e for e in errors), errors
 
@@ -155,7 +155,7 @@ VALUES = st.recursive(
 
 @settings(max_examples=examples(150), deadline=None)
 @given(st.dictionaries(st.sampled_from(["steps", "on_failure", "finally", "parameters", "help"]), VALUES))
-def test_whatever_is_in_it_is_a_playbook_or_errors_with_lines(
+def test_arbitrary_input_loads_or_gives_errors_with_lines(
     tmp_path_factory: pytest.TempPathFactory, content: dict[str, object]
 ) -> None:
     import yaml

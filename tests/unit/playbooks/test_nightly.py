@@ -1,4 +1,4 @@
-"""The playbook for every night, step by step: which of them are done, by what the others have found."""
+"""Which steps of the nightly playbook run, depending on the results of earlier steps."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ DONE = {"failed": False}
 
 
 def done(phase: str, results: Mapping[str, Any], *given: str) -> list[str]:
-    """What the steps of a phase do with these results of earlier ones."""
+    """Return the steps of a phase that run, given these earlier results."""
     book = load_playbook(NIGHTLY, operations())
     targets = plan_targets(book, resolve_parameters(book, ("hdfs_destination=/data", *given)), AROUND, operations())
     mine = [t for t in targets if t.phase == phase and t.acts == ("operation",)]
@@ -29,7 +29,7 @@ def done(phase: str, results: Mapping[str, Any], *given: str) -> list[str]:
 
 
 @pytest.mark.parametrize(("exit_code", "prunes"), [(0, True), (1, True), (2, False), (3, False)])
-def test_checks_guard_what_is_deleted_and_never_what_is_made(exit_code: int, prunes: bool) -> None:
+def test_checks_guard_pruning_but_never_creation(exit_code: int, prunes: bool) -> None:
     did = done("", {"checks": {**DONE, "exit_code": exit_code}})
     for component in COMPONENTS:
         assert f"{component} snapshot create" in did
@@ -37,12 +37,12 @@ def test_checks_guard_what_is_deleted_and_never_what_is_made(exit_code: int, pru
     assert did.index("check") > max(n for n, do in enumerate(did) if do.endswith("create"))
 
 
-def test_what_fails_for_one_component_keeps_no_other_from_its_snapshot() -> None:
+def test_one_components_failure_does_not_block_other_snapshots() -> None:
     assert done("failure", {"zk": {"failed": True}}) == [f"{c} snapshot create" for c in ("kafka", "es", "hdfs")]
     assert done("failure", {"zk": DONE, "kafka": DONE, "es": {"failed": True}}) == ["hdfs snapshot create"]
 
 
-def test_of_the_checks_the_worst_are_told() -> None:
+def test_the_summary_lists_the_worst_checks() -> None:
     def check(code: str, severity: str) -> dict[str, str]:
         return {"code": code, "subject": "shop", "summary": "x", "severity": severity}
 

@@ -1,4 +1,4 @@
-"""A playbook with its parameters as the steps of a job; what is decided then, and what when it is reached."""
+"""Turning a playbook into job steps: what is decided at planning time, and what when a step is reached."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def planned(folder: Path, text: str, *given: str, around: ClusterContext = AROUN
     return plan_targets(book, resolve_parameters(book, given), around, OPERATIONS)
 
 
-def test_a_step_is_gone_through_for_each_host_with_its_values(tmp_path: Path) -> None:
+def test_a_loop_yields_one_step_per_host(tmp_path: Path) -> None:
     found = planned(
         tmp_path,
         """\
@@ -51,7 +51,7 @@ steps:
     assert json.loads(json.dumps([dict(t.args) for t in found])) == [dict(t.args) for t in found]
 
 
-def test_a_condition_that_can_be_told_is_told_now_and_says_so(tmp_path: Path) -> None:
+def test_a_decidable_condition_is_evaluated_at_planning_time(tmp_path: Path) -> None:
     found = planned(
         tmp_path,
         """\
@@ -72,7 +72,7 @@ steps:
     assert "planned when it is reached" in found[2].note
 
 
-def test_what_depends_on_a_result_is_filled_in_when_it_is_reached(tmp_path: Path) -> None:
+def test_a_template_with_results_is_rendered_when_its_step_is_reached(tmp_path: Path) -> None:
     (target,) = planned(
         tmp_path,
         """\
@@ -150,7 +150,7 @@ def test_a_parameter_is_text_and_no_template(tmp_path: Path) -> None:
     assert filled.given == {"selector": "{{ cluster.name }}"}, "not filled in a second time"
 
 
-def test_what_is_shown_of_a_step_does_not_move_the_cursor(tmp_path: Path) -> None:
+def test_step_names_contain_no_control_codes(tmp_path: Path) -> None:
     text = """\
 parameters: {a: {help: a}}
 steps:
@@ -173,7 +173,7 @@ def test_more_steps_than_a_plan_may_have_are_refused(tmp_path: Path) -> None:
         planned(tmp_path, text, around=many)
 
 
-def test_a_number_where_a_text_is_wanted_is_that_text(tmp_path: Path) -> None:
+def test_a_number_is_converted_where_text_is_expected(tmp_path: Path) -> None:
     text = """\
 steps:
   - {approve: "{{ item }}", for_each: {list: [7]}}

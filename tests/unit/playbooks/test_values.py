@@ -1,4 +1,4 @@
-"""Templates: what they come to, and what a hostile one cannot do."""
+"""Rendering templates, and the limits on hostile ones."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def test_a_value_alone_keeps_its_type_and_text_stays_text(template: Any, value: 
         "\0{{ \0 }}",
     ],
 )
-def test_what_a_template_may_not_do_is_an_error_at_once(template: str) -> None:
+def test_a_forbidden_construct_is_rejected_at_once(template: str) -> None:
     began = time.process_time()
     with pytest.raises(ValueError, match=r".+"):
         render(template, CONTEXT)
@@ -107,14 +107,14 @@ def test_a_condition_is_true_or_false_and_one_expression() -> None:
             holds(wrong, CONTEXT)
 
 
-def test_the_names_that_a_template_speaks_of_are_known_without_filling_it_in() -> None:
+def test_a_templates_variables_are_found_without_rendering() -> None:
     assert names_in({"a": ["{{ x.y }}", "z {{ results.a }}"], "b": "none"}) == {"x", "results"}
     assert names_in_condition("a and b.c") == {"a", "b"}
 
 
 @settings(max_examples=examples(300), deadline=None)
 @given(st.text(st.sampled_from("{}%#()[]'\"|.,_-+~ abx01words\n*<>="), max_size=60))
-def test_whatever_is_written_is_a_bounded_value_or_a_value_error(source: str) -> None:
+def test_arbitrary_input_gives_a_bounded_value_or_a_value_error(source: str) -> None:
     try:
         found = render("{{" + source + "}}", CONTEXT)
     except ValueError:

@@ -1,4 +1,4 @@
-"""The list of doors stays readable, however many servers there are."""
+"""The list of endpoints stays readable for any number of servers."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_300_servers_are_a_line() -> None:
     assert text(found) == "prod/host\n  open  SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
 
 
-def test_unknown_host_keys_are_one_thing_to_say_with_the_hint_of_the_first() -> None:
+def test_unknown_host_keys_are_grouped_with_the_first_hint() -> None:
     lines = text(hosts(300, KEY)).splitlines()
     assert len(lines) == 4
     assert "node[1-300]" in lines[1]
@@ -40,7 +40,7 @@ def test_unknown_host_keys_are_one_thing_to_say_with_the_hint_of_the_first() -> 
     assert lines[3] == "300 of 300 endpoints are unreachable"
 
 
-def test_what_shuts_all_doors_of_a_server_is_said_once_and_last() -> None:
+def test_a_failure_of_all_endpoints_of_a_server_is_shown_once_and_last() -> None:
     down = ProbeResult(
         subject="prod/zk", server="node3", door="clients", port=2181, listens=False, said="no connection"
     )
@@ -70,5 +70,5 @@ def test_a_server_that_showed_no_certificate_in_time_hides_no_other() -> None:
     assert "n[1-3]  certificate trusted, until 2027-02-01" in text([one, *shown])
 
 
-def test_codes_of_a_terminal_in_a_servers_words_do_nothing() -> None:
+def test_control_codes_in_server_text_are_escaped() -> None:
     assert "\x1b" not in text(hosts(1, "refused \x1b[2J"))

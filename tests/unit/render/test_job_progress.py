@@ -1,4 +1,4 @@
-"""What is said of a running job, when nobody hears it any more."""
+"""The progress lines of a running job."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from bdops.core.plan import Plan, Step
 from bdops.render.jobs import JobProgress
 
 
-def test_a_job_goes_on_when_its_reader_is_gone() -> None:
-    """A step that fails for it would pause the job, and settings that are being put back would stay."""
+def test_a_job_continues_when_its_output_is_closed() -> None:
+    """A write error must not fail the step, because that would also interrupt restoring settings."""
     reader, writer = os.pipe()
     os.close(reader)
     stream = os.fdopen(writer, "w")  # its buffer is written once more when it is closed
@@ -45,7 +45,7 @@ def test_settings_and_json_are_for_verbose() -> None:
     assert "orders-0" in told(*events, verbose=1)
 
 
-def test_each_failure_is_told_once_and_none_is_lost() -> None:
+def test_each_failure_is_printed_exactly_once() -> None:
     failed = [{"event": "step_failed", "step": step, "message": f"{step} is not back"} for step in "ab"]
     paused = {"event": "paused", "why": "a is not back"}
     assert [told(*failed, paused).count(f"{step} is not back") for step in "ab"] == [1, 1]
@@ -53,7 +53,7 @@ def test_each_failure_is_told_once_and_none_is_lost() -> None:
     assert [told(*failed, show_reason=False).count(f"{step} is not back") for step in "ab"] == [1, 1]
 
 
-def test_a_few_seconds_over_the_forecast_are_not_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_small_overrun_is_not_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     step, now = Step(id="a", component="zk", name="a", acts=("restart",)), time.monotonic()
     plan = Plan(command="x", cluster="prod", waves=((step,),), made_at="", by="me")
     progress = JobProgress(plan, (), io.StringIO(), left_s=lambda: 0.0)

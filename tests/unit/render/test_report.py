@@ -78,7 +78,7 @@ def test_a_name_that_is_not_utf_8_is_escaped(output: str) -> None:
     assert b"udce9" in text.encode()
 
 
-def test_an_empty_table_says_so_and_is_an_empty_list_in_json() -> None:
+def test_an_empty_table_has_a_note_and_is_an_empty_list_in_json() -> None:
     assert "none" in shown(report(0), "table")
     assert json.loads(shown(report(0), "json"))["data"]["blocks"] == []
 

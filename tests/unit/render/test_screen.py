@@ -39,7 +39,7 @@ def view_of_kafka(state: Any) -> View:
 
 @dataclass
 class Person:
-    """Somebody at the screen, with the logs that are open."""
+    """A user at the screen, with the logs that are being followed."""
 
     view: View
     pilot: Pilot[Any] = field(init=False)
@@ -52,7 +52,7 @@ class Person:
         del self.logs[server]
 
     async def sees(self, *wanted: str, after: str = "", without: str | None = None) -> str:
-        """Press the keys, and wait until the screen has all that is wanted."""
+        """Press the keys, and wait until the screen shows all expected texts."""
         await self.pilot.press(*after.split())
         deadline = time.monotonic() + 20
         while True:
