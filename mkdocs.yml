@@ -31,8 +31,30 @@ nav:
   - Snapshots: [snapshots.md, snapshots-reference.md]
   - Systems: [kafka.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, flink.md, trino.md, doris.md]
   - Reference:
-      - commands.md
-      - checks.md
+      - Commands:
+          - commands.md
+          - commands-kafka.md
+          - commands-hdfs.md
+          - commands-es.md
+          - commands-zk.md
+          - commands-yarn.md
+          - commands-hive.md
+          - commands-flink.md
+          - commands-trino.md
+          - commands-doris.md
+          - commands-host.md
+      - Checks:
+          - checks.md
+          - checks-kafka.md
+          - checks-hdfs.md
+          - checks-es.md
+          - checks-zk.md
+          - checks-yarn.md
+          - checks-hive.md
+          - checks-flink.md
+          - checks-trino.md
+          - checks-doris.md
+          - checks-host.md
       - errors.md
       - exit-codes.md
       - output.md

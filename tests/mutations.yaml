@@ -423,7 +423,7 @@ The journal:
   change: after a pause a setting is not borrowed again
   old: step.verified.discard(loan.acts.get(holder, ""))
   new: pass
-  test: tests/unit/jobs/test_fold_loans.py::test_an_override_is_repeated_after_a_pause_before_the_stop
+  test: tests/unit/jobs/test_state.py::test_an_override_is_repeated_after_a_pause_before_the_stop
 
 Settings that a job borrows:
 - file: bdops/jobs/executor.py

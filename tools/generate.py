@@ -1,4 +1,7 @@
-"""Writes every generated file of the repository; with --check it only says which ones are stale and exits 1."""
+"""Writes every generated file of the repository.
+
+With --check, it only lists the stale files, and exits 1 if any are.
+"""
 
 from __future__ import annotations
 
@@ -10,10 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from generate_commands import commands_page
 from generate_errors import errors_page
 from generate_inventory import inventory_reference
-from generate_man import man_pages
 from generate_proto import generate_proto
 from mutate import mutations
 
@@ -28,12 +29,11 @@ ROOT = Path(__file__).parent.parent
 
 CHECKS_HEAD = """# Checks
 
-Every code that `bdops check` can report, what it means and what to do. This page is generated from the checks
-themselves by `make generate`.
+These pages list every code that `bdops check` reports, with its meaning and what to do. `make generate` writes them.
 
-A check answers `ok`, `warning`, `critical` or `unknown`; the command exits 0, 1, 2 or 3 by the worst of them, where a
-known critical is worse than an unknown. What could not be read is `unknown`, never `ok`. Limits, mutes and which checks
-are on are set in the inventory:
+A check is `ok`, `warning`, `critical` or `unknown`, and the command exits 0, 1, 2 or 3 for the worst result. A critical
+result takes precedence over an unknown one. Data that could not be read is `unknown`, never `ok`. The inventory sets
+thresholds and mutes, and turns checks on or off:
 
 ```yaml
 checks:
@@ -43,24 +43,24 @@ mutes:
   - {check: "KAFKA_*", object: "tmp-*", until: 2026-12-01, reason: "being moved, OPS-114"}
 ```
 
-What a running job of this user has taken down or borrowed is muted ("planned: job ... by ..."). It does not count,
-and counts again when the job should have finished with it.
+Alerts about servers that one of your running jobs has stopped, or settings that it has changed temporarily, are muted
+("planned: job ... by ...") until that job is overdue.
 """
 
 
 VERSIONS_HEAD = """# Versions
 
-What bdops does with each version of the servers, as the tests saw it on real ones. This page is generated from
-`tests/lab/versions/seen.yaml` by `make generate`; `make test-all` tries every row. The columns:
+The results of the tests on real servers of each version. `make generate` writes this page from
+`tests/lab/versions/seen.yaml`, and `make test-all` tests every row. The columns:
 
-- `status`: the cluster is whole, and bdops says so.
-- `check`: all checks are OK on a healthy cluster, none of them unknown.
-- `values`: the lag of consumer groups, the roles of nodes, the counts of blocks and znodes are what was written.
-- `can-stop`, `restart`: a server may go, and is restarted by a job.
-- `snapshot`: a snapshot is made.
-- `moves` (Kafka): a topic is moved off a broker with a throttle, and no throttle is left.
+- `status`: bdops reports the healthy cluster as healthy.
+- `check`: all checks are OK on a healthy cluster, and none is unknown.
+- `values`: consumer lag, node roles, and block and znode counts match the test data.
+- `can-stop`, `restart`: a server may be stopped, and a job restarts it.
+- `snapshot`: a snapshot is created.
+- `moves` (Kafka): a topic is moved off a broker with a throttle, and no throttle is left behind.
 
-Versions between two rows were not tried. [lab.md](lab.md#other-versions) says how to start one of them.
+Versions between two rows were not tested. To start another version, see [the lab](lab.md#other-versions).
 """
 OPERATIONS_HEAD = "## Operations"
 REFERENCE_HEAD = "## Reference"
@@ -69,19 +69,17 @@ CHECK_HEAD = "## `check` is a monitoring plugin"
 
 
 def generated() -> Iterator[tuple[Path, str]]:
-    """Every generated file with the content that it should have."""
+    """Yield every generated file with its expected content."""
     from bdops.commands.completion import SCRIPTS, command_tree
     from bdops.commands.operations import operations
     from bdops.inventory.schema import inventory_schema
     from bdops.playbooks.schema import playbook_schema
 
-    yield ROOT / "docs/checks.md", checks_page()
-    yield ROOT / "docs/commands.md", commands_page()
+    for name, page in (check_pages() | command_pages()).items():
+        yield ROOT / "docs" / name, page
     yield ROOT / "docs/errors.md", errors_page(ROOT / "bdops")
     for name in (*COMPONENTS, "host"):
         yield ROOT / f"docs/state-{name}.schema.json", as_json(state_schema(component(name).state))
-    for name, page in man_pages():
-        yield ROOT / f"man/{name}", page
     yield ROOT / "bdops/cli/completion_tree.json", as_json(command_tree())
     for shell, script in SCRIPTS.items():
         yield ROOT / f"completions/bdops.{shell}", script
@@ -106,17 +104,21 @@ def as_json(content: dict[str, Any]) -> str:
     return members(content, lambda value: members(value, compact) if isinstance(value, dict) else compact(value)) + "\n"
 
 
-def checks_page() -> str:
-    parts = [CHECKS_HEAD]
+def check_pages() -> dict[str, str]:
+    """Return the index and each system's page of checks, by file name."""
+    index, pages = [CHECKS_HEAD], {}
     for name in (*COMPONENTS, "host"):
-        found = component(name)
-        parts.append(f"\n## {found.title}\n")
-        parts += [check_section(check) for check in found.checks]
-    return "".join(parts)
+        system, file = component(name), f"checks-{name}.md"
+        index.append(f"\n## {system.title}\n\nSee the [{len(system.checks)} checks]({file}).\n")
+        head = (
+            f"# Checks: {system.title}\n\nGenerated by `make generate`. See also [thresholds and mutes](checks.md).\n"
+        )
+        pages[file] = head + "".join(map(check_section, system.checks))
+    return {"checks.md": "".join(index), **pages}
 
 
 def with_operations(page: str) -> str:
-    """The page of playbooks, its last section made anew from the commands: what each operation takes."""
+    """Return the playbook page with a regenerated table of operations."""
     from bdops.commands.operations import operations
 
     lines = [page.partition(OPERATIONS_HEAD)[0], OPERATIONS_HEAD, "\n\n| operation | with |\n| --- | --- |\n"]
@@ -128,15 +130,15 @@ def with_operations(page: str) -> str:
 
 
 def with_exit_codes(page: str) -> str:
-    """The page of exit codes, its first table made anew from `ExitCode`."""
+    """Return the exit code page with a regenerated first table."""
     rows = "".join(f"| {int(ExitCode[name])} | {text} |\n" for name, text in field_docstrings(ExitCode).items())
     head = "# Exit codes\n\n| code | meaning |\n| --- | --- |\n"
-    more = "\nEvery error has a code of its own too, which says more: [errors.md](errors.md).\n\n"
+    more = "\nEach error also has a more specific code. See [Errors](errors.md).\n\n"
     return head + rows + more + CHECK_HEAD + page.partition(CHECK_HEAD)[2]
 
 
 def versions_page() -> str:
-    """What the tests have seen of each version of a server."""
+    """Return the page of tested server versions."""
     seen = yaml.safe_load((ROOT / "tests/lab/versions/seen.yaml").read_text())
     parts = [VERSIONS_HEAD]
     for name in default_components():
@@ -150,9 +152,9 @@ def versions_page() -> str:
 
 
 def with_mutations(page: str) -> str:
-    """The page of the tests, its tables of mutations made anew from their list."""
-    head, found, rest = page.partition(MUTATIONS_HEAD)
-    lines = [head, found, rest.partition("\n### ")[0].rstrip(), "\n"]
+    """Return the tests' README with regenerated tables of mutations."""
+    head, heading, rest = page.partition(MUTATIONS_HEAD)
+    lines = [head, heading, rest.partition("\n### ")[0].rstrip(), "\n"]
     for area, broken in mutations().items():
         lines.append(f"\n### {area}\n\n| where | broken so | test that goes red |\n| --- | --- | --- |\n")
         lines += [f"| `{m.file}` {m.function} | {m.change} | `{m.test}` |\n" for m in broken]
@@ -163,7 +165,7 @@ def check_section(check: Check[Any]) -> str:
     text = check.text()
     lines = [f"\n### {check.code}\n\n{text.meaning}\n"]
     if not check.on:
-        lines.append("\nOff unless the inventory switches it on.\n")
+        lines.append("\nThis check is off unless the inventory enables it.\n")
     if check.thresholds:
         lines.append("\n| limit | bad when | warning | critical |\n| --- | --- | --- | --- |\n")
         lines += [

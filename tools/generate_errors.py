@@ -1,4 +1,4 @@
-"""docs/errors.md: the code of every error, with its exit code and words, found where it is raised; and gates' rules."""
+"""Generates docs/errors.md: every error code with its exit code and message, from the source, and the gate rules."""
 
 from __future__ import annotations
 
@@ -15,16 +15,17 @@ from bdops.registry import COMPONENTS, component
 
 HEAD = """# Errors
 
-Every error has a code, in `errors[].code` of `-o json`; what it says and the next command are on stderr. This page is
-generated from the places where errors are raised by `make generate`; `...` is what is filled in. The exit codes are
-those of a command; an error of a job's step pauses the job, which exits 7 (or 130, 143 when a signal did it), and
-`bdops jobs resume` goes on. [troubleshooting.md](troubleshooting.md) goes from what is seen to what to do.
+Every error has a code, which is `errors[].code` in `-o json`. The message and the next command go to stderr.
+`make generate` writes this page from the source, with `...` for variable text.
+
+The exit codes apply to commands. An error in a job's step pauses the job, which then exits 7 (130 or 143 after a signal),
+and `bdops jobs resume` continues it. To start from a symptom, see [Troubleshooting](troubleshooting.md).
 """
 RULES_HEAD = """
 ## Rules of the gates
 
-A gate that refuses names the rule, the objects and the numbers; its code is the rule's. `--accept-risk RULE` accepts
-one rule, and nothing else.
+A safety check (gate) that refuses a change names the rule, the objects and the numbers. The rule is the error's code.
+`--accept-risk RULE` overrides that rule only.
 """
 CODE = re.compile(r"[A-Z][A-Z0-9]+(_([A-Z0-9]+|…))*")
 MAX_SHOWN = 2
@@ -32,12 +33,12 @@ SET_ELSEWHERE = {
     "BUG": [70], "USAGE": [2], "INTERRUPTED": [130, 143], "NOT_APPROVED": [7], "PAUSED_ON_REQUEST": [7],
     "STOP_AFTER": [7], "WINDOW_ENDS": [7],
 }  # fmt: skip
-"""Exit codes that the job or the process sets where it ends, whatever the class of the error."""
+"""The exit codes that a job or the entry point assigns, regardless of the error's class."""
 
 
 @dataclass(frozen=True)
-class Kind:
-    """A class of errors: its base, and what it says of itself."""
+class ErrorClass:
+    """An error class: its base class, its docstring, and its defaults."""
 
     base: str
     about: str
@@ -46,23 +47,25 @@ class Kind:
 
 
 @dataclass
-class Told:
-    """What is known of a code."""
+class CodeEntry:
+    """The exit codes, messages and hints that occur with one error code."""
 
     exit_codes: dict[int, None] = field(default_factory=dict)
     messages: dict[str, None] = field(default_factory=dict)
     abouts: dict[str, None] = field(default_factory=dict)
-    """What the functions say that raise it, for messages that are made elsewhere."""
+    """The docstrings of the functions that raise it, used if the message is built elsewhere."""
     hints: dict[str, None] = field(default_factory=dict)
 
 
 def errors_page(source: Path) -> str:
-    """The whole page. Raises ValueError for an error whose code or exit code cannot be found out."""
+    """Return the page. Raises ValueError for an error whose code or exit code cannot be determined."""
     lines = [HEAD, "\n| code | exit | says | next |\n| --- | --- | --- | --- |\n"]
-    for code, told in sorted(errors_in(source).items()):
-        exits = ", ".join(str(e) for e in sorted(told.exit_codes))
-        says = "; or: ".join([*(told.messages or told.abouts)][:MAX_SHOWN])
-        lines.append(f"| {code.replace('…', '*')} | {exits} | {_cell(says)} | {_cell(next(iter(told.hints), ''))} |\n")
+    for code, entry in sorted(errors_in(source).items()):
+        exits = ", ".join(str(e) for e in sorted(entry.exit_codes))
+        message = "; or: ".join([*(entry.messages or entry.abouts)][:MAX_SHOWN])
+        lines.append(
+            f"| {code.replace('…', '*')} | {exits} | {_cell(message)} | {_cell(next(iter(entry.hints), ''))} |\n"
+        )
     lines.append(RULES_HEAD)
     for name, title in COMPONENTS.items():
         lines.append(f"\n### {title}\n\n| rule | refuses or waits because |\n| --- | --- |\n")
@@ -70,60 +73,62 @@ def errors_page(source: Path) -> str:
     return "".join(lines)
 
 
-def errors_in(source: Path) -> dict[str, Told]:
-    """Every code of the errors that are made below a folder."""
+def errors_in(source: Path) -> dict[str, CodeEntry]:
+    """Return all error codes that are raised below a directory."""
     modules = {path: ast.parse(path.read_text()) for path in sorted(source.rglob("*.py")) if "proto" not in path.parts}
     kinds = dict(_kinds(modules.values()))
     constants = _Constants(modules.values())
     for module in modules.values():
         constants.visit(module)
-    found: dict[str, Told] = {}
+    entries: dict[str, CodeEntry] = {}
     for name, kind in kinds.items():
         if kind.code:
-            told = found.setdefault(kind.code, Told())
-            told.exit_codes[_exit_code(name, kinds)] = None
-            told.messages[kind.about] = None
+            entry = entries.setdefault(kind.code, CodeEntry())
+            entry.exit_codes[_exit_code(name, kinds)] = None
+            entry.messages[kind.about] = None
     for path, module in modules.items():
         for call, around in _calls(module, ()):
             given = {k.arg: k.value for k in call.keywords}
             classes = _classes(call, around, kinds) if "code" in given else []
             if not classes:
                 continue
-            # A private function is called in its module alone.
+            # A private function is called only in its own module.
             private = bool(around) and getattr(around[-1], "name", "_").startswith("_")
             callers = [module] if private else [*modules.values()]
             for code in _codes(given["code"], around, callers):
                 if not CODE.fullmatch(code):
-                    raise ValueError(f"{path}:{call.lineno}: {code!r} is no code of an error")
-                told = found.setdefault(code, Told())
+                    raise ValueError(f"{path}:{call.lineno}: {code!r} is not a valid error code")
+                entry = entries.setdefault(code, CodeEntry())
                 exits = SET_ELSEWHERE.get(code) or [_exit_code(name, kinds) for name in classes]
-                told.exit_codes |= dict.fromkeys(exits)
-                said = [text for text in _messages(call, around, callers) if re.search(r"[a-z]{3}", text)]
-                told.messages |= dict.fromkeys(said)
-                if not said:
+                entry.exit_codes |= dict.fromkeys(exits)
+                messages = [text for text in _messages(call, around, callers) if re.search(r"[a-z]{3}", text)]
+                entry.messages |= dict.fromkeys(messages)
+                if not messages:
                     about = _first_line(around[-1]) if around else ""
-                    told.abouts[about or "in the words of what failed"] = None
+                    entry.abouts[about or "the message of the underlying failure"] = None
                 if hint := _text(given["hint"]) if "hint" in given else "":
-                    told.hints |= {hint: None} if hint.strip("…") else {}
-    return found
+                    entry.hints |= {hint: None} if hint.strip("…") else {}
+    return entries
 
 
-def _kinds(modules: Iterable[ast.Module]) -> Iterator[tuple[str, Kind]]:
-    """The classes of errors by name, a base before what is made of it."""
+def _kinds(modules: Iterable[ast.Module]) -> Iterator[tuple[str, ErrorClass]]:
+    """Yield the error classes by name, base classes first."""
     known = {"BdopsError"}
     classes = [node for module in modules for node in ast.walk(module) if isinstance(node, ast.ClassDef)]
     classes.sort(key=lambda node: node.name != "BdopsError")
     while left := [n for n in classes if n.name == "BdopsError" or any(b in known for b in _names(n.bases))]:
         classes = [n for n in classes if n not in left]
         for node in left:
-            said = {t.id: s.value for s in node.body if isinstance(s, ast.Assign | ast.AnnAssign) for t in _targets(s)}
+            attributes = {
+                t.id: s.value for s in node.body if isinstance(s, ast.Assign | ast.AnnAssign) for t in _targets(s)
+            }
             base = next((b for b in _names(node.bases) if b in known), "")
             about = _first_line(node)
-            exit_code, code = said.get("exit_code"), said.get("default_code")
+            exit_code, code = attributes.get("exit_code"), attributes.get("default_code")
             known.add(node.name)
             yield (
                 node.name,
-                Kind(
+                ErrorClass(
                     base,
                     about,
                     exit_code.attr if isinstance(exit_code, ast.Attribute) else None,
@@ -146,23 +151,23 @@ def _names(nodes: list[ast.expr]) -> list[str]:
     return [n.id for n in nodes if isinstance(n, ast.Name)]
 
 
-def _exit_code(name: str, kinds: Mapping[str, Kind]) -> int:
+def _exit_code(name: str, kinds: Mapping[str, ErrorClass]) -> int:
     kind = kinds[name]
     return int(ExitCode[kind.exit_code]) if kind.exit_code else _exit_code(kind.base, kinds)
 
 
 class _Constants(ast.NodeTransformer):
-    """Puts texts in place of their names, where one module alone has such a constant: NAME = "text"."""
+    """Replaces names with their values, for string constants that have one value in all modules."""
 
     def __init__(self, modules: Iterable[ast.Module]) -> None:
-        found: dict[str, set[str]] = {}
+        values: dict[str, set[str]] = {}
         for module in modules:
             for statement in module.body:
                 match statement:
                     case ast.Assign(value=ast.Constant(value=str(text))):
                         for target in _targets(statement):
-                            found.setdefault(target.id, set()).add(text)
-        self._texts = {name: texts.pop() for name, texts in found.items() if name.isupper() and len(texts) == 1}
+                            values.setdefault(target.id, set()).add(text)
+        self._texts = {name: texts.pop() for name, texts in values.items() if name.isupper() and len(texts) == 1}
 
     def visit_Name(self, node: ast.Name) -> ast.expr:
         known = isinstance(node.ctx, ast.Load) and node.id in self._texts
@@ -174,7 +179,7 @@ class _Constants(ast.NodeTransformer):
 
 
 def _calls(node: ast.AST, around: tuple[ast.AST, ...]) -> Iterator[tuple[ast.Call, tuple[ast.AST, ...]]]:
-    """Every call with the functions and classes around it, the innermost last."""
+    """Yield every call with its enclosing functions and classes, innermost last."""
     for child in ast.iter_child_nodes(node):
         if isinstance(child, ast.Call):
             yield child, around
@@ -182,8 +187,8 @@ def _calls(node: ast.AST, around: tuple[ast.AST, ...]) -> Iterator[tuple[ast.Cal
         yield from _calls(child, inner)
 
 
-def _classes(call: ast.Call, around: tuple[ast.AST, ...], kinds: Mapping[str, Kind]) -> list[str]:
-    """Which classes of errors a call can make: none, where it makes something else."""
+def _classes(call: ast.Call, around: tuple[ast.AST, ...], kinds: Mapping[str, ErrorClass]) -> list[str]:
+    """Return the error classes that a call can construct."""
     match call.func:
         case ast.Name(id=name) if name in kinds:
             return [name]
@@ -226,13 +231,13 @@ def _codes(value: ast.expr, around: tuple[ast.AST, ...], callers: Sequence[ast.M
 
 
 def _messages(call: ast.Call, around: tuple[ast.AST, ...], callers: Sequence[ast.Module]) -> Iterator[str]:
-    """What an error says: its first word, or that of the calls of the function that makes it."""
+    """Yield an error's message: its first argument, or the callers' if that is a parameter."""
     match call.args:
         case [ast.Name(id=name), *_] if around and isinstance(function := around[-1], ast.FunctionDef):
             names = [a.arg for a in function.args.args]
             if name in names:
-                found = (passed.args[names.index(name) :] for passed in _calls_of(function, callers))
-                yield from (_text(rest[0]) for rest in found if rest)
+                matches = (passed.args[names.index(name) :] for passed in _calls_of(function, callers))
+                yield from (_text(rest[0]) for rest in matches if rest)
         case [first, *_]:
             yield _text(first)
 
@@ -244,15 +249,15 @@ def _calls_of(function: ast.FunctionDef, callers: Sequence[ast.Module]) -> Itera
 
 @cache
 def _called(module: ast.Module) -> dict[str, list[ast.Call]]:
-    """The calls in a module by the name of what is called."""
-    found: dict[str, list[ast.Call]] = {}
+    """Return a module's calls by the name of the callee."""
+    matches: dict[str, list[ast.Call]] = {}
     for call, _ in _calls(module, ()):
-        found.setdefault(getattr(call.func, "attr", getattr(call.func, "id", "")), []).append(call)
-    return found
+        matches.setdefault(getattr(call.func, "attr", getattr(call.func, "id", "")), []).append(call)
+    return matches
 
 
 def _text(node: ast.expr) -> str:
-    """An expression of text as people see it, with `…` for what is filled in."""
+    """Return a string expression as users see it, with `…` for variable parts."""
     match node:
         case ast.Constant(value=value):
             return str(value or "")

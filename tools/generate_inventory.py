@@ -14,8 +14,8 @@ from bdops.plugin.component import ComponentSettings
 from bdops.registry import COMPONENTS, settings
 
 HEAD = """
-Every key, generated from the model by `make generate`. A key with a dot is one of a mapping: `tls.ca` is `ca` below
-`tls`. Where nothing is said the default counts.
+`make generate` writes this list of all keys from the model. A dot denotes nesting: `tls.ca` is `ca` below
+`tls`. An omitted key has its default.
 """
 SECTIONS = (
     ("A file", "", "at the top"),
@@ -32,16 +32,16 @@ SECTIONS = (
 UNITS = {
     "parallelism": "tasks",
     "_ms": "ms", "_s": "s", "_h": "hours", "_d": "days", "_txns": "transactions", "_behind": "transactions",
-    "_reads": "readings", "_share": "0 to 1", "_slack": "copies", "_files": "files", "_objects": "objects",
+    "_reads": "polls", "_share": "0 to 1", "_slack": "copies", "_files": "files", "_objects": "objects",
     "_percent": "%", "workers": "workers", "_databases": "databases",
     "port": "port", "_id": "id", "myid": "id", "version": "version",
 }  # fmt: skip
-"""How a number is counted, by the end of its key's name."""
+"""The unit of a number, by the suffix of its key."""
 SIMPLE = {"integer": "whole number", "number": "number", "string": "text", "boolean": "true or false"}
 
 
 def inventory_reference() -> str:
-    """The whole of it, after its heading. Raises ValueError for a number whose unit nobody knows."""
+    """Return the reference without its heading. Raises ValueError for a number without a known unit."""
     known = {name: settings(name) for name in COMPONENTS}
     schema = inventory_schema(known)
     defs = schema["$defs"]
@@ -58,8 +58,8 @@ def inventory_reference() -> str:
     parts.append("\n" + _elsewhere() + "\n")
     for name, title in COMPONENTS.items():
         fields = _mapping(components[name])["properties"]
-        mine = {key: value for key, value in fields.items() if key not in own}
-        rows = _rows(mine, set(), defs, of_roles=_role_defaults(known[name]))
+        specific = {key: value for key, value in fields.items() if key not in own}
+        rows = _rows(specific, set(), defs, of_roles=_role_defaults(known[name]))
         where = f"below `components.{name}`, a role, a host of it or an instance"
         parts.append(_table(f"Settings of {title}", where, rows))
         parts.append(f"\nRoles: {', '.join(f'`{role.name}`' for role in known[name].roles)}.\n")
@@ -67,10 +67,10 @@ def inventory_reference() -> str:
 
 
 def _elsewhere() -> str:
-    """Which of a component's keys there are further below."""
+    """Describe which of a component's keys also exist at lower levels."""
     named = {"a role": RoleDoc, "a mapping of `hosts`": PlacedDoc, "an instance": InstanceDoc}
-    said = [f"{where} has {_keys(field_docstrings(model))}" for where, model in named.items()]
-    return f"Below it, {', '.join(said)}, and each has the component's settings."
+    parts = [f"{where} has {_keys(field_docstrings(model))}" for where, model in named.items()]
+    return f"Below it, {', '.join(parts)}, and each has the component's settings."
 
 
 def _keys(names: Mapping[str, str]) -> str:
@@ -92,34 +92,34 @@ def _rows(
     prefix: str = "",
     seen: dict[str, str] | None = None,
 ) -> Iterator[str]:
-    """A row for each key, and for those of the mappings that settings have. `seen` are the mappings that were told."""
-    told: dict[str, str] = {} if seen is None else seen
+    """Yield a row for each key, including nested ones. `seen` has the mappings that are already documented."""
+    documented: dict[str, str] = {} if seen is None else seen
     for key, field in fields.items():
         name = prefix + key
         by_name = _mapping(field).get("additionalProperties")
         inner = f"{name}.NAME" if isinstance(by_name, dict) else name
         nested = _nested(by_name if inner != name else field, defs)
-        kind = f"as `{told[nested]}`" if nested in told else "mapping" if nested else _type(field)
+        kind = f"as `{documented[nested]}`" if nested in documented else "mapping" if nested else _type(field)
         default = "" if nested and field.get("default") else _default(field, key in required)
         if of_roles and key in of_roles:
             default = ", ".join(f"{role} `{value}`" for role, value in of_roles[key].items())
         yield f"| `{name}` | {kind} | {_unit(name, kind)} | {default} | {_described(field, name)} |\n"
-        if nested and nested not in told:
-            told[nested] = name
-            yield from _rows(defs[nested]["properties"], set(), defs, prefix=f"{inner}.", seen=told)
+        if nested and nested not in documented:
+            documented[nested] = name
+            yield from _rows(defs[nested]["properties"], set(), defs, prefix=f"{inner}.", seen=documented)
 
 
 def _role_defaults(component: ComponentSettings) -> dict[str, dict[str, Any]]:
-    """The defaults of settings that differ by role."""
-    found: dict[str, dict[str, Any]] = {}
+    """Return the defaults that differ by role."""
+    defaults: dict[str, dict[str, Any]] = {}
     for role in component.roles:
         for key, value in role.defaults.items():
-            found.setdefault(key, {})[role.name] = value
-    return found
+            defaults.setdefault(key, {})[role.name] = value
+    return defaults
 
 
 def _forms(field: Any) -> list[Any]:
-    """What a value may be, without null."""
+    """Return the schemas that a value may have, except null."""
     return [f for f in field.get("anyOf", [field]) if f.get("type") != "null"]
 
 
@@ -128,7 +128,7 @@ def _mapping(field: Any) -> Any:
 
 
 def _nested(field: Any, defs: Mapping[str, Any]) -> str | None:
-    """The definition of a mapping of a component's settings; secrets and sections have a table of their own."""
+    """Return the definition name of a nested settings mapping. Secrets and sections have their own tables."""
     names = [f["$ref"].rpartition("/")[2] for f in _forms(field) if "$ref" in f]
     return next((n for n in names if n in defs and "-" in n and not n.endswith("SecretRef")), None)
 
@@ -151,7 +151,7 @@ def _form(form: Any) -> str:
         return "mapping"
     bounds = [form.get("minimum", form.get("exclusiveMinimum")), form.get("maximum")]
     between = f", {bounds[0]} to {bounds[1]}" if None not in bounds else ""
-    # Text takes numbers too, as in `rack: 1`; only where the number comes first is it one.
+    # A text field also accepts numbers, as in `rack: 1`. A field is numeric only if that type comes first.
     shown = ["string"] if kinds[0] == "string" else kinds
     return " or ".join(SIMPLE[kind] for kind in shown) + between
 
@@ -166,7 +166,7 @@ def _unit(name: str, kind: str) -> str:
     last = name.rpartition(".")[2]
     unit = next((unit for end, unit in UNITS.items() if last.endswith(end)), None)
     if unit is None:
-        raise ValueError(f"which unit has the inventory's {name}? tools/generate_inventory.py has them")
+        raise ValueError(f"the inventory key {name} has no unit. Add it to UNITS in tools/generate_inventory.py")
     return unit
 
 
@@ -184,5 +184,5 @@ def _default(field: Any, required: bool) -> str:
 def _described(field: Any, name: str) -> str:
     text = field.get("description") or next((f["description"] for f in _forms(field) if "description" in f), None)
     if not text:
-        raise ValueError(f"what is the inventory's {name} for? say it below the field")
+        raise ValueError(f"the inventory key {name} has no description. Add a docstring below the field")
     return str(text).replace("|", "\\|")

@@ -1,14 +1,16 @@
-"""man/: a manual page for bdops and one for each of its commands, from the commands themselves."""
+"""Generates a manual page for bdops and for each of its commands. The wheel's build hook calls this."""
 
 from __future__ import annotations
 
 import inspect
 import re
-from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
-from generate_commands import leaves, metavar
+from generate_commands import leaves
 
+from bdops.cli.help import metavar
+from bdops.commands.root import COMMANDS, root_command
 from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode
 
@@ -17,31 +19,30 @@ FILES = (
     ("~/.local/state/bdops", "Jobs and their journals, the history of checks, names for completion."),
 )
 ENVIRONMENT = (
-    ("BDOPS_INVENTORY", "The inventory, where -i does not name one."),
-    ("BDOPS_STATE_DIR", "A folder in place of ~/.local/state/bdops."),
-    ("BDOPS_TIMEOUT", "The deadline of each reading, where --timeout does not give it."),
-    ("NO_COLOR", "No colours."),
+    ("BDOPS_INVENTORY", "The inventory, unless -i is given."),
+    ("BDOPS_STATE_DIR", "A directory to use instead of ~/.local/state/bdops."),
+    ("BDOPS_TIMEOUT", "The timeout of each query, unless --timeout is given."),
+    ("NO_COLOR", "Disables colors."),
 )
 
 
-def man_pages() -> Iterator[tuple[str, str]]:
-    """The name of each page's file and its text. Imports every command."""
-    from bdops.commands.root import COMMANDS, root_command
-
+def write_man_pages(directory: Path) -> None:
+    """Write all pages into a directory. This imports every command."""
     root = root_command()
     common = {name for param in root.params for name in param.opts}
-    yield "bdops.1", _root_page(root, COMMANDS)
+    (directory / "bdops.1").write_text(_root_page(root, COMMANDS), encoding="utf-8")
     for name, title in COMMANDS.items():
-        yield f"bdops-{name}.1", _page(name, title, root.get_command(None, name), common)
+        page = _page(name, title, root.get_command(None, name), common)
+        (directory / f"bdops-{name}.1").write_text(page, encoding="utf-8")
 
 
 def _root_page(root: Any, commands: dict[str, str]) -> str:
     lines = [
-        *_head("bdops", "look after Kafka, HDFS, Elasticsearch and ZooKeeper clusters"),
+        *_head("bdops", "operate Kafka, HDFS, Elasticsearch and ZooKeeper clusters"),
         ".SH SYNOPSIS\n.B bdops\n[OPTIONS] COMMAND [ARGUMENTS]\n",
         ".SH COMMANDS\n",
         *(_tagged(f"\\fBbdops\\-{roff(name)}\\fR(1)", text) for name, text in commands.items()),
-        ".SH OPTIONS\nThey may stand before or after the command's name.\n",
+        ".SH OPTIONS\nThey may appear before or after the command's name.\n",
         *_options(root.params),
         ".SH EXIT STATUS\n",
         *(_tagged(f"\\fB{int(ExitCode[name])}\\fR", text) for name, text in field_docstrings(ExitCode).items()),
@@ -73,21 +74,21 @@ def _page(name: str, title: str, command: Any, common: set[str]) -> str:
 
 def _head(name: str, what: str) -> list[str]:
     return [
-        '.\\" Generated from the commands by `make generate`.\n',
+        '.\\" Generated from the commands.\n',
         f'.TH {roff(name).upper()} 1 "" "bdops" "bdops"\n',
         f".SH NAME\n{roff(name)} \\- {roff(what)}\n",
     ]
 
 
 def _options(params: list[Any]) -> list[str]:
-    found = []
+    entries = []
     for param in params:
         if getattr(param, "hidden", False) or param.param_type_name == "argument":
             continue
         names = ", ".join(f"\\fB{roff(name)}\\fR" for name in (*param.opts, *param.secondary_opts))
         value = "" if param.is_flag or param.count else f" \\fI{roff(metavar(param))}\\fR"
-        found.append(_tagged(f"{names}{value}", param.help or ""))
-    return found
+        entries.append(_tagged(f"{names}{value}", param.help or ""))
+    return entries
 
 
 def _tagged(term: str, text: str) -> str:
@@ -99,6 +100,6 @@ def _joined(text: str) -> str:
 
 
 def roff(text: str) -> str:
-    """Plain text for troff: no line of it is a request, and a hyphen stays one that can be copied."""
+    """Escape text for troff, so that no line is a request and hyphens can be copied."""
     escaped = text.replace("\\", "\\e").replace("-", "\\-").replace("`", "\\`")
     return re.sub(r"(?m)^(?=[.'])", r"\\&", escaped)

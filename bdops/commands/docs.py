@@ -55,7 +55,9 @@ def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -
     name = topic.removeprefix("docs/").removesuffix(".md")
     if name in pages:
         return _read(pages[name])
-    codes = _codes(_read(pages["checks"]), _read(pages["errors"]))
+    codes = _codes(
+        "".join(_read(file) for page, file in pages.items() if page.startswith("checks")), _read(pages["errors"])
+    )
     if topic.upper() in codes:
         return codes[topic.upper()]
     from difflib import get_close_matches
@@ -69,7 +71,7 @@ def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -
 
 def _codes(checks: str, errors: str) -> dict[str, str]:
     """Return the reference text by code. A check has a section, and an error or a gate rule has table rows."""
-    texts = {m[1]: m[0] for m in re.finditer(r"^### ([A-Z_0-9]+)\n.*?(?=^##|\Z)", checks, re.MULTILINE | re.DOTALL)}
+    texts = {m[1]: m[0] for m in re.finditer(r"^### ([A-Z_0-9]+)\n.*?(?=^#+ |\Z)", checks, re.MULTILINE | re.DOTALL)}
     for table in re.findall(r"(?:^\|.*\n)+", errors, re.MULTILINE):
         head, line, *rows = table.splitlines(keepends=True)
         for row in rows:

@@ -248,7 +248,6 @@ def test_a_file_without_read_permission_is_an_error(tmp_path: Path) -> None:
         os.seteuid(user)
 
 
-
 COMMANDS = [
     "empty",
     "a tab",

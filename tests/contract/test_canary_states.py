@@ -18,8 +18,8 @@ from bdops.core.model import SecretRef
 from bdops.registry import COMPONENTS, component
 from bdops.render.notification import send
 from bdops.transport.secrets import reveal
-from tests.contract.test_odd_names import states
 from tests.support.canaries import CANARY
+from tests.support.sample_states import states
 from tests.support.servers import serving
 
 SETTINGS = {"settings", "conf", "persistent", "transient"}

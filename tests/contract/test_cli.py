@@ -13,17 +13,7 @@ import pytest
 import typer
 
 from bdops.commands.root import COMMANDS, load_app
-from tests.support.cli import bdops, environment
-
-INVENTORY = """\
-version: 1
-clusters:
-  prod:
-    hosts:
-      node1: {address: 127.0.0.1}
-    components:
-      zk: {hosts: node1, client_port: 1, admin_port: 2}
-"""
+from tests.support.cli import INVENTORY, bdops, environment
 
 
 @pytest.fixture
@@ -219,9 +209,7 @@ def test_every_mistake_in_the_config_file_is_named_with_its_line(tmp_path: Path,
         (("cron", "print", "--", "chekc"), "check"),
     ],
 )
-def test_a_typo_gets_a_suggestion(
-    argv: tuple[str, ...], likely: str, tmp_path: Path, inventory: Path
-) -> None:
+def test_a_typo_gets_a_suggestion(argv: tuple[str, ...], likely: str, tmp_path: Path, inventory: Path) -> None:
     done = bdops(*argv[:1], "-i", str(inventory), "--timeout", "2", *argv[1:], home=tmp_path)
     assert done.returncode in (2, 3)
     assert likely in done.stderr

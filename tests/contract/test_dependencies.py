@@ -8,7 +8,7 @@ import tomllib
 from importlib.metadata import packages_distributions
 from pathlib import Path
 
-from tests.contract.test_arrows import SOURCES, imports_of
+from tests.support.imports import source_imports
 
 PROJECT = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())["project"]
 
@@ -22,11 +22,8 @@ def test_every_library_that_is_imported_is_declared_and_every_declared_one_is_im
     optional = {normal(d) for name, extra in PROJECT["optional-dependencies"].items() if name != "dev" for d in extra}
     distributions = packages_distributions()
     used = set()
-    for path in SOURCES:
-        for name, _ in imports_of(path):
-            top = name.split(".")[0]
-            if top not in sys.stdlib_module_names and top != "bdops":
-                used |= {normal(d) for d in distributions.get(top, [top])}
+    for top in {item.imported.split(".")[0] for item in source_imports()} - {"bdops", *sys.stdlib_module_names}:
+        used |= {normal(d) for d in distributions.get(top, [top])}
     generated = {"protobuf"}  # imported by the generated code
     assert used - optional <= declared
     assert declared <= used | generated

@@ -17,12 +17,12 @@ from pydantic import BaseModel
 
 import bdops
 from bdops.commands.operations import operations
-from bdops.commands.root import COMMANDS, root_command
 from bdops.inventory import documents
 from bdops.inventory.documents import FileDoc
 from bdops.playbooks.file_format import PlaybookDoc
 from bdops.playbooks.schema import playbook_schema
 from bdops.registry import COMPONENTS, component, settings
+from tests.support.command_tree import leaf_commands
 
 SOURCE = Path(bdops.__file__).parent
 DOCS = SOURCE.parent / "docs"
@@ -30,25 +30,11 @@ CODE = re.compile(r'(?:\b(?:default_)?code(?:: str)? ?= ?|\bCheck\(\s*)"([A-Z][A
 
 
 @cache
-def page(name: str) -> str:
-    return (DOCS / name).read_text()
+def page(pattern: str) -> str:
+    return "".join(file.read_text() for file in sorted(DOCS.glob(pattern)))
 
 
-def leaves(path: str, command: Any) -> Iterator[tuple[str, Any]]:
-    if hasattr(command, "list_commands"):
-        for name in command.list_commands(None):
-            yield from leaves(path if name == command.name else f"{path} {name}", command.get_command(None, name))
-    else:
-        yield path, command
-
-
-ROOT = root_command()
-EVERY = [leaf for name in COMMANDS for leaf in leaves(f"bdops {name}", ROOT.get_command(None, name))]
-
-
-
-
-@pytest.mark.parametrize(("path", "command"), EVERY, ids=[path for path, _ in EVERY])
+@pytest.mark.parametrize(("path", "command"), leaf_commands().items(), ids=list(leaf_commands()))
 def test_a_command_and_its_parameters_have_help(path: str, command: Any) -> None:
     about, _, example = inspect.cleandoc(command.help or "").partition("Example:")
     assert len(about.strip()) > 15, "what is it for?"
@@ -58,17 +44,15 @@ def test_a_command_and_its_parameters_have_help(path: str, command: Any) -> None
             assert len((getattr(param, "help", None) or "").strip()) > 5, f"{param.name}: what does it do?"
 
 
-@pytest.mark.parametrize(("path", "command"), EVERY, ids=[path for path, _ in EVERY])
+@pytest.mark.parametrize(("path", "command"), leaf_commands().items(), ids=list(leaf_commands()))
 def test_every_option_of_a_command_is_on_its_page(path: str, command: Any) -> None:
-    _, _, rest = page("commands.md").partition(f"\n### {path}\n")
+    _, _, rest = page("commands*.md").partition(f"\n### {path}\n")
     section = rest.partition("\n### ")[0]
     everywhere = page("commands.md").partition("\n### ")[0]
     for param in command.params:
         if param.param_type_name == "option" and not getattr(param, "hidden", False):
             for name in (*param.opts, *param.secondary_opts):
                 assert re.search(rf"[`, ]{re.escape(name)}[`, ]", section + everywhere), name
-
-
 
 
 def written_codes() -> Iterator[tuple[str, str]]:
@@ -82,7 +66,7 @@ def written_codes() -> Iterator[tuple[str, str]]:
 
 def test_every_code_of_an_error_or_check_is_on_a_page() -> None:
     documented = set(re.findall(r"^\| ([A-Z][A-Z0-9_]+) \|", page("errors.md"), re.MULTILINE))
-    documented |= set(re.findall(r"^### ([A-Z][A-Z0-9_]+)$", page("checks.md"), re.MULTILINE))
+    documented |= set(re.findall(r"^### ([A-Z][A-Z0-9_]+)$", page("checks*.md"), re.MULTILINE))
     found = dict(written_codes())
     assert len(found) > 200
     assert {code: file for code, file in found.items() if code not in documented} == {}
@@ -92,8 +76,6 @@ def test_every_rule_of_a_gate_is_on_a_page() -> None:
     for name in COMPONENTS:
         for rule, meaning in component(name).gate_rules.items():
             assert f"| {rule} | {meaning}" in page("errors.md").replace("\\|", "|")
-
-
 
 
 def members(kind: Any) -> Iterator[type]:

@@ -21,6 +21,10 @@ DOCUMENTED = re.compile(r"^### ([A-Z][A-Z0-9_]+)$", re.MULTILINE)
 WORD = re.compile(r"\{(\w+)\}")
 
 
+def documented_codes(system: str) -> set[str]:
+    return set(DOCUMENTED.findall((ROOT / f"docs/checks-{system}.md").read_text()))
+
+
 def test_generated_files_are_fresh() -> None:
     done = subprocess.run(
         [sys.executable, str(ROOT / "tools/generate.py"), "--check"], capture_output=True, text=True, timeout=280
@@ -36,7 +40,7 @@ def test_mutations_fit_the_code() -> None:
 
 @pytest.mark.parametrize("name", [*COMPONENTS, "host"])
 def test_every_check_has_a_meaning_and_a_remedy(name: str) -> None:
-    documented = set(DOCUMENTED.findall((ROOT / "docs/checks.md").read_text()))
+    documented = documented_codes(name)
     for check in component(name).checks:
         assert check.code.startswith(f"{name.upper()}_")
         assert check.code in documented
@@ -62,7 +66,7 @@ def test_every_check_text_and_placeholder_is_used() -> None:
 def test_codes_are_unique_and_the_page_has_no_others() -> None:
     codes = [check.code for name in (*COMPONENTS, "host") for check in component(name).checks]
     assert len(codes) == len(set(codes))
-    assert set(DOCUMENTED.findall((ROOT / "docs/checks.md").read_text())) == set(codes)
+    assert {code for name in (*COMPONENTS, "host") for code in documented_codes(name)} == set(codes)
 
 
 def test_every_exit_code_is_documented() -> None:

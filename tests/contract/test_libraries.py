@@ -47,5 +47,8 @@ def test_a_new_broker_gets_its_share_of_the_replicas(tmp_path: Path) -> None:
 
 
 def test_a_cluster_that_is_balanced_by_bytes_needs_no_move(tmp_path: Path) -> None:
-    argv = ("kafka", "rebalance", "--state", "tests/field/data/kafka-lag-of-one-marker.json")
+    rows = [{"topic": "t", "partition": n, "replicas": [n % 3 + 1, (n + 1) % 3 + 1], "size": 2**30} for n in range(12)]
+    layout = tmp_path / "layout.json"
+    layout.write_text(json.dumps({"version": 1, "partitions": rows}))
+    argv = ("kafka", "rebalance", "--state", str(layout))
     assert "nothing to do" in python("-m", "bdops", *argv, home=tmp_path).stdout

@@ -12,7 +12,7 @@ import yaml
 import bdops.components
 from bdops.logs.loader import load_rules
 from bdops.registry import component
-from tests.contract.test_shown_commands import complaint
+from tests.support.command_tree import complaint
 
 PAGES = sorted(Path(bdops.components.__path__[0]).glob("*/logs.yaml"))
 VARIABLES = ("_PROPERTIES", "_HEAPSIZE", "_OPTS", "_HOME", "_TMPDIR", "_USER", "_FILE", "_ROLES", "_HOST", "_CONF_DIR")

@@ -3,10 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
-from collections.abc import Iterator
-from contextlib import suppress
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -14,64 +10,13 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult
-from bdops.collect.state_file import parse_state, state_schema
 from bdops.core.redaction import redact, redact_data
 from bdops.core.shell import command
-from bdops.errors import ConfigError
 from bdops.registry import COMPONENTS, component
 from bdops.render.values import plain
 from tests.support.canaries import ODD_NAME, suggested_commands, texts_of, unsafe_commands
 from tests.support.cli import bdops
-
-TESTS = Path(__file__).parents[1]
-NAME_KEYS = {
-    "name", "id", "group", "topic", "index", "path", "table", "database", "db", "user", "queue", "label", "job",
-    "repository", "snapshot", "catalog", "partition", "client_id", "transactional_id", "policy", "rack", "node",
-}  # fmt: skip
-
-
-@cache
-def samples(name: str) -> dict[Path, Any]:
-    files = (file for folder in ("unit", "field") for file in sorted((TESTS / folder).rglob("*.json")))
-    return {
-        file: json.loads(text)
-        for file in files
-        if f'"component":"{name}"' in (text := file.read_text()).replace(" ", "")
-    }
-
-
-def names_in(data: Any, key: str = "") -> Iterator[str]:
-    if isinstance(data, dict):
-        for inner_key, inner in data.items():
-            yield from names_in(inner, inner_key)
-    elif isinstance(data, list):
-        for inner in data:
-            yield from names_in(inner, key.removesuffix("s"))
-    elif isinstance(data, str) and key in NAME_KEYS and not data.isdecimal():
-        yield data
-
-
-@cache
-def fixed_words(name: str) -> frozenset[str]:
-    """Return the keys and the enumerated values of a system's state. An object may be named like one of them."""
-    return frozenset(re.findall(r'"(\w+)"', json.dumps(state_schema(component(name).state))))
-
-
-def with_odd_names(sample: Any) -> Any:
-    """Rename every object, wherever its name appears."""
-    text = json.dumps(sample)
-    for name in set(names_in(sample)) - {*fixed_words(sample["component"]), sample.get("cluster")}:
-        text = text.replace(json.dumps(name), json.dumps(name + ODD_NAME))
-    return json.loads(text)
-
-
-def states(name: str, *, odd: bool) -> Iterator[tuple[Any, Any]]:
-    """Yield the data and the state of each sample. Some files are no states, or allow only fixed names."""
-    for file, sample in samples(name).items():
-        if "taken_at" in sample:
-            data = with_odd_names(sample) if odd else sample
-            with suppress(ConfigError):
-                yield data, parse_state(data, file, {name: component(name).state})
+from tests.support.sample_states import states
 
 
 def results_of(name: str, state: Any) -> list[CheckResult]:

@@ -19,10 +19,10 @@ from bdops.cli.html_output import write_check_page
 from bdops.cli.session import Session
 from bdops.plugin.component import Observation
 from bdops.render.html.checks import racks_of
-from tests.contract.test_startup import loaded
 from tests.support import requirements
 from tests.support.cli import bdops
 from tests.support.pages import NOW, SECRET, UNIT, plan_of, survey_of, write_pages
+from tests.support.startup import loaded
 
 DOWN = str(UNIT / "kafka/data/two_brokers_down.json")
 PAGES = ("hostile-check", "large-check", "hostile-plan", "large-plan", "hostile-job", "why", "figures")

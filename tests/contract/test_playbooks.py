@@ -16,9 +16,8 @@ from bdops.errors import UsageError
 from bdops.playbooks.load import load_playbook
 from bdops.registry import COMPONENTS, component
 from bdops.storage.resources import shipped_playbooks
-from tests.contract.test_cli import INVENTORY
-from tests.contract.test_startup import FRAME, heavy, loaded, of_bdops
-from tests.support.cli import bdops
+from tests.support.cli import INVENTORY, bdops
+from tests.support.startup import BASE_MODULES, bdops_modules, heavy, loaded
 
 ROOT = Path(__file__).parents[2]
 SHIPPED = sorted((ROOT / "playbooks").glob("*.yaml"))
@@ -127,7 +126,7 @@ def test_help_beside_a_playbook_is_that_playbooks(book: Path, tmp_path: Path) ->
 
 def test_the_help_of_run_loads_nothing_heavy() -> None:
     modules = loaded("run", "--help")
-    assert of_bdops(modules) <= FRAME | {"bdops.commands.run", "bdops.cli.rolling"}
+    assert bdops_modules(modules) <= BASE_MODULES | {"bdops.commands.run", "bdops.cli.rolling"}
     assert not heavy(modules)
 
 

@@ -55,7 +55,8 @@ def test_docs_prints_the_schema_of_a_state(tmp_path: Path) -> None:
 
 
 def test_the_index_names_every_page() -> None:
-    linked = set(re.findall(r"\]\(([\w-]+)\.md\)", (ROOT / "docs/index.md").read_text()))
+    indexes = "".join((ROOT / f"docs/{name}.md").read_text() for name in ("index", "commands", "checks"))
+    linked = set(re.findall(r"\]\(([\w-]+)\.md\)", indexes))
     assert set(shipped_pages()) - linked == {"index"}
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import json
 import re
 import shlex
 from collections.abc import Iterator
@@ -13,16 +12,14 @@ from pathlib import Path
 import pytest
 
 import bdops
-from bdops.cli.completion import TREE
 from tests.support.captures import printed
+from tests.support.command_tree import complaint
 
 SOURCE = Path(bdops.__file__).parent
 ROOT = SOURCE.parent
 DOCS = ROOT / "docs"
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(DOCS.glob("*.md"))]
-COMMANDS = json.loads(TREE.read_text())
 FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-PLACEHOLDERS = {"COMPONENT": "kafka", "COMMAND": "check"}
 
 
 def blocks(page: Path, *languages: str) -> list[str]:
@@ -35,31 +32,6 @@ def shown(page: Path) -> Iterator[str]:
     prose = FENCED.sub("", page.read_text())
     yield from re.findall(r"^    (?:\$ )?(bdops .*)", prose, re.MULTILINE)
     yield from (" ".join(span.split()) for span in re.findall(r"`(bdops (?!cron \.\.\.:)[^`]*)`", prose))
-
-
-def complaint(line: str) -> str | None:
-    """Return the problem with a documented command, or None. A group may be named without a subcommand."""
-    first, *rest = re.split(r" #| [>|] | && ", line)[0].strip().removeprefix("bdops ").split(" -- ")
-    # Only `cron` has a bdops command after `--`.
-    for call in [first, *rest] if first.startswith("cron ") else [first]:
-        words = iter(shlex.split(call))
-        node, options = COMMANDS, COMMANDS["common"]
-        for word in words:
-            if word.startswith("-") and not re.match(r"-\d", word):
-                name, equals, _ = word.partition("=")
-                if name not in options:
-                    return f"{line}: {name}"
-                if options[name][0] is not None and not equals:
-                    next(words, None)
-            elif "commands" in node:
-                word = PLACEHOLDERS.get(word, word).partition("|")[0]
-                if word not in node["commands"]:
-                    if "arguments" in node:
-                        break  # a group that is a command too
-                    return f"{line}: {word}"
-                node = node["commands"][word]
-                options = COMMANDS["common"] | node.get("options", {})
-    return None
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
@@ -98,7 +70,6 @@ def test_the_output_of_a_command_on_an_example_state_is_shown_unedited(tmp_path:
         argv = [str(ROOT / word) if word.startswith("examples/") else word for word in shlex.split(command)]
         lines = printed(argv, tmp_path, None).splitlines()
         assert [line for line in output.splitlines() if line not in ("...", *lines)] == [], command
-
 
 
 QUOTING = DOCS / "troubleshooting.md"

@@ -11,51 +11,13 @@ from pathlib import Path
 import pytest
 
 from bdops.registry import COMPONENTS
-
-HEAVY = {
-    "rich", "paramiko", "kafka", "kazoo", "elasticsearch", "elastic_transport", "pydantic", "yaml", "httpx",
-    "google", "ClusterShell", "platformdirs", "prometheus_client", "filelock", "tenacity", "asyncio", "http", "email",
-    "numpy", "orjson", "ortools", "highspy", "urllib3", "jinja2",
-}  # fmt: skip
-
-FRAME = {
-    "bdops", "bdops.__main__", "bdops.cli", "bdops.cli.application", "bdops.cli.options", "bdops.cli.session",
-    "bdops.commands", "bdops.commands.root", "bdops.core", "bdops.core.units", "bdops.errors", "bdops.registry",
-    "bdops.cli.help", "bdops.render", "bdops.render.errors", "bdops.core.shell",
-}  # fmt: skip
-
-RUN = """
-import json, sys
-import os
-from bdops.__main__ import main, run
-try:
-    main() if "_BDOPS_COMPLETE" in os.environ else run(sys.argv[1:])
-except SystemExit:
-    pass
-print("\\nLOADED " + json.dumps(sorted(sys.modules)))
-"""
-
-
-def loaded(*argv: str, **env: str) -> set[str]:
-    done = subprocess.run(
-        [sys.executable, "-c", RUN, *argv], capture_output=True, text=True, env={**os.environ, **env}, timeout=60
-    )
-    assert "LOADED " in done.stdout, done.stderr
-    return set(json.loads(done.stdout.rsplit("LOADED ", 1)[1]))
-
-
-def of_bdops(modules: set[str]) -> set[str]:
-    return {m for m in modules if m.split(".")[0] == "bdops"}
-
-
-def heavy(modules: set[str]) -> set[str]:
-    return {m.split(".")[0] for m in modules} & HEAVY
+from tests.support.startup import BASE_MODULES, bdops_modules, heavy, loaded
 
 
 @pytest.mark.parametrize("argv", [("--help",), ("--version",), ()])
 def test_help_and_version_load_only_the_base_modules(argv: tuple[str, ...]) -> None:
     modules = loaded(*argv)
-    assert of_bdops(modules) <= FRAME
+    assert bdops_modules(modules) <= BASE_MODULES
     assert not heavy(modules)
 
 
@@ -66,7 +28,7 @@ def test_the_help_of_a_command_loads_its_own_modules_and_nothing_heavy(command: 
     modules = loaded(command, "--help")
     its_own = f"bdops.components.{command}.commands" if command in COMPONENTS else f"bdops.commands.{command}"
     packages = {its_own.rsplit(".", 1)[0], "bdops.components"}
-    more = of_bdops(modules) - FRAME - packages
+    more = bdops_modules(modules) - BASE_MODULES - packages
     assert {m for m in more if not m.startswith((its_own, "bdops.cli."))} <= {"bdops.commands.push"}
     assert not heavy(modules)
 

@@ -19,12 +19,12 @@ from bdops.cli.completion_cache import KINDS
 from bdops.commands.completion import FREE
 from bdops.commands.operations import operations
 from bdops.registry import COMPONENTS
-from tests.contract.test_documented import EVERY
 from tests.support import captures
 from tests.support.captures import STATES, printed, screen
 from tests.support.cli import bdops, environment
+from tests.support.command_tree import leaf_commands
 
-COMMANDS = {path.removeprefix("bdops "): command for path, command in EVERY}
+COMMANDS = {path.removeprefix("bdops "): command for path, command in leaf_commands().items()}
 OF_CHANGES = {"--yes", "--dry-run", "--reason", "--alone"}
 READING_VERBS = {"list", "show", "status", "check", "diff", "verify", "explain", "why", "log", "logs", "watch"}
 

@@ -141,9 +141,7 @@ def restarting(home: Path, age: timedelta) -> Job:
 
 
 @pytest.mark.parametrize(("age_m", "runs", "planned"), [(1, True, True), (16, True, False), (1, False, False)])
-def test_check_textfile_and_watch_agree_on_expected_alerts(
-    home: Path, age_m: int, runs: bool, planned: bool
-) -> None:
+def test_check_textfile_and_watch_agree_on_expected_alerts(home: Path, age_m: int, runs: bool, planned: bool) -> None:
     """The alert returns when the job is overdue or no longer running."""
     job, textfile = restarting(home, timedelta(minutes=age_m)), home / "bdops.prom"
     common = ("-i", str(home / "inventory.yaml"), "--timeout", "5s")

@@ -47,3 +47,14 @@ def ran(*argv: str, env: Mapping[str, str], timeout_s: float, module: str = "bdo
 def _text(file: IO[bytes]) -> str:
     file.seek(0)
     return file.read().decode()
+
+
+INVENTORY = """\
+version: 1
+clusters:
+  prod:
+    hosts:
+      node1: {address: 127.0.0.1}
+    components:
+      zk: {hosts: node1, client_port: 1, admin_port: 2}
+"""

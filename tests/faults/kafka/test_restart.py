@@ -95,7 +95,7 @@ def test_a_full_restart_under_load_loses_nothing_and_fails_no_request(lab: Lab, 
     assert report["samples"] > 50
 
 
-@pytest.mark.thorough  # tests/unit/jobs/test_in_hand.py has the rule
+@pytest.mark.thorough  # tests/unit/jobs/test_expected_alerts.py has the rule
 @pytest.mark.timeout(600)
 def test_checks_meanwhile_say_planned_and_raise_no_alarm(lab: Lab, home: Path, bdops: Bdops) -> None:
     assert bdops("check", "kafka").returncode in (0, 1)

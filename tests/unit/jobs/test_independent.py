@@ -20,7 +20,7 @@ from bdops.jobs.executor import Limits
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.plugin.driver import Action, ActionContext
 from tests.support.job_simulation import SimActor, World
-from tests.unit.jobs.test_as_asked import Taken, world
+from tests.unit.jobs.test_windows import Taken, world
 
 __all__ = ["world"]
 

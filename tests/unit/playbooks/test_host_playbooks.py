@@ -7,12 +7,14 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
 from bdops.commands.operations import operations
 from bdops.core.plan import Target
 from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import ClusterContext, plan_targets, resolve_parameters
-from tests.field.test_reports import check
+from bdops.registry import component
+from tests.support.scenarios import scenario_state
 
 DATANODE = {"name": "prod/hdfs/n1/datanode", "host": "n1", "component": "hdfs", "process": "datanode", "roles": []}
 
@@ -49,7 +51,10 @@ def test_engines_run_only_while_the_datanode_does(name: str, first: str, then: s
 
 def test_a_replaced_controller_without_a_vote_fails_the_playbook() -> None:
     controller = {**DATANODE, "component": "kafka", "process": "kafka", "roles": ["controller"]}
-    quorum = check("kafka-controller-with-a-new-disk", "KAFKA_QUORUM")
+    results = run_checks(
+        component("kafka").checks, scenario_state("kafka/KAFKA_QUORUM/controller_disk_replaced"), component="kafka"
+    )
+    (quorum,) = (result for result in results if result.code == "KAFKA_QUORUM")
     all_steps = steps("replace-dead-host", controller)
     start = next(step.rank for step in all_steps if step.args["do"] == "kafka start")
     waits = [step.args["wait"] for step in all_steps[start:] if step.acts == ("wait-for",)]

@@ -63,3 +63,21 @@ def test_a_small_overrun_is_not_reported(monkeypatch: pytest.MonkeyPatch) -> Non
         seen.append("overdue" in progress.status())
     progress.close()
     assert seen == [False, False, True]
+
+
+def test_a_waiting_line_is_printed_once_per_reason(monkeypatch: pytest.MonkeyPatch) -> None:
+    step, out = Step(id="a", component="zk", name="a", acts=("restart",)), io.StringIO()
+    progress = JobProgress(Plan(command="x", cluster="prod", waves=((step,),), made_at="", by="me"), (), out)
+    polls = [
+        (0, "a leader"),
+        (1, "40 partitions, 1 m 5 s left"),
+        (2, "a leader"),
+        (30, "9 partitions, 55 s left"),
+        (70, "8 partitions, 50 s left"),
+        (200, "8 partitions, 50 s left"),
+        (300, "a leader"),
+    ]
+    for now, reason in polls:
+        monkeypatch.setattr(time, "monotonic", lambda now=now: now)
+        progress.waiting(step, reason)
+    assert out.getvalue().splitlines() == [f"a: waiting for {polls[n][1]}" for n in (0, 1, 4)]
