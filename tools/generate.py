@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from generate_commands import command_pages
 from generate_errors import errors_page
 from generate_inventory import inventory_reference
 from generate_proto import generate_proto

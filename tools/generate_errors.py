@@ -18,7 +18,7 @@ HEAD = """# Errors
 Every error has a code, which is `errors[].code` in `-o json`. The message and the next command go to stderr.
 `make generate` writes this page from the source, with `...` for variable text.
 
-The exit codes apply to commands. An error in a job's step pauses the job, which then exits 7 (130 or 143 after a signal),
+The exit codes apply to commands. An error in a step pauses its job, which exits 7 (130 or 143 after a signal),
 and `bdops jobs resume` continues it. To start from a symptom, see [Troubleshooting](troubleshooting.md).
 """
 RULES_HEAD = """

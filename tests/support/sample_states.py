@@ -19,7 +19,8 @@ from tests.support.scenarios import SCENARIOS, build_state, read_scenario, state
 TESTS = Path(__file__).parents[1]
 
 
-SCENARIOS_PER_CHECK = 3; NAME_KEYS = {
+SCENARIOS_PER_CHECK = 3
+NAME_KEYS = {
     "name", "id", "group", "topic", "index", "path", "table", "database", "db", "user", "queue", "label", "job",
     "repository", "snapshot", "catalog", "partition", "client_id", "transactional_id", "policy", "rack", "node",
 }  # fmt: skip
