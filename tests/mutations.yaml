@@ -237,67 +237,67 @@ Plans and their waves:
   new: 'if False:'
   test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/jobs/planning.py
-  function: _judge
-  change: what a gate refuses is planned all the same
+  function: _decide
+  change: a refused step is planned anyway
   old: |2
         if refused:
   new: |2
         if False:
   test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_if_a_gate_refuses_or_is_unknown
 - file: bdops/jobs/planning.py
-  function: _judge
-  change: an unknown verdict is planned all the same
+  function: _decide
+  change: an unknown verdict is planned anyway
   old: reason.verdict is Permission.WAIT or
   new: reason.verdict in (Permission.WAIT, Permission.UNKNOWN) or
   test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_if_a_gate_refuses_or_is_unknown
 - file: bdops/jobs/planning.py
-  function: make_plan
-  change: moves that their gate refuses are planned all the same
-  old: answers += deciding
-  new: answers += []
+  function: _cluster_results
+  change: moves that their gate refuses are planned anyway
+  old: results += deciding
+  new: results += []
   test: tests/unit/jobs/test_planning.py::test_refused_moves_are_refused_before_the_prompt
 - file: bdops/jobs/planning.py
   function: _read
-  change: a cluster without an id is taken for the right one
+  change: a cluster without an ID is accepted
   old: 'if identity is None and not part.nameless:'
   new: 'if False:'
   test: tests/unit/jobs/test_planning.py::test_no_plan_is_made_without_a_cluster_id
 - file: bdops/jobs/planning.py
   function: stale_differences
-  change: a plan for another inventory is carried out
+  change: a plan for another inventory is run
   old: if before[key] != after[key]
   new: if False
   test: tests/unit/jobs/test_planning.py::test_only_the_changed_port_and_address_are_reported
 - file: bdops/jobs/launch.py
   function: require_same_clusters
-  change: a plan is carried out on another cluster
-  old: 'if found != planned:'
+  change: a plan is run on another cluster
+  old: 'if actual != planned:'
   new: 'if False:'
   test: tests/unit/jobs/test_planning.py::test_a_plan_is_for_the_cluster_that_it_was_made_for
 
 'Each act: probe, gate, journal, act, verify':
 - file: bdops/jobs/steps.py
-  function: carry_out_step
-  change: a resume restarts again what was restarted
-  old: already = _is_done(run, step, act)
+  function: run_step
+  change: a resume repeats a finished restart
+  old: already = _is_done(run, step, action)
   new: already = False
   test: tests/unit/jobs/test_engine.py::test_a_job_killed_repeatedly_still_finishes
 - file: bdops/jobs/steps.py
-  function: carry_out_step
-  change: no gate before the act
-  old: 'if index <= step.last_gated and act != EMPTY:'
+  function: run_step
+  change: no gate before the action
+  old: 'if index <= step.last_gated and action != EMPTY:'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_an_unknown_gate_refuses
 - file: bdops/jobs/steps.py
-  function: carry_out_step
-  change: the next one goes before this one is back
-  old: 'if not already or act in SERVICE_ACTS:'
+  function: run_step
+  change: the next server stops before this one is healthy
+  old: 'if not already or action in SERVICE_ACTIONS:'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_a_restart_goes_wave_by_wave_with_the_leader_last
 - file: bdops/jobs/steps.py
-  function: carry_out_step
+  function: run_step
   change: a resumed job does not wait for the server that it restarted
-  old: 'if not already or act in SERVICE_ACTS:'
+  old: 'if not already or action in SERVICE_ACTIONS:'
   new: 'if not already:'
   test: tests/unit/jobs/test_engine.py::test_killed_at_any_event_a_resume_comes_to_the_same_end[names0]
 - file: bdops/jobs/steps.py
@@ -307,44 +307,44 @@ Plans and their waves:
   new: 'if answer.verdict in (Permission.OK, Permission.UNKNOWN):'
   test: tests/unit/jobs/test_engine.py::test_an_unknown_gate_refuses
 - file: bdops/jobs/steps.py
-  function: answer_for
+  function: evaluate_step
   change: the others of the wave are not counted
-  old: judge(facts, asked | others, run
-  new: judge(facts, asked, run
+  old: evaluate(facts, own | others, run
+  new: evaluate(facts, own, run
   test: tests/unit/jobs/test_engine.py::test_the_gate_counts_the_others_that_are_going_down
 - file: bdops/jobs/steps.py
-  function: look_for_disturbance
-  change: a server that went down meanwhile is overlooked
+  function: require_undisturbed
+  change: a server that went down unexpectedly is overlooked
   old: |2
-        if news:
+        if unexpected:
   new: |2
         if False:
   test: tests/unit/jobs/test_engine.py::test_an_unexpected_outage_pauses_the_job_before_the_next_stop
 - file: bdops/jobs/steps.py
   function: _perform
-  change: an act is not in the journal before it is done
+  change: an action is not in the journal before it is done
   old: |2
-        run.note("act_announced", step=step.id, act=act, attempt=attempt, **({"anew": True} if anew else {}))
+        run.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if restart else {}))
   new: ''
   test: tests/unit/jobs/test_ledger.py::test_the_action_and_the_previous_value_are_journaled_before_the_change
 - file: bdops/jobs/steps.py
   function: _wait_until_done
-  change: a server is taken for back after one good reading
-  old: readings = rules.stable_reads if step.instance and not prepares else 1
-  new: readings = 1
+  change: a server is verified after one good poll
+  old: rules.stable_reads if step.instance and not prepares else 1
+  new: '1'
   test: tests/unit/jobs/test_engine.py::test_a_briefly_healthy_server_is_not_verified
 - file: bdops/jobs/executor.py
   function: _narrow
-  change: a wave is not made smaller when fewer may go by now
-  old: 'if judge(facts, names, run.plan.accepted).verdict is Permission.OK:'
+  change: a wave is not made smaller when fewer servers may stop
+  old: 'if evaluate(facts, names, run.plan.accepted).verdict is Permission.OK:'
   new: 'if True:'
   test: tests/unit/jobs/test_engine.py::test_a_wave_is_no_larger_than_is_safe_when_its_turn_comes
 
 The order of a restart:
 - file: bdops/jobs/executor.py
   function: _put_leaders_last
-  change: who has become the leader since the plan does not go last
-  old: 'if run.actors[step.component].leads(state, step.instance):'
+  change: a server that became the leader after planning does not go last
+  old: 'if run.drivers[step.component].leads(state, step.instance):'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_a_new_leader_goes_last
 - file: bdops/components/kafka/operations/restart.py
@@ -389,7 +389,7 @@ The order of a restart:
 The journal:
 - file: bdops/jobs/journal.py
   function: read_journal
-  change: a line that was cut off is taken for damage
+  change: a line that was cut off counts as damage
   old: enumerate(lines[:-1], start=1)
   new: enumerate(filter(None, lines), start=1)
   test: tests/unit/jobs/test_journal.py::test_a_line_that_was_cut_off_is_dropped_and_written_over
@@ -405,7 +405,7 @@ The journal:
   test: tests/unit/jobs/test_journal.py::test_a_line_that_was_cut_off_is_dropped_and_written_over
 - file: bdops/jobs/journal.py
   function: Journal.append
-  change: an event is not on the disk before its act
+  change: an event is not on the disk before its action
   old: |2
                     os.fsync(self._file)
   new: ''
@@ -420,44 +420,44 @@ The journal:
   test: tests/unit/jobs/test_journal.py::test_a_step_is_done_only_after_its_done_event
 - file: bdops/jobs/state.py
   function: JobState._restore
-  change: after a pause a setting is not borrowed again
-  old: step.verified.discard(loan.acts.get(holder, ""))
+  change: after a pause a setting is not overridden again
+  old: step.verified.discard(entry.acts.get(holder, ""))
   new: pass
   test: tests/unit/jobs/test_state.py::test_an_override_is_repeated_after_a_pause_before_the_stop
 
 Settings that a job borrows:
 - file: bdops/jobs/executor.py
   function: execute
-  change: after a failure nothing is put back
-  old: left = _give_everything_back(run)
-  new: left = _give_everything_back(run) if error is None else []
+  change: after a failure nothing is restored
+  old: left = _restore_overrides(run)
+  new: left = _restore_overrides(run) if error is None else []
   test: tests/unit/jobs/test_engine.py::test_a_process_that_exits_at_once_is_reported_early
 - file: bdops/jobs/state.py
-  function: JobState._borrow
-  change: the second borrower's value is taken for the former one
-  old: 'if loan and not loan.restored:'
+  function: JobState._record_override
+  change: a second override replaces the previous value
+  old: 'if entry and not entry.restored:'
   new: 'if False:'
   test: tests/unit/jobs/test_journal.py::test_an_override_is_active_until_restored_and_keeps_the_first_previous_value
 - file: bdops/jobs/run.py
-  function: Run.give_back
-  change: a setting is put back while another step needs it
-  old: 'if not loan.holders:'
+  function: Run.release_override
+  change: a setting is restored while another step needs it
+  old: 'if not entry.holders:'
   new: 'if True:'
   test: tests/unit/jobs/test_ledger.py::test_a_shared_override_is_restored_by_its_last_holder
 - file: bdops/jobs/run.py
   function: Run.restore_all
-  change: one setting that cannot be put back keeps the others from it
+  change: one setting that cannot be restored blocks the others
   old: |2
                     except BdopsError as e:
-                        failed.append((loan.borrowed, e))
+                        failed.append((entry.override, e))
   new: |2
                     except BdopsError as e:
-                        return [(loan.borrowed, e)]
+                        return [(entry.override, e)]
   test: tests/unit/jobs/test_ledger.py::test_one_failed_restore_does_not_block_the_others
 - file: bdops/jobs/run.py
   function: Run.restore_all
-  change: a setting is put back while it is being set
-  old: 'if loan.holders & self.acting:'
+  change: a setting is restored while it is being set
+  old: 'if entry.holders & self.acting:'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_an_exit_between_ledger_entry_and_change_leaves_nothing_set
 - file: bdops/components/es/operations/driver.py
@@ -486,19 +486,19 @@ One job at a time for each cluster:
   test: tests/unit/jobs/test_lease.py::test_a_majority_of_the_hosts_gives_it_and_no_fewer
 - file: bdops/jobs/lease.py
   function: Lease.check
-  change: a lease that has run out is taken for good
+  change: a lease that has expired counts as valid
   old: 'if self._lost is None and time.monotonic() >= self._good_until:'
   new: 'if False:'
   test: tests/unit/jobs/test_lease.py::test_a_suspended_job_renews_the_lease_before_its_next_action
 - file: bdops/jobs/lease.py
   function: _SCRIPT
-  change: a lease that another has is taken
+  change: a lease that another job holds is taken
   old: '[ "$end" -gt "$now" ]'
   new: '[ "$end" -lt "$now" ]'
   test: tests/unit/jobs/test_lease.py::test_one_job_at_a_time_has_a_cluster
 - file: bdops/jobs/steps.py
   function: _perform
-  change: an act without the lease
+  change: an action without the lease
   old: |2
         run.lease.check()
         run.control.check()
@@ -506,7 +506,7 @@ One job at a time for each cluster:
         run.control.check()
   test: tests/unit/jobs/test_engine.py::test_nothing_is_changed_without_the_lease
 - file: bdops/jobs/run.py
-  function: Context.borrow
+  function: Context.record_override
   change: a setting is changed without the lease
   old: |2
             self.run.lease.check()

@@ -157,9 +157,7 @@ finally:
         assert not job_control.drills(lab), moment
 
 
-def test_a_failure_runs_the_handlers_and_a_resume_continues(
-    lab: Lab, bdops: Bdops, play: Play, tmp_path: Path
-) -> None:
+def test_a_failure_runs_the_handlers_and_a_resume_continues(lab: Lab, bdops: Bdops, play: Play, tmp_path: Path) -> None:
     out, marker = tmp_path / "out", tmp_path / "marker"
     failed = play(
         f"""\
@@ -227,7 +225,9 @@ def test_an_approval_without_a_terminal_pauses_the_job(lab: Lab, play: Play, tmp
 
 
 @pytest.mark.thorough  # tests/unit/jobs has approvals
-def test_a_declined_approval_can_be_given_on_resume(lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path) -> None:
+def test_a_declined_approval_can_be_given_on_resume(
+    lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path
+) -> None:
     out = tmp_path / "out"
     late = APPROVE.replace("register: sure", "plan_late: it is asked within the job")
     file = written(tmp_path, late.format(count=3, step=note(out, "after")))
