@@ -109,9 +109,7 @@ def test_the_first_look_keeps_everything_in_one_archive(lab: Lab, bdops: Bdops, 
 
 
 @pytest.mark.thorough  # tests/unit/jobs has the ledger of steps
-def test_a_child_jobs_override_is_reported_and_restored(
-    lab: Lab, home: Path, bdops: Bdops, tmp_path: Path
-) -> None:
+def test_a_child_jobs_override_is_reported_and_restored(lab: Lab, home: Path, bdops: Bdops, tmp_path: Path) -> None:
     book = tmp_path / "book.yaml"
     book.write_text("version: 1\nhelp: h\nsteps:\n  - {do: es restart, with: {selector: es/node3}}\n")
     with job_control.running(lab, home, "run", str(book), "--yes") as (process, await_event):

@@ -184,9 +184,7 @@ def test_a_file_that_breaks_during_the_drain_holds_the_stop(tmp_path: Path, monk
 
 @pytest.mark.parametrize("last", ["act_announced", "verified"])
 @pytest.mark.parametrize("is_new", [True, False])
-def test_a_server_restarted_since_its_drain_is_drained_again(
-    tmp_path: Path, last: str, is_new: bool
-) -> None:
+def test_a_server_restarted_since_its_drain_is_drained_again(tmp_path: Path, last: str, is_new: bool) -> None:
     job = Job(tmp_path)
     job.run(counting_down(0))
     events = [json.loads(line) for line in job.path.read_text().splitlines()]

@@ -261,9 +261,7 @@ def test_a_state_read_with_an_expired_ticket_is_not_shared() -> None:
             feed.read(since)
 
 
-def test_a_process_that_exits_at_once_is_reported_early(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_process_that_exits_at_once_is_reported_early(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(steps, "ENDED_FOR_S", 0.3)
     world = World(THREE, setting="all", end_at_once={"sim/sim/a"})
     began = time.monotonic()

@@ -108,9 +108,7 @@ def test_a_job_retakes_its_own_lease_and_takes_an_expired_one(hosts: Hosts) -> N
         each.drop()
 
 
-def test_a_suspended_job_renews_the_lease_before_its_next_action(
-    hosts: Hosts, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_suspended_job_renews_the_lease_before_its_next_action(hosts: Hosts, monkeypatch: pytest.MonkeyPatch) -> None:
     assert lease.VALID_FOR_S + lease.CALL_TIMEOUT_S / 2 < TTL_S, "the owner gives up before others may take it"
     monkeypatch.setattr(lease, "VALID_FOR_S", 0.0)
     stopped, other = hosts.lease(ANN), hosts.lease(BOB)
