@@ -1,1 +1,1 @@
-"""ZooKeeper: how to read an ensemble, what its checks are, what is particular to it."""
+"""The ZooKeeper component."""

@@ -1,6 +1,6 @@
-"""A slow link in front of one ZooKeeper server, and a client that writes without pause: `zk-lagging`'s process.
+"""The helper process of the `zk-lagging` fault: a slow link to one server, and a client that writes continuously.
 
-Run as `python -m bdops.components.zk.lab.slow_link FOLDER LAB HOST`; ends with SIGTERM.
+Run it as `python -m bdops.components.zk.lab.slow_link FOLDER LAB HOST`, and stop it with SIGTERM.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from bdops.lab.network import address
 if TYPE_CHECKING:
     from asyncio import StreamReader, StreamWriter
 
-# Longer than a reader waits for a server to catch up, shorter than syncLimit, after which the leader lets go of it.
+# Longer than the collector waits for a server to catch up, and shorter than syncLimit, when the leader drops it.
 DELAY_S = 2.0
 WRITES_EACH = 10
 WRITE_EVERY_S = 0.025
@@ -28,7 +28,7 @@ ZNODE = "/bdops-lab-writes"
 
 
 async def copy(source: StreamReader, target: StreamWriter, delay_s: float) -> None:
-    """Copy a stream, each piece `delay_s` after it came."""
+    """Copy a stream, delaying each chunk by `delay_s`."""
     waiting: asyncio.Queue[tuple[float, bytes]] = asyncio.Queue()
     loop = asyncio.get_running_loop()
 
@@ -55,7 +55,7 @@ async def copy(source: StreamReader, target: StreamWriter, delay_s: float) -> No
 
 
 async def link(listen: str, to: str, port: int, delay_s: float) -> None:
-    """Pass connections on to the same port of another address; what comes back from there is late."""
+    """Forward connections to the same port of another address, and delay the responses."""
 
     async def accept(reader: StreamReader, writer: StreamWriter) -> None:
         try:
@@ -69,7 +69,7 @@ async def link(listen: str, to: str, port: int, delay_s: float) -> None:
 
 
 def write(lab: Lab, victim: str, stop: threading.Event) -> None:
-    """Write to one znode, some hundred times a second, by the servers that are not slow."""
+    """Write to one znode a few hundred times per second, through the other servers."""
     from bdops.components.zk.client.session import session
 
     servers = [i for i in lab.deployment("zk").instances if i.host.name != victim]
