@@ -13,16 +13,12 @@ from bdops.components.zk.collect.parse import short_version
 from bdops.components.zk.settings import Settings
 from bdops.core.model import Instance, Tls
 from bdops.errors import BdopsError
-from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+from bdops.plugin.endpoints import Endpoint, Endpoints, Signature, http_signature
 
 CLIENT_PORT, ADMIN_SERVER = "ZooKeeper's client port", "ZooKeeper's AdminServer"
 SIGNATURES = (
     Signature(system=CLIENT_PORT, ask=b"srvr", answer=rb"Zookeeper version|in the whitelist|not currently serving"),
-    Signature(
-        system=ADMIN_SERVER,
-        ask=b"GET /commands/ruok HTTP/1.0\r\nHost: bdops\r\n\r\n",
-        answer=rb'"command"\s*:\s*"ruok"',
-    ),
+    http_signature(ADMIN_SERVER, "/commands/ruok", rb'"command"\s*:\s*"ruok"'),
 )
 
 
