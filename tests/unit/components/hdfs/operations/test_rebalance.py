@@ -196,7 +196,7 @@ def test_exit_statuses_are_explained(one_empty: HdfsState, monkeypatch: pytest.M
     with pytest.raises(OperationFailed, match="exited with status 249: Balancer exiting as upgrade"):
         ran(one_empty, monkeypatch, [(249, "Balancer exiting as upgrade is not finalized\n")])
     monkeypatch.setattr(balancer, "LOCKED_S", -1.0)
-    with pytest.raises(OperationFailed, match="another balancer is running"):
+    with pytest.raises(OperationFailed, match="another balancer or mover is running"):
         ran(one_empty, monkeypatch, [locked, locked])
 
 
