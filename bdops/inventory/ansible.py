@@ -25,7 +25,7 @@ from bdops.user_files.yaml_source import Dialect, parse_yaml, read_text
 
 
 class _Notes:
-    """What there is to say, each thing once for all the hosts that it is true of."""
+    """Collects notes, and prints each one once with all the hosts that it applies to."""
 
     def __init__(self) -> None:
         self._hosts: dict[str, list[str]] = {}
@@ -48,9 +48,9 @@ _EXPORT_HINT = "Run `ansible-inventory -i INVENTORY --list > hosts.json`, and im
 
 
 def import_inventory(path: Path, cluster: str) -> tuple[str, list[str]]:
-    """The text of a bdops inventory with the hosts of an Ansible one, and notes on what was left out and why.
+    """Convert an Ansible inventory to the text of a bdops inventory, with notes on what was omitted.
 
-    Raises ConfigError with file and line for what is not an Ansible inventory.
+    Raises ConfigError with file and line if the input is not an Ansible inventory.
     """
     if not NAME.fullmatch(cluster):
         raise ansible_error(f"{cluster!r} is not a name for a cluster", "--name", hint="letters, digits, dashes, dots")
@@ -145,14 +145,14 @@ def _hosts_of(body: Any) -> dict[str, Any]:
 
 
 def _unwrapped(value: Any) -> Any:
-    """`ansible-inventory` writes text that is no template as `{"__ansible_unsafe": text}`."""
+    """Unwrap `{"__ansible_unsafe": text}`, which `ansible-inventory` writes for text that is not a template."""
     if isinstance(value, dict):
         return value.get("__ansible_unsafe") or {key: _unwrapped(inner) for key, inner in value.items()}
     return [_unwrapped(inner) for inner in value] if isinstance(value, list) else value
 
 
 def _yaml_data(text: str, path: Path) -> dict[str, Any] | None:
-    """The file as YAML; None when it is rather INI. A file that calls itself YAML gets YAML's errors."""
+    """Parse the file as YAML, or return None if it seems to be INI. A file with a YAML suffix must parse."""
     errors: list[ConfigError] = []
     says_yaml = path.suffix in (".yaml", ".yml", ".json")
     try:
@@ -191,7 +191,7 @@ def _add_yaml_group(name: str, body: Any, groups: Groups, file: str) -> None:
 
 
 def _add_vars_files(groups: Groups, folder: Path) -> None:
-    """`group_vars/NAME` and `host_vars/NAME` beside the inventory: a YAML file, or a folder of them."""
+    """Apply `group_vars/NAME` and `host_vars/NAME`, each a YAML file or a directory of them."""
     for name, group in groups.items():
         for file in _vars_files(folder / "group_vars", name):
             group.vars |= _vars_of(file)
@@ -252,7 +252,7 @@ def _refuse_loops(groups: Groups, file: str) -> None:
 
 
 def _groups_of(host: str, groups: Groups) -> list[str]:
-    """The groups of a host in the order in which their variables apply: parents first, `all` before any."""
+    """Return a host's groups in the order in which their variables apply: `all` first, then parents, then children."""
     parents: dict[str, list[str]] = {}
     for name, group in groups.items():
         for child in group.children:
@@ -281,7 +281,7 @@ def _groups_of(host: str, groups: Groups) -> list[str]:
 
 
 def _name(host: str) -> str:
-    """The host's name in bdops, where an IPv6 address cannot be one."""
+    """Return a valid bdops host name. An IPv6 address is not one."""
     return host if NAME.fullmatch(host) else "".join(c if c.isalnum() or c in "._-" else "-" for c in host).strip("-")
 
 

@@ -33,22 +33,31 @@ def connection_of(host: str, variables: Mapping[str, Any], note: Note) -> tuple[
     """Return the host's `address`, `ssh` and `service`, and the names of the variables that these replace."""
     given = {key: value for key, value in variables.items() if key.startswith("ansible_")}
     plain = {key: value for key, value in given.items() if "{{" not in str(value) and value is not None}
-    ssh: dict[str, Any] = {}
-    for key in _ARGUMENTS:
-        ssh |= _of_arguments(key, str(plain.get(key, "")), note)
-    ssh |= {field: _typed(field, plain[key]) for key, field in _FIELDS.items() if key in plain}
     address = next((str(plain[key]) for key in reversed(_ADDRESS) if key in plain), None)
-    if ssh.get("jump", "").rpartition("@")[2].partition(":")[0] in (host, address):
-        del ssh["jump"]  # The bastion itself.
-    becomes = next((is_true(plain[key]) for key in reversed(_BECOME) if key in plain), False)
-    service = {"sudo": True} if becomes and plain.get("ansible_become_method", "sudo") == "sudo" else None
-    if service:
-        note("ansible_become is imported as service.sudo; add service.unit to each component")
+    ssh, service = _ssh_section(plain, (host, address), note), _service_section(plain, note)
     used = {key for key, value in plain.items() if _is_translated(key, value)}
     for key in sorted(given.keys() - used):
         why = "is a Jinja template" if "{{" in str(given[key]) else "has no equivalent in bdops"
         note(f"{key} {why}; it is kept as text under vars")
     return {key: value for key, value in (("address", address), ("ssh", ssh), ("service", service)) if value}, used
+
+
+def _ssh_section(variables: Mapping[str, Any], own_names: tuple[str | None, ...], note: Note) -> dict[str, Any]:
+    ssh: dict[str, Any] = {}
+    for key in _ARGUMENTS:
+        ssh |= _of_arguments(key, str(variables.get(key, "")), note)
+    ssh |= {field: _typed(field, variables[key]) for key, field in _FIELDS.items() if key in variables}
+    if ssh.get("jump", "").rpartition("@")[2].partition(":")[0] in own_names:
+        del ssh["jump"]  # This host is the bastion.
+    return ssh
+
+
+def _service_section(variables: Mapping[str, Any], note: Note) -> dict[str, Any] | None:
+    becomes = next((is_true(variables[key]) for key in reversed(_BECOME) if key in variables), False)
+    if not becomes or variables.get("ansible_become_method", "sudo") != "sudo":
+        return None
+    note("ansible_become is imported as service.sudo; add service.unit to each component")
+    return {"sudo": True}
 
 
 def is_true(value: Any) -> bool:
@@ -84,7 +93,7 @@ def _of_arguments(key: str, arguments: str, note: Note) -> dict[str, Any]:
     try:
         options, _ = _parsed(arguments)
     except ValueError:
-        note(f"{key} is not imported: it is no list of ssh options")
+        note(f"{key} is not imported: it is not a list of ssh options")
         return {}
     ssh: dict[str, Any] = {}
     for name, value in options:

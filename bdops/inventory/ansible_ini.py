@@ -1,4 +1,4 @@
-"""Ansible's INI inventories: sections of groups, children and variables, read by Ansible's own rules."""
+"""Parses Ansible's INI inventories by Ansible's own rules."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _RANGE = re.compile(r"\[([^\[\]:]*):([^\[\]:]*)(?::([^\[\]:]*))?\]")
 
 @dataclass(slots=True)
 class Group:
-    """A group of an Ansible inventory: its own hosts with their variables there, children and variables."""
+    """An Ansible group: its hosts with their inline variables, its child groups, and its variables."""
 
     hosts: dict[str, dict[str, Any]] = field(default_factory=dict)
     children: list[str] = field(default_factory=list)
@@ -33,7 +33,7 @@ Groups = dict[str, Group]
 def parse_ini(text: str, file: str, groups: Groups) -> None:
     """Add the groups of an INI inventory. Hosts before the first section are `ungrouped`.
 
-    Raises ConfigError with the line for what Ansible would refuse.
+    Raises ConfigError with the line number for input that Ansible would reject.
     """
     name, kind = "ungrouped", "hosts"
     for number, raw in enumerate(re.split(r"\r\n?|\n", text), start=1):
@@ -96,7 +96,7 @@ def ini_value(text: str) -> Any:
 
 
 def _plain(value: Any) -> Any:
-    """Tuples and sets as lists, bytes and the like as text: what YAML can hold."""
+    """Convert a Python literal to YAML's types: tuples and sets to lists, bytes and the like to strings."""
     if isinstance(value, dict):
         return {str(key): _plain(each) for key, each in value.items()}
     if isinstance(value, list | tuple):
@@ -107,7 +107,7 @@ def _plain(value: Any) -> Any:
 
 
 def _host_and_port(name: str) -> tuple[str, int | None]:
-    """`host:2222` and `[2001:db8::1]:2222`; an address with several colons is an IPv6 one."""
+    """Split `host:2222` or `[2001:db8::1]:2222`. A name with several colons is an IPv6 address."""
     bracketed = _BRACKETED.fullmatch(name)
     if bracketed:
         return bracketed[1], int(bracketed[2]) if bracketed[2] else None
@@ -118,7 +118,7 @@ def _host_and_port(name: str) -> tuple[str, int | None]:
 
 
 def expand_hosts(pattern: str, where: str) -> list[str]:
-    """The names of `web[01:20].example.com`, `db-[a:f]` or `n[1:9:2]`. Raises ConfigError."""
+    """Expand `web[01:20].example.com`, `db-[a:f]` or `n[1:9:2]`. Raises ConfigError."""
     parts: list[list[str]] = []
     end = 0
     total = 1
@@ -161,5 +161,4 @@ def _range(first: str, last: str, step: str | None, where: str) -> list[str]:
 
 
 def ansible_error(message: str, where: str, hint: str | None = None) -> ConfigError:
-    """An error in an Ansible inventory."""
     return ConfigError(message, where=where, hint=hint, code="ANSIBLE_INVENTORY_INVALID")

@@ -1,4 +1,4 @@
-"""Writes the bdops inventory that an Ansible one becomes: hosts folded, components proposed."""
+"""Writes the bdops inventory for an imported Ansible one, with folded host ranges and proposed components."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _IDS = ("node_id", "myid")
 
 
 class _Dumper(yaml.SafeDumper):
-    """Writes shared values out each time: nobody wants anchors in a file to edit."""
+    """Repeats shared values instead of writing anchors, because the file is edited by hand."""
 
     def ignore_aliases(self, data: Any) -> bool:
         return True
@@ -41,7 +41,7 @@ def inventory_text(
     doubtful: Sequence[tuple[str, str]],
     notes: Sequence[str],
 ) -> str:
-    """The YAML text. Hosts with the same section share one range; doubtful components are comments."""
+    """Render the inventory. Hosts with identical sections share a range, and uncertain components become comments."""
     body: dict[str, Any] = {}
     if variables:
         body["vars"] = dict(variables)
@@ -78,7 +78,7 @@ def groups_of(component: Mapping[str, Any]) -> set[str]:
 
 
 def with_settings(component: Mapping[str, Any], by_host: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """Add the settings of a component's hosts: once what all of them share, and the rest under `instances`."""
+    """Add the settings of a component's hosts: shared ones to the component, and the rest under `instances`."""
     first = next(iter(by_host.values()))
     shared = {
         key: value
@@ -91,7 +91,7 @@ def with_settings(component: Mapping[str, Any], by_host: Mapping[str, Mapping[st
 
 
 def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tuple[str, str]]]:
-    """The components that group names make obvious, and the groups that only sound like one."""
+    """Return the components that group names identify, and the groups that only resemble a component."""
     found: dict[str, Any] = {}
     taken: set[str] = set()
     names = {component: (component, *settings(component).other_names) for component in COMPONENTS}
@@ -102,11 +102,11 @@ def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tupl
                 found.setdefault(component, {"roles": {}})["roles"].setdefault(role.name, {"hosts": f"@{group}"})
                 taken.add(group)
     for component in COMPONENTS:
-        # Of servers of several kinds a name such as `hadoop` does not say which.
+        # With separate processes per role, a name such as `hadoop` does not identify the role.
         whole = names[component] if settings(component).shared_process else (component,)
         for group in _called(groups, (*whole, *(f"{name}_server" for name in whole))):
             taken.add(group)
-            # A group of the whole beside groups of its roles is their parent, as a rule.
+            # If there are role groups too, this one is usually their parent.
             found.setdefault(component, {"hosts": f"@{group}"})
     doubtful = [
         (component, group)
@@ -119,6 +119,6 @@ def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tupl
 
 
 def _called(groups: Sequence[str], words: Sequence[str]) -> list[str]:
-    """The groups with one of these names, or its plural."""
+    """Return the groups with one of these names, or its plural."""
     wanted = {spelling for word in words for spelling in (word, f"{word}s")}
     return [group for group in groups if group.lower().replace("-", "_") in wanted]

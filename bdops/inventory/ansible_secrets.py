@@ -11,7 +11,7 @@ from bdops.core.redaction import may_name_secret, redact_config, redact_data
 
 _TEMPLATE = re.compile(r"\{\{[^{}]*\}\}")
 _LITERAL = re.compile(r"""^\{\{\s*['"]|\b(?:d|default|ternary)\s*\(|(?:~|\bor|\belse)\s*['"]""")
-"""In a template: a way to give a value directly."""
+"""Matches a literal value inside a template."""
 _SHORTEST_COPY = 6
 
 
@@ -41,7 +41,7 @@ def without_secrets(variables: Mapping[str, Any], note: Callable[[str], None]) -
 
 
 def _leaves(value: Any, path: str) -> Iterator[tuple[str, Any]]:
-    """Yield each scalar with the names that lead to it. Switches and nulls are no secrets."""
+    """Yield each scalar with its dotted path. Booleans and nulls cannot be secrets."""
     if isinstance(value, Mapping):
         for key, inner in value.items():
             yield from _leaves(inner, f"{path}.{key}" if path else str(key))
@@ -84,5 +84,5 @@ def _is_copied(texts: list[str], passwords: list[str]) -> bool:
 
 
 def _connects(key: str) -> bool:
-    """A test machine often has its user's name as its password. The host cannot be reached without these."""
+    """Return whether the variable is needed to connect. On test machines the password often equals the user name."""
     return key.startswith("ansible_") and key.endswith(("_user", "_host", "_file"))

@@ -1,4 +1,4 @@
-"""Racks, server IDs and TLS, from the variables that common Ansible roles use, such as Confluent's and Elastic's."""
+"""Imports racks, server IDs and TLS from the variables of common Ansible roles, such as Confluent's and Elastic's."""
 
 from __future__ import annotations
 

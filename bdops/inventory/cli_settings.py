@@ -1,4 +1,4 @@
-"""Settings that a command line gives, as the inventory would have them: `kafka.security.protocol=SSL`."""
+"""Parses inventory settings from the command line, such as `kafka.security.protocol=SSL`."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from bdops.registry import COMPONENTS
 
 
 def parse_cli_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """By component, nested by the dots. A value is YAML. Raises UsageError for what is no KEY=VALUE."""
+    """Return nested settings by component. Values are YAML. Raises UsageError for anything but KEY=VALUE."""
     found: dict[str, dict[str, Any]] = {}
     for word in words:
         path, there, value = word.partition("=")
         component, *keys = path.split(".")
         if not there or component not in COMPONENTS or not all(keys) or not keys:
-            raise UsageError(f"--setting {word}: that is no COMPONENT.KEY=VALUE", hint="kafka.security.protocol=SSL")
+            raise UsageError(f"--setting {word}: expected COMPONENT.KEY=VALUE", hint="kafka.security.protocol=SSL")
         section = found.setdefault(component, {})
         for key in keys[:-1]:
             section = section.setdefault(key, {})

@@ -1,4 +1,4 @@
-"""The instances of one component, with the settings of every level merged."""
+"""Resolves the instances of one component, and merges the settings of every level."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from bdops.plugin.component import ComponentSettings, Role
 
 
 class ComponentResolver:
-    """Resolves one component of a cluster; errors go to the scope's problems."""
+    """Resolves one component of a cluster, and adds errors to the scope's problems."""
 
     def __init__(
         self,
@@ -36,9 +36,9 @@ class ComponentResolver:
         self._merged: dict[tuple[int, ...], Any] = {}
 
     def resolve(self, origins: Origins) -> tuple[tuple[Instance, ...], Any]:
-        """The instances in the order of the cluster's hosts, and the settings of the component's own level.
+        """Return the instances in host order, and the component-level settings.
 
-        `origins` has the layers of the hosts already, and gets those of the component and its instances.
+        `origins` must already have the hosts' layers. This adds those of the component and its instances.
         """
         own = self._level(f"component {self._component}", self._path, self._doc)
         role_levels = {
@@ -77,13 +77,13 @@ class ComponentResolver:
         return Level(name, path, settings, section.service, section.vars)
 
     def _processes(self, played: list[str]) -> list[tuple[str | None, list[str]]]:
-        """The processes of a host that plays these roles, each with its own roles."""
+        """Return the processes of a host with these roles, each with its own roles."""
         if self._settings.shared_process:
             return [(None, played)] if played else []
         return [(role, [role]) for role in played]
 
     def _nearest_levels(self, places: Mapping[str, frozenset[str]]) -> dict[tuple[str, str | None], list[Level]]:
-        """What is said of single hosts, by host and process (None: every process of the host)."""
+        """Return the per-host levels, by host and process. A process of None means all processes of the host."""
         found: dict[tuple[str, str | None], list[Level]] = {}
         if isinstance(self._doc.hosts, Mapping):
             for key, section in self._doc.hosts.items():
@@ -130,7 +130,7 @@ class ComponentResolver:
         mine: list[Level],
         origins: Origins,
     ) -> Instance | None:
-        """One instance, its layers added to `origins`; None when its settings are wrong."""
+        """Build one instance, and add its layers to `origins`. Return None if its settings are invalid."""
         name = f"{self._name}/{host.name}" + (f"/{process}" if process else "")
         settings = self._merged_settings([self._roles[role] for role in roles], [*levels, *mine], name)
         if settings is None:
@@ -164,7 +164,7 @@ class ComponentResolver:
         )
 
     def _merged_settings(self, roles: Sequence[Role], levels: Sequence[Level], owner: str) -> Any:
-        """The merged, validated settings; made once for instances whose levels are the same."""
+        """Merge and validate settings. The result is shared by instances with the same levels."""
         key = (*(id(role) for role in roles), *(id(level) for level in levels))
         if key not in self._merged:
             values: dict[str, Any] = {}
@@ -174,7 +174,7 @@ class ComponentResolver:
         return self._merged[key]
 
     def _refuse_ambiguous(self, of_roles: Sequence[Level], mine: Sequence[Level]) -> None:
-        """Two roles of one process that want different values: neither is the nearer one."""
+        """Report two roles of one process that set different values, because neither takes precedence."""
         said: dict[str, Level] = {}
         for level in of_roles:
             for key, value in level.settings.items():
@@ -182,12 +182,12 @@ class ComponentResolver:
                 if other.settings[key] != value and not any(key in each.settings for each in mine):
                     self._problems.add(
                         (*level.path, key),
-                        f"{other.name} says otherwise, and one process plays both roles",
-                        hint="say it for the component, or under `instances`",
+                        f"{other.name} sets another value, and one process has both roles",
+                        hint="Set it for the component, or under `instances`.",
                     )
 
 
 def _host_and_process(key: str) -> tuple[str, str]:
-    """The host expression of a key of `instances`, and the process after its slash (a range's step has one too)."""
+    """Split a key of `instances` into host expression and process. A range's step also contains a slash."""
     head, slash, process = key.rpartition("/")
     return (key, "") if not slash or "]" in process else (head, process)

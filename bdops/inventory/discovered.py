@@ -1,4 +1,4 @@
-"""A first inventory, from what one server of each system tells of its cluster."""
+"""Writes a first inventory from what one server of each system reports about its cluster."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ from bdops.plugin.discovery import DiscoveredServer, Discoverer, Discovery
 from bdops.registry import COMPONENTS, component, settings
 
 HEAD = """\
-# Written by `bdops inventory init`, from what the servers say. Check it, and keep what is yours.
-# `bdops doctor connect -i FILE` tries every way into the servers, and says which line here is wrong.
-# What they do not say, and bdops needs for restarts and for the checks of hosts:
-#   ssh: {user: ops, keys: [~/.ssh/id_ed25519]}              # of the cluster
-#   service: {manager: systemd, unit: kafka, sudo: true}     # of each component
-# A server that was down may be missing: add it, or no check will miss it.
+# Written by `bdops inventory init` from what the servers report. Review it before use.
+# `bdops doctor connect -i FILE` tests every connection, and names any line here that is wrong.
+# Restarts and host checks also need these settings, which the servers cannot report:
+#   ssh: {user: ops, keys: [~/.ssh/id_ed25519]}              # for the cluster
+#   service: {manager: systemd, unit: kafka, sudo: true}     # for each component
+# A server that was down may be missing. Add it, because checks cover only the servers listed here.
 """
 SECTION = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeedAddress:
-    """A server that was named on the command line: `kafka1:9092`, `https://es1:9200`."""
+    """A server address from the command line, such as `kafka1:9092` or `https://es1:9200`."""
 
     component: str
     host: str
@@ -48,9 +48,9 @@ class SeedAddress:
 
     @classmethod
     def of(cls, component: str, text: str) -> SeedAddress:
-        """The first server of what is named: a URL, or the connection string that clients have.
+        """Parse a URL, or the first server of a client connection string.
 
-        Raises UsageError for what is no address, and for what would be lost on the way.
+        Raises UsageError if it is not an address, or has parts that the inventory cannot express.
         """
         scheme, _, rest = text.partition(",")[0].rpartition("://")
         where, _, path = rest.partition("/")
@@ -60,10 +60,10 @@ class SeedAddress:
             host, port = to.hostname, to.port
         except ValueError:
             host = port = None
-        shown = text.rpartition("@")[2]  # a password may have any other sign in it
+        shown = text.rpartition("@")[2]  # A password may contain any other character.
         if not host:
             hint = command("bdops inventory init", f"--{component}", "HOST")
-            raise UsageError(f"--{component} {shown}: that is no HOST:PORT", hint=hint)
+            raise UsageError(f"--{component} {shown}: expected HOST:PORT", hint=hint)
         if who:
             raise UsageError(
                 f"--{component} {shown}: a login cannot be part of the address",
@@ -72,17 +72,17 @@ class SeedAddress:
         if path and scheme.lower() in ("http", "https"):
             raise UsageError(
                 f"--{component} {shown}: bdops cannot go through a proxy that has the servers below /{path}",
-                hint="it asks each server for itself: name one that can be reached without the proxy",
+                hint="bdops connects to each server directly. Name one that can be reached without the proxy.",
             )
         return cls(component=component, host=host, port=port, scheme=scheme.lower())
 
     def section(self, given: SECTION) -> SECTION:
-        """The settings that were given, with what the address says of all servers."""
+        """Return the given settings, plus what the address implies for all servers."""
         return {**({"tls": {}} if self.tls else {}), **given}
 
 
 def seed_instance(named: SeedAddress, given: SECTION) -> Instance:
-    """The named server as an instance, with the settings that were given. Raises ConfigError for wrong ones."""
+    """Return the seed server as an instance with the given settings. Raises ConfigError if they are invalid."""
     entrance = entrance_of(named.component)
     section = named.section(given)
     if named.port:
@@ -101,15 +101,15 @@ def _loaded(text: str, components: Iterable[str]) -> LoadedInventory:
 
 
 def require_valid(text: str, components: Iterable[str]) -> None:
-    """Raises ConfigError for an inventory that has to be mended by hand: two servers told the same address."""
+    """Raise ConfigError if the inventory needs manual fixes, for example if two servers report one address."""
     try:
         _loaded(text, components)
     except ConfigError as e:
-        raise ConfigError(f"what the servers say is no valid inventory yet: {e.message}", hint=e.hint) from e
+        raise ConfigError(f"the servers' answers do not make a valid inventory: {e.message}", hint=e.hint) from e
 
 
 def discover_from_seed(named: SeedAddress, given: SECTION, *, timeout_s: float) -> Discovery:
-    """The cluster of the named server. Raises what asking it does, and StateUnknown for what nobody understands."""
+    """Discover the seed server's cluster. Raises the client's errors, or StateUnknown for an unexpected response."""
     try:
         return entrance_of(named.component).ask(seed_instance(named, given), timeout_s)
     except BdopsError as e:
@@ -125,22 +125,22 @@ def discover_from_seed(named: SeedAddress, given: SECTION, *, timeout_s: float) 
         raise
     except (ValueError, LookupError, TypeError) as e:
         raise StateUnknown(
-            f"what the server tells of its cluster is not understood: {type(e).__name__}: {e}",
+            f"the server's description of its cluster is not understood: {type(e).__name__}: {e}",
             where=named.host,
             hint="write the inventory by hand: inventory/three-hosts.yaml is an example",
         ) from e
 
 
 def entrance_of(name: str) -> Discoverer:
-    """How a component's cluster is found. Raises UsageError when it cannot be."""
+    """Return a component's discoverer. Raises UsageError if it has none."""
     found: Discoverer | None = component(name).discoverer
     if found is None:
-        raise UsageError(f"no server of {COMPONENTS[name]} tells of its cluster: write it by hand")
+        raise UsageError(f"{COMPONENTS[name]} does not support discovery: write its inventory by hand")
     return found
 
 
 def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[str, SECTION]) -> str:
-    """The YAML text: hosts of all components, and of each its roles, what is common, and what one server has alone."""
+    """Render the inventory: all hosts, and each component's roles, shared settings and per-server settings."""
     found = {name: _apart(name, one) for name, one in found.items()}
     names = _host_names({s.address for one in found.values() for s in one.servers})
     racks = {names[s.address]: s.rack for one in found.values() for s in one.servers if s.rack}
@@ -164,7 +164,7 @@ def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[
 
 
 def _apart(name: str, found: Discovery) -> Discovery:
-    """A host of the inventory runs one server of a kind: the second one on es1 is at `es1 2`, another host there."""
+    """Give a second server of one kind on es1 the address `es1 2`, because an inventory host runs only one."""
     shared, seen, servers = settings(name).shared_process, Counter[tuple[str, str]](), []
     for server in found.servers:
         kind = (server.address, "" if shared else server.roles[0])
@@ -174,7 +174,7 @@ def _apart(name: str, found: Discovery) -> Discovery:
 
 
 def _host_names(places: set[str]) -> dict[str, str]:
-    """A name for each place: the first label of its address where that is enough, in the order of the names."""
+    """Name each address by its first label if that is unique, and sort the result."""
     addresses = {place.partition(" ")[0] for place in places}
     first = {a: a if is_ip(a) else a.partition(".")[0] for a in addresses}
     several = {f for f in first.values() if sum(1 for other in first.values() if other == f) > 1}
@@ -189,7 +189,7 @@ def _order(address: str) -> int:
 
 
 def _address(name: str, address: str) -> str:
-    """With the name left out where it is in there: hosts that differ in that alone are written as one range."""
+    """Replace the name in an address with `{name}`, so that similar hosts fold into one range."""
     return address.replace(name, "{name}", 1) if address.startswith(f"{name}.") else address
 
 
@@ -215,7 +215,7 @@ def _component(name: str, found: Discovery, names: Mapping[str, str], given: SEC
         for role, hosts in roles.items()
     }
     if settings(name).shared_process:
-        # One process has all of a host's roles, and they have one set of settings.
+        # One process has all of a host's roles, so they share one set of settings.
         shared = _common(list(own.values()))
         by_role = {role: {"hosts": _range(hosts)} for role, hosts in roles.items()}
     else:
@@ -234,7 +234,7 @@ def _instance(component_name: str, server: DiscoveredServer, names: Mapping[str,
 
 
 def _common(sections: Sequence[Mapping[str, Any]]) -> SECTION:
-    """What all of them say, and the same."""
+    """Return the settings that all sections have with the same value."""
     first = sections[0] if sections else {}
     return {key: value for key, value in first.items() if all(s.get(key, _MISSING) == value for s in sections)}
 

@@ -1,7 +1,7 @@
-"""The shape of an inventory file, as pydantic models: what may be written where.
+"""Pydantic models for the structure of an inventory file.
 
-These live only while a file is read; `resolve` turns them into the frozen model. A component's own settings
-are not here: they are validated into the type that the component brings.
+They exist only while a file is read, and `resolve` converts them to the frozen model. A component's own settings are
+validated against that component's type instead.
 """
 
 from __future__ import annotations
@@ -19,17 +19,17 @@ from bdops.core.model import Kerberos, SecretRef, ServiceManagerName
 
 
 def _text(value: object) -> object:
-    """Numbers are fine where a name is wanted: `rack: 1`."""
+    """Accept a number as a name, as in `rack: 1`."""
     return str(value) if isinstance(value, int | float) and not isinstance(value, bool) else value
 
 
 def _empty(value: object) -> object:
-    """A key with nothing after it is an empty mapping."""
+    """Treat a key without a value as an empty mapping."""
     return {} if value is None else value
 
 
 def _ssh(value: object) -> object:
-    """`ssh: none`: there is no way to log in. Who says how to log in to a host means that there is one."""
+    """Expand `ssh: none`. Any other SSH setting overrides an inherited `none`."""
     if isinstance(value, dict) and value:
         return {"none": False, **value}
     return {"none": True} if value == "none" else _empty(value)
@@ -48,7 +48,7 @@ class Amount:
 
 
 def amount(value: object) -> Amount | None:
-    """A number, `80%`, `10m` or `5GB`: bare, percent, seconds, bytes. Raises ValueError."""
+    """Parse a number, percentage (`80%`), duration (`10m`) or size (`5GB`). Raises ValueError."""
     found: Amount | None = None
     if value is None or isinstance(value, Amount):
         return value
@@ -72,7 +72,7 @@ _AMOUNTS: tuple[tuple[Callable[[str], float], str], ...] = (
 
 
 def moment(value: object) -> datetime:
-    """`2026-12-01` (its first moment, UTC) or `2026-12-01T18:00` with or without an offset. Raises ValueError."""
+    """Parse `2026-12-01` (midnight UTC) or `2026-12-01T18:00`, with or without an offset. Raises ValueError."""
     if isinstance(value, str):
         for parse in (date.fromisoformat, datetime.fromisoformat):
             try:
@@ -95,13 +95,13 @@ Vars = Annotated[dict[str, Any], BeforeValidator(_empty)]
 
 
 class Doc(BaseModel):
-    """Base of all: an unknown field is an error."""
+    """The base model, for which an unknown field is an error."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, defer_build=True)
 
 
 class SshDoc(Doc):
-    """What each field is for is said at `core.model.Ssh`."""
+    """SSH settings. The fields are documented in `core.model.Ssh`."""
 
     user: Text | None = None
     port: Port | None = None
@@ -122,7 +122,7 @@ class SshDoc(Doc):
 
 
 class ServiceDoc(Doc):
-    """What each field is for is said at `core.model.Service`."""
+    """Service manager settings. The fields are documented in `core.model.Service`."""
 
     manager: ServiceManagerName | None = None
     unit: Text | None = None
@@ -141,24 +141,24 @@ ServicePart = Annotated[ServiceDoc, BeforeValidator(_empty)]
 
 
 class HostDoc(Doc):
-    """What is particular to one host, or to each host of a range."""
+    """The settings of one host, or of each host in a range."""
 
     address: Text | None = None
-    """What clients and ssh connect to; null: its name. `{name}` is filled in."""
+    """The address for clients and SSH. The default is the host's name. `{name}` is substituted."""
     rack: Text | None = None
     """The failure domain that the host is in."""
     update_domain: Text | None = None
-    """Hosts that go down together beside the rack: a rebalance spreads the replicas of a partition over them too."""
+    """A second failure domain besides the rack. A rebalance also spreads a partition's replicas across these."""
     work_dir: Text | None = None
-    """As in the cluster, for this host."""
+    """Overrides the cluster's `work_dir` for this host."""
     ssh: SshPart = SshDoc()
-    """As in the cluster, for this host."""
+    """Overrides the cluster's SSH settings for this host."""
     service: ServicePart = ServiceDoc()
-    """As in the cluster, for the processes of this host."""
+    """Overrides the cluster's service settings for the processes of this host."""
     vars: Vars = {}
-    """As in the cluster, for this host."""
+    """Variables for this host."""
     groups: Texts = ()
-    """Names by which selectors know the host: `@masters`."""
+    """Host groups for selectors, such as `@masters`."""
 
 
 def _require_one_unit(warning: Amount | None, critical: Amount | None) -> None:
@@ -167,12 +167,12 @@ def _require_one_unit(warning: Amount | None, critical: Amount | None) -> None:
 
 
 class LimitsDoc(Doc):
-    """Both are said, null for none: a limit that is left out must not vanish unnoticed."""
+    """Both limits are required, so that an omitted one cannot vanish unnoticed. Null disables one."""
 
     warning: Limit
-    """From here on the check says warning: a number in the check's unit, or `80%`, `10m`, `5GB`; null for none."""
+    """The warning limit: a number in the check's unit, or `80%`, `10m`, `5GB`. Null disables it."""
     critical: Limit
-    """From here on it says critical; null for none."""
+    """The critical limit. Null disables it."""
 
     @model_validator(mode="after")
     def _of_one_unit(self) -> LimitsDoc:
@@ -181,14 +181,14 @@ class LimitsDoc(Doc):
 
 
 class CheckDoc(Doc):
-    """What the inventory says of one check, by its code."""
+    """The inventory's settings for one check."""
 
     enabled: bool = True
-    """false switches the check off, true switches one on that is off by itself."""
+    """Set it to false to disable the check, or to true to enable one that is off by default."""
     warning: Limit = None
-    """The limit of a check that has one: a number in the check's unit, or `80%`, `10m`, `5GB`; null for none."""
+    """The warning limit of a check with one limit: a number in its unit, or `80%`, `10m`, `5GB`. Null disables it."""
     critical: Limit = None
-    """Said together with `warning`; null for none."""
+    """The critical limit, which must be set together with `warning`. Null disables it."""
     limits: dict[str, LimitsDoc] = {}
     """The limits of a check that has several, by their names in checks.md."""
 
@@ -210,35 +210,35 @@ class MuteDoc(Doc):
     """Findings that are shown without being counted."""
 
     check: Text
-    """A pattern of codes: `KAFKA_*`."""
+    """A pattern of check codes, such as `KAFKA_*`."""
     object: Text = "*"
-    """A pattern of what the check names."""
+    """A pattern for the objects of the findings."""
     until: Annotated[datetime, BeforeValidator(moment), WithJsonSchema({"type": "string"})]
-    """When it ends: a day begins at 00:00 UTC; a moment may be given."""
+    """When the mute expires: a date (00:00 UTC) or a timestamp."""
     reason: Text
-    """Why; it is shown with what is muted."""
+    """The reason, which is shown with the muted findings."""
 
 
 class RoleDoc(BaseModel):
-    """What is not named here is a setting of the component."""
+    """A role's section. Any other key is a setting of the component."""
 
     model_config = ConfigDict(extra="allow", frozen=True, defer_build=True)
     hosts: Hosts | None = None
-    """The hosts that play the role: a host expression or a list of them."""
+    """The hosts with this role: a host expression or a list of them."""
     service: ServicePart = ServiceDoc()
-    """As in the cluster, for this role."""
+    """Overrides the service settings for this role."""
     vars: Vars = {}
-    """As in the cluster, for this role."""
+    """Variables for this role."""
 
 
 class InstanceDoc(BaseModel):
-    """What is not named here is a setting of the component."""
+    """An instance's section. Any other key is a setting of the component."""
 
     model_config = ConfigDict(extra="allow", frozen=True, defer_build=True)
     service: ServicePart = ServiceDoc()
-    """As in the cluster, for this instance."""
+    """Overrides the service settings for this instance."""
     vars: Vars = {}
-    """As in the cluster, for this instance."""
+    """Variables for this instance."""
 
 
 Mutes = Annotated[tuple[MuteDoc, ...], BeforeValidator(lambda value: () if value is None else value)]
@@ -247,10 +247,10 @@ Instances = Annotated[dict[str, Annotated[InstanceDoc, BeforeValidator(_empty)]]
 
 
 class PlacedDoc(InstanceDoc):
-    """What a component's `hosts` says of some of them."""
+    """The settings of some hosts under a component's `hosts`."""
 
     roles: Texts | None = None
-    """The roles that these hosts play."""
+    """The roles of these hosts."""
 
 
 def _form(value: object) -> str:
@@ -262,34 +262,34 @@ Placed = Annotated[
     | Annotated[dict[str, Annotated[PlacedDoc, BeforeValidator(_empty)]], Field(min_length=1), Tag("placed")],
     Discriminator(_form),
 ]
-"""Host expressions, or a mapping of them to what is particular to those hosts."""
+"""Host expressions, or a mapping from them to the settings of those hosts."""
 
 
 class ComponentDoc(BaseModel):
-    """What is not named here is a setting of the component."""
+    """A component's section. Any other key is a setting of the component."""
 
     model_config = ConfigDict(extra="allow", frozen=True, defer_build=True)
     hosts: Placed | None = None
-    """Where it runs: a host expression, a list of them, or a mapping of them to what is particular to those hosts."""
+    """Where it runs: a host expression, a list of them, or a mapping from them to the settings of those hosts."""
     roles: Roles = {}
-    """What is particular to a role, by its name."""
+    """Settings by role."""
     instances: Instances = {}
-    """What is particular to a host, a range, or one process of a host (`node1/namenode`)."""
+    """Settings for a host, a range, or one process of a host (`node1/namenode`)."""
     service: ServicePart = ServiceDoc()
-    """As in the cluster, for this component."""
+    """Overrides the cluster's service settings for this component."""
     vars: Vars = {}
-    """As in the cluster, for this component."""
+    """Variables for this component."""
     checks: Checks = {}
-    """As in the cluster, for this component."""
+    """Overrides the cluster's check settings for this component."""
     mutes: Mutes = ()
-    """As in the cluster, for this component."""
+    """Mutes for this component, in addition to the cluster's."""
 
 
 class ClusterDoc(Doc):
-    """One cluster, by its name."""
+    """One cluster."""
 
     work_dir: Text | None = None
-    """Where bdops keeps its running acts and its lease on each host; `{host}` is filled in."""
+    """The directory on each host for bdops' running actions and lease. `{host}` is substituted."""
     ssh: SshPart = SshDoc()
     """How its hosts are reached."""
     service: ServicePart = ServiceDoc()
@@ -299,13 +299,13 @@ class ClusterDoc(Doc):
     hosts: Annotated[dict[str, Annotated[HostDoc, BeforeValidator(_empty)]], Field(min_length=1)]
     """Its hosts, by name or range."""
     checks: Checks = {}
-    """Limits, and which checks are on, by code."""
+    """Limits and on/off switches, by check code."""
     mutes: Mutes = ()
-    """What is silenced until when."""
+    """Findings that are muted until a given time."""
     components: Annotated[dict[str, Annotated[ComponentDoc, BeforeValidator(_empty)]], BeforeValidator(_empty)] = {}
     """What runs on the hosts, by the component's name."""
     uses: tuple[Text, ...] = ()
-    """The clusters whose systems this one needs; `bdops why` looks for causes there too."""
+    """The clusters that this one depends on. `bdops why` looks for causes there too."""
 
 
 class FileDoc(Doc):

@@ -1,4 +1,4 @@
-"""Which files an inventory is made of."""
+"""Finds the files of an inventory."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from bdops.errors import ConfigError
 
 
 def inventory_files(path: Path) -> list[Path]:
-    """The files of an inventory. Raises ConfigError for a path that is not there and a folder without any."""
+    """Return the inventory's files. Raises ConfigError if the path is missing or the directory has none."""
     try:
         if not path.is_dir():
             path.stat()
@@ -30,8 +30,8 @@ def inventory_files(path: Path) -> list[Path]:
         )
     except OSError as e:
         raise ConfigError(
-            f"cannot read the inventory folder: {e.strerror}", where=str(path), code="INVENTORY_INVALID"
+            f"cannot read the inventory directory: {e.strerror}", where=str(path), code="INVENTORY_INVALID"
         ) from None
     if not files:
-        raise ConfigError("the folder has no *.yaml or *.yml file", where=str(path), code="INVENTORY_INVALID")
+        raise ConfigError("the directory has no *.yaml or *.yml file", where=str(path), code="INVENTORY_INVALID")
     return files

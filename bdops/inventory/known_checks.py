@@ -1,4 +1,4 @@
-"""Whether the checks that an inventory speaks of exist: a misspelt code would silently change nothing."""
+"""Verifies that the checks in an inventory exist, because a misspelled code would silently have no effect."""
 
 from __future__ import annotations
 
@@ -20,11 +20,10 @@ _FITTING = {"%": ("%",), "s": ("s", "ms"), "bytes": ("bytes",)}
 def require_known_checks(
     inventory: LoadedInventory, known: Mapping[str, Codes], only: str | None = None, *, others: tuple[str, ...] = ()
 ) -> None:
-    """Compare `checks` and `mutes` with the checks there are.
+    """Compare `checks` and `mutes` with the existing checks, and raise ConfigError or ConfigErrors for a mismatch.
 
-    `known` has the checks of each component, and those of "host". Raises ConfigError (or ConfigErrors) for
-    a code, a threshold or a mute's pattern that fits none of them. With `only`, other components' sections are left
-    out, and so are the cluster's codes that begin with one of `others`.
+    `known` has the checks of each component and of "host". With `only`, the sections of other components are skipped,
+    and so are cluster-level codes that begin with one of `others`.
     """
     everything = {code: limits for codes in known.values() for code, limits in codes.items()}
     errors: list[ConfigError] = []

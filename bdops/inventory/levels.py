@@ -1,4 +1,4 @@
-"""The levels of an inventory that say something of one instance, put over each other."""
+"""The inventory levels that apply to one instance, and how they are merged."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from bdops.inventory.placement import Path, Scope
 from bdops.inventory.problems import spelling_hint
 
 FILLED = ("unit", "config", "start", "stop", "status", "pid", "files")
-"""Fields of a service in which {host} and its like are filled in."""
+"""The service fields in which placeholders such as {host} are substituted."""
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 
 
 @dataclass(frozen=True, slots=True)
 class Level:
-    """One section of the file: what it is called, where it is, and what it says."""
+    """One section of the file, with its display name, path and values."""
 
     name: str
     path: Path
@@ -36,7 +36,7 @@ class Level:
         return Layer(self.name, self.settings, self.path)
 
     def service_layer(self, fill: Callable[[str, Path], str] | None = None) -> Layer:
-        """What it says of the service, with {host} and its like filled in by `fill`."""
+        """Return the level's service settings, with placeholders substituted by `fill`."""
         path = (*self.path, "service")
         said = said_in(self.service)
         if fill:
@@ -48,18 +48,18 @@ class Level:
 
 
 def cluster_level(scope: Scope) -> Level:
-    """What the cluster says of every instance in it."""
+    """Return the cluster's level, which applies to all its instances."""
     return Level(f"cluster {scope.name}", scope.path, {}, scope.doc.service, scope.doc.vars)
 
 
 def host_level(scope: Scope, host: Host) -> Level:
-    """What a host's section says of every instance on it."""
+    """Return a host's level, which applies to all instances on it."""
     key, section = scope.sections[host.name]
     return Level(f"host {key}", (*scope.path, "hosts", key), {}, section.service, section.vars)
 
 
 def filler(scope: Scope, words: Mapping[str, str]) -> Callable[[str, Path], str]:
-    """Fills {host} and its like into a text; a word that is none of them is an error at the text's path."""
+    """Return a function that substitutes placeholders, and reports an unknown one at the given path."""
 
     def fill(text: str, path: Path) -> str:
         def word(match: re.Match[str]) -> str:
@@ -78,7 +78,7 @@ def _filled(value: Any, path: Path, fill: Callable[[str, Path], str]) -> Any:
 
 
 def over(layers: Sequence[Layer]) -> dict[str, Any]:
-    """The layers' values, the later over the earlier."""
+    """Merge the layers' values. Later layers override earlier ones."""
     merged: dict[str, Any] = {}
     for layer in layers:
         merged |= layer.values
@@ -86,7 +86,7 @@ def over(layers: Sequence[Layer]) -> dict[str, Any]:
 
 
 def said_in(section: BaseModel, only: Sequence[str] | None = None) -> dict[str, Any]:
-    """The fields that a section of the file gives a value to; null says nothing."""
+    """Return the fields that a section sets. Null counts as unset."""
     given = section.model_fields_set if only is None else section.model_fields_set.intersection(only)
     if not given:
         return {}
@@ -95,6 +95,6 @@ def said_in(section: BaseModel, only: Sequence[str] | None = None) -> dict[str, 
 
 
 def default_values(value: Any) -> dict[str, Any]:
-    """The fields of a dataclass, nested dataclasses as mappings."""
+    """Return the fields of a dataclass, with nested dataclasses as mappings."""
     values = {each.name: getattr(value, each.name) for each in dataclasses.fields(value)}
     return {key: default_values(inner) if dataclasses.is_dataclass(inner) else inner for key, inner in values.items()}

@@ -1,4 +1,4 @@
-"""Loads an inventory: one YAML file, or a folder of them."""
+"""Loads an inventory from one YAML file or a directory of them."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from bdops.user_files.yaml_source import parse_yaml, read_text
 def load_inventory(path: Path, settings: Mapping[str, ComponentSettings]) -> LoadedInventory:
     """Read and validate an inventory.
 
-    `path` is a file, or a folder whose *.yaml and *.yml files are read together, each a whole document;
-    `settings` has what each component may be told, by the component's name. Raises ConfigError, or
-    ConfigErrors with all that is wrong, each with file:line, the path, what was expected and a likely spelling.
+    `path` is a file, or a directory whose *.yaml and *.yml files are each a whole document. `settings` describes each
+    component's settings. Raises ConfigError, or ConfigErrors with every error, each with its file, line, path and a
+    spelling suggestion.
     """
     errors: list[ConfigError] = []
     origins = Origins()
@@ -57,7 +57,7 @@ def load_inventory(path: Path, settings: Mapping[str, ComponentSettings]) -> Loa
                 code="INVENTORY_INVALID",
             )
         )
-    # A file that could not be read may have the cluster.
+    # A file that could not be read may define the cluster.
     errors = errors or [*_unknown_uses(clusters, origins)]
     raise_all(sorted(errors, key=position))
     return LoadedInventory(clusters=with_neighbours(clusters, settings), source=str(path), origins=origins)

@@ -1,4 +1,4 @@
-"""Where each value of an inventory was written, and what it overrode."""
+"""Tracks where each inventory value was set, and which values it overrode."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bdops.user_files.yaml_data import Key, Origin, YamlMap, origin_of
 
 @dataclass(frozen=True, slots=True)
 class Layer:
-    """One level of inheritance: what it says, and its path in the file; no path for built-in defaults."""
+    """One level of inheritance, with its values and its path in the file. Built-in defaults have no path."""
 
     level: str
     values: Mapping[str, Any]
@@ -23,7 +23,7 @@ class Layer:
 
 @dataclass(frozen=True, slots=True)
 class Said:
-    """One level's word on a value. `origin` is None for a built-in default."""
+    """The value that one level assigns to a key. `origin` is None for a built-in default."""
 
     level: str
     value: Any
@@ -32,7 +32,7 @@ class Said:
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """A value, who said it, and what the levels below had said (the nearest first)."""
+    """The effective assignment of a key, and those that it overrode, nearest first."""
 
     target: str
     key: str
@@ -42,11 +42,11 @@ class Explanation:
 
 @dataclass(slots=True)
 class Origins:
-    """The layers of everything, lowest first: `layers[name][section]`, and `hosts[name][section]` of hosts.
+    """All layers, lowest first, as `layers[name][section]` and `hosts[name][section]`.
 
-    Names are `prod/kafka/node1` for instances, `prod/kafka` for components, `prod` for clusters and, in
-    `hosts`, `prod/node1`; a host may be called like a component. Sections are settings, service, vars, ssh and
-    host (address, rack, ...). `roots` has the document of each cluster.
+    Names are `prod/kafka/node1` for instances, `prod/kafka` for components and `prod` for clusters. Hosts
+    (`prod/node1`) are separate, because one may have a component's name. Sections are settings, service, vars, ssh and
+    host (address, rack, ...). `roots` has each cluster's document.
     """
 
     roots: dict[str, YamlMap] = field(default_factory=dict)
@@ -54,18 +54,18 @@ class Origins:
     hosts: dict[str, dict[str, tuple[Layer, ...]]] = field(default_factory=dict)
 
     def sections(self, name: str) -> dict[str, tuple[Layer, ...]]:
-        """The layers of what is called so; empty when nothing is."""
+        """Return the layers of the object with this name, or none."""
         return {**self.hosts.get(name, {}), **self.layers.get(name, {})}
 
     def origin(self, name: str, key: str) -> Origin | None:
-        """Where the value in force was written; None for a built-in default or what nobody said."""
+        """Return where the effective value was set, or None for a default or an unset key."""
         said = self._said(name, key)
         return said[-1].origin if said else None
 
     def explain(self, target: str, key: str) -> Explanation:
-        """The value of `key` (`port`, `tls.ca`, `service.unit`, `vars.x`, `ssh.port`) of a host or instance.
+        """Explain a host's or instance's `key`, such as `port`, `tls.ca`, `service.unit`, `vars.x` or `ssh.port`.
 
-        Raises UsageError for a target or key that is not there, with the likely spelling.
+        Raises UsageError with a spelling suggestion for an unknown target or key.
         """
         if not self.sections(target):
             raise UsageError(
@@ -78,7 +78,7 @@ class Origins:
         return Explanation(target, key, said[-1], tuple(reversed(said[:-1])))
 
     def keys(self, target: str) -> list[str]:
-        """Every key of a target that somebody said or that has a default."""
+        """Return every key of a target that is set or has a default."""
         found: dict[str, None] = {}
         for section, layers in self.sections(target).items():
             prefix = "" if section in ("settings", "host") else f"{section}."
@@ -88,7 +88,7 @@ class Origins:
         return list(found)
 
     def split(self, words: str) -> tuple[str, str | None]:
-        """`prod/kafka/node4.port` or `prod/kafka/node4 port` as target and key; the key is None where there is none."""
+        """Split `prod/kafka/node4.port` or `prod/kafka/node4 port` into target and key. The key may be None."""
         target, _, key = words.strip().partition(" ")
         if key.strip():
             return target, key.strip()
@@ -120,13 +120,13 @@ class Origins:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LoadedInventory(Inventory):
-    """An inventory that also knows where each of its values was written."""
+    """An inventory that also knows where each value was set."""
 
     origins: Origins
 
 
 def _find(values: Mapping[str, Any], key: str) -> tuple[str, ...] | None:
-    """The path of a dotted key whose parts may have dots themselves."""
+    """Return the path of a dotted key whose parts may contain dots themselves."""
     if key in values:
         return (key,)
     for name, value in values.items():

@@ -1,4 +1,4 @@
-"""Which hosts of a cluster play which roles of a component."""
+"""Assigns the hosts of a cluster to the roles of a component."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ Path = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scope:
-    """The cluster around a component, as far as it is resolved.
+    """The partly resolved cluster around a component.
 
-    `sections` has the key and the section of each host; `complete` is false when an error left hosts out, so
-    that a host which is not there need not be unknown.
+    `sections` has each host's key and section. `complete` is false if an error dropped hosts, in which case a missing
+    host is not reported as unknown.
     """
 
     name: str
@@ -36,7 +36,10 @@ class Scope:
         return ("clusters", self.name)
 
     def expand(self, expressions: Sequence[str], path: Path) -> frozenset[str]:
-        """The hosts that expressions stand for; none, with the error reported at `path`, when they are wrong."""
+        """Return the hosts that the expressions match.
+
+        For an invalid one, report an error at `path` and return none.
+        """
         try:
             return frozenset(hosts_matching(",".join(expressions), self.hosts))
         except BadRange as e:
@@ -52,7 +55,7 @@ class Scope:
 
 
 def known_role(name: str, component: str, settings: ComponentSettings, path: Path, problems: Problems) -> bool:
-    """Whether a component has the role; an error at `path` when not."""
+    """Return whether the component has the role, and report an error at `path` if not."""
     names = [role.name for role in settings.roles]
     if name not in names:
         problems.add(path, f"{name} is not a role of {component}", hint=spelling_hint(name, names, "roles"))
@@ -62,10 +65,9 @@ def known_role(name: str, component: str, settings: ComponentSettings, path: Pat
 def hosts_of_roles(
     scope: Scope, component: str, doc: documents.ComponentDoc, settings: ComponentSettings
 ) -> dict[str, frozenset[str]]:
-    """The hosts of each role.
+    """Return the hosts of each role.
 
-    Roles with hosts run there, and hosts that are told roles play them. Where neither is said, the hosts of
-    the component play its default roles.
+    Roles may list hosts, and hosts may list roles. If neither does, the component's hosts get its default roles.
     """
     path = (*scope.path, "components", component)
     problems = scope.problems
@@ -74,9 +76,7 @@ def hosts_of_roles(
     roles_have_hosts = any(section.hosts for section in sections.values())
     everywhere, told = _own_hosts(scope, component, doc, settings)
     if not doc.hosts and not roles_have_hosts:
-        if not any(problems.any_below((*path, part)) for part in ("hosts", "roles")):
-            hint = f'add `hosts: "*"`, or `hosts` to its roles: {", ".join(names)}'
-            problems.add(path, "the component has no hosts", hint=hint)
+        _report_no_hosts(path, names, problems)
         return {}
     if not told and not roles_have_hosts:
         return {role.name: everywhere for role in settings.roles if role.by_default}
@@ -89,20 +89,28 @@ def hosts_of_roles(
             places[name] = everywhere
         elif not places[name]:
             problems.add_consequence(at, "the role has no hosts", hint="add `hosts:` to it")
-    idle = sorted(everywhere - frozenset().union(*places.values()))
-    if idle:
-        problems.add_consequence(
-            (*path, "hosts"),
-            f"{len(idle)} of the hosts play no role: {format_list(idle, 5)}",
-            hint="take them out, or add them to a role's hosts",
-        )
+    _report_idle_hosts(everywhere, places, (*path, "hosts"), problems)
     return places
+
+
+def _report_idle_hosts(
+    hosts: frozenset[str], places: Mapping[str, frozenset[str]], path: Path, problems: Problems
+) -> None:
+    if idle := sorted(hosts - frozenset().union(*places.values())):
+        message = f"{len(idle)} of the hosts play no role: {format_list(idle, 5)}"
+        problems.add_consequence(path, message, hint="Remove them, or add them to a role's hosts.")
+
+
+def _report_no_hosts(path: Path, roles: Sequence[str], problems: Problems) -> None:
+    if not any(problems.any_below((*path, part)) for part in ("hosts", "roles")):
+        hint = f'add `hosts: "*"`, or `hosts` to its roles: {", ".join(roles)}'
+        problems.add(path, "the component has no hosts", hint=hint)
 
 
 def _own_hosts(
     scope: Scope, component: str, doc: documents.ComponentDoc, settings: ComponentSettings
 ) -> tuple[frozenset[str], dict[str, tuple[str, ...]]]:
-    """The hosts under the component's own `hosts`, and the roles of those that are told some."""
+    """Return the hosts under the component's own `hosts`, and the roles of those that list any."""
     path = (*scope.path, "components", component, "hosts")
     if not isinstance(doc.hosts, Mapping):
         return (scope.expand(doc.hosts, path) if doc.hosts else frozenset()), {}

@@ -1,4 +1,4 @@
-"""Collects the errors of an inventory, so that one run names them all."""
+"""Collects the errors of an inventory, so that one run reports them all."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bdops.user_files.yaml_data import Key, origin_of, path_text
 
 
 def closest_match(word: object, known: Iterable[object]) -> str | None:
-    """`did you mean port?`, or None when nothing known is near."""
+    """Return a hint such as `did you mean port?`, or None if no known name is close."""
     names = [str(name) for name in known]
     text = str(word)
     near = get_close_matches(text, names, n=1, cutoff=0.6) or [
@@ -22,7 +22,7 @@ def closest_match(word: object, known: Iterable[object]) -> str | None:
 
 
 def spelling_hint(word: object, known: Iterable[object], what: str) -> str:
-    """The likely spelling, else the names there are (at most 20 of them)."""
+    """Return the likely spelling, or else up to 20 known names."""
     names = sorted(str(name) for name in known)
     hint = closest_match(word, names)
     if hint:
@@ -31,7 +31,7 @@ def spelling_hint(word: object, known: Iterable[object], what: str) -> str:
 
 
 class Problems:
-    """The errors found in one document; `root` is its data, for the lines, `file` its name, `code` theirs."""
+    """The errors of one document. `root` is its data with line numbers, and `code` the error code to use."""
 
     def __init__(self, root: Any, file: str, code: str = "INVENTORY_INVALID") -> None:
         self._root = root
@@ -40,7 +40,7 @@ class Problems:
         self._found: dict[tuple[Key, ...], list[ConfigError]] = {}
 
     def add(self, path: Sequence[Key], message: str, *, hint: str | None = None) -> None:
-        """An error at `path`."""
+        """Add an error at `path`."""
         origin = origin_of(self._root, path)
         error = ConfigError(
             f"{path_text(path)}: {message}",
@@ -53,22 +53,22 @@ class Problems:
             same.append(error)
 
     def add_consequence(self, path: Sequence[Key], message: str, *, hint: str | None = None) -> None:
-        """An error that is not worth naming when something at or below `path` is already wrong."""
+        """Add an error, unless there already is one at or below `path`."""
         if not self.any_below(path):
             self.add(path, message, hint=hint)
 
     def any_below(self, path: Sequence[Key]) -> bool:
-        """Whether an error was found at `path` or under it."""
+        """Return whether there is an error at or below `path`."""
         length = len(path)
         return any(found[:length] == tuple(path) for found in self._found)
 
     def errors(self) -> list[ConfigError]:
-        """All of them, in the order of the file."""
+        """Return all errors in file order."""
         return sorted((error for errors in self._found.values() for error in errors), key=position)
 
 
 def raise_all(errors: list[ConfigError]) -> None:
-    """Raise the one error, or all of them as ConfigErrors; nothing for none."""
+    """Raise a single error as it is, and several as ConfigErrors."""
     if len(errors) == 1:
         raise errors[0]
     if errors:
@@ -76,6 +76,6 @@ def raise_all(errors: list[ConfigError]) -> None:
 
 
 def position(error: ConfigError) -> tuple[str, int]:
-    """File and line of an error, to sort by."""
+    """Return an error's file and line as a sort key."""
     file, _, line = (error.where or "").rpartition(":")
     return (file, int(line)) if line.isdigit() else (error.where or "", 0)

@@ -1,7 +1,7 @@
-"""Host names in ClusterShell's NodeSet notation: expanded within a limit, folded for people.
+"""Expands and folds host names in ClusterShell's NodeSet notation.
 
-ClusterShell does the expanding. What it would take as its own operators or groups is refused before, and so
-are ranges that are too large, which it would expand first.
+ClusterShell's own operators and groups are rejected beforehand, and so are oversized ranges, which it would expand
+before failing.
 """
 
 from __future__ import annotations
@@ -10,23 +10,23 @@ import re
 from collections.abc import Iterable
 
 MAX_HOSTS = 20_000
-"""Hosts that one range may stand for."""
+"""The most hosts that one range may expand to."""
 
 NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.\-]*")
-"""A name of a cluster, host, group or rack."""
+"""Matches the name of a cluster, host, group or rack."""
 
 _PATTERN = re.compile(r"[A-Za-z0-9_.\-,\[\]/]+")
 _RANGE = re.compile(r"(\d+)-(\d+)(?:/(\d+))?|\d+")
 
 
 class BadRange(ValueError):
-    """A range of hosts that is not one; the message says why."""
+    """An invalid host range."""
 
 
 def expand(pattern: str) -> tuple[str, ...]:
-    """`node[1-3],web01` -> node1, node2, node3, web01, in natural order.
+    """Expand `node[1-3],web01` to node1, node2, node3 and web01, in natural order.
 
-    Raises BadRange for text that is not a range or stands for more than MAX_HOSTS names.
+    Raises BadRange if the text is not a range, or expands to more than MAX_HOSTS names.
     """
     if NAME.fullmatch(pattern):
         return (pattern,)
@@ -52,7 +52,7 @@ def expand(pattern: str) -> tuple[str, ...]:
 
 
 def fold(names: Iterable[str]) -> str:
-    """`node[1-3],web01` of the names; what `expand` turns back into the same set."""
+    """Fold names into a range such as `node[1-3],web01`. This is the inverse of `expand`."""
     from ClusterShell.NodeSet import RESOLVER_NOGROUP, NodeSet
 
     simple = [name for name in names if NAME.fullmatch(name)]
@@ -60,7 +60,7 @@ def fold(names: Iterable[str]) -> str:
 
 
 def _count(pattern: str) -> int:
-    """How many names the pattern stands for; raises BadRange for brackets that NodeSet would misread."""
+    """Count the names of a pattern. Raises BadRange for brackets that NodeSet would misread."""
     total = 0
     for item in split_outside_brackets(pattern, ","):
         size = 1
@@ -85,7 +85,7 @@ def _count(pattern: str) -> int:
 
 
 def split_outside_brackets(text: str, separators: str) -> list[str]:
-    """The parts between separators, which do not count inside [...]. Raises BadRange for unbalanced brackets."""
+    """Split at separators that are not inside [...]. Raises BadRange for unbalanced brackets."""
     parts, depth, start = [], 0, 0
     for index, char in enumerate(text):
         if char == "[":

@@ -1,4 +1,4 @@
-"""What `bdops inventory` shows, as plain data and reports. Secrets are shown as references."""
+"""Builds the reports of `bdops inventory`. Secrets are shown as references."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from bdops.inventory.ranges import fold
 from bdops.inventory.selectors import select, select_cluster_hosts
 
 HIDDEN = "(hidden)"
-"""In place of a variable whose name says that it is a secret."""
+"""Replaces the value of a variable whose name suggests a secret."""
 
 
 def as_data(value: Any, name: str = "") -> Any:
-    """Anything of the model as plain data; secrets as references, and what looks like one hidden."""
+    """Convert model objects to plain data. Secrets become references, and likely secrets are hidden."""
     if isinstance(value, SecretRef):
         given = {f.name: getattr(value, f.name) for f in dataclasses.fields(value)}
         return {key: as_data(each) for key, each in given.items() if each is not None}
@@ -39,7 +39,7 @@ def as_data(value: Any, name: str = "") -> Any:
 
 
 InForce = Callable[[str, Any], Any]
-"""The settings of a component, by its name, as they are to be shown."""
+"""Returns a component's settings as they should be shown."""
 
 
 def _as_they_are(component: str, settings: Any) -> Any:
@@ -49,7 +49,7 @@ def _as_they_are(component: str, settings: Any) -> Any:
 def inventory_data(
     inventory: Inventory, names: Iterable[str], effective_settings: InForce = _as_they_are
 ) -> dict[str, Any]:
-    """The resolved inventory with the chosen instances, and all hosts of their clusters."""
+    """Return the resolved inventory with the selected instances, and all hosts of their clusters."""
     chosen = frozenset(names)
     return {cluster.name: _cluster_data(cluster, chosen, effective_settings) for cluster in inventory.clusters}
 
@@ -109,7 +109,7 @@ def _mute_data(mute: Mute) -> dict[str, Any]:
 def show_report(
     inventory: Inventory, selector: str | None, cluster: str | None, effective_settings: InForce = _as_they_are
 ) -> Report:
-    """The resolved inventory: a table of instances, and everything in JSON and YAML."""
+    """Report a table of instances. JSON and YAML have the whole resolved inventory."""
     chosen = select(inventory, selector, cluster=cluster)
     rows = [
         {
@@ -146,7 +146,7 @@ def _ssh_words(ssh: Ssh) -> str:
 
 
 def hosts_report(inventory: Inventory, selector: str | None, cluster: str | None, folded: bool) -> Report:
-    """The hosts that a selector means; folded: one line with the ranges of each cluster."""
+    """Report the selected hosts, or with `folded` one line of ranges for each cluster."""
     chosen = select_cluster_hosts(inventory, selector, cluster=cluster)
     if folded:
         by_cluster: dict[str, list[str]] = {}
@@ -180,7 +180,7 @@ def hosts_report(inventory: Inventory, selector: str | None, cluster: str | None
 
 
 def validate_report(inventory: Inventory, now: datetime) -> Report:
-    """What a valid inventory holds, and which of its mutes are over."""
+    """Summarize a valid inventory, and list its expired mutes."""
     rows = [
         {
             "cluster": cluster.name,
@@ -205,11 +205,11 @@ def _of_all(deployments: Sequence[Deployment]) -> list[Mute]:
 
 
 def explain_report(origins: Origins, words: str) -> Report:
-    """Where the value of a key came from and what it overrode; all values of a target without a key."""
+    """Report where a key's value was set and what it overrode, or all values if no key is given."""
     target, key = origins.split(words)
     if key is None:
         if not origins.sections(target):
-            origins.explain(target, "")  # raises, with the likely spelling
+            origins.explain(target, "")  # This raises, with a spelling suggestion.
         found = [origins.explain(target, each) for each in origins.keys(target)]
         if not found:
             raise UsageError(f"{target} has no values of its own", hint="name one of its hosts or instances")

@@ -1,7 +1,7 @@
-"""From the checked document to the frozen model: hosts, instances and their inherited values.
+"""Converts a validated document to the frozen model of hosts, instances and their inherited values.
 
-Inheritance is cluster -> component -> role -> host -> instance. What a level does not say, the one before it
-says. Errors that need more than one place to see (an unknown host, two instances on one port) are found here.
+Values are inherited in the order cluster, component, role, host, instance. Errors that involve several places, such as
+an unknown host or two instances on one port, are found here.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from bdops.plugin.component import ComponentSettings
 from bdops.transport.ssh.config import settings_of
 
 _OF_HOSTS = ("work_dir",)
-"""What a cluster may say of its hosts themselves."""
+"""The host settings that a cluster can set for all its hosts."""
 _ADDRESS = re.compile(r"[A-Za-z0-9_:][A-Za-z0-9_.:%\-]*")
 _WORK_DIR = re.compile(r"(/[^/{}\x00-\x1f]+)+")
 
@@ -39,7 +39,7 @@ def resolve_cluster(
     problems: Problems,
     origins: Origins,
 ) -> Cluster:
-    """The cluster with all that can be made of it; what cannot is in `problems`."""
+    """Resolve as much of the cluster as possible, and add errors to `problems`."""
     path = ("clusters", name)
     if not NAME.fullmatch(name):
         problems.add(path, "expected a name of letters, digits, dots, dashes and underscores")
@@ -88,7 +88,7 @@ def resolve_cluster(
 def _hosts(
     cluster: str, doc: documents.ClusterDoc, problems: Problems, origins: Origins
 ) -> tuple[tuple[Host, ...], dict[str, tuple[str, documents.HostDoc]], bool]:
-    """The hosts in the file's order, each one's section, and whether none is missing for an error."""
+    """Return the hosts in file order, each one's section, and whether no host was dropped for an error."""
     hosts: list[Host] = []
     sections: dict[str, tuple[str, documents.HostDoc]] = {}
     complete = True
@@ -173,7 +173,7 @@ def _host(
         )
     ssh = {**configured, **said_in(doc.ssh), **said_in(section.ssh)}
     ssh.pop("address", None)
-    # The bastion of a cluster may be one of its hosts: it does not jump over itself.
+    # A cluster's bastion may be one of its hosts, and must not jump through itself.
     if ssh.get("jump") in (name, address):
         ssh.pop("jump")
     return Host(
@@ -191,7 +191,7 @@ def _host(
 def _of_ssh_config(
     name: str, section: documents.HostDoc, doc: documents.ClusterDoc, at: Sequence[str], problems: Problems
 ) -> dict[str, Any]:
-    """What the ssh_config file, where the inventory names one, says of `ssh ADDRESS`."""
+    """Return what the inventory's ssh_config file, if any, sets for this host's address."""
     path = section.ssh.config or doc.ssh.config
     if not path:
         return {}
@@ -208,7 +208,7 @@ def _of_host(work_dir: str, name: str) -> str:
 
 
 def check_overrides(docs: Mapping[str, documents.CheckDoc]) -> dict[str, CheckOverride]:
-    """What the inventory says of checks. A pair of limits given directly is stored under the name ""."""
+    """Convert the inventory's check settings. An unnamed pair of limits is stored under the name ""."""
     result = {}
     for code, doc in docs.items():
         pairs = {name: (each.warning, each.critical) for name, each in doc.limits.items()}
@@ -234,7 +234,7 @@ def port_clashes(
     settings: Mapping[str, ComponentSettings],
     origins: Origins,
 ) -> list[tuple[Instance, str, str]]:
-    """Two instances on one port of one address: (the instance to change, its port setting, the message)."""
+    """Find instances that share a port and address. Return the instance to change, its setting, and a message."""
     taken: dict[tuple[str, int], tuple[Instance, str]] = {}
     clashes = []
     for cluster in clusters:
@@ -252,7 +252,7 @@ def port_clashes(
                         continue
                     if _one_process(instance, taken[key][0], settings) and port_name == taken[key][1]:
                         continue
-                    # The one that somebody wrote down is the one to change.
+                    # Suggest changing the port that was set explicitly.
                     pair = sorted(
                         [(instance, port_name), taken[key]], key=lambda p: not origins.origin(p[0].name, p[1])
                     )
@@ -268,7 +268,7 @@ def port_clashes(
 
 
 def _one_process(one: Instance, other: Instance, settings: Mapping[str, ComponentSettings]) -> bool:
-    """Whether two clusters may have this process in common: a DataNode serves several nameservices of a federation."""
+    """Return whether two clusters may share this process, as federated nameservices share a DataNode."""
     if one.component != other.component or one.cluster == other.cluster or one.roles != other.roles:
         return False
     many = {role.name for role in settings[one.component].roles if role.many_clusters}
@@ -276,20 +276,9 @@ def _one_process(one: Instance, other: Instance, settings: Mapping[str, Componen
 
 
 def with_neighbours(clusters: Iterable[Cluster], settings: Mapping[str, ComponentSettings]) -> tuple[Cluster, ...]:
-    """The clusters, each deployment with those of other clusters that have processes in common with it."""
+    """Link each deployment to the deployments of other clusters that share processes with it."""
     clusters = tuple(clusters)
-    used = {d.component for cluster in clusters for d in cluster.deployments}
-    ports = {(c, r.name): r.ports[0] for c in used for r in settings[c].roles if r.many_clusters and r.ports}
-    users: dict[tuple[str, str, str, Any], dict[str, Deployment]] = {}
-    places: dict[str, list[dict[str, Deployment]]] = {}
-    for deployment in (d for cluster in clusters for d in cluster.deployments):
-        for instance in deployment.instances:
-            for role in instance.roles:
-                if port := ports.get((deployment.component, role)):
-                    place = (deployment.component, role, instance.host.address, _dotted(instance.settings, port))
-                    found = users.setdefault(place, {})
-                    found[deployment.name] = deployment
-                    places.setdefault(deployment.name, []).append(found)
+    places = _shared_processes([d for cluster in clusters for d in cluster.deployments], settings)
 
     def beside(deployment: Deployment) -> tuple[Deployment, ...]:
         others = {name: d for found in places.get(deployment.name, ()) if len(found) > 1 for name, d in found.items()}
@@ -301,6 +290,25 @@ def with_neighbours(clusters: Iterable[Cluster], settings: Mapping[str, Componen
         else cluster
         for cluster in clusters
     )
+
+
+def _shared_processes(
+    deployments: Sequence[Deployment], settings: Mapping[str, ComponentSettings]
+) -> dict[str, list[dict[str, Deployment]]]:
+    """Return, by deployment name, the users of each of its processes that several clusters can share."""
+    used = {deployment.component for deployment in deployments}
+    ports = {(c, r.name): r.ports[0] for c in used for r in settings[c].roles if r.many_clusters and r.ports}
+    users: dict[tuple[str, str, str, Any], dict[str, Deployment]] = {}
+    places: dict[str, list[dict[str, Deployment]]] = {}
+    for deployment in deployments:
+        for instance in deployment.instances:
+            for role in instance.roles:
+                if port := ports.get((deployment.component, role)):
+                    place = (deployment.component, role, instance.host.address, _dotted(instance.settings, port))
+                    sharers = users.setdefault(place, {})
+                    sharers[deployment.name] = deployment
+                    places.setdefault(deployment.name, []).append(sharers)
+    return places
 
 
 def _dotted(value: Any, name: str) -> Any:

@@ -1,6 +1,6 @@
-"""The JSON Schema of inventory files: generated from the models and the components' settings, for editors and docs.
+"""Generates the JSON Schema of inventory files from the models and the components' settings.
 
-What a key is for is the text that stands below its field in the source.
+Each key's description is the docstring below its field in the source.
 """
 
 from __future__ import annotations
@@ -31,11 +31,11 @@ from bdops.plugin.component import ComponentSettings
 
 _REF = "#/$defs/{model}"
 _RESULTS: Mapping[type[BaseModel], type] = {SshDoc: Ssh, ServiceDoc: Service}
-"""Sections whose fields all may be left out: what is said of them, and their defaults, are those of the result."""
+"""Sections whose fields are all optional take their descriptions and defaults from the resolved class."""
 
 
 def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any]:
-    """The schema of one file of an inventory, with the settings of each component under its name."""
+    """Return the schema of one inventory file, with each component's settings under its name."""
     schema = FileDoc.model_json_schema(ref_template=_REF)
     defs: dict[str, Any] = schema.pop("$defs")
     for model in (ComponentDoc, RoleDoc, InstanceDoc, PlacedDoc):
@@ -88,7 +88,7 @@ def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any
 
 
 def _describe(definition: dict[str, Any], kind: type) -> None:
-    """Add to a class's definition what its fields are for, and the defaults of a section's result."""
+    """Add field descriptions to a class's definition, and the defaults of its resolved class."""
     result = next((made for section, made in _RESULTS.items() if section is kind), kind)
     said = field_docstrings(result)
     for name, each in definition["properties"].items():
@@ -104,7 +104,7 @@ def _default(kind: type, name: str) -> Any:
 
 
 def _settings_fields(name: str, kind: type, defs: dict[str, Any]) -> dict[str, Any]:
-    """The properties of a component's settings; what they refer to is added to `defs` under a name of its own."""
+    """Return the properties of a component's settings, and add nested definitions to `defs` with a prefix."""
     prefix = f"{name}-"
     schema = TypeAdapter(kind).json_schema(ref_template=f"#/$defs/{prefix}{{model}}")
     kinds = {inner.__name__: inner for inner in _dataclasses_in(kind)}
@@ -117,7 +117,7 @@ def _settings_fields(name: str, kind: type, defs: dict[str, Any]) -> dict[str, A
 
 
 def _dataclasses_in(kind: Any) -> Iterator[type]:
-    """A dataclass and those that its fields hold."""
+    """Yield a dataclass and the dataclasses of its fields."""
     if typing.get_origin(kind) in (typing.Union, UnionType, Mapping):
         for each in typing.get_args(kind):
             yield from _dataclasses_in(each)
@@ -141,7 +141,7 @@ def _or_null(schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def _accept_what_the_loader_does(schema: Any) -> Any:
-    """Nothing after a key stands for an empty mapping: an editor must not mark what bdops takes."""
+    """Allow null for every section, because the loader treats it as an empty mapping."""
     if isinstance(schema, list):
         return [_accept_what_the_loader_does(each) for each in schema]
     if not isinstance(schema, dict):

@@ -1,7 +1,7 @@
-"""The algebra of selectors: a list is a union, `&y` keeps what y selects too, `!x` takes away. Pure.
+"""The set operations of selectors: a list is a union, `&y` intersects, and `!x` excludes.
 
-As in Ansible the order of the words does not matter: first the union, then the intersections, then the
-exclusions. A list of nothing but `&` and `!` starts from everything.
+As in Ansible, the order of the terms does not matter: unions apply first, then intersections, then exclusions. A
+selector with only `&` and `!` terms starts from everything.
 """
 
 from __future__ import annotations
@@ -19,14 +19,14 @@ T = TypeVar("T", bound=Hashable)
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """One word of a selector, with what it does: add (+), intersect (&) or exclude (!)."""
+    """One term of a selector, with its operator: add (+), intersect (&) or exclude (!)."""
 
     op: Literal["+", "&", "!"]
     body: str
 
 
 def parse_terms(text: str) -> tuple[Term, ...]:
-    """The words of a selector, separated by commas or spaces. Raises BadRange for brackets that do not match."""
+    """Split a selector at commas and spaces. Raises BadRange for unbalanced brackets."""
     terms = []
     for word in split_outside_brackets(text, ", \t\r\n"):
         if not word:
@@ -40,7 +40,7 @@ def parse_terms(text: str) -> tuple[Term, ...]:
 
 
 def combine(terms: Sequence[Term], universe: Sequence[T], match: Callable[[str], Collection[T]]) -> tuple[T, ...]:
-    """What the terms select of the universe, in its order; everything for no terms."""
+    """Return the items that the terms select, in the order of `universe`. No terms select everything."""
     matches = {term.body: frozenset(match(term.body)) for term in terms}
     added = [matches[term.body] for term in terms if term.op == "+"]
     found = set(frozenset().union(*added) if added else universe)
@@ -54,12 +54,12 @@ def combine(terms: Sequence[Term], universe: Sequence[T], match: Callable[[str],
 
 
 def is_glob(text: str) -> bool:
-    """Whether the text is a shell-style pattern."""
+    """Return whether the text is a shell-style pattern."""
     return "*" in text or "?" in text
 
 
 def names_matching(pattern: str, names: Sequence[str]) -> tuple[str, ...]:
-    """The names that a name, a range (`node[1-3]`) or a shell-style pattern (`web*`) stands for, in their order."""
+    """Return the names that match a name, a range (`node[1-3]`) or a shell-style pattern (`web*`), in order."""
     if is_glob(pattern):
         return tuple(name for name in names if fnmatchcase(name, pattern))
     wanted = frozenset(expand(pattern))
@@ -67,7 +67,7 @@ def names_matching(pattern: str, names: Sequence[str]) -> tuple[str, ...]:
 
 
 class UnknownHost(Exception):
-    """A host expression names what the cluster has not."""
+    """A host expression names a host, group or rack that the cluster does not have."""
 
     def __init__(self, name: str, what: str, known: Sequence[str]) -> None:
         super().__init__(name)
@@ -77,9 +77,9 @@ class UnknownHost(Exception):
 
 
 def hosts_matching(expression: str, hosts: Sequence[Host]) -> tuple[str, ...]:
-    """The names of the hosts that `node[1-3]`, `web*`, `@group`, `rack:r1`, `!x`, `&y` or a list of them stand for.
+    """Return the hosts that match `node[1-3]`, `web*`, `@group`, `rack:r1`, `!x`, `&y` or a list of these.
 
-    Raises UnknownHost for a name, group or rack that is not there and BadRange for what is not an expression.
+    Raises UnknownHost for an unknown name, group or rack, and BadRange for invalid syntax.
     """
     names = [host.name for host in hosts]
     if expression in names:

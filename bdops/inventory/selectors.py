@@ -1,8 +1,8 @@
-"""Selectors: which instances and hosts the words of a command line mean. Pure.
+"""Resolves command-line selectors to instances and hosts.
 
-A word is a path (`prod/kafka/node[2-4]`, `prod/hdfs/*/datanode`, `kafka/node1`), one part of a path where it
-can mean one thing only (`node[1-3]`, `kafka`, `prod`), `rack:r1`, or `@name` for a role, process or host group.
-Parts take ranges and shell-style patterns. A list is a union, `!x` takes away, `&y` keeps what y has too.
+A term is a path (`prod/kafka/node[2-4]`, `prod/hdfs/*/datanode`, `kafka/node1`), a single unambiguous part of a path
+(`node[1-3]`, `kafka`, `prod`), `rack:r1`, or `@name` for a role, process or host group. Parts accept ranges and
+shell-style patterns. A list is a union, `!x` excludes, and `&y` intersects.
 """
 
 from __future__ import annotations
@@ -28,14 +28,14 @@ _SHAPES: dict[int, tuple[tuple[int, ...], ...]] = {
     3: ((CLUSTER, COMPONENT, HOST), (COMPONENT, HOST, PROCESS)),
     4: ((CLUSTER, COMPONENT, HOST, PROCESS),),
 }
-"""What a path of so many parts may mean."""
+"""The possible meanings of a path, by its number of parts."""
 
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """A deployment, whole, and the names of the instances in it that were asked for.
+    """A whole deployment, and the names of its selected instances.
 
-    The deployment keeps all of its instances: what is read and judged is the cluster, whatever is acted on.
+    The deployment keeps all its instances, because bdops reads and evaluates the whole cluster whatever it acts on.
     """
 
     deployment: Deployment
@@ -43,10 +43,10 @@ class Selection:
 
 
 def select(inventory: Inventory, selector: str | None = None, *, cluster: str | None = None) -> tuple[Instance, ...]:
-    """The instances that a selector names, in the inventory's order; all of them for None or "".
+    """Return the selected instances in inventory order, or all for None or "".
 
-    `cluster` keeps to one cluster. Raises UsageError, with the likely spelling, for a word that matches
-    nothing, means two things or is no range, and for a selector whose words leave nothing.
+    `cluster` restricts the result to one cluster. Raises UsageError with a spelling suggestion for a term that is
+    invalid, ambiguous or matches nothing, and for a selector with an empty result.
     """
     _check_cluster(inventory, cluster)
     rows = [row for row in _rows(inventory) if cluster in (None, row.path[CLUSTER])]
@@ -60,14 +60,14 @@ def select(inventory: Inventory, selector: str | None = None, *, cluster: str | 
 
 
 def select_hosts(inventory: Inventory, selector: str | None = None, *, cluster: str | None = None) -> tuple[Host, ...]:
-    """The hosts that a selector names, or that run what it names, in the inventory's order. Raises like `select`."""
+    """Return the selected hosts, or those that run the selected instances, in order. Raises like `select`."""
     return tuple(host for _, host in select_cluster_hosts(inventory, selector, cluster=cluster))
 
 
 def select_cluster_hosts(
     inventory: Inventory, selector: str | None = None, *, cluster: str | None = None
 ) -> tuple[tuple[str, Host], ...]:
-    """As `select_hosts`, each host with the name of its cluster."""
+    """Like `select_hosts`, but pair each host with its cluster's name."""
     _check_cluster(inventory, cluster)
     rows = [row for row in _rows(inventory) if cluster in (None, row.path[CLUSTER])]
     by_key = {(row.path[CLUSTER], row.path[HOST]): row.host for row in rows}
@@ -81,9 +81,9 @@ def select_cluster_hosts(
 def narrow(
     inventory: Inventory, component: str | None, selector: str | None, *, cluster: str | None = None
 ) -> tuple[Selection, ...]:
-    """The deployments that a selector touches, of one component or (None) of all, each with the chosen names.
+    """Return the deployments that a selector touches, for one component or for all, with the selected names.
 
-    Raises UsageError like `select`, and when the inventory has nothing of the component.
+    Raises UsageError like `select`, and if the inventory does not have the component.
     """
     mine = [
         deployment
@@ -109,7 +109,7 @@ def narrow(
 
 
 def fold_instances(names: Iterable[str]) -> list[str]:
-    """`prod/kafka/node[1-3]` of prod/kafka/node1 to node3: one text for each component and process."""
+    """Fold instance names into one range for each component and process, such as `prod/kafka/node[1-3]`."""
     groups: dict[tuple[str, str], list[str]] = {}
     for name in names:
         parts = name.split("/")
@@ -120,7 +120,7 @@ def fold_instances(names: Iterable[str]) -> list[str]:
 
 @dataclass(frozen=True, slots=True)
 class _Row:
-    """Something that a word may match: an instance, or a host for itself. Absent parts are ""."""
+    """An instance or a bare host that a term can match. Absent path parts are ""."""
 
     path: tuple[str, str, str, str]
     host: Host
@@ -166,24 +166,30 @@ def _matching(word: str, rows: Sequence[_Row]) -> list[_Row]:
     parts = word.split("/")
     if len(parts) not in _SHAPES or "" in parts:
         raise UsageError(f"{_short(word)} is not a selector", hint=_FORMS)
-    wanted = [_part(part) for part in parts]
-    meanings = {}
-    for shape in _SHAPES[len(parts)]:
-        found = [
-            row
-            for row in rows
-            if all(test(row.path[index]) for test, index in zip(wanted, shape, strict=True))
-            and (row.instance is not None or HOST in shape or shape == (CLUSTER,))
-        ]
-        if found:
-            meanings[shape] = found
+    meanings = _meanings(parts, rows)
     if not meanings:
         raise UsageError(f"{_short(word)} matches nothing in the inventory", hint=_spelling(word, rows))
-    # Patterns may mean the same in several ways; two different sets would make it a guess.
+    # A pattern may match in several ways. That is an error only if they select different instances.
     sets = {frozenset(_identity(row) for row in found if row.instance) for found in meanings.values()}
     if len(sets) > 1 and not all(is_glob(part) for part in parts):
         return _unambiguous(word, meanings)
     return max(meanings.values(), key=len)
+
+
+def _meanings(parts: Sequence[str], rows: Sequence[_Row]) -> dict[tuple[int, ...], list[_Row]]:
+    """Return the matching rows for each way to read the parts of a path."""
+    tests = [_part(part) for part in parts]
+    meanings = {}
+    for shape in _SHAPES[len(parts)]:
+        matches = [
+            row
+            for row in rows
+            if all(test(row.path[index]) for test, index in zip(tests, shape, strict=True))
+            and (row.instance is not None or HOST in shape or shape == (CLUSTER,))
+        ]
+        if matches:
+            meanings[shape] = matches
+    return meanings
 
 
 def _unambiguous(word: str, meanings: dict[tuple[int, ...], list[_Row]]) -> list[_Row]:
@@ -203,7 +209,7 @@ def _identity(row: _Row) -> tuple[str, ...]:
 
 
 def _part(text: str) -> Callable[[str], bool]:
-    """A test for one part of a path. A pattern does not match an absent part. Raises BadRange."""
+    """Return a predicate for one part of a path. A pattern does not match an absent part. Raises BadRange."""
     if is_glob(text):
         return lambda value: bool(value) and bool(names_matching(text, (value,)))
     wanted = frozenset(expand(text))
@@ -225,7 +231,7 @@ def _labelled(
 
 
 def _spelling(word: str, rows: Sequence[_Row]) -> str:
-    """The likely spelling of a path that matches nothing: of the first part that is wrong."""
+    """Suggest a spelling for a path that matches nothing, or for its first unknown part."""
     parts = word.split("/")
     known: set[str] = set()
     for row in rows:

@@ -1,7 +1,7 @@
-"""Says what is wrong with the shape of an inventory, in an operator's words, and goes on with the rest.
+"""Validates the structure of an inventory, and reports errors in an operator's terms.
 
-pydantic finds the errors; here they get their path, what was expected and a likely spelling. What is wrong
-is then taken out of the data, so that the rest is still judged and one run names every error.
+Pydantic finds the errors. This module adds their path, the expected value and a spelling suggestion. It then removes
+the invalid values and validates the rest, so that one run reports every error.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ _EXPECTED = {
 
 
 def checked_file(root: Any, problems: Problems) -> FileDoc | None:
-    """The document with what is wrong in it reported and left out; None when nothing can be made of it."""
+    """Validate a document, reporting and dropping invalid parts. Return None if nothing usable remains."""
     if not isinstance(root, dict):
         found = "nothing: the file is empty" if root is None else _kind(root)
         problems.add((), f"expected a mapping with version and clusters, found {found}", hint=_STARTER)
@@ -55,7 +55,7 @@ def checked_file(root: Any, problems: Problems) -> FileDoc | None:
 
 
 def validate_model(model: type[D], data: dict[str, Any], problems: Problems) -> D | None:
-    """Plain data as a model, with what is wrong in it reported and left out; None when nothing can be made of it."""
+    """Validate data against a model, reporting and dropping invalid parts. Return None if nothing usable remains."""
     for attempt in range(_MAX_PASSES):
         try:
             return model.model_validate(data)
@@ -66,7 +66,7 @@ def validate_model(model: type[D], data: dict[str, Any], problems: Problems) -> 
     return None
 
 
-_OF_ANSIBLE = "Is the file Ansible's? `bdops inventory import-ansible FILE`"
+_OF_ANSIBLE = "If the file is Ansible's, run `bdops inventory import-ansible FILE`"
 _STARTER = f"begin with `version: 1` and `clusters:`; inventory/three-hosts.yaml is an example. {_OF_ANSIBLE}"
 
 
@@ -81,10 +81,10 @@ class SettingsReader:
     def level(
         self, data: Mapping[str, Any], path: Sequence[Key], section: type[BaseModel], problems: Problems
     ) -> dict[str, Any]:
-        """What one level says, with what is wrong in it reported and left out.
+        """Return one level's settings, reporting and dropping invalid ones.
 
-        `section` is the model of the level, whose own fields are likely spellings too. Rules about several
-        settings together are left to `merged`: another level may hold the other half.
+        `section` is the level's model, whose fields also serve as spelling suggestions. Rules that involve several
+        settings are left to `merged`, because another level may supply the others.
         """
         rest: dict[str, Any] = plain(data)
         known = self.names | set(section.model_fields)
@@ -104,7 +104,7 @@ class SettingsReader:
         return rest
 
     def merged(self, data: Mapping[str, Any], path: Sequence[Key], owner: str, problems: Problems) -> Any | None:
-        """The settings of all levels together; None with the errors reported."""
+        """Validate the merged settings of all levels. On errors, report them and return None."""
         try:
             return self._adapter.validate_python(data)
         except ValidationError as e:
@@ -115,7 +115,7 @@ class SettingsReader:
             return None
 
     def merge(self, lower: Mapping[str, Any], upper: Mapping[str, Any]) -> dict[str, Any]:
-        """`upper` over `lower`; nested settings merge field by field, anything else (secrets too) is replaced."""
+        """Merge `upper` over `lower`. Nested settings merge by field, and all else, including secrets, is replaced."""
         return _merge(self.type, lower, upper)
 
 
@@ -132,7 +132,7 @@ def _merge(kind: Any, lower: Mapping[str, Any], upper: Mapping[str, Any]) -> dic
 
 
 def _is_rule(error: Any) -> bool:
-    """Whether an error is a dataclass's own rule about its fields rather than one value's type."""
+    """Return whether an error comes from a dataclass's own validation and not from one value's type."""
     return error["type"] in ("value_error", "assertion_error") and isinstance(error["input"], dict)
 
 
@@ -145,9 +145,9 @@ def _report(
     known: frozenset[str] | None = None,
     again: bool = False,
 ) -> list[tuple[Key, ...]]:
-    """Add pydantic's errors to the problems; the paths (under `data`) to take out before going on.
+    """Add pydantic's errors to the problems, and return the paths to remove from `data` before continuing.
 
-    `again`: something was taken out before, so an error around it is its consequence and not named.
+    `again` means that values were removed before, so an error around them is a consequence and is not reported.
     """
     add = problems.add_consequence if again else problems.add
     wrong = []
@@ -174,7 +174,7 @@ def _words(
     if first["type"] == "missing":
         return "is required and is not there", _REQUIRED_HINTS.get(name)
     if first["type"] == "dataclass_type" and first["ctx"]["class_name"] == "SecretRef":
-        # The value is a secret in clear text: it is not repeated.
+        # The value is a plain-text secret, so do not repeat it.
         return f"expected a reference to a secret, not the secret itself: {_SECRET_FORMS}", None
     if _is_rule(first):
         return str(first["ctx"]["error"]), None
@@ -238,7 +238,7 @@ def _found(value: Any, path: Sequence[Key]) -> str:
 
 
 def _path_in(data: Any, loc: Sequence[Key], missing: bool) -> tuple[Key, ...]:
-    """pydantic's location as a path in the data: parts that name a union's member are left out."""
+    """Convert pydantic's location to a path in the data, without the parts that name a union member."""
     path: list[Key] = []
     for index, part in enumerate(loc):
         inside = (isinstance(data, dict) and part in data) or (
@@ -253,9 +253,9 @@ def _path_in(data: Any, loc: Sequence[Key], missing: bool) -> tuple[Key, ...]:
 
 
 def _take_out(data: Any, path: Sequence[Key]) -> bool:
-    """Remove what is at `path`, and of a list all of it: the other items would move to other lines.
+    """Remove the value at `path`, or its whole list, whose other items would otherwise get wrong line numbers.
 
-    False when there is nothing to remove but the whole.
+    Return False if `path` is the root.
     """
     parent, last = None, None
     for part in path:
@@ -269,7 +269,7 @@ def _take_out(data: Any, path: Sequence[Key]) -> bool:
 
 
 def _bad_secrets(value: Any, path: Sequence[Key], problems: Problems) -> list[tuple[Key, ...]]:
-    """References that name no source or several. The paths are relative to the level."""
+    """Report secret references without exactly one source, and return their paths relative to the level."""
     wrong: list[tuple[Key, ...]] = []
 
     def visit(inner: Any, at: tuple[Key, ...]) -> None:
@@ -293,7 +293,7 @@ def _bad_secrets(value: Any, path: Sequence[Key], problems: Problems) -> list[tu
 
 
 def bad_ssh_secrets(doc: Any, path: Sequence[Key], problems: Problems) -> None:
-    """The same rule for the one secret of an `ssh` section."""
+    """Apply the same rule to the password of an `ssh` section."""
     if doc.password is not None:
         _bad_secrets(doc.password, (*path, "password"), problems)
 
@@ -308,7 +308,7 @@ def _at(kind: Any, path: Sequence[Key]) -> Any:
 
 
 def _members(kind: Any) -> list[Any]:
-    """A type's alternatives without Annotated and None."""
+    """Return a type's alternatives, without Annotated and None."""
     origin = typing.get_origin(kind)
     if origin is typing.Annotated:
         return _members(typing.get_args(kind)[0])
@@ -334,7 +334,7 @@ def _inside(kind: Any, part: Key) -> Any:
 
 
 def _written(model: type[BaseModel]) -> dict[str, Any]:
-    """A model's fields by the names that a file has for them."""
+    """Return a model's fields by their names in the file."""
     return {field.alias or name: field for name, field in model.model_fields.items()}
 
 

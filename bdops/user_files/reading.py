@@ -1,4 +1,4 @@
-"""The bytes, text or JSON of a user's file. A file beyond the limits is refused before it fills the memory."""
+"""Reads a user's file as bytes, text or JSON, and rejects an oversized file before it fills the memory."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Plain data that remembers the lines of the YAML file it was read from. Pure, and needs no parser."""
+"""Plain data that records its line numbers in a YAML file. It needs no parser."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Key = str | int
 
 @dataclass(frozen=True, slots=True)
 class Origin:
-    """Where a value was written; `line` counts from 1."""
+    """The file and line, counted from 1, where a value was written."""
 
     file: str
     line: int
@@ -22,7 +22,7 @@ class Origin:
 
 
 class YamlMap(dict[str, Any]):
-    """A mapping; `lines` has the line of each key, `origin` the line where it begins."""
+    """A mapping with the line of each key in `lines`, and its own start in `origin`."""
 
     __slots__ = ("lines", "origin")
 
@@ -33,7 +33,7 @@ class YamlMap(dict[str, Any]):
 
 
 class YamlList(list[Any]):
-    """A list; `lines` has the line of each item."""
+    """A list with the line of each item in `lines`."""
 
     __slots__ = ("lines", "origin")
 
@@ -44,7 +44,7 @@ class YamlList(list[Any]):
 
 
 def path_text(path: Sequence[Key]) -> str:
-    """`clusters.prod.mutes[0].until`; keys that are long or not printable are made short and plain."""
+    """Format a path such as `clusters.prod.mutes[0].until`. Long or unprintable keys are shortened and escaped."""
     text = "".join(f"[{part}]" if isinstance(part, int) else f".{_key_text(part)}" for part in path)
     return text.lstrip(".") or "the file"
 
@@ -55,7 +55,7 @@ def _key_text(key: str) -> str:
 
 
 def origin_of(data: Any, path: Sequence[Key]) -> Origin | None:
-    """Where the value at `path` under `data` was written, or the nearest thing around it that was."""
+    """Return where the value at `path` was written, or else its nearest existing ancestor."""
     origin: Origin | None = getattr(data, "origin", None)
     for part in path:
         if isinstance(data, YamlMap) and part in data:
@@ -70,7 +70,7 @@ def origin_of(data: Any, path: Sequence[Key]) -> Origin | None:
 
 
 def plain(data: Any) -> Any:
-    """The same data as ordinary dicts and lists."""
+    """Convert the data to ordinary dicts and lists."""
     if isinstance(data, dict):
         return {key: plain(value) for key, value in data.items()}
     if isinstance(data, list | tuple):

@@ -1,8 +1,8 @@
-"""YAML text into plain data that remembers its lines.
+"""Parses YAML into plain data with line numbers.
 
-Scalars follow YAML 1.2's core rules: `yes`, `no`, `on`, `off`, `22:30` and `0755` are text, so that a rack
-called `no` stays one. Keys are always text. Built on PyYAML's event stream (libyaml's where it is there),
-so that nesting, aliases and duplicate keys are judged while reading and nothing is expanded first.
+Scalars follow the YAML 1.2 core schema: `yes`, `no`, `on`, `off`, `22:30` and `0755` are strings, so a rack can be
+named `no`. Keys are always strings. The parser works on PyYAML's event stream, so that nesting, aliases and duplicate
+keys are checked before anything is expanded.
 """
 
 from __future__ import annotations
@@ -21,13 +21,13 @@ from bdops.user_files.yaml_data import Origin, YamlList, YamlMap, path_text
 
 MAX_DEPTH = 40
 MAX_NODES = 2_000_000
-"""Nodes with every alias counted as if written out: what a bomb of aliases would expand to."""
+"""The node limit, counting every alias as if it were written out. This stops alias bombs."""
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _CORE = "tag:yaml.org,2002:"
 _INT = re.compile(r"[-+]?(0|[1-9][0-9]{0,17})")
 _HEX = re.compile(r"0x[0-9a-fA-F]{1,16}|0o[0-7]{1,20}")
-# As PyYAML does: without a point it is a name, as that of a host may be `7e3`.
+# As in PyYAML, a float needs a point, because a host may be named `7e3`.
 _FLOAT = re.compile(r"[-+]?([0-9]+\.[0-9]*|\.[0-9]+)([eE][-+][0-9]{1,3})?")
 _WORDS: dict[str, Any] = {
     "": None, "~": None, "null": None, "Null": None, "NULL": None,
@@ -36,13 +36,13 @@ _WORDS: dict[str, Any] = {
 
 
 def read_text(path: Path, what: str = "the inventory file", max_bytes: int = MAX_TEXT_BYTES) -> str:
-    """The text of a YAML file. Raises ConfigError when it cannot be read, is too large or is not UTF-8."""
+    """Read a YAML file. Raises ConfigError if it cannot be read, is too large or is not UTF-8."""
     return read_utf_8(path, what, max_bytes, code="INVENTORY_INVALID")
 
 
 @dataclass(frozen=True, slots=True)
 class Dialect:
-    """How scalars are read: more words with a meaning, and tags whose text is kept, by tag. `max_nodes`: see above."""
+    """Parser options: extra scalar `words`, handlers for `tags`, and the node limit."""
 
     words: Mapping[str, Any] = field(default_factory=dict)
     tags: Mapping[str, Callable[[str], Any]] = field(default_factory=dict)
@@ -52,10 +52,10 @@ class Dialect:
 
 
 def parse_yaml(text: str, file: str, problems: list[ConfigError], dialect: Dialect | None = None) -> Any:
-    """The data of one YAML document, None when it is empty.
+    """Parse one YAML document. An empty one gives None.
 
-    Duplicate keys are added to `problems` and the first of them kept. Raises ConfigError with file and line
-    for what is not YAML, has more than one document, is nested too deep or expands to too much.
+    Duplicate keys are added to `problems`, and the first one is kept. Raises ConfigError with file and line for invalid
+    YAML, several documents, or input that is too deep or too large.
     """
     try:
         return _Builder(text, file, problems, dialect or Dialect()).document()
@@ -107,7 +107,7 @@ class _Builder:
         return data
 
     def _node(self, event: Any, depth: int) -> tuple[Any, str, int]:
-        """The value of a node, its text where it is a scalar, and its weight in nodes."""
+        """Return a node's value, its text if it is a scalar, and its expanded size in nodes."""
         if depth > MAX_DEPTH:
             raise self._fail(f"nested deeper than {MAX_DEPTH} levels", event)
         data: Any

@@ -1,4 +1,4 @@
-"""What Hive tells the rest of bdops about itself."""
+"""Registers Hive as a bdops component."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HiveState]:
-    """Hive's side of a job."""
+    """Create the job driver. It is imported here because read-only commands do not need it."""
     from bdops.components.hive.operations.driver import HiveActor
 
     return HiveActor(deployment, pool)

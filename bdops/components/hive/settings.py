@@ -1,4 +1,4 @@
-"""What the inventory may say of Hive. The defaults are those of Hive 4."""
+"""Inventory settings for Hive. The defaults are those of Hive 4."""
 
 from __future__ import annotations
 
@@ -16,30 +16,33 @@ USUAL_PORTS = {"postgresql": 5432, "mysql": 3306}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Database:
-    """The metastore's database: what `javax.jdo.option.ConnectionURL` names."""
+    """The metastore's database, as given by `javax.jdo.option.ConnectionURL`."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     kind: Literal["postgresql", "mysql"] = "postgresql"
-    """Which database it is. MariaDB is `mysql`."""
+    """The database product. Use `mysql` for MariaDB."""
     address: str = "localhost"
-    """Its host, as this machine reaches it."""
+    """The database host, as this machine reaches it."""
     port: int | None = None
-    """Its port; null: 5432, of MySQL 3306."""
+    """The database port. The default is 5432 for PostgreSQL and 3306 for MySQL."""
     name: str = "metastore"
     """The name of the database."""
     schema: str | None = None
-    """Of PostgreSQL: the `currentSchema` of that URL; null: the user's `search_path` finds the tables."""
+    """The `currentSchema` of a PostgreSQL URL. If null, the user's `search_path` must find the tables."""
     session_pooling: bool = False
-    """A pooler at this address keeps each session apart, and resets it. No snapshot goes through any other."""
+    """Set this if the address is a pooler that isolates and resets each session. Snapshots refuse other poolers."""
     user: str = "hive"
-    """A user who may read all of its tables. To see who holds a lock, use the metastore's own."""
+    """A user who may read all metastore tables. To see who holds a lock, use the metastore's own user."""
     password: SecretRef | None = None
-    """That user's password; null: the database's own ways, such as ~/.pgpass or ~/.my.cnf."""
+    """The user's password. If null, the client uses its defaults, such as ~/.pgpass or ~/.my.cnf."""
     tls: Tls | None = None
-    """TLS, with files in PEM; null: it is used where the server offers it."""
+    """TLS settings, with PEM files. If null, TLS is used if the server offers it."""
     bin_dir: str | None = None
-    """The folder on this machine with its programs, such as pg_dump or mysqldump; null: those that are installed."""
+    """The local directory of the client programs, such as pg_dump or mysqldump.
+
+    If null, the installed ones are used.
+    """
 
     @property
     def tcp_port(self) -> int:
@@ -52,73 +55,85 @@ class Database:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """One metastore or HiveServer2."""
+    """The settings of one metastore or HiveServer2."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     port: int = 10000
-    """Where clients connect: `hive.server2.thrift.port` (or `.http.port`), of a metastore `metastore.thrift.port`."""
+    """The client port: `hive.server2.thrift.port` (or `.http.port`), or `metastore.thrift.port` for a metastore."""
     web_port: int | None = 10002
-    """`hive.server2.webui.port`, which tells sessions, queries and metrics; null where it is off."""
+    """`hive.server2.webui.port`, which reports sessions, queries and metrics. Set it to null if the web UI is off."""
     web_tls: bool = False
-    """Whether the web port speaks TLS (`hive.server2.webui.use.ssl`). Whom to trust is in `tls`."""
+    """Whether the web port uses TLS (`hive.server2.webui.use.ssl`). The trusted certificates come from `tls`."""
     http_path: str | None = None
-    """`hive.server2.thrift.http.path` (cliservice) where the transport mode is http; null: it is binary."""
+    """`hive.server2.thrift.http.path` (cliservice) for the HTTP transport mode. Null means the binary mode."""
     auth: Literal["plain", "nosasl", "kerberos"] = "plain"
-    """`hive.server2.authentication`: NONE, LDAP, PAM and CUSTOM are `plain`. A metastore knows only `kerberos`
-    (`metastore.sasl.enabled`), and otherwise has no login."""
+    """`hive.server2.authentication`.
+
+    NONE, LDAP, PAM and CUSTOM are `plain`. A metastore supports only `kerberos` (`metastore.sasl.enabled`), and
+    otherwise has no authentication.
+    """
     user: str = "hive"
-    """Who bdops says it is, without Kerberos. To kill the queries of others it must be an administrator."""
+    """The user name that bdops sends without Kerberos. Killing other users' queries requires an administrator."""
     password: SecretRef | None = None
-    """That user's password, where HiveServer2 checks one."""
+    """The user's password, if HiveServer2 checks it."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with `auth: kerberos` and at a web port with SPNEGO; null: whoever ran `kinit`."""
+    """The Kerberos login for `auth: kerberos` and for a web port with SPNEGO. If null, the `kinit` ticket is used."""
     kerberos_service: str = "hive"
     """The first part of the servers' principals."""
     server_name: str | None = None
-    """The host's name in its principal and in ZooKeeper; null: its address, or that one's name."""
+    """The host name in the server's principal and in ZooKeeper. If null, it is derived from the host's address."""
     tls: Tls | None = None
-    """TLS of `port`; null: it has none."""
+    """TLS settings for `port`. Null means no TLS."""
     zookeeper: tuple[str, ...] = ()
-    """`hive.zookeeper.quorum`, each as `host:port`, where clients find HiveServer2 through ZooKeeper; else empty."""
+    """`hive.zookeeper.quorum` as a list of `host:port`, if clients discover HiveServer2 through ZooKeeper."""
     zookeeper_namespace: str = "hiveserver2"
     """`hive.server2.zookeeper.namespace`."""
     database: Database | None = None
-    """The metastore's database, for snapshots and for the checks that read it; null: bdops does not go there."""
+    """The metastore's database, for snapshots and database checks. If null, bdops does not connect to it."""
     drain_timeout_s: float = 1800.0
     """How long a restart waits for the queries of a HiveServer2. Then the job pauses."""
     idle_session_s: float = 60.0
-    """A session that has done nothing for so long does not hold up a restart: pools keep theirs for hours."""
+    """A session that has been idle this long does not delay a restart. Connection pools keep sessions for hours."""
     prove_in_local_mode: bool = False
-    """Whether `advise --prove` may run queries where Tez runs inside HiveServer2 (`tez.local.mode`). A query can fill
-    that server's heap and end it. Set it for all of Hive, not for one server."""
+    """Whether `advise --prove` may run queries if Tez runs inside HiveServer2 (`tez.local.mode`).
+
+    A query can then exhaust the server's heap. Set it for all of Hive, not for one server.
+    """
     compact_in_local_mode: bool = False
-    """Whether tables may be compacted where Tez runs inside HiveServer2. Hive 4.0.1 can leave them empty there: set it
-    only where the data can be made again. Set it for all of Hive, not for one server."""
+    """Whether tables may be compacted if Tez runs inside HiveServer2.
+
+    Hive 4.0.1 can then leave them empty, so set it only if the data can be recreated. Set it for all of Hive, not for
+    one server.
+    """
     site_file: str | None = None
-    """The hive-site.xml on its host that it reads at its start. bdops then refuses a stop while that is broken, or has
-    an old password of the database; null: it is not read."""
+    """The path of the server's hive-site.xml on its host. bdops refuses to stop the server while that file is invalid
+    or has an outdated database password.
+
+    If null, it is not read.
+    """
     data_dirs: tuple[str, ...] = ()
-    """Folders on the host whose disks are checked, such as `hive.exec.local.scratchdir`."""
+    """Directories on the host whose disks are checked, such as `hive.exec.local.scratchdir`."""
     LOGS: ClassVar = LogFiles(places=("/var/log/hive",), names={METASTORE: "metastore", SERVER: "server2"})
     log_dir: str | None = None
-    """The folder on the host with the server's own log files."""
+    """The directory of the server's log files on its host."""
     snapshot_dir: str | None = None
-    """The folder, on the machine that bdops runs on, of the database's snapshots; null: one below bdops' own state
-    folder."""
+    """The local directory for database snapshots. The default is inside bdops' state directory."""
     snapshot_max_age_h: float = 26.0
-    """How old the newest good snapshot may be, where there is a `snapshot_dir`; critical at twice the age."""
+    """The maximum age of the newest good snapshot, if `snapshot_dir` is set. Twice this age is critical."""
     backup_proved_max_age_d: float | None = None
-    """How old the last drill that proved a snapshot may be; null: none is asked for."""
+    """The maximum age of the last successful restore test. If null, none is required."""
     class_path: tuple[str, ...] = ()
-    """Folders on this machine with the jars of Hive, Hadoop and the database's driver, from which a drill starts a
-    metastore; empty: the lab's jars."""
+    """Local directories with the Hive, Hadoop and JDBC jars from which a restore test starts a metastore.
+
+    If empty, the lab's jars are used.
+    """
     restart: RestartRules = RestartRules()  # noqa: RUF009 - it is frozen
-    """How patient a restart is."""
+    """Timeouts and limits for restarts."""
 
     @property
     def has_kerberos(self) -> bool:
-        """Whether bdops has a ticket to show. A web port may want one where its server takes a password."""
+        """Whether bdops uses a Kerberos ticket. A web port may require one even if its server accepts a password."""
         return self.auth == "kerberos" or self.kerberos is not None
 
 
@@ -135,5 +150,5 @@ SETTINGS = ComponentSettings(
 
 
 def with_role(deployment: Deployment, role: str) -> tuple[Instance, ...]:
-    """The metastores, or the HiveServer2, in the inventory's order."""
+    """Return the instances with this role, in inventory order."""
     return tuple(instance for instance in deployment.instances if role in instance.roles)

@@ -1,4 +1,4 @@
-"""What was seen of Hive, as plain data. None is always "not told"."""
+"""The observed state of Hive, as plain data. None means that a value was not reported."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _AT_WORK = ("INITIALIZED", "PENDING", "RUNNING")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer:
-    """Where the inventory has a server."""
+    """A server as the inventory lists it."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -26,10 +26,7 @@ class ExpectedServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Session:
-    """A client's session. `operations` are its statements that run, or whose result is still open.
-
-    Its `id` is not told before Hive 4.
-    """
+    """A client session. `operations` counts its running statements and open results. `id` is None before Hive 4."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -43,11 +40,11 @@ class Session:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Query:
-    """A statement. `state` is Hive's: PENDING, RUNNING, FINISHED, CANCELED, TIMEDOUT, ERROR.
+    """A statement. `state` is Hive's: PENDING, RUNNING, FINISHED, CANCELED, TIMEDOUT or ERROR.
 
-    `elapsed_s` and `ended_at` go by when its client closed it; `runtime_s` by when its result could be read.
-    `operation` is its id until it begins to compile. Till then it has no `sql`, and is RUNNING all the same.
-    `stage` says how far a RUNNING one has come after that: one that is `compiled` has begun no task yet.
+    `elapsed_s` and `ended_at` run until the client closes it, and `runtime_s` until its result is ready. Until it
+    begins to compile, its `id` equals `operation`, it has no `sql`, and it is already RUNNING. `stage` refines RUNNING:
+    a `compiled` statement has not started a task yet.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -66,12 +63,12 @@ class Query:
 
     @property
     def took_s(self) -> float:
-        """Without the time that its client took for the result, where that is told."""
+        """The duration without the time that the client spent fetching the result, if that is known."""
         return (self.elapsed_s or 0) if self.runtime_s is None else self.runtime_s
 
     @property
     def was_left(self) -> bool:
-        """It was closed in the midst of its work, and has kept its state."""
+        """Whether it was closed while still running. Hive then keeps its last state."""
         return self.state in _AT_WORK and self.ended_at is not None
 
     @property
@@ -81,12 +78,12 @@ class Query:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Metrics:
-    """Of a HiveServer2's JMX. Hive's own numbers are there only with `hive.server2.metrics.enabled`.
+    """JMX metrics of a HiveServer2. Hive's own metrics require `hive.server2.metrics.enabled`.
 
-    `old_used_bytes` is what the last collection has left in the old generation; `gc_s` all pauses since the start.
-    `failed` and `succeeded` are statements of about the last five minutes. `process`: `pid@host` and its start.
-    The last of its `full_collections` took `last_full_s`, and ended `since_full_s` ago. `gc_now_s` are the pauses per
-    minute while bdops looked, told only where one full collection followed another. `has_g1`: it collects with G1.
+    `old_used_bytes` is the old generation after the last collection, and `gc_s` the total pause time since startup.
+    `failed` and `succeeded` count the statements of about the last five minutes. `process` is `pid@host` and the start
+    time. The last full collection took `last_full_s` and ended `since_full_s` ago. `gc_now_s` is the pause time per
+    minute while bdops was sampling, and is set only if full collections followed each other.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -113,11 +110,11 @@ class Metrics:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """A metastore or a HiveServer2. `names` are what others may call it, each as `host:port`.
+    """A metastore or a HiveServer2. `names` are the `host:port` forms by which others may refer to it.
 
-    It serves when it has no `failure`: it has listed databases, in `canary_ms`. `conf` has those of its settings that
-    bdops looks at. Of a HiveServer2, `web_error` says why its web port told nothing or not all; `queries` are open,
-    `history` are the last that were closed. `conf_is_late`: a metastore was too slow to tell its `conf`.
+    Without a `failure` it is serving: it listed databases in `canary_ms`. `conf` has the settings that bdops uses, and
+    `conf_is_late` means that a metastore was too slow to return them. For a HiveServer2, `web_error` explains missing
+    web UI data, `queries` are the open statements and `history` the most recently closed ones.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -140,22 +137,22 @@ class Server:
 
     @property
     def major(self) -> int | None:
-        """The first number of its version."""
+        """The major version number."""
         first = (self.version or "").partition(".")[0]
         return int(first) if first.isdigit() else None
 
     @property
     def short(self) -> str:
-        """`node1/metastore`."""
+        """The name without cluster and component, such as `node1/metastore`."""
         return self.name.split("/", 2)[-1]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Heap:
-    """A metastore's garbage collection. `gc_s` are all pauses since its start.
+    """A metastore's garbage collection figures. `gc_s` is the total pause time since startup.
 
-    `old_left_bytes` is told only while the last collection was a full one. `in_full_s`: it is in one, for so long.
-    Else the last one took `last_full_s`, and ended `since_full_s` ago.
+    `old_left_bytes` is set only if the last collection was a full one. `in_full_s` is how long a full collection has
+    been running. Otherwise the last one took `last_full_s` and ended `since_full_s` ago.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -171,9 +168,9 @@ class Heap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Process:
-    """A metastore as its host sees it. `error` says why the `heap` is not told, or the `connections` either.
+    """A metastore process, measured on its host. `error` explains a missing `heap` or `connections`.
 
-    `clients` are the addresses with the most connections; `half_closed` are those that their clients have closed.
+    `clients` are the addresses with the most connections. `half_closed` counts connections that the client has closed.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -189,9 +186,9 @@ class Process:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Discovery:
-    """The znodes by which clients find HiveServer2: `serverUri=host:port;version=...`. `path` None: it is not used.
+    """The service discovery znodes, each `serverUri=host:port;version=...`. `path` is None if discovery is not used.
 
-    `removable`: whether their ACL lets bdops delete one. `exists`: the path is there, as after the first registration.
+    `removable` means that the ACL lets bdops delete a znode. The path `exists` once any server has registered.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -217,7 +214,7 @@ class Transaction:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Transactions:
-    """The oldest of those that are `open`. `newest_id` is 0 where there never was one: ACID tables are not in use."""
+    """Transaction counts and the oldest open transactions. `newest_id` is 0 if ACID tables have never been used."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -229,11 +226,10 @@ class Transactions:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lock:
-    """A lock in the metastore on a `table` (`db.table`), on partitions of it, or on a database.
+    """A metastore lock on a `table` (`db.table`), on some of its partitions, or on a database.
 
-    `heard_at` is its last heartbeat. The lock of a `transaction` has none of its own.
-    `blocked_by` is the id of the lock for which it `waits`. `query` is the id of its statement, where one of Hive's
-    has asked for it and the metastore tells that.
+    `heard_at` is the last heartbeat, which a lock in a `transaction` does not have. `blocked_by` is the ID of the lock
+    that it waits for. `query` is the ID of the statement that requested it, if the metastore reports that.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -253,9 +249,9 @@ class Lock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZooKeeperLock:
-    """A lock of a Hive without transactions, on a `table` (`db.table`), a partition of it, or a database.
+    """A lock of a Hive without transactions, on a `table` (`db.table`), one of its partitions, or a database.
 
-    One `by_hand` is from LOCK TABLE, and outlives its server. Those who wait for a lock leave no trace in ZooKeeper.
+    `by_hand` marks a lock from LOCK TABLE, which outlives its server. Waiters do not appear in ZooKeeper.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -270,14 +266,13 @@ class ZooKeeperLock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Compaction:
-    """The newest compaction of a table (`db.table`) or partition, and how many `failures` in a row there were.
+    """The newest compaction of a table (`db.table`) or partition, with the number of consecutive `failures`.
 
-    `state` is Hive's: initiated, working, ready for cleaning, succeeded, failed, refused, did not initiate.
-    `uncleaned_since`: when the oldest of its compactions began that is still ready for cleaning.
-    `cleaned_after`: its cleaner waits for open transactions with a lower id than this; None before Hive 4.
-    `kind`: minor or major, of the last one that was tried; None where it is not told, or another.
-    `worker`: the host and the thread that work on it, as `host-61`; None where it is not told, or none does.
-    `transaction`: the id of the one in which that worker writes; None before Hive 4.
+    `state` is Hive's: initiated, working, ready for cleaning, succeeded, failed, refused or did not initiate.
+    `uncleaned_since` is the start of its oldest compaction that is still ready for cleaning.
+    The cleaner waits for open transactions with an ID below `cleaned_after` (None before Hive 4).
+    `kind` is minor or major, for the last attempt.
+    `worker` is the host and thread, such as `host-61`, and `transaction` the one in which it writes (Hive 4).
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -303,7 +298,7 @@ class Compaction:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Apart:
-    """A metastore that `lacks` what the `other` one has."""
+    """A disagreement between metastores: `name` lacks something that `other` has."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -314,11 +309,11 @@ class Apart:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SiteFile:
-    """The hive-site.xml of the server `name`. `broken` says why it cannot be parsed, `error` why it was not read.
+    """The hive-site.xml of the server `name`. `broken` is a parse error, and `error` is why it was not read.
 
-    `login` compares its login at the database with that of the inventory. No password is kept.
-    `database` compares its `url`, the ConnectionURL without options, with the inventory's database.
-    `schema` is the `currentSchema` of that URL. `path` None: the inventory does not ask for it.
+    `login` compares its database login with the inventory's, and no password is stored. `database` compares its `url`
+    (the ConnectionURL without options) with the inventory's database. `schema` is that URL's `currentSchema`. `path` is
+    None if the inventory has no `site_file`.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -335,7 +330,7 @@ class SiteFile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HiveState:
-    """One Hive at one moment. A reading that is None was not read, and `unread` says why."""
+    """The state of one Hive deployment at one moment. A field is None if it was not read, and `unread` says why."""
 
     __pydantic_config__: ClassVar = STRICT
 

@@ -1,4 +1,4 @@
-"""What was seen in the metastore's database: a part of the state. None is always "not told"."""
+"""The observed state of the metastore's database. None means that a value was not reported."""
 
 from __future__ import annotations
 
@@ -7,16 +7,17 @@ from dataclasses import dataclass, field
 from typing import ClassVar, Literal
 
 Failure = Literal["refused", "silent", "error", "ours"]
-"""Nothing listens; no answer in time; an answer that is an error; or our login or settings are wrong, which says
-nothing of the server."""
+"""Why a probe failed: connection refused, timeout, an error response, or a fault in bdops' own login or settings
+(`ours`), which says nothing about the server.
+"""
 STRICT = {"extra": "forbid"}
 SAMPLE = 200_000
-"""So many rows of past writes are compared with the counters."""
+"""The number of past writes that are compared with the ID counters."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Blocker:
-    """A session for whose lock so many others are `waiting`, the first since `waited_s`; 0: not told."""
+    """A session whose lock blocks `waiting` others. `waited_s` is the longest wait, or 0 if it is unknown."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -30,9 +31,9 @@ class Blocker:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TableWaits:
-    """The sessions of MySQL that wait for a whole table, and how many of them want to alter it.
+    """The MySQL sessions that wait for a table lock, and how many of them run ALTER TABLE.
 
-    Without the right PROCESS, MySQL shows only the sessions of bdops's own user.
+    Without the PROCESS privilege, MySQL shows only the sessions of bdops' own user.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -44,12 +45,12 @@ class TableWaits:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DatabaseState:
-    """The metastore's database. `where` None: the inventory names none. `rows` are its estimates, by table.
+    """The metastore's database. `where` is None if the inventory names none. `rows` has estimated counts by table.
 
-    Without `locks_read` it is not known whether there are `blockers`. MySQL tells `table_waits` instead.
-    `locked_out`: the roles of PostgreSQL that are connected by JDBC, if none of them could log in again.
-    `denied`: what Hive needs there and no role that is connected by JDBC may do, as `INSERT ON "TXNS"`.
-    `schemas`: those of PostgreSQL that have a metastore's tables, each with whether bdops reads it as `user`.
+    `blockers` is valid only with `locks_read`. MySQL reports `table_waits` instead.
+    `locked_out` lists the PostgreSQL roles with JDBC connections, if none of them could log in again.
+    `denied` lists privileges that Hive needs and no such role has, such as `INSERT ON "TXNS"`.
+    `schemas` maps each PostgreSQL schema with metastore tables to whether bdops reads it as `user`.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -69,7 +70,7 @@ class DatabaseState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DatabaseSession:
-    """A session of the database that has run its `sql` for `elapsed_s`, or `is_idle` in a transaction for so long."""
+    """A database session that has been running `sql`, or has been idle in a transaction, for `elapsed_s`."""
 
     __pydantic_config__: ClassVar = STRICT
 
@@ -83,12 +84,12 @@ class DatabaseSession:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DatabaseLoad:
-    """The connections of the whole database server, and the `clients` (`user from address`) that have the most.
+    """The connections of the whole database server. `clients` (`user from address`) are those with the most.
 
-    `refused`: how many MySQL has had no room for since its start. `long_running` statements have run for ten seconds
-    in the metastore's database. bdops sees those of other users only with PROCESS, or `pg_read_all_stats`.
-    `in_use`: anybody but bdops is connected to that database. A standby or a proxy cannot tell that nobody is.
-    `own_sessions`: those there with the login of the inventory, which is often that of the metastores.
+    `refused` counts connections that MySQL has rejected since startup. `long_running` counts statements in the
+    metastore's database that have run for ten seconds. Those of other users are visible only with PROCESS or
+    `pg_read_all_stats`. `in_use` means that anyone but bdops is connected to that database, which a standby or proxy
+    cannot rule out. `own_sessions` counts sessions with the inventory's login, which the metastores often share.
     """
 
     __pydantic_config__: ClassVar = STRICT
@@ -106,7 +107,7 @@ class DatabaseLoad:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IdCounter:
-    """What gives out the ids of a `table` in the database. `taken` is an id from `next_id` on that is in use."""
+    """The counter that allocates IDs for a `table`. `taken` is an ID of at least `next_id` that is already in use."""
 
     __pydantic_config__: ClassVar = STRICT
 

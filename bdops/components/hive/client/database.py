@@ -1,4 +1,4 @@
-"""The metastore's database where it is PostgreSQL, through its own programs on this machine."""
+"""Accesses a PostgreSQL metastore database through its client programs on this machine."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PLACES = ("usr/lib/postgresql/*/bin", "usr/pgsql-*/bin")
 
 
 def program(name: str, bin_dir: str | None = None) -> str:
-    """The path of psql, pg_dump, initdb or the like: the newest. Raises ConfigError when it is not installed."""
+    """Return the path of the newest psql, pg_dump, initdb or similar. Raises ConfigError if it is not installed."""
     versions = [folder for place in PLACES for folder in Path("/").glob(place)]
     versions.sort(key=lambda folder: -int("".join(filter(str.isdigit, folder.parent.name.split(".")[0])) or 0))
     found = shutil.which(name, path=bin_dir or os.pathsep.join([*map(str, versions), os.environ.get("PATH", "")]))
@@ -36,7 +36,7 @@ def program(name: str, bin_dir: str | None = None) -> str:
 
 
 def environment(database: Database, timeout_s: float) -> dict[str, str]:
-    """What leads PostgreSQL's programs to this database. The password is in no command line."""
+    """Return the environment that connects PostgreSQL's programs, which keeps the password off the command line."""
     told = {
         "PGHOST": database.address,
         "PGPORT": str(database.tcp_port),
@@ -55,7 +55,7 @@ def environment(database: Database, timeout_s: float) -> dict[str, str]:
 
 
 def failure(database: Database, name: str, said: str) -> BdopsError:
-    """The error that the last words of a program are."""
+    """Convert a program's error output to an exception."""
     where = database.where
     lines = [line.strip() for line in said.splitlines() if line.strip()] or ["it said nothing"]
     text = next((line for line in lines if "error:" in line.lower()), lines[0]).rpartition(" failed: ")[2]
@@ -73,7 +73,10 @@ def failure(database: Database, name: str, said: str) -> BdopsError:
 
 
 def run(database: Database, name: str, args: Sequence[str], *, timeout_s: float, given: str = "") -> str:
-    """What one of PostgreSQL's programs prints. Raises ConfigError, Unreachable, NotAuthorised, OperationFailed."""
+    """Run a PostgreSQL program and return its output.
+
+    Raises ConfigError, Unreachable, NotAuthorised or OperationFailed.
+    """
     argv = [program(name, database.bin_dir), "--no-password", *args]
     done = completed(database, argv, environment(database, timeout_s), timeout_s=timeout_s, given=given)
     if done.returncode:
@@ -89,24 +92,24 @@ SELECT pid, extract(epoch FROM now() - backend_start) AS seconds FROM pg_stat_ac
 
 
 def rows(database: Database, select: str, *, timeout_s: float, settings: Sequence[str] = ()) -> list[dict[str, Any]]:
-    """The rows of one SELECT, by the names of its columns. The server gives it up in time too. Raises as `run`."""
-    # LOCAL: a pooler hands this connection on to a metastore, with all that was set for the session.
+    """Return the rows of one SELECT as dicts. The timeout also applies on the server. Raises as `run`."""
+    # Use SET LOCAL, because a pooler passes this connection and its session settings on to a metastore.
     own = [f"statement_timeout = {max(1, int(timeout_s * 800))}", *settings]
     own += ['search_path = "{}"'.format(database.schema.replace('"', '""'))] if database.schema else []
-    # Two commands: before PostgreSQL 13, a timeout does not hold for the command that sets it.
+    # Use two commands: before PostgreSQL 13, a timeout does not apply to the command that sets it.
     texts = ("; ".join(f"SET LOCAL {one}" for one in own), f"SELECT coalesce(json_agg(t), '[]') FROM ({select}) t")
-    # In a --command psql finds no command of its own, whatever a name holds.
+    # psql does not interpret meta-commands in these --command strings, whatever a name contains.
     args = [*PSQL, "--single-transaction", *(f"--command={text}" for text in texts)]
     return list(json.loads(run(database, "psql", args, timeout_s=timeout_s)))
 
 
 def is_pooled(database: Database, timeout_s: float) -> bool:
-    """Whether new connections get a session that was there before them. Raises as `run`."""
+    """Return whether new connections get a session that existed before them. Raises as `run`."""
     pids = set()
     for _ in range(PROBES):  # A pooler may open its first ones for us.
         began = time.monotonic()
         try:
-            # Under another role than that of its login, a session does not see its own start.
+            # A session cannot see its own start time under another role than its login role.
             (own,) = rows(database, _SESSION_AGE, timeout_s=timeout_s, settings=["ROLE NONE"])
         except NotAuthorised:  # pg_stat_activity may be closed.
             (own,) = rows(database, "SELECT pg_backend_pid() AS pid, 0 AS seconds", timeout_s=timeout_s)

@@ -1,4 +1,4 @@
-"""Hive's znodes: those by which clients find HiveServer2, and locks. bdops does not log in to ZooKeeper for them."""
+"""Reads Hive's service discovery and lock znodes, without authenticating to ZooKeeper."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def _path(settings: Settings) -> str:
 
 
 def read_discovery(settings: Settings, timeout_s: float) -> Discovery:
-    """Raises Unreachable, NotAuthorised and ConfigError."""
+    """Read the registered servers. Raises Unreachable, NotAuthorised or ConfigError."""
     if not settings.zookeeper:
         return Discovery()
     from kazoo.exceptions import NoNodeError
@@ -69,15 +69,15 @@ def read_discovery(settings: Settings, timeout_s: float) -> Discovery:
 
 
 def read_locks(settings: Settings, namespaces: Sequence[str], timeout_s: float) -> tuple[ZooKeeperLock, ...]:
-    """The locks under these paths, which ZooKeeperHiveLockManager lays out as `database/table/partition/LOCK-...`.
+    """Read the locks under these paths, which ZooKeeperHiveLockManager lays out as `database/table/partition/LOCK-...`.
 
-    Raises as `read_discovery`, and StateUnknown where there are too many znodes.
+    Raises as `read_discovery`, or StateUnknown if there are too many znodes.
     """
     from kazoo.exceptions import NoNodeError
 
     def answers(ask: Any, paths: Sequence[str]) -> Iterator[tuple[str, Any]]:
         for path, asked in [(path, ask(path)) for path in paths]:
-            with suppress(NoNodeError):  # a lock that was given back meanwhile
+            with suppress(NoNodeError):  # The lock was released in the meantime.
                 yield path, asked.get(timeout=timeout_s)
 
     found, seen = [], 0
@@ -110,7 +110,7 @@ def _lock(root: str, path: str, data: bytes | None, stat: Any) -> ZooKeeperLock:
 
 
 def delete_znode(settings: Settings, znode: str, timeout_s: float) -> None:
-    """Its server takes that as the order to end after its last session. Raises as `read_discovery`."""
+    """Delete a server's znode, which makes it exit after its last session. Raises as `read_discovery`."""
     from kazoo.exceptions import NoNodeError
 
     with _session(settings, _path(settings), timeout_s) as client, suppress(NoNodeError):

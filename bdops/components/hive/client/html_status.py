@@ -1,7 +1,7 @@
-"""Sessions and queries before Hive 4, which has them only as HTML. They get the shape of Hive 4's `/api/v1`.
+"""Parses the HTML lists of sessions and queries of Hive 2 and 3 into the shape of Hive 4's `/api/v1`.
 
-Whether a query still compiles is only in the HTML, in Hive 4 too.
-See hiveserver2.jsp and QueryProfileTmpl.jamon in Hive's source.
+Even Hive 4 shows only in HTML whether a query is still compiling. See hiveserver2.jsp and QueryProfileTmpl.jamon in
+Hive's source.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ _SHORT_ZONES = {
     "CTT": "Asia/Shanghai", "ECT": "Europe/Paris", "IST": "Asia/Kolkata", "JST": "Asia/Tokyo",
     "PST": "America/Los_Angeles",
 }  # fmt: skip
-"""The common ones of Java's `ZoneId.SHORT_IDS`."""
+"""The common entries of Java's `ZoneId.SHORT_IDS`."""
 PAGE = "/hiveserver2.jsp"
 TITLES = {"sessions": "Active Sessions", "queries": "Open Queries", "history": "Closed Queries"}
-"""By the field of a Server, how the title of its table ends."""
+"""The end of each table's title, by Server field."""
 AUTHORIZATION, ADMINS = "hadoop.security.authorization", "hive.users.in.admin.role"
 MOST_ENDED = 50
-"""Only a query's own page has its id and error. All that run are read, and so many others of each table."""
+"""Only a query's own page has its ID and error. bdops reads it for all running queries, and this many others."""
 EACH_END, AT_LEAST_MS = 25, 1000
 _AT_WORK = ("INITIALIZED", "PENDING", "RUNNING")
 
@@ -37,13 +37,13 @@ Row = Mapping[str, str]
 
 
 class FrontPage:
-    """Of one HiveServer2 at one moment. Nothing is asked before it is needed."""
+    """The front page of one HiveServer2 at one moment. Pages are fetched on first use."""
 
     def __init__(self, web: Http) -> None:
         self._web = web
 
     def entries(self, field: str) -> list[dict[str, Any]] | None:
-        """None where the page has no such table. Raises NotAuthorised where it may hide rows, and what Http raises."""
+        """Return a table's entries, or None if it is absent. Raises NotAuthorised if rows may be hidden, or as Http."""
         if field not in TITLES or (rows := self._tables.get(field)) is None:
             return None
         if not self._shows_all:
@@ -54,7 +54,7 @@ class FrontPage:
         return list(map(_session, rows) if field == "sessions" else self._queries(rows))
 
     def with_stages(self, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-        """Those of Hive 4's `/api/v1/queries`, with the stage of some that have no task, if it is told."""
+        """Add the stage to entries of Hive 4's `/api/v1/queries` that have no task yet."""
         unclear = [
             entry
             for entry in entries
@@ -64,7 +64,7 @@ class FrontPage:
             and (entry.get("elapsedTime") or 0) >= AT_LEAST_MS
             if shown.get("queryString", "UNKNOWN") != "UNKNOWN" and not shown.get("taskDisplays")
         ]
-        # Those behind the compiler have no text yet, so the one that has it is among the youngest.
+        # Statements that wait for the compiler have no text yet, so the compiling one is among the youngest.
         unclear.sort(key=lambda one: one["elapsedTime"])
         asked, stages = unclear[:EACH_END] + unclear[EACH_END:][-EACH_END:], {}
         with suppress(BdopsError):
@@ -80,7 +80,10 @@ class FrontPage:
 
     @cached_property
     def _shows_all(self) -> bool:
-        """Hive 3 leaves rows out without a word. Its logs are shown by the same right (HttpServer.hasAccess)."""
+        """Whether all rows are shown.
+
+        Hive 3 hides rows silently, by the same right as its logs (HttpServer.hasAccess).
+        """
         if len({row["User Name"].lower() for rows in self._tables.values() for row in rows}) > 1:
             return True
         conf = parse.conf(self._web.ask("/conf").expect().body.decode(errors="replace"), [AUTHORIZATION, ADMINS])
@@ -90,7 +93,7 @@ class FrontPage:
 
     @cached_property
     def _zone(self) -> tzinfo:
-        """The page has only its short name, and CST is in both China and America."""
+        """The JVM's time zone. The page has only an abbreviation, and CST is ambiguous."""
         (runtime,) = json.loads(self._web.ask("/jmx?qry=java.lang:type=Runtime").expect().body)["beans"]
         return zone_named({one["key"]: one["value"] for one in runtime["SystemProperties"]}["user.timezone"])
 
@@ -125,15 +128,15 @@ class FrontPage:
 
 
 def is_in(acl: str, user: str | None) -> bool:
-    """By name. What follows the first blank are groups, whose members are not told (Hadoop's AccessControlList)."""
+    """Return whether a Hadoop ACL names the user. Groups follow the first space, and their members are unknown."""
     users, _, groups = acl.partition(" ")
     return bool(user) and ("*" in (users, groups.strip()) or user in users.split(","))
 
 
 def tables(page: bytes) -> dict[str, list[Row]]:
-    """By the keys of TITLES, rows by their column's name. A cell with a link is that link.
+    """Return the rows of each table in TITLES as dicts. A cell with a link yields the link's target.
 
-    Raises ValueError for a table that lacks its last line, the total: Hive sends what it has when a page fails.
+    Raises ValueError for a table without its total line, because Hive sends a partial page when rendering fails.
     """
     from selectolax.lexbor import LexborHTMLParser
 
@@ -149,13 +152,13 @@ def tables(page: bytes) -> dict[str, list[Row]]:
 
 
 def profile(page: bytes) -> Row:
-    """The first table of a query's own page, and its stage. Empty once Hive has forgotten the query."""
+    """Parse the first table and the stage from a query's own page. The result is empty if Hive has forgotten it."""
     from selectolax.lexbor import LexborHTMLParser
 
     whole = LexborHTMLParser(page.decode(errors="replace"))
     lines = (line.css("td") for line in whole.css("#tab_baseProfile tr"))
     found = {_cell(cells[0]): _cell(cells[1]) for cells in lines if len(cells) == 2}
-    # The times of the compiler come when it has ended (Driver.compileInternal).
+    # The compiler's timings appear once it has finished (Driver.compileInternal).
     for section in whole.css("#tab_perfLogging section"):
         if "Compile-Time Perf-Logger" in "".join(one.text() for one in section.css("h3")):
             has_tasks = bool(whole.css("#tab_stages td"))
@@ -164,7 +167,7 @@ def profile(page: bytes) -> Row:
 
 
 def zone_named(name: str) -> tzinfo:
-    """Of Java's `user.timezone`. Raises ValueError for one that this machine does not know."""
+    """Convert Java's `user.timezone`. Raises ValueError for a zone that this machine does not know."""
     if name.startswith(("GMT+", "GMT-")):
         digits = name[4:].replace(":", "")
         offset = digits.zfill(4) if digits[2:] else f"{digits:0>2}00"
@@ -176,7 +179,7 @@ def zone_named(name: str) -> tzinfo:
 
 
 def moment(text: str, zone: tzinfo) -> datetime:
-    """Of `Tue Dec 29 16:31:15 CET 2026`. The zone's short name tells which of an hour that comes twice."""
+    """Parse `Tue Dec 29 16:31:15 CET 2026`. The abbreviation resolves the repeated hour at the end of summer time."""
     _, month, day, time, short, year = text.split()
     at = datetime.strptime(f"{year} {month} {day} {time}", "%Y %b %d %H:%M:%S").replace(tzinfo=zone)
     return at if at.tzname() == short else at.replace(fold=1)

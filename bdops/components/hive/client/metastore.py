@@ -1,4 +1,4 @@
-"""A connection to a metastore. Its calls and their shapes are in metastore.thrift."""
+"""A Thrift client for the metastore. Its calls and structs are defined in metastore.thrift."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.core.model import Instance
 from bdops.errors import OperationFailed, Unreachable
 
 INSERT_ONLY_TABLES = 2
-"""What a client must say it can do, or the metastore refuses to show it such tables (ClientCapability)."""
+"""The ClientCapability without which the metastore refuses to return insert-only tables."""
 _ALL_COMMITTED = f"{2**63 - 1}:{2**63 - 1}::"
 """A ValidTxnList that sees every transaction. Hive 3 answers only with such a list."""
 _PARSER = threading.Lock()
@@ -29,18 +29,18 @@ class CallFailed(OperationFailed):
 
 @cache
 def shapes() -> Any:
-    """The structs of metastore.thrift, as classes. Raises ConfigError without the extra `hive`."""
+    """Load the structs of metastore.thrift. Raises ConfigError if the `hive` extra is not installed."""
     require_extra()
     import thriftpy2
 
-    with _PARSER:  # it keeps its state in its module
+    with _PARSER:  # The parser keeps its state in module globals.
         return thriftpy2.load(str(Path(__file__).with_suffix(".thrift")), module_name="metastore_thrift")
 
 
 class Metastore:
-    """One connection, closed at the end of `with`; for one thread. `timeout_s` is for each whole call.
+    """One metastore connection, for use as a context manager in one thread. `timeout_s` applies to each call.
 
-    Raises Unreachable, NotAuthorised and ConfigError.
+    Raises Unreachable, NotAuthorised or ConfigError.
     """
 
     def __init__(self, instance: Instance, *, timeout_s: float) -> None:
@@ -62,7 +62,7 @@ class Metastore:
         self._wire.close()
 
     def call(self, name: str, *args: Any) -> Any:
-        """One call of metastore.thrift. Raises CallFailed and Unreachable."""
+        """Make one call from metastore.thrift. Raises CallFailed or Unreachable."""
         from thriftpy2.thrift import TApplicationException
 
         where = self._wire.where
@@ -83,7 +83,7 @@ class Metastore:
 
     @cached_property
     def before_4(self) -> bool:
-        """Whether it is of Hive 3 or older; Apache's all call themselves 3.0. Raises Unreachable."""
+        """Whether this is Hive 3 or older. All such Apache releases report 3.0. Raises Unreachable."""
         try:
             return str(self.call("getVersion")).startswith(("1.", "2.", "3."))
         except CallFailed:
@@ -91,7 +91,7 @@ class Metastore:
 
     @cached_property
     def before_3(self) -> bool:
-        """Whether it is of Hive 2 or older, which know no catalogs. Raises Unreachable."""
+        """Whether this is Hive 2 or older, which has no catalogs. Raises Unreachable."""
         try:
             if self.before_4:
                 self.call("get_catalogs")
@@ -100,41 +100,44 @@ class Metastore:
         return False
 
     def tables(self, database: str, names: Sequence[str]) -> list[Any]:
-        """The `Table` of each of these names that there is."""
+        """Return the `Table` struct of each of these tables that exists."""
         able = shapes().ClientCapabilities([INSERT_ONLY_TABLES])
         request = shapes().GetTablesRequest(database, list(names), able)
         return list(self.call("get_table_objects_by_name_req", request).tables)
 
     def last_write_id(self, table: str) -> int:
-        """The highest one given out for `database.table`, or 0. Hive 2 has none. Raises as `call`."""
+        """Return the highest write ID allocated for `database.table`, or 0. Hive 2 has none. Raises as `call`."""
         answer = self.call("get_valid_write_ids", shapes().GetValidWriteIdsRequest([table], _ALL_COMMITTED))
         return int(answer.tblValidWriteIds[0].writeIdHighWaterMark)
 
     def aborted_write_ids(self, table: str) -> set[int]:
-        """Of `database.table`, until the cleaner has forgotten them. Only since Hive 4. Raises as `call`."""
+        """Return the aborted writes of `database.table` that are not cleaned yet. Needs Hive 4. Raises as `call`."""
         (told,) = self.call("get_valid_write_ids", shapes().GetValidWriteIdsRequest([table])).tblValidWriteIds
-        bits = told.abortedBits or b""  # A BitSet of Java. Thrift's library makes a text of what is valid UTF-8.
+        bits = told.abortedBits or b""  # A Java BitSet. The Thrift library decodes it if it is valid UTF-8.
         aborted = int.from_bytes(bits.encode() if isinstance(bits, str) else bits, "little")
         return {id for n, id in enumerate(told.invalidWriteIds or ()) if aborted >> n & 1}
 
     def newest_transaction(self) -> int:
-        """Its id, or 0. Raises as `call`."""
+        """Return the newest transaction ID, or 0. Raises as `call`."""
         return int(self.call("get_open_txns").txn_high_water_mark)
 
     def has_had_transaction(self, id: int) -> bool:
-        """The answer lists all aborted ones, so it is asked for only when needed. Raises as `call`."""
+        """Return whether the ID was allocated.
+
+        The result is cached, because the call lists all aborted transactions.
+        """
         if id > self._newest_transaction:
             self._newest_transaction = self.newest_transaction()
         return id <= self._newest_transaction
 
 
 def any_metastore(instances: Sequence[Instance], *, timeout_s: float) -> Metastore:
-    """A connection to the first of these metastores that answers. Raises as `Metastore`."""
+    """Connect to the first of these metastores that answers. Raises as `Metastore`."""
 
     def connect(instance: Instance, seconds: float) -> Metastore:
         with ExitStack() as on_failure:
             metastore = on_failure.enter_context(Metastore(instance, timeout_s=seconds))
-            _ = metastore.before_4  # One that hangs still takes connections.
+            _ = metastore.before_4  # A hung metastore still accepts connections.
             metastore._wire.set_timeout(timeout_s)
             on_failure.pop_all()
             return metastore

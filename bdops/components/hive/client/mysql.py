@@ -1,4 +1,4 @@
-"""The metastore's database where it is MySQL or MariaDB: their own programs on this machine, and PyMySQL."""
+"""Accesses a MySQL or MariaDB metastore database through PyMySQL and the client programs on this machine."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ NAMES = {
     "mysqld": "mariadbd",
     "mysql_install_db": "mariadb-install-db",
 }
-"""What MariaDB calls each program since 10.5."""
+"""MariaDB's name for each program since 10.5."""
 PLACES = ("/usr/sbin", "/usr/libexec")
 DENIED = (1044, 1045, 1130, 1142, 1227, 1698)
-"""The server's error numbers for a login that failed, or a right that is missing."""
+"""The server's error numbers for a failed login or a missing privilege."""
 NO_CONNECTION = (2002, 2003, 2005, 2006, 2013)
 LARGEST_PACKET = "--max-allowed-packet=1073741824"
 ANSI_QUOTES = "SET sql_mode = 'ANSI_QUOTES'"
@@ -36,7 +36,7 @@ _ERROR = re.compile(r"(?:ERROR|[Ee]rror:?) (\d{4})\b|\((\d{4})\)$")
 
 
 def program(name: str, bin_dir: str | None = None) -> str:
-    """The path of one of NAMES, by either name. Raises ConfigError when it is not installed."""
+    """Return the path of a program in NAMES, under either name. Raises ConfigError if it is not installed."""
     path = bin_dir or os.pathsep.join([os.environ.get("PATH", ""), *PLACES])
     found = shutil.which(NAMES[name], path=path) or shutil.which(name, path=path)
     if found is None:
@@ -50,16 +50,16 @@ def program(name: str, bin_dir: str | None = None) -> str:
 
 @cache
 def is_mariadb(path: str) -> bool:
-    """Whether a program is MariaDB's: some of its options are not MySQL's."""
+    """Return whether a program is MariaDB's, whose options differ from MySQL's."""
     return b"MariaDB" in subprocess.run([path, "--no-defaults", "--version"], capture_output=True).stdout
 
 
 def command(database: Database, name: str) -> list[str]:
-    """A client with the options that lead it to the server. The password is not among them: see `environment`."""
+    """Return a client's command line with its connection options. The password is passed by `environment`."""
     path = program(name, database.bin_dir)
     return [
         path,
-        # A password in ~/.my.cnf would count for more than ours.
+        # A password in ~/.my.cnf would override ours.
         *(["--no-defaults"] if database.password else []),
         *("--protocol=TCP", f"--host={database.address}", f"--port={database.tcp_port}", f"--user={database.user}"),
         *("--default-character-set=utf8mb4", LARGEST_PACKET),
@@ -68,7 +68,7 @@ def command(database: Database, name: str) -> list[str]:
 
 
 def tls_options(tls: Tls | None, *, mariadb: bool) -> list[str]:
-    """MariaDB's clients check the signature and the name, or neither. Pure."""
+    """Return the TLS options. MariaDB's clients verify both the signature and the name, or neither."""
     if tls is None:
         return ["--skip-ssl-verify-server-cert"] if mariadb else []
     key = tls.key if isinstance(tls.key, str) else None
@@ -81,13 +81,13 @@ def tls_options(tls: Tls | None, *, mariadb: bool) -> list[str]:
 
 
 def environment(database: Database) -> dict[str, str]:
-    """It has the password, or else the home with the user's own files of options."""
+    """Return an environment with the password, or else with HOME so that the user's option files are read."""
     login = {"MYSQL_PWD": reveal(database.password)} if database.password else kept("HOME")
     return {**kept("PATH"), **login, "LC_ALL": "C"}
 
 
 def failure(database: Database, name: str, said: str) -> BdopsError:
-    """The error that the last words of a program are."""
+    """Convert a program's error output to an exception."""
     lines = [line.strip() for line in said.splitlines() if line.strip()] or ["it said nothing"]
     found = next(filter(None, map(_ERROR.search, lines)), None)
     text, number = (found.string[:300], int(found[1] or found[2])) if found else (lines[-1][:300], 0)
@@ -99,9 +99,9 @@ def failure(database: Database, name: str, said: str) -> BdopsError:
 
 
 def run(database: Database, given: str | Path, *, timeout_s: float, options: Sequence[str] = ()) -> str:
-    """What the client prints for these statements, up to the first that fails.
+    """Run statements with the client until one fails, and return its output.
 
-    Raises ConfigError, Unreachable, NotAuthorised, OperationFailed.
+    Raises ConfigError, Unreachable, NotAuthorised or OperationFailed.
     """
     argv = [*command(database, "mysql"), "--batch", "--skip-force", *options, f"--database={database.name}"]
     done = completed(database, argv, environment(database), timeout_s=timeout_s, given=given)
@@ -111,9 +111,9 @@ def run(database: Database, given: str | Path, *, timeout_s: float, options: Seq
 
 
 def rows(database: Database, select: str, *, timeout_s: float) -> list[dict[str, Any]]:
-    """The rows of one SELECT of numbers and plain words, whose names are quoted as in PostgreSQL. Raises as `run`.
+    """Return the rows of one SELECT of numbers and plain words, with ANSI-quoted names. Raises as `run`.
 
-    It needs no program, unless there is no password: only the program knows all the files that may have one.
+    Without a configured password this runs the client program, because only that knows all its option files.
     """
     if database.password:
         table = _selected(database, reveal(database.password), select, timeout_s)
@@ -124,12 +124,12 @@ def rows(database: Database, select: str, *, timeout_s: float) -> list[dict[str,
 
 
 def _setup(timeout_s: float) -> str:
-    """Else a question can go on waiting for a locked table after bdops has left."""
+    """Return the session setup. Without a lock timeout, a query could keep waiting after bdops has exited."""
     return f"{ANSI_QUOTES}, lock_wait_timeout = {max(1, int(timeout_s))}"
 
 
 def _selected(database: Database, password: str, select: str, timeout_s: float) -> list[list[str]]:
-    """The names of the columns and then the rows, as the program prints them."""
+    """Return the column names and then the rows, in the form that the client program prints."""
     import pymysql
 
     from bdops.transport.mysql import BoundedConnection

@@ -1,4 +1,4 @@
-"""Runs the programs of a database on this machine, whichever database it is."""
+"""Runs database client programs on this machine."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from bdops.errors import Unreachable
 
 
 def kept(*names: str) -> dict[str, str]:
-    """These of our own environment."""
+    """Return these variables from our own environment."""
     return {name: os.environ[name] for name in names if name in os.environ}
 
 
 def completed(
     database: Database, argv: Sequence[str], env: Mapping[str, str], *, timeout_s: float, given: str | Path
 ) -> subprocess.CompletedProcess[str]:
-    """A program that has read a text or a file, and has ended. Raises Unreachable when it takes too long."""
+    """Run a program with a string or a file as its input. Raises Unreachable on timeout."""
     with ExitStack() as stack:
         try:
             return subprocess.run(

@@ -1,6 +1,6 @@
-"""Finds out what a port speaks that has not understood bdops. No password and no ticket is sent for that.
+"""Detects the protocol of a port that did not understand bdops. It sends no password or ticket.
 
-Hive's servers do not tell a client that it has the wrong kind of login: they close the connection, or wait for more.
+Hive's servers do not report a wrong authentication mode: they close the connection, or wait for more data.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from bdops.transport.tls import tls_context
 CODE = "HIVE_OTHER_PROTOCOL"
 HINT = "see `port`, `auth`, `http_path` and `tls` of Hive in the inventory"
 THRIFT = b"\x80\x01"
-"""How each message of Thrift's binary protocol begins."""
+"""The first bytes of every message in Thrift's binary protocol."""
 NO_SUCH_CALL = THRIFT + b"\0\x01" + struct.pack(">I", 5) + b"bdops" + bytes(5)
 NO_SUCH_LOGIN = struct.pack(">BI", 1, 5) + b"BDOPS"
-"""Not the start of a real one: the server would log that a password or a ticket was wrong."""
+"""An invalid SASL mechanism. With a real one, the server would log a failed login."""
 TLS_ALERT = b"\x15\x03"
 REFUSALS = (b"\x03\0\0", b"\x04\0\0")
-"""How a refusal of SASL begins."""
+"""The first bytes of a SASL rejection."""
 SAID = {
     "tls": "it speaks TLS: set `tls`",
     "http": "it speaks HTTP: set `http_path` (most often cliservice), or is this its web port?",
@@ -36,7 +36,7 @@ SAID = {
 
 
 def expected(instance: Instance) -> str:
-    """What the inventory says that the port speaks, as a key of SAID."""
+    """Return the protocol that the inventory declares for the port, as a key of PROTOCOL_HINTS."""
     settings: Settings = instance.settings
     if METASTORE in instance.roles:
         return "kerberos" if settings.auth == "kerberos" else "nosasl"
@@ -44,9 +44,9 @@ def expected(instance: Instance) -> str:
 
 
 def mismatch(instance: Instance, timeout_s: float, *, dropped: bool = False) -> Unreachable | None:
-    """The error where the port answers in another way than the inventory says. None: it agrees, or does not tell.
+    """Return an error if the port's protocol differs from the inventory, or None if it matches or is unknown.
 
-    `dropped`: it has closed the connection at our login. One that answers another login is not down for that.
+    `dropped` means that the server closed the connection at our login. If it answers another login, it is not down.
     """
     spoken = _spoken(instance, time.monotonic() + timeout_s)
     wanted = expected(instance)
@@ -61,7 +61,7 @@ def mismatch(instance: Instance, timeout_s: float, *, dropped: bool = False) -> 
 def other_than_expected(instance: Instance, spoken: str) -> Unreachable:
     said = SAID[spoken]
     if spoken == "http" and METASTORE in instance.roles:
-        said = "it speaks HTTP, which bdops does not to a metastore"
+        said = "it speaks HTTP, which bdops does not support for a metastore"
     elif expected(instance) == "http" and spoken != "tls":
         said += ", and `http_path: null`"
     return Unreachable(
@@ -74,7 +74,7 @@ def _where(instance: Instance) -> str:
 
 
 def _spoken(instance: Instance, until: float) -> str | None:
-    # The call first: a server without SASL would take the start of a login for the size of a long message.
+    # Send the call first: a server without SASL would read the start of a login as the size of a long message.
     answer = _answer(instance, NO_SUCH_CALL, until)
     for start, spoken in ((THRIFT, "nosasl"), (b"HTTP/", "http"), (TLS_ALERT, "tls")):
         if answer.startswith(start):
@@ -83,7 +83,7 @@ def _spoken(instance: Instance, until: float) -> str | None:
 
 
 def _answer(instance: Instance, question: bytes, until: float) -> bytes:
-    """The first bytes that come back; none where the server closes the connection, or is silent."""
+    """Return the first bytes of the response, or none if the server closes the connection or stays silent."""
     settings: Settings = instance.settings
     address = instance.host.address
     if (left_s := until - time.monotonic()) <= 0:

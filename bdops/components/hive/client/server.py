@@ -1,4 +1,4 @@
-"""A session with a HiveServer2: statements, their rows and their logs."""
+"""A HiveServer2 client that runs statements and fetches their rows and logs."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from bdops.transport.http_errors import TimedOut
 
 ROWS_AT_ONCE = 1000
 FINISHED, CANCELED, CLOSED, ERROR, TIMED_OUT = 2, 3, 4, 5, 8
-"""Of TOperationState (TCLIService.thrift), those after which nothing more happens."""
+"""The final values of TOperationState (TCLIService.thrift)."""
 ROWS, LOG = 0, 1
 FAILED_CALL = 3
-"""The first TStatusCode that is no success."""
+"""The lowest TStatusCode that means failure."""
 DBMS_VERSION = 18
 _NOT_FOR_US = re.compile(r"User: \S+ is not allowed to impersonate [\w.@/$-]+")
 _DENIED = re.compile(r"Permission denied: (?:user|Principal) \[.*")
-"""By Ranger, and by the SQL standard authorization. The server is well."""
+"""Matches a denial by Ranger or SQL standard authorization. The server itself is healthy."""
 
 
 class StatementFailed(OperationFailed):
@@ -36,7 +36,7 @@ class StatementFailed(OperationFailed):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answer:
-    """What a statement gave. `log` has its lines where they were asked for."""
+    """The result of a statement. `log` has its log lines if they were requested."""
 
     columns: tuple[str, ...]
     rows: tuple[tuple[Any, ...], ...]
@@ -45,10 +45,10 @@ class Answer:
 
 
 class Server:
-    """One session, closed at the end of `with`. `timeout_s` is for each answer, not for a statement.
+    """One HiveServer2 session, for use as a context manager. `timeout_s` applies to each call, not to a statement.
 
-    `conf` are Hive's settings for the session. Raises Unreachable, NotAuthorised, ConfigError, and StatementFailed
-    when the server gives no session.
+    `conf` has Hive settings for the session. Raises Unreachable, NotAuthorised, ConfigError, or StatementFailed if the
+    server refuses the session.
     """
 
     def __init__(self, instance: Instance, *, timeout_s: float, conf: Mapping[str, str] | None = None) -> None:
@@ -77,17 +77,17 @@ class Server:
         self.close()
 
     def close(self) -> None:
-        """End the session and its statements. Where the wire is broken, the server does so itself."""
+        """End the session and its statements. If the connection is broken, the server does that itself."""
         with suppress(BdopsError):
             self._call("CloseSession", sessionHandle=self._session)
         self._wire.close()
 
     def version(self) -> str:
-        """Such as 4.0.1."""
+        """Return the version, such as 4.0.1."""
         return str(self._call("GetInfo", sessionHandle=self._session, infoType=DBMS_VERSION).infoValue.stringValue)
 
     def list_default_database(self) -> None:
-        """Have the server ask its metastore. This is no statement: it is in no list of queries, and waits for none."""
+        """Make the server call its metastore. This is not a statement, so it is neither listed nor queued."""
         handle = self._call("GetSchemas", sessionHandle=self._session, schemaName="default").operationHandle
         self._call("CloseOperation", operationHandle=handle)
 
@@ -101,9 +101,9 @@ class Server:
         most_rows: int | None = None,
         waiting: Callable[[], None] = lambda: None,
     ) -> Answer:
-        """Run one statement to its end. `conf` holds for it alone; `waiting` is called at least every 5 s.
+        """Run one statement to completion. `conf` applies only to it, and `waiting` is called at least every 5 s.
 
-        It is cancelled after `deadline_s`, and at any exception. Raises StatementFailed and Unreachable.
+        It is cancelled after `deadline_s` or on any exception. Raises StatementFailed or Unreachable.
         """
         started = time.monotonic()
         handle = self._call(
@@ -166,7 +166,9 @@ class Server:
         if answer.status.statusCode >= FAILED_CALL:
             if name == "OpenSession" and (refusal := _NOT_FOR_US.search(answer.status.errorMessage or "")):
                 hint = "with doAs, `hadoop.proxyuser.*` in core-site.xml must let Hive's user act for that of bdops"
-                raise NotAuthorised(f"it gives our user no session: {refusal[0]}", where=self._wire.where, hint=hint)
+                raise NotAuthorised(
+                    f"it refuses a session for our user: {refusal[0]}", where=self._wire.where, hint=hint
+                )
             if name in ("OpenSession", "GetSchemas") and (refusal := _DENIED.search(answer.status.errorMessage or "")):
                 hint = "let the inventory's `user` list databases and use `default`, as in Ranger"
                 raise NotAuthorised(f"it refuses our user: {refusal[0]}", where=self._wire.where, hint=hint)
@@ -181,7 +183,7 @@ def any_server(
     conf: Mapping[str, str] | None = None,
     require: Callable[[Instance], None] = lambda _: None,
 ) -> Server:
-    """A session with the first of these HiveServer2 that answers, and for which `require` raises no Unreachable.
+    """Open a session on the first HiveServer2 that answers and for which `require` does not raise Unreachable.
 
     Raises as `Server`.
     """
@@ -196,7 +198,7 @@ def any_server(
 
 
 def _without_stack(error: str) -> str:
-    """Hive 2 sends its own whole stack. Other messages are left as they are: a task's stack tells its cause."""
+    """Remove the server's own stack trace, which Hive 2 sends. A task's stack trace is kept, since it has the cause."""
     if not error.startswith(start := "org.apache.hive.service.cli.HiveSQLException: "):
         return error
     own = re.search(r"\n\tat org\.apache\.hive\.service\.cli\.", error)
@@ -206,7 +208,7 @@ def _without_stack(error: str) -> str:
 
 
 def _values(column: Any) -> list[Any]:
-    """The values of a TColumn. A bit in `nulls` marks each NULL; bytes at its end may be left out."""
+    """Return the values of a TColumn. `nulls` is a bitmap whose trailing bytes may be omitted."""
     kinds = ("stringVal", "i64Val", "i32Val", "doubleVal", "boolVal", "i16Val", "byteVal", "binaryVal")
     kind = next(kind for kind in kinds if getattr(column, kind) is not None)
     typed = getattr(column, kind)
@@ -218,5 +220,5 @@ def _values(column: Any) -> list[Any]:
 
 
 def runs_tez_itself(settings: Iterable[Sequence[Any]]) -> bool:
-    """Whether `tez.local.mode` is on, by the rows of `SET -v`: only -v has those of tez-site.xml (SetProcessor)."""
+    """Return whether `tez.local.mode` is on. Only `SET -v` lists the settings of tez-site.xml (SetProcessor)."""
     return any("".join(row[0].split()).lower() == "tez.local.mode=true" for row in settings if row[0])

@@ -1,4 +1,4 @@
-"""A session with a HiveServer2 in which statements get their turn."""
+"""Opens a session on a HiveServer2 whose compiler is free."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from bdops.core.units import format_duration
 from bdops.errors import Unreachable
 
 LOOK_S = 2.0
-"""For the web port. A server that tells nothing in that time is taken to be free."""
+"""The timeout for the web port. A server that does not answer in time is assumed to be free."""
 
 
 def free_server(instances: Sequence[Instance], *, timeout_s: float) -> Server:
-    """As `any_server`, but it passes over those whose compiler is jammed: they take a session, and answer nothing."""
+    """Like `any_server`, but skip servers with a jammed compiler, which accept a session and then never answer."""
     return any_server(instances, timeout_s=timeout_s, require=_require_free)
 
 
@@ -26,7 +26,7 @@ def _require_free(instance: Instance) -> None:
     def seen(*fields: str) -> state.Server:
         return state.Server(name=instance.name, role="hiveserver2", **read_web(instance, LOOK_S, fields))
 
-    # Its settings are a long page, and matter only where a statement is late.
+    # The settings page is large, and matters only if a statement is slow.
     staged = stages.by_stage(seen("queries"))
     if stages.longest_s((*staged[stages.COMPILING], *staged[stages.TO_COMPILE])) < stages.JAM_S:
         return

@@ -1,4 +1,4 @@
-"""What carries Thrift's messages to Hive's servers: a socket with TLS and SASL, or HTTP."""
+"""Thrift transports for Hive's servers: a socket with TLS and SASL, or HTTP."""
 
 from __future__ import annotations
 
@@ -39,25 +39,25 @@ from bdops.transport.tls import tls_context
 T = TypeVar("T")
 
 EXTRA = {"impala": "impyla", "thriftpy2": "thriftpy2", "sqlglot": "sqlglot", "selectolax": "selectolax"}
-"""The modules of the extra `hive`, and their packages."""
+"""The modules of the `hive` extra, and their package names."""
 START, OK, COMPLETE = 1, 2, 5
-"""What a message of a login is (Thrift, "thrift-sasl-spec.txt"). 3 and 4 are refusals."""
+"""SASL message types (Thrift's "thrift-sasl-spec.txt"). 3 and 4 are rejections."""
 LARGEST_LOGIN_BYTES = 1 << 20
 LARGEST_BYTES = 256 << 20
-"""Of the answer to one call. A million partition names take about a fifth of it."""
+"""The size limit for one response. A million partition names take about a fifth of it."""
 CHUNK_BYTES = 1 << 16
 OUR_LOGIN = "see `auth`, `user`, `password` and `kerberos` of Hive in the inventory"
 BUSY = "HIVE_SERVER_BUSY"
-"""The code of a server that answers, and would keep a statement waiting."""
+"""The error code for a server that answers, but would keep a statement waiting."""
 FIRST_TRY_S = 10.0
 LOOK_SHARE = 0.25
-"""Of a wire's time, for a look at what its port speaks. After as much silence a login is worth that look."""
+"""The share of the timeout for probing a port's protocol, and the silence at login after which that is done."""
 _FAILOVER = Failover()
-"""One for the process. A job connects several times for each partition."""
+"""Shared by the whole process, because a job connects several times for each partition."""
 
 
 def require_extra() -> None:
-    """Raises ConfigError when the libraries for Hive are not installed."""
+    """Raise ConfigError if the libraries for Hive are not installed."""
     missing = [package for module, package in EXTRA.items() if find_spec(module) is None]
     if missing:
         raise ConfigError(
@@ -70,10 +70,10 @@ def require_extra() -> None:
 def first_that_answers(
     instances: Sequence[Instance], connect: Callable[[Instance, float], T], what: str, timeout_s: float
 ) -> T:
-    """What `connect` gives for the first server that answers in the seconds that it is told.
+    """Return the result of `connect(instance, seconds)` for the first server that answers.
 
-    One that hangs does not hold up the others: it gets all of `timeout_s` only if none of them answers.
-    Later calls try it last. Raises ConfigError and Unreachable.
+    A hung server gets the full `timeout_s` only if no other one answers, and later calls try it last. Raises
+    ConfigError or Unreachable.
     """
     if not instances:
         raise ConfigError(f"no {what} is selected, or the inventory has none", hint="bdops inventory show")
@@ -105,7 +105,7 @@ class AnswerTooLarge(Unreachable):
 
 
 class Wire:
-    """A transport as both Thrift libraries want one. Use it inside `in_words`, which starts the limits of a call."""
+    """A transport that suits both Thrift libraries. Use it inside `calling`, which applies the limits of one call."""
 
     def __init__(self, instance: Instance, timeout_s: float) -> None:
         self.where = f"{instance.host.address}:{instance.settings.port}"
@@ -126,7 +126,7 @@ class Wire:
         self._send(message)
 
     def read(self, size: int) -> bytes:
-        """At least one byte, and at most so many."""
+        """Read between one and `size` bytes."""
         self._require_room(size)
         while size and not (data := self._in.read(size)):
             self._in = BytesIO(self._more())
@@ -145,7 +145,10 @@ class Wire:
 
     @contextmanager
     def in_words(self, call: str) -> Iterator[None]:
-        """Makes errors of ours of what the socket raises. The wire is closed then: a late answer would be misread."""
+        """Time one call, and convert socket errors.
+
+        These close the transport, because a late response would be misread.
+        """
         self._until, self._bytes_before_call = time.monotonic() + self.timeout_s, self.received_bytes
         try:
             yield
@@ -155,7 +158,10 @@ class Wire:
         except (OSError, EOFError) as e:
             self.close()
             if self._understood and isinstance(e, ConnectionError):
-                hint = "It had answered before, so it may have ended, or a proxy has cut us off: `bdops hive check`"
+                hint = (
+                    "It had answered before, so it may have exited, or a proxy closed the connection. Run `bdops "
+                    "hive check`."
+                )
                 raise Unreachable(f"the server closed the connection at {call}", where=self.where, hint=hint) from e
             raise self._explained(no_answer(e, call, where=self.where, timeout_s=self.timeout_s)) from None
         except BaseException as e:
@@ -164,7 +170,7 @@ class Wire:
             raise
 
     def _explained(self, error: BdopsError) -> BdopsError:
-        """A failure of the first exchange may only mean that the port speaks something else."""
+        """Check whether a failed first exchange means that the port speaks another protocol."""
         if self._understood or isinstance(error, NoConnection | TimedOut | TlsFailed | NotAuthorised):
             return error
         return protocol_probe.mismatch(self._instance, self.timeout_s * LOOK_SHARE, dropped=True) or error
@@ -226,7 +232,7 @@ class _Socket(Wire):
                 raise self._refusal(str(e)) from None
 
     def _first_byte(self) -> bytes:
-        """A server without SASL takes a login for the start of a long message, and is silent like one that hangs."""
+        """Read the first byte. A server without SASL mistakes a login for a long message, and stays silent."""
         with suppress(TimeoutError):
             return self._some(1, at_most_s=self.timeout_s * LOOK_SHARE)
         if other := self._mismatch():
@@ -242,8 +248,10 @@ class _Socket(Wire):
         if "Unsupported mechanism" in said:
             return protocol_probe.other_than_expected(self._instance, "plain" if self._seal else "kerberos")
         if self._seal:
-            hint = f"are `kerberos_service` and `server_name` those of its principal? Else {SERVER_REJECTED_HINT}"
-            return NotAuthorised(f"it does not take our Kerberos ticket: {said}", where=self.where, hint=hint)
+            hint = (
+                f"Check that `kerberos_service` and `server_name` match its principal. Otherwise {SERVER_REJECTED_HINT}"
+            )
+            return NotAuthorised(f"it rejects our Kerberos ticket: {said}", where=self.where, hint=hint)
         user = self._instance.settings.user
         return NotAuthorised(f"the login of {user} failed: {said}", where=self.where, hint=OUR_LOGIN)
 
@@ -318,14 +326,14 @@ class _Posts(Wire):
             said = f"it speaks HTTP, and has no Thrift at {self._path}: see `http_path`, or is this its web port?"
             raise Unreachable(said, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE)
         self._in, self._understood = BytesIO(answer.expect().body), True
-        # Without its cookie the server would ask its LDAP at each call.
+        # Without its cookie, the server would query LDAP on every call.
         if cookies := [one.partition(";")[0] for one in answer.headers.getlist("Set-Cookie")]:
             self._cookie = {"Cookie": "; ".join(cookies)}
 
     def _refusal(self, challenge: str, said: str) -> NotAuthorised:
         settings: Settings = self._instance.settings
         if settings.auth == "kerberos":
-            what = "it does not take our Kerberos ticket, or wants a password"
+            what = "it rejects our Kerberos ticket, or requires a password"
         elif "Negotiate" in challenge or "Not a valid authentication method" in said:
             what = "it takes no password: if it wants Kerberos, set `auth: kerberos`"
         else:
@@ -337,7 +345,7 @@ class _Posts(Wire):
 
 
 class _Plain:
-    """A name and a password, as in RFC 4616."""
+    """The SASL PLAIN mechanism (RFC 4616)."""
 
     def __init__(self, user: str, password: str) -> None:
         self._said = f"\0{user}\0{password}".encode()
@@ -353,14 +361,14 @@ class _Plain:
 
 
 def wire_to(instance: Instance, timeout_s: float) -> Wire:
-    """A connection, logged in. `timeout_s` is for each call. Raises Unreachable, NotAuthorised and ConfigError."""
+    """Connect and log in. `timeout_s` applies to each call. Raises Unreachable, NotAuthorised or ConfigError."""
     require_extra()
     by_http = instance.settings.http_path and METASTORE not in instance.roles
     return _Posts(instance, timeout_s) if by_http else _Socket(instance, timeout_s)
 
 
 def negotiation(instance: Instance, timeout_s: float) -> Negotiate | None:
-    """What gives the header for SPNEGO; None without Kerberos."""
+    """Return a function that creates the SPNEGO header, or None without Kerberos."""
     settings: Settings = instance.settings
     if not settings.has_kerberos:
         return None
@@ -369,7 +377,7 @@ def negotiation(instance: Instance, timeout_s: float) -> Negotiate | None:
 
 
 def _password(settings: Settings) -> str:
-    # HiveServer2 refuses an empty one even where it checks none.
+    # HiveServer2 rejects an empty password even if it checks none.
     return reveal(settings.password) if settings.password else "none"
 
 

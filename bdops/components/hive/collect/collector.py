@@ -1,11 +1,11 @@
-"""Asks Hive's servers, its database and ZooKeeper, all at once. Nothing here raises for one that does not answer."""
+"""Collects the state from Hive's servers, its database and ZooKeeper in parallel. Failures become part of the state."""
 
 from __future__ import annotations
 
 import socket
 import statistics
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -38,15 +38,15 @@ if TYPE_CHECKING:
 
 CANARIES = 3
 TABLES_S = 4.0
-"""A question to a table of the metastore waits while that is locked."""
+"""The timeout for reading a metastore table, which blocks while the table is locked."""
 NO_TOKEN = "metastore to setup impersonation"
 FIRST_SHARE = 0.7
-"""Of the time, for the servers. The rest is for what is then asked of a metastore that has answered."""
+"""The share of the timeout for probing servers. The rest is for queries to a metastore that has answered."""
 TXN_TABLES = ("txns", "txn_components", "completed_txn_components", "txn_to_write_id")
 COUNTED = (*TXN_TABLES, "notification_log", "partitions", "part_col_stats", "tbl_privs", "tbl_col_privs")
 UPDATED = ("sequence_table", "next_txn_id", "next_lock_id", "next_write_id", "next_compaction_queue_id")
 QUEUES = ("txns", "txn_components", "hive_locks", "compaction_queue")
-"""Their rows come and go. Elsewhere DELETE may be denied on purpose, so that nobody drops a table."""
+"""Hive deletes rows from these tables. Elsewhere DELETE may be denied on purpose, so that nobody drops a table."""
 WRITTEN = (*TXN_TABLES, *UPDATED, *QUEUES, "tbls", "sds", "columns_v2", "partitions")
 DENIED = f"""
 WITH needed AS (
@@ -67,7 +67,7 @@ rights AS (
 SELECT CASE WHEN bool_or(given AND what ~ '^(INSERT|UPDATE)')
             THEN json_agg(what ORDER BY what) FILTER (WHERE NOT given) END FROM rights
 """
-"""Roles that may write nothing are taken for readers."""
+"""Finds missing privileges. Roles without any write privilege are treated as readers."""
 DATABASE_FACTS = f"""
 SELECT
   (SELECT json_object_agg(upper(s.relname), coalesce(nullif(s.n_live_tup, 0), greatest(c.reltuples::bigint, 0)))
@@ -93,9 +93,9 @@ SELECT
   ) AS locked_out,
   ({DENIED}) AS denied
 """
-"""Takes no lock. Metastores take turns at their chores by locks on AUX_TABLE: to wait there is no trouble.
+"""This query takes no lock. Waits on AUX_TABLE are normal, because metastores use it to take turns at housekeeping.
 
-Every user sees pg_locks. It tells the start of a wait from PostgreSQL 14 on; before, that takes `pg_read_all_stats`.
+Every user can read pg_locks. It has the start of a wait from PostgreSQL 14. Older versions need `pg_read_all_stats`.
 """
 MYSQL_ROWS = f"""
 SELECT upper(table_name) AS name, coalesce(table_rows, 0) AS n FROM information_schema.tables
@@ -110,7 +110,7 @@ WHERE db = database() AND (state LIKE 'Waiting for %lock' OR state = 'Waiting fo
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> HiveState:
-    """See `bdops.plugin.component.ReadState`. Raises ConfigError without the extra `hive`."""
+    """Implement `bdops.plugin.component.ReadState`. Raises ConfigError if the `hive` extra is not installed."""
     shapes()
     until = time.monotonic() + timeout_s
     with _pool(deployment, readings) as pool:
@@ -118,7 +118,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
 
 def _pool(deployment: Deployment, readings: frozenset[str] | None) -> AbstractContextManager[SshPool | None]:
-    """None where no host is asked: paramiko is slow to import."""
+    """Open an SSH pool only if a host must be read, because paramiko is slow to import."""
     asked = {
         "processes": with_role(deployment, METASTORE),
         "site_files": [instance for instance in deployment.instances if instance.settings.site_file],
@@ -133,14 +133,33 @@ def _pool(deployment: Deployment, readings: frozenset[str] | None) -> AbstractCo
 def _state(
     deployment: Deployment, timeout_s: float, readings: frozenset[str] | None, pool: SshPool | None
 ) -> HiveState:
-    until, settings = time.monotonic() + timeout_s, deployment.settings
-    first_s = timeout_s * FIRST_SHARE
-    each_s = first_s * 0.9
+    until = time.monotonic() + timeout_s
+    state = _probe_servers(deployment, timeout_s * FIRST_SHARE, readings, pool)
+    left_s = until - time.monotonic()
+    tasks = _database_and_lock_tasks(deployment, state, left_s)
+    pairs = zip(deployment.instances, state.servers or (), strict=True)
+    serving = [instance for instance, server in pairs if server.role == METASTORE and not server.failure]
+    if serving[1:]:
+        tasks["apart"] = partial(read_apart, serving, left_s)
+    unread = dict(state.unread)
+    if serving:
+        tasks |= {name: partial(read, serving[0], left_s) for name, read in ACID.items()}
+    else:
+        unread |= dict.fromkeys(_selected(ACID, readings), _why_no_metastore(state))
+    results = read_all(_selected(tasks, readings), timeout_s=left_s)
+    return replace(state, unread={**unread, **results.unread}, **results.values)
 
-    def wanted(tasks: dict[str, Callable[[], Any]]) -> dict[str, Callable[[], Any]]:
-        return {name: task for name, task in tasks.items() if readings is None or name in readings}
 
-    beside = wanted(
+def _selected(tasks: Mapping[str, Any], readings: frozenset[str] | None) -> dict[str, Any]:
+    return {name: task for name, task in tasks.items() if readings is None or name in readings}
+
+
+def _probe_servers(
+    deployment: Deployment, timeout_s: float, readings: frozenset[str] | None, pool: SshPool | None
+) -> HiveState:
+    """Read the servers, and everything else that does not depend on their answers."""
+    settings, each_s = deployment.settings, timeout_s * 0.9
+    independent = _selected(
         {
             "discovery": partial(read_discovery, settings, each_s),
             "database": partial(read_database, settings.database, each_s),
@@ -148,77 +167,70 @@ def _state(
             "processes": partial(read_processes, deployment, each_s, pool),
             "site_files": partial(read_site_files, deployment, each_s, pool),
             "backups": partial(read_snapshots, deployment, timeout_s=each_s),
-        }
+        },
+        readings,
     )
-    first = read_all(
+    results = read_all(
         {
-            **beside,
+            **independent,
             **{f"names {i.name}": partial(names_of, i) for i in deployment.instances},
             **{f"canary {i.name}": partial(_canary, i, each_s) for i in deployment.instances},
             **{f"web {i.name}": partial(read_web, i, each_s) for i in with_role(deployment, SERVER)},
         },
-        timeout_s=first_s,
+        timeout_s=timeout_s,
     )
 
     def server(instance: Instance) -> Server:
         name, role = instance.name, METASTORE if METASTORE in instance.roles else SERVER
-        failure = "silent" if f"canary {name}" in first.late else "error"
-        canary = first.values.get(f"canary {name}") or {"failure": failure, "error": first.unread[f"canary {name}"]}
-        web = first.values.get(f"web {name}") or {"web_error": first.unread.get(f"web {name}")}
-        names = first.values.get(f"names {name}") or _with_port(instance, {instance.host.name, instance.host.address})
+        values, unread = results.values, results.unread
+        failure = "silent" if f"canary {name}" in results.late else "error"
+        canary = values.get(f"canary {name}") or {"failure": failure, "error": unread[f"canary {name}"]}
+        web = values.get(f"web {name}") or {"web_error": unread.get(f"web {name}")}
+        names = values.get(f"names {name}") or _with_port(instance, {instance.host.name, instance.host.address})
         return Server(name=name, role=role, names=names, **canary, **web)  # type: ignore[arg-type]
 
-    servers = doubting_do_as(tuple(map(server, deployment.instances)))
-    state = HiveState(
+    return HiveState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
         expected=tuple(ExpectedServer(name=i.name, host=i.host.name, rack=i.host.rack) for i in deployment.instances),
-        servers=servers,
-        unread={name: first.unread[name] for name in beside if name in first.unread},
-        discovery=first.values.get("discovery"),
-        database=first.values.get("database"),
-        database_load=first.values.get("database_load"),
-        processes=first.values.get("processes"),
-        site_files=first.values.get("site_files"),
-        backups=first.values.get("backups"),
+        servers=doubting_do_as(tuple(map(server, deployment.instances))),
+        unread={name: results.unread[name] for name in independent if name in results.unread},
+        **{name: results.values.get(name) for name in independent},
     )
-    pairs = zip(deployment.instances, servers, strict=True)
-    serving = [i for i, s in pairs if s.role == METASTORE and not s.failure]
-    left_s = until - time.monotonic()
-    later: dict[str, Callable[[], Any]] = {}
+
+
+def _database_and_lock_tasks(deployment: Deployment, state: HiveState, left_s: float) -> dict[str, Callable[[], Any]]:
+    settings = deployment.settings
+    tasks: dict[str, Callable[[], Any]] = {}
     if settings.zookeeper and (namespaces := lock_namespaces(state)):
-        later["zookeeper_locks"] = partial(read_locks, settings, namespaces, left_s * 0.9)
+        tasks["zookeeper_locks"] = partial(read_locks, settings, namespaces, left_s * 0.9)
     if state.database and state.database.rows:
         limit_s = min(left_s * 0.9, request_timeout(TABLES_S))
-        later["counters"] = partial(read_counters, settings.database, limit_s)
-        later["schema_versions"] = partial(read_schema_versions, settings.database, limit_s)
-    if serving[1:]:
-        later["apart"] = partial(read_apart, serving, left_s)
-    if serving:
-        later |= {name: partial(read, serving[0], left_s) for name, read in ACID.items()}
-    else:
-        why = "no metastore serves" if with_role(deployment, METASTORE) else "the inventory has no metastore"
-        if any(s.role == METASTORE and s.failure == "ours" for s in servers):
-            why = "bdops got into no metastore"
-        acid = [name for name in ACID if readings is None or name in readings]
-        state = replace(state, unread={**state.unread, **dict.fromkeys(acid, why)})
-    second = read_all(wanted(later), timeout_s=left_s)
-    return replace(state, unread={**state.unread, **second.unread}, **second.values)
+        tasks["counters"] = partial(read_counters, settings.database, limit_s)
+        tasks["schema_versions"] = partial(read_schema_versions, settings.database, limit_s)
+    return tasks
+
+
+def _why_no_metastore(state: HiveState) -> str:
+    metastores = [server for server in state.servers or () if server.role == METASTORE]
+    if any(metastore.failure == "ours" for metastore in metastores):
+        return "bdops could not log in to any metastore"
+    return "no metastore serves" if metastores else "the inventory has no metastore"
 
 
 def doubting_do_as(servers: tuple[Server, ...]) -> tuple[Server, ...]:
-    """HiveServer2 has the same words for a metastore that is away, and for one that refuses our user alone."""
+    """Attribute an impersonation error to our login if the metastores are up. HiveServer2 words both cases alike."""
     metastores = [s for s in servers if s.role == METASTORE]
     if not metastores or any(s.failure not in (None, "ours") for s in metastores):
         return servers
-    doubt = "`hadoop.proxyuser.*` of the metastores may leave out bdops' user, or its own login there fails"
+    doubt = "`hadoop.proxyuser.*` of the metastores may exclude bdops' user, or its own login there fails"
     return tuple(
         replace(s, failure="ours", error=f"{s.error}: {doubt}") if NO_TOKEN in (s.error or "") else s for s in servers
     )
 
 
 def names_of(instance: Instance) -> tuple[str, ...]:
-    """What ZooKeeper and the settings of other servers may call it, each as `host:port`."""
+    """Return each `host:port` by which ZooKeeper or other servers' settings may refer to the instance."""
     host = instance.host
     names = {host.name, host.address, *host_names(host.address, instance.settings.server_name)}
     if not is_ip(host.address):
@@ -234,7 +246,7 @@ def _with_port(instance: Instance, names: set[str]) -> tuple[str, ...]:
 def failure_of(error: BdopsError) -> Failure:
     if isinstance(error, NotAuthorised | ConfigError | TlsFailed) or error.code == protocol_probe.CODE:
         return "ours"
-    if (error.code or "").startswith("KERBEROS_"):  # no ticket was to be had: the server was not asked
+    if (error.code or "").startswith("KERBEROS_"):  # Without a ticket, the server was never contacted.
         return "ours"
     if isinstance(error, NoConnection):
         return "refused" if isinstance(error.cause, ConnectionRefusedError) else "silent"
@@ -242,7 +254,7 @@ def failure_of(error: BdopsError) -> Failure:
 
 
 def is_refused(instance: Instance, timeout_s: float) -> bool:
-    """Whether nothing listens on its port."""
+    """Return whether the instance's port refuses connections."""
     try:
         socket.create_connection((instance.host.address, instance.settings.port), timeout_s).close()
     except OSError as e:
@@ -257,7 +269,7 @@ def _ms(call: Callable[[], object]) -> float:
 
 
 def _canary(instance: Instance, timeout_s: float) -> dict[str, Any]:
-    """The fields of a Server that its own port tells."""
+    """Return the fields of a Server that come from its client port."""
     try:
         if METASTORE in instance.roles:
             return _of_metastore(instance, timeout_s)
@@ -272,7 +284,7 @@ def _of_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
     with Metastore(instance, timeout_s=timeout_s) as metastore:
 
         def told(name: str, *args: str) -> str | None:
-            with suppress(CallFailed):  # older versions lack some calls, and keep some settings to themselves
+            with suppress(CallFailed):  # Older versions lack some calls, and hide some settings.
                 return str(metastore.call(name, *args))
             return None
 
@@ -287,7 +299,7 @@ def _of_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
         }
         conf = {}
         for key in keys:
-            if time.monotonic() + max(times) / 1000 > ends:  # It serves, and must not seem down for being slow.
+            if time.monotonic() + max(times) / 1000 > ends:  # A slow metastore must not be reported as down.
                 return found | {"conf_is_late": True}
             conf[key] = told("get_config_value", key, "")
         return found | {"conf": {key: value for key, value in conf.items() if value}}
@@ -319,7 +331,7 @@ def read_database(settings: Database | None, timeout_s: float) -> DatabaseState:
 
 
 def _table_waits(settings: Database, timeout_s: float) -> TableWaits | None:
-    if timeout_s <= 0:  # the first question has taken all the time
+    if timeout_s <= 0:  # The first query used up the time.
         return None
     try:
         return next((TableWaits(**row) for row in mysql.rows(settings, MYSQL_WAITS, timeout_s=timeout_s)), None)

@@ -1,4 +1,4 @@
-"""The ports of Hive's servers through which bdops goes in."""
+"""Lists the Hive endpoints that bdops connects to."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bdops.transport.kerberos.login import kdc_endpoint
 
 
 def ports(instance: Instance) -> Sequence[Endpoint]:
-    """The port of its clients, of a HiveServer2 its web port, and what all share: the database, ZooKeeper, the KDC."""
+    """Return the client port, a HiveServer2's web port, and the shared database, ZooKeeper and KDC endpoints."""
     s: Settings = instance.settings
     return [*_own_ports(instance), *_shared(s), *([kdc_endpoint(s.kerberos)] if s.has_kerberos else [])]
 
@@ -84,7 +84,7 @@ def _web(instance: Instance, timeout_s: float) -> str:
     told = read_web(instance, timeout_s, ("metrics",))
     if "metrics" not in told:
         raise Unreachable(told["web_error"], where=instance.name)
-    return "answers, without Hive's metrics" if told["metrics"].connections is None else "tells Hive's metrics"
+    return "answers, without Hive's metrics" if told["metrics"].connections is None else "reports Hive's metrics"
 
 
 DOORS = Endpoints(of=ports)

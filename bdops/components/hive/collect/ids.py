@@ -1,4 +1,4 @@
-"""Hive's own numbers: the version of its schema, its counters of ids, and whether all metastores share them."""
+"""Reads the metastore's schema version and ID counters, and checks that all metastores share one database."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ONE_ROW = {
     "NEXT_LOCK_ID": ("NL_NEXT", "HIVE_LOCKS", "HL_LOCK_EXT_ID"),
     "NEXT_COMPACTION_QUEUE_ID": ("NCQ_NEXT", "COMPACTION_QUEUE", "CQ_ID"),
 }
-"""Tables of one row: the column with the next id, and the table and the key for which it counts."""
+"""Single-row counter tables: the column with the next ID, and the table and key that it allocates for."""
 SEQUENCES = {
     "MDatabase": ("DBS", "DB_ID"),
     "MTable": ("TBLS", "TBL_ID"),
@@ -32,9 +32,9 @@ SEQUENCES = {
     "MColumnDescriptor": ("CDS", "CD_ID"),
     "MSerDeInfo": ("SERDES", "SERDE_ID"),
 }
-"""Rows of SEQUENCE_TABLE, by their class."""
+"""The rows of SEQUENCE_TABLE, by model class."""
 PAST = {"COMPLETED_TXN_COMPONENTS": "CTC_TXNID", "TXN_TO_WRITE_ID": "T2W_TXNID"}
-"""Where the id of a transaction stays when its row has left TXNS. No index has it, so only a SAMPLE is read."""
+"""Tables that keep a transaction ID after its row has left TXNS. It is not indexed, so only a SAMPLE is read."""
 TABLES = "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = {}"
 OWN_SCHEMA = """coalesce((
 SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass('"DBS"')
@@ -45,7 +45,7 @@ SELECT id::text AS name, 1 AS n,
 FROM (SELECT pg_get_serial_sequence('"TXNS"', 'TXN_ID')::regclass AS id) s
 WHERE id IS NOT NULL
 """
-"""From Hive 4 on. MySQL's AUTO_INCREMENT cannot fall behind."""
+"""Hive 4 uses a sequence on PostgreSQL. MySQL's AUTO_INCREMENT cannot fall behind."""
 WRITE_IDS = f"""(
 SELECT concat('NEXT_WRITE_ID of ', "T2W_DATABASE", '.', "T2W_TABLE") AS name, 'TXN_TO_WRITE_ID' AS "table",
        count(DISTINCT "NWI_TABLE") AS "rows", max("NWI_NEXT") AS next_id, max("T2W_WRITEID") AS taken
@@ -54,11 +54,11 @@ LEFT JOIN "NEXT_WRITE_ID" ON "NWI_DATABASE" = "T2W_DATABASE" AND "NWI_TABLE" = "
 WHERE "T2W_WRITEID" >= coalesce("NWI_NEXT", 1)
 GROUP BY "T2W_DATABASE", "T2W_TABLE" HAVING count("NWI_NEXT") > 0 OR {{exists}} ORDER BY 3 DESC, 1 LIMIT 100
 )"""
-"""From Hive 3 on each table has a counter. These are behind, or lost."""
+"""Finds per-table write ID counters (Hive 3 and later) that are behind or missing."""
 EXISTS = """EXISTS (SELECT 1 FROM "{}" t JOIN "{}" d USING ("DB_ID") WHERE d."NAME" = s.{} AND t."TBL_NAME" = s.{})"""
-"""A table that was dropped needs no counter."""
+"""A dropped table needs no counter."""
 LAG_S = 1.0
-"""Members of one database cluster may be so far apart."""
+"""The replication lag that is tolerated between members of one database cluster."""
 
 Sight = tuple[frozenset[str], int | None]
 """The databases that a metastore lists, and its newest transaction."""
@@ -69,13 +69,13 @@ def _rows(settings: Database, select: str, *, timeout_s: float) -> list[dict[str
 
 
 def read_schema_versions(settings: Database, timeout_s: float) -> tuple[str, ...]:
-    """The rows of VERSION, which a metastore reads only at its start. Raises as `database.rows`."""
+    """Read the VERSION table, which a metastore checks only at startup. Raises as `database.rows`."""
     told = _rows(settings, 'SELECT "SCHEMA_VERSION" AS version FROM "VERSION"', timeout_s=timeout_s)
     return tuple(str(row["version"]) for row in told)
 
 
 def read_counters(settings: Database, timeout_s: float) -> tuple[IdCounter, ...]:
-    """Those that our user may read, without a scan of a large table. Raises StateUnknown, and as `database.rows`."""
+    """Read the visible counters without scanning a large table. Raises StateUnknown, or as `database.rows`."""
     ends, is_mysql = time.monotonic() + timeout_s, settings.kind == "mysql"
     tables = _rows(settings, TABLES.format("database()" if is_mysql else OWN_SCHEMA), timeout_s=timeout_s)
     names = {name.upper(): name for name in sorted((str(row["name"]) for row in tables), reverse=True)}
@@ -85,7 +85,7 @@ def read_counters(settings: Database, timeout_s: float) -> tuple[IdCounter, ...]
 
 
 def _selects(names: Mapping[str, str], *, is_mysql: bool) -> Iterator[str]:
-    """Before Hive 4, PostgreSQL has the tables of transactions and their columns in small letters."""
+    """Yield a SELECT for each counter. Before Hive 4, PostgreSQL has the transaction tables in lower case."""
 
     def column(table: str, name: str) -> str:
         return f'"{name.lower() if names[table].islower() else name}"'
@@ -125,8 +125,8 @@ def _selects(names: Mapping[str, str], *, is_mysql: bool) -> Iterator[str]:
 
 
 def read_apart(metastores: Sequence[Instance], timeout_s: float) -> tuple[Apart, ...]:
-    """The metastores that lack what another one has. None tells its database's URL. Raises as `Metastore`."""
-    # Not on the connections of the canaries: while TXNS is locked this waits, and the metastore would seem down.
+    """Find metastores that lack what another one has, since none reports its database URL. Raises as `Metastore`."""
+    # Use separate connections: this blocks while TXNS is locked, and the canary would report the metastore as down.
     with ExitStack() as stack:
         opened = {
             metastore.name: stack.enter_context(Metastore(metastore, timeout_s=timeout_s)) for metastore in metastores
@@ -150,7 +150,7 @@ def _sight(metastore: Metastore) -> Sight:
 
 
 def apart(first: Mapping[str, Sight], later: Mapping[str, Sight]) -> tuple[Apart, ...]:
-    """By two looks at each metastore, so that work between the questions does not count. Pure."""
+    """Compare two readings of each metastore, so that changes between the requests do not count."""
     found = {}
     for name, other in permutations(first, 2):
         own, its = later[name][1], first[other][1]

@@ -1,4 +1,4 @@
-"""What a metastore does not tell of its load: its host tells the heap and the connections, its database the rest."""
+"""Reads a metastore's load: heap and connections from its host, the rest from its database."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ if TYPE_CHECKING:
     from bdops.transport.ssh.pool import SshPool
 
 SSH_S = 4.0
-"""The checks can do without the hosts, so one that drops our packets may not take all their time."""
+"""The checks work without host data, so an unresponsive host must not use up their time."""
 KEPT = 5
-"""So many clients, and so many statements, are kept: the largest and the longest."""
+"""The number of top clients and longest statements that are kept."""
 LONG_S = 10
 POSTGRES_SESSIONS = f"""
 SELECT pid, usename AS user, host(client_addr) AS address, state = 'active' AS runs, seconds,
@@ -41,7 +41,7 @@ FROM (
                                             WHEN state LIKE 'idle in%' THEN state_change END)::int AS seconds
   FROM pg_stat_activity WHERE datid IS NOT NULL AND usesysid IS NOT NULL) sessions
 """
-"""Every user sees all sessions, but the address and the statement only of its own."""
+"""Every user sees all sessions, but the address and statement only of its own."""
 MYSQL_SESSIONS = f"""
 SELECT id AS pid, user AS "user", substring_index(host, ':', 1) AS address, 1 AS runs, time AS seconds,
        CASE WHEN db = database() AND command IN ('Query', 'Execute') AND time >= {LONG_S}
@@ -56,19 +56,19 @@ MYSQL_COUNTS = """
 SHOW GLOBAL STATUS
 WHERE variable_name IN ('Threads_connected', 'Connection_errors_max_connections', 'wsrep_cluster_size')
 """
-"""Without the right PROCESS the list has only our user's sessions. These count all."""
+"""These counters include all sessions. Without the PROCESS privilege, the process list has only our user's."""
 _LITERAL = re.compile(r"'(?:[^'\\]|\\.|'')*'?")
 _COLUMNS = re.compile(r"(?is)^\s*(SELECT)\s.{60,}?\s(FROM)\s")
 
 
 def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | None) -> tuple[Process, ...]:
-    """Of each metastore, by one command on its host. Never raises for a host: `error` says why it told nothing."""
+    """Read each metastore's process with one SSH command. A failure goes into the `error` field."""
     metastores = with_role(deployment, METASTORE)
     asked = [metastore for metastore in metastores if not metastore.host.ssh.none]
     values: Mapping[str, Process] = {}
     unread: Mapping[str, str] = {}
     if pool and asked:
-        # A slow login goes on after SSH_S: other readings wait for the same connection.
+        # A slow login continues after SSH_S, because other readers wait for the same connection.
         tasks = {one.name: partial(_process, pool, one, timeout_s) for one in asked}
         found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
         values, unread = found.values, found.unread
@@ -99,7 +99,7 @@ def _process(pool: SshPool, metastore: Instance, timeout_s: float) -> Process:
 
 
 def read_database_load(settings: Database | None, timeout_s: float) -> DatabaseLoad:
-    """Raises as `database.rows` does."""
+    """Read the database's sessions. Raises as `database.rows`."""
     if settings is None:
         return DatabaseLoad()
     if settings.kind != "mysql":
@@ -120,20 +120,20 @@ def _with_use(settings: Database, sessions: Sequence[Mapping[str, Any]], counts:
 
 
 def in_use(seen: Sequence[Mapping[str, Any]], port: int, counts: Mapping[str, int]) -> bool | None:
-    """Whether others use the database; None where its sessions do not show that. Pure."""
+    """Return whether others use the database, or None if its sessions cannot show that."""
     if any(one["uses_it"] for one in seen):
         return True
     if counts.get("wsrep_cluster_size", 0) > 1:
         return None  # The metastores may use another member of this Galera cluster.
-    # A standby has no sessions of metastores, and a pooler on another port may have lent bdops its only one.
+    # A standby has no metastore sessions, and a pooler on another port may have given bdops its only one.
     is_direct = any(one["primary_port"] == port for one in seen)
     return False if is_direct and len(seen) >= counts.get("Threads_connected", 0) else None
 
 
 def load_of(sessions: Sequence[Mapping[str, Any]], counts: Mapping[str, int]) -> DatabaseLoad:
-    """Of the rows of either database, and the status of MySQL. Pure."""
+    """Summarize the session rows of either database, and MySQL's status counters."""
     clients = Counter(" from ".join(str(part) for part in (s["user"], s["address"]) if part) for s in sessions)
-    # Metastores take turns at their chores by locks on AUX_TABLE, which they hold, or wait for, as long as they like.
+    # Metastores take turns at housekeeping with locks on AUX_TABLE, which they may hold or await indefinitely.
     long = [s for s in sessions if s["sql"] and "AUX_TABLE" not in str(s["sql"]).upper()]
     long.sort(key=lambda s: (not s["runs"], -s["seconds"]))
     return DatabaseLoad(
@@ -157,5 +157,5 @@ def load_of(sessions: Sequence[Mapping[str, Any]], counts: Mapping[str, int]) ->
 
 
 def _gist(sql: str) -> str:
-    """Without its values, which may be tokens, and without the long list of columns that would hide its tables."""
+    """Shorten a statement: remove literals, which may be tokens, and long column lists, which would hide its tables."""
     return parse.one_line(_COLUMNS.sub(r"\1 ... \2 ", _LITERAL.sub("?", sql), count=1))

@@ -1,4 +1,4 @@
-"""What the answers of Hive's servers say. Pure."""
+"""Parses the responses of Hive's servers."""
 
 from __future__ import annotations
 
@@ -16,35 +16,35 @@ from bdops.core.redaction import redact, redact_as_in
 from bdops.logs.matcher import match_error
 
 STAGE = "stage"
-"""The key under which FrontPage adds to an entry of `/api/v1/queries` what only the query's own page tells."""
+"""The key under which FrontPage adds the stage, from a query's own page, to an entry of `/api/v1/queries`."""
 OPEN, ABORTED = 3, 2
-"""Of the metastore's TxnState."""
+"""Values of the metastore's TxnState."""
 ACQUIRED, WAITING, SHARED_READ = 1, 2, 1
-"""Of its LockState and LockType."""
+"""Values of the metastore's LockState and LockType."""
 OLDEST_KEPT = 20
 SHOWN_CHARS = 400
 START_CHARS, KNOWN_CHARS, SEARCHED_CHARS = 160, 240, 20_000
-"""Of a long error: its start, a known message in it, and how far that is looked for."""
+"""For a long error: the characters kept of its start and of a known message, and how far that is searched for."""
 _COMPACTION_KINDS = {1: "minor", 2: "major"}
 """`CompactionType` in hive_metastore.thrift."""
 NOT_TRIED = ("did not initiate", "attempted")
-"""What the initiator notes where it leaves a table out, in Hive 4 and before."""
+"""The state of a table that the initiator skipped, in Hive 4 and in older versions."""
 UNCLEANED = "ready for cleaning"
 _OLD_POOL = re.compile(r"Old Gen|Tenured|ZHeap|ZGC Old|Shenandoah$")
 _FULL_COLLECTORS = ("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation")
-"""Those that stop the whole JVM for a collection of all its heap."""
+"""The collectors that stop the JVM to collect the whole heap."""
 _CAUSE = re.compile(r"Caused by: ((?:(?!Caused by: ).)*)(?:\n\s+(at [\w.$<>]+\())?")
 _FRAME = re.compile(r"\s+at ([\w.$<>]+)\(")
 _THROWN = re.compile(r"\b(?:[a-z]\w*\.){1,20}[A-Z]\w*(?:Exception|Error)\b(?=((?:(?!\sat [\w.$]+\().){0,400}))")
 
 
 def one_line(text: str | None) -> str:
-    """The start of a statement or an error, without the passwords that table properties may have."""
+    """Return the start of a statement or error on one line, with passwords redacted."""
     return redact(" ".join((text or "")[: 8 * SHOWN_CHARS].split()))[:SHOWN_CHARS]
 
 
 def root_error(text: str | None) -> str | None:
-    """The start of an error, its last cause, and a known message that would be lost between them."""
+    """Return the start of an error, its last cause, and any known message between them."""
     if not text:
         return None
     text = text.strip()
@@ -56,7 +56,7 @@ def root_error(text: str | None) -> str | None:
 
 
 def _last_cause(text: str) -> str:
-    """It comes with the place where it was thrown, which tells whose it is. Tez may write no `Caused by`."""
+    """Return the last cause with the frame that threw it. Tez may omit `Caused by`."""
     if causes := _CAUSE.findall(text):
         cause, *places = _FRAME.split(" ".join(causes[-1]), maxsplit=1)
         return f"{one_line(cause)} at {places[0]}" if places else one_line(cause)
@@ -71,7 +71,7 @@ def _known_message(text: str, *, kept: str) -> str:
     lines = (*known.matching_lines(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
     line = redact(next((line for line in lines if any(mark in line for mark in known.contains)), ""))
     at = max(line.find(mark) for mark in known.contains)
-    # From the start of a word, with a few before it: they often name the file or the container.
+    # Keep a few whole words before the match, because they often name the file or the container.
     before = line[max(at - 80, 0) : at].partition(" ")[2] if at > 80 else line[:at]
     return one_line(before + _FRAME.split(line[at:], maxsplit=1)[0])[:KNOWN_CHARS]
 
@@ -81,13 +81,13 @@ def moment(ms: int | None) -> datetime | None:
 
 
 def conf(page: str, keys: Iterable[str]) -> dict[str, str]:
-    """These settings, as far as the XML of `/conf` has them."""
+    """Extract these settings from the XML of `/conf`."""
     found = {key: re.search(rf"<name>{re.escape(key)}</name>\s*<value>([^<]*)<", page) for key in keys}
     return {key: unescape(value[1]) for key, value in found.items() if value}
 
 
 def metrics(page: Mapping[str, Any]) -> Metrics:
-    """Of `/jmx`. Hive makes a counter when it first counts: with its metrics on, one that is missing is 0."""
+    """Parse `/jmx`. Hive creates a counter on first use, so with metrics enabled a missing one is 0."""
     beans = {bean["name"]: bean for bean in page["beans"]}
     own = {re.sub(r".*name=([^,]*).*", r"\1", name): b for name, b in beans.items() if name.startswith("metrics:")}
 
@@ -95,11 +95,23 @@ def metrics(page: Mapping[str, Any]) -> Metrics:
         return own.get(name, {}).get("Count", 0) if own else None
 
     def lately(name: str) -> int | None:
-        # A new meter takes its first five seconds for the rate of five minutes: one event looks like sixty.
+        # A new meter extrapolates its first five seconds to five minutes, so one event looks like sixty.
         meter = own.get(name, {})
         by_rate = round(meter.get("FiveMinuteRate", 0) * 300)
         return min(by_rate, meter.get("Count", by_rate)) if own else None
 
+    return replace(
+        _jvm_metrics(beans),
+        connections=count("open_connections"),
+        open_sessions=own.get("hs2_open_sessions", {}).get("Value"),
+        waiting_to_compile=count("waiting_compile_ops"),
+        waiting_for_a_thread=own.get("exec_async_queue_size", {}).get("Value"),
+        failed=lately("hs2_failed_queries"),
+        succeeded=lately("hs2_succeeded_queries"),
+    )
+
+
+def _jvm_metrics(beans: Mapping[str, Mapping[str, Any]]) -> Metrics:
     old: Mapping[str, Any] = next(
         (b for name, b in beans.items() if "type=MemoryPool" in name and _OLD_POOL.search(b["Name"])), {}
     )
@@ -123,17 +135,11 @@ def metrics(page: Mapping[str, Any]) -> Metrics:
         old_used_bytes=left.get("used"),
         old_max_bytes=most if (most := old.get("Usage", {}).get("max", -1)) > 0 else None,
         gc_s=sum(pauses) / 1000 if pauses else None,
-        connections=count("open_connections"),
-        open_sessions=own.get("hs2_open_sessions", {}).get("Value"),
-        waiting_to_compile=count("waiting_compile_ops"),
-        waiting_for_a_thread=own.get("exec_async_queue_size", {}).get("Value"),
-        failed=lately("hs2_failed_queries"),
-        succeeded=lately("hs2_succeeded_queries"),
     )
 
 
 def with_gc_now(first: Metrics, second: Metrics) -> Metrics:
-    """The first of two readings of one JVM, with its pauses between them. One collection alone tells no rate."""
+    """Add the pause rate between two readings of one JVM to the first. A single collection gives no rate."""
     passed_s = (second.uptime_s or 0) - (first.uptime_s or 0)
     if passed_s <= 0 or (second.full_collections or 0) - (first.full_collections or 0) < 2:
         return first
@@ -141,7 +147,7 @@ def with_gc_now(first: Metrics, second: Metrics) -> Metrics:
 
 
 def sessions(page: Sequence[Mapping[str, Any]]) -> tuple[Session, ...]:
-    """Of `/api/v1/sessions`."""
+    """Parse `/api/v1/sessions`."""
     return tuple(
         Session(
             id=one["sessionId"],
@@ -156,19 +162,19 @@ def sessions(page: Sequence[Mapping[str, Any]]) -> tuple[Session, ...]:
 
 
 def _runtime_s(query: Mapping[str, Any]) -> float | None:
-    """Of one that ended before it ran, Hive counts from 1970."""
+    """Return the runtime, or None for a query that ended before it ran, which Hive measures from 1970."""
     ms = query.get("runtime")
     return ms / 1000 if ms is not None and 0 <= ms <= (query.get("elapsedTime") or 0) else None
 
 
 def _with_closed_comments(sql: str) -> str:
-    """In one line, a `--` before a statement would seem to take all of it."""
+    """Turn leading `--` comments into a block comment, because on one line they would hide the statement."""
     start = re.match(r"(?:\s*--.*\n)+", sql[: 8 * SHOWN_CHARS])
     return f"/* {redact(start[0]).replace('*', '.')} */ {sql[start.end() :]}" if start else sql
 
 
 def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
-    """Of `/api/v1/queries`. One that has not begun to compile has no id of a query yet, but that of its operation."""
+    """Parse `/api/v1/queries`. A statement that has not begun to compile has only an operation ID."""
     return tuple(
         Query(
             id=shown.get("queryId") or one["operationId"],
@@ -189,7 +195,7 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
 
 
 def transactions(answer: Any) -> Transactions:
-    """Of `get_open_txns_info`, which lists the aborted ones too."""
+    """Parse `get_open_txns_info`, which also lists aborted transactions."""
     still_open = sorted((txn for txn in answer.open_txns if txn.state == OPEN), key=lambda one: one.id)
     return Transactions(
         newest_id=answer.txn_high_water_mark,
@@ -209,7 +215,7 @@ def transactions(answer: Any) -> Transactions:
 
 
 def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
-    """Of `show_locks`, which has an entry for each partition: one for each lock and table."""
+    """Parse `show_locks`, and merge its per-partition entries into one for each lock and table."""
     found = (
         Lock(
             id=entry.lockid,
@@ -227,13 +233,13 @@ def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
         for entry in entries or ()
         if entry.state in (ACQUIRED, WAITING)
     )
-    # The last of each stays: the one that writes, or that says for whom it waits.
+    # The last entry wins, so sort writers and entries that name their blocker to the end.
     ranked = sorted(found, key=lambda lock: (lock.id, lock.blocked_by is not None, not lock.only_reads))
     return tuple({(lock.id, lock.table): lock for lock in ranked}.values())
 
 
 def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
-    """Of `show_compact`: the newest of each table or partition."""
+    """Parse `show_compact`, and keep the newest compaction of each table or partition."""
     history = defaultdict(list)
     for entry in sorted(entries, key=lambda entry: -(entry.id or 0)):
         history[f"{entry.dbname}.{entry.tablename}", entry.partitionname].append(entry)

@@ -1,4 +1,4 @@
-"""The hive-site.xml that each server would read at its next start, over SSH."""
+"""Reads, over SSH, the hive-site.xml that each server would load at its next start."""
 
 from __future__ import annotations
 
@@ -30,12 +30,12 @@ _HOST = r"[\w.-]+(:\d+)?"
 _URL = re.compile(
     rf"jdbc:(?P<kind>postgresql|mysql|mariadb)(:\w+)?://(?P<hosts>{_HOST}(,{_HOST})*)/(?P<name>[\w-]+)(?=\?|$)"
 )
-"""Without its options, which may have a password."""
+"""Matches a JDBC URL up to its options, which may contain a password."""
 _OTHER_KIND = re.compile(r"jdbc:(derby|oracle|sqlserver)\b")
 
 
 def read_site_files(deployment: Deployment, timeout_s: float, pool: SshPool | None) -> tuple[SiteFile, ...]:
-    """Of each server. Never raises for a host: `error` says why its file was not read."""
+    """Read each server's file. A failure goes into the `error` field."""
     files = {instance.name: _unread(instance) for instance in deployment.instances}
     if pool and (asked := [instance for instance in deployment.instances if files[instance.name].path]):
         limit_s = min(timeout_s, request_timeout(READ_S))
@@ -59,7 +59,7 @@ def _site_file(pool: SshPool, server: Instance, addresses: Mapping[str, str], ti
     path, database, password = server.settings.site_file, server.settings.database, None
     text = read_text(pool, server, path, timeout_s=timeout_s)
     if database and database.password and METASTORE in server.roles:
-        with suppress(ConfigError):  # HIVE_DATABASE says that.
+        with suppress(ConfigError):  # HIVE_DATABASE reports this.
             password = reveal(database.password)
     own = dict.fromkeys(("localhost", "127.0.0.1"), server.host.address.lower())
     return parsed(SiteFile(name=server.name, path=path), text, database, password, {**addresses, **own})
@@ -72,9 +72,9 @@ def parsed(
     password: str | None,
     addresses: Mapping[str, str] | None = None,
 ) -> SiteFile:
-    """With what its text shows. `addresses` are those of hosts, by their names. Pure.
+    """Fill in `file` from its text. `addresses` maps host names to addresses.
 
-    The file's password is only compared: a login with it could lock the account.
+    The file's password is only compared, because logging in with it could lock the account.
     """
     try:
         values = parse_site_xml(text, trimmed=False)  # Hive takes a password with the blanks around it.

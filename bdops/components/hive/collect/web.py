@@ -1,4 +1,4 @@
-"""What the web port of a HiveServer2 tells: its metrics, settings, sessions and queries."""
+"""Reads metrics, settings, sessions and queries from a HiveServer2's web port."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from bdops.checks.engine import NO_SUCH_QUESTION
 from bdops.collect.parallel import describe_error
 from bdops.components.hive.client.html_status import FrontPage
 from bdops.components.hive.client.wire import negotiation
@@ -30,13 +29,13 @@ PAGES: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "queries": ("/api/v1/queries/active", parse.queries),
     "history": ("/api/v1/queries/historical", parse.queries),
 }
-"""By the field of a Server, the page of the web port that tells it. Before Hive 4, FrontPage stands in for /api."""
+"""The page and parser for each Server field. Before Hive 4, FrontPage replaces /api."""
 
 
 def read_web(
     instance: Instance, timeout_s: float, fields: tuple[str, ...] = tuple(PAGES), pages: Mapping[str, Any] = PAGES
 ) -> dict[str, Any]:
-    """Those fields of a Server that its web port tells; `web_error` says why one is missing."""
+    """Return these Server fields from the web port. `web_error` explains a missing one."""
     settings: Settings = instance.settings
     if settings.web_port is None:
         return {"web_error": "the inventory names no `web_port`"}
@@ -58,7 +57,7 @@ def read_web(
                 if answer.status == 404 and (entries := front_page.entries(field)) is not None:
                     found[field] = read(entries)
                 elif answer.status == 404:
-                    found.setdefault("web_error", f"{NO_SUCH_QUESTION}{page}")
+                    found.setdefault("web_error", f"the server does not know {page}")
                 elif answer.status in (401, 403):
                     found.setdefault("web_error", _web_refusal(settings, page, answer))
                 else:
@@ -67,7 +66,7 @@ def read_web(
                     found[field] = read(front_page.with_stages(told) if read is parse.queries else told)
             except NotHttp as e:
                 found.setdefault(
-                    "web_error", describe_error(e) + ("" if settings.web_tls else ": does it want `web_tls`?")
+                    "web_error", describe_error(e) + ("" if settings.web_tls else ": it may require `web_tls`")
                 )
             except TimedOut as e:
                 found.setdefault("web_error", describe_error(e))
@@ -80,9 +79,9 @@ def read_web(
 
 
 def _with_gc_now(web: Http, first: Metrics, began: float, until: float) -> Metrics:
-    """Only right after a full collection is there a second look. A JVM that starts has several.
+    """Sample the JVM again if it has just run a full collection and is not still starting.
 
-    It comes last, so that it costs no other page its time.
+    This runs last, so that it takes no time from the other pages.
     """
     if first.since_full_s is None or first.since_full_s > WATCH_GC_S or (first.uptime_s or 0) < STARTED_S:
         return first
@@ -95,11 +94,11 @@ def _with_gc_now(web: Http, first: Metrics, began: float, until: float) -> Metri
 def _web_refusal(settings: Settings, page: str, answer: Response) -> str:
     challenge = answer.headers.get(CHALLENGE, "")
     if "Negotiate" in challenge and not settings.has_kerberos:
-        why = "it wants Kerberos: set `kerberos`"
+        why = "it requires Kerberos: set `kerberos`"
     elif "Negotiate" in challenge or "GSS" in answer.reason:
-        why = f"it does not take our Kerberos ticket: see `server_name` ({short_reason(answer.reason)})"
+        why = f"it rejects our Kerberos ticket: check `server_name` ({short_reason(answer.reason)})"
     elif challenge:
-        why = "it wants a password, which bdops does not send to this port"
+        why = "it requires a password, which bdops does not send to this port"
     else:
-        why = "is bdops' user one of `hive.users.in.admin.role`?"
+        why = "check that bdops' user is in `hive.users.in.admin.role`"
     return f"the web port refuses {page} (HTTP {answer.status}): {why}"

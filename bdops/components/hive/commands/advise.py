@@ -1,4 +1,4 @@
-"""`bdops hive advise`: what makes a query slow."""
+"""The `bdops hive advise` command, which analyzes slow queries."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ if TYPE_CHECKING:
 
 Sql = Annotated[str | None, typer.Argument(metavar="[SQL]", help="One statement, or several with `;`.")]
 File = Annotated[
-    Path | None, typer.Option("--file", metavar="FILE", help="Take the statements from a file; - is stdin.")
+    Path | None, typer.Option("--file", metavar="FILE", help="Read the statements from a file; - is stdin.")
 ]
-Running = Annotated[bool, typer.Option("--running", help="Take the queries that run now (Hive 4).")]
-Database = Annotated[str, typer.Option("--database", metavar="NAME", help="The database of the tables that name none.")]
+Running = Annotated[bool, typer.Option("--running", help="Analyze the queries that are running now (Hive 4).")]
+Database = Annotated[str, typer.Option("--database", metavar="NAME", help="The database of unqualified table names.")]
 Variables = Annotated[
     list[str] | None,
     typer.Option("--hivevar", metavar="NAME=VALUE", help="The value of ${NAME}, with any prefix. Can be repeated."),
@@ -36,21 +36,21 @@ ReadAtMost = Annotated[
     str, typer.Option("--read-at-most", metavar="SIZE", help="With --prove: the most data that one run may scan.")
 ]
 CancelAfter = Annotated[
-    float, typer.Option("--cancel-after", metavar="TIME", parser=parse_time, help="The time for one statement.")
+    float, typer.Option("--cancel-after", metavar="TIME", parser=parse_time, help="The time limit for one statement.")
 ]
 Against = Annotated[
     Path | None,
     typer.Option(
         "--against",
         metavar="FILE",
-        help="An older version: say how much more is read. With --prove, run and compare both.",
+        help="An older version of the script. Reports how much more is read. With --prove, runs and compares both.",
     ),
 ]
 DetailedExitcode = Annotated[bool, typer.Option("--detailed-exitcode", help="Exit 6 when there is a finding.")]
 
 
 def register(app: App) -> None:
-    """Give `bdops hive` this command."""
+    """Add this command to `bdops hive`."""
     app.command(reads=True)(advise)
 
 
@@ -67,9 +67,10 @@ def advise(
     against: Against = None,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
-    """Find what makes a query slow, and write it better. Nothing is changed, and only --prove runs the query.
+    """Find out why a query is slow, and suggest fixes.
 
-    Hive compiles it several times. A statement that is too large for the compiler can harm a HiveServer2 that way.
+    Nothing is changed, and only --prove runs the query. Hive compiles it several times, so a statement that is too
+    large for the compiler can harm a HiveServer2.
 
     Example: bdops hive advise "SELECT * FROM shop.orders WHERE id + 1 = 7" --prove
     """
@@ -116,7 +117,7 @@ def _advised(session: Session, asked: Asked) -> Advised:
 
 
 def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
-    """For people the findings are lines before the report, and for programs tables in it."""
+    """Print the findings as lines before the report. JSON and YAML have them as tables in it."""
     from dataclasses import replace
 
     from bdops.components.hive.advisor import reports

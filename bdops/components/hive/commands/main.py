@@ -1,4 +1,4 @@
-"""bdops hive: what there is to see of Hive, and to do with it."""
+"""The `bdops hive` commands."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 SERVERS = frozenset({"servers"})
 ClusterOption = Annotated[
-    str | None, typer.Option("--cluster", metavar="SELECTOR", help="Which Hive, where the inventory has several.")
+    str | None, typer.Option("--cluster", metavar="SELECTOR", help="The Hive to use, if the inventory has several.")
 ]
 
 app = component_app("hive")
@@ -38,7 +38,9 @@ def _named_servers(session: Session, selector: str | None, file: Path | None, *m
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each metastore and HiveServer2: whether it serves and is registered, its sessions and queries.
+    """Show each metastore and HiveServer2.
+
+    Lists whether it is serving and registered in ZooKeeper, and counts its sessions and queries.
 
     Example: bdops hive status prod/hive
     """
@@ -51,7 +53,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
 @app.command(reads=True)
 def sessions(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """The sessions of all HiveServer2: whose they are, from where, and how long they have been idle.
+    """List client sessions and their idle times.
 
     Example: bdops hive sessions prod/hive
     """
@@ -65,10 +67,10 @@ def sessions(ctx: typer.Context, selector: SelectorArgument = None, state: State
 def queries(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    ended: Annotated[bool, typer.Option("--ended", help="The last ones that have ended, with their errors.")] = False,
+    ended: Annotated[bool, typer.Option("--ended", help="List recently ended statements, with their errors.")] = False,
     state: StateOption = None,
 ) -> None:
-    """The statements that run or wait, the oldest first.
+    """List running and waiting statements, oldest first.
 
     Example: bdops hive queries prod/hive
     """
@@ -86,7 +88,9 @@ def kill(
     accept_risk: AcceptRisk = None,
     cluster: ClusterOption = None,
 ) -> None:
-    """Kill queries. Owner, age and text are shown first.
+    """Kill queries.
+
+    The plan shows each query's owner, age and text.
 
     Example: bdops hive kill hive_20260301120000_4b912f20-bb13-4142-bbe2-e79269599e0b --reason 'cross join'
     """
@@ -108,13 +112,15 @@ def compact(
     ctx: typer.Context,
     table: Annotated[str, typer.Argument(metavar="TABLE", help="An ACID table, as DATABASE.TABLE.")],
     partition: Annotated[
-        list[str] | None, typer.Option("--partition", metavar="NAME", help="Of a table with partitions: ds=2026-03-01.")
+        list[str] | None, typer.Option("--partition", metavar="NAME", help="A partition, such as ds=2026-03-01.")
     ] = None,
     minor: Annotated[bool, typer.Option("--minor", help="Only merge the deltas; leave the base as it is.")] = False,
     accept_risk: AcceptRisk = None,
     cluster: ClusterOption = None,
 ) -> None:
-    """Compact an ACID table, or partitions of it one after the other, and wait until that is done.
+    """Compact an ACID table, and wait for the result.
+
+    Partitions are compacted one after the other.
 
     Example: bdops hive compact shop.orders --partition ds=2026-03-01
     """

@@ -1,4 +1,4 @@
-"""`bdops hive snapshot`: how snapshots of the metastore's database are made and proved."""
+"""The `bdops hive snapshot` commands for the metastore's database."""
 
 from __future__ import annotations
 
@@ -14,14 +14,16 @@ from bdops.cli.snapshots import AllByDefault, Destination, Name, NewestByDefault
 
 
 def register(app: App) -> None:
-    """Give `bdops hive` its snapshots."""
+    """Add the snapshot commands to `bdops hive`."""
     verbs = snapshots_app(app, "hive", "the metastore's database")
 
     @verbs.command()
     def create(
         ctx: typer.Context, selector: SelectorArgument = None, name: Name = None, destination: Destination = None
     ) -> None:
-        """Dump the metastore's database into a file, read it to its end, and note schema version and notification id.
+        """Dump the metastore's database to a file.
+
+        bdops reads the dump back, and records its schema version and notification ID.
 
         Example: bdops hive snapshot create --destination /backup/hive
         """
@@ -40,7 +42,9 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Prove a snapshot: restore it into a throw-away database on this machine, start a metastore on it, compare.
+        """Test that a snapshot can be restored.
+
+        Restores it into a temporary database on this machine, starts a metastore on that, and compares the contents.
 
         Example: bdops hive snapshot drill
         """
@@ -59,7 +63,9 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Compare snapshots with their checksums. A damaged one is named, and does not count any more.
+        """Verify the checksums of snapshots.
+
+        A damaged snapshot is reported, and no longer counts as a backup.
 
         Example: bdops hive snapshot verify
         """

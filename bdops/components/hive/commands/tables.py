@@ -1,4 +1,4 @@
-"""`bdops hive tables`: how large the tables are, and what is wrong with how they are stored."""
+"""The `bdops hive tables` command, which lists table sizes and storage problems."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ if TYPE_CHECKING:
 
 Pattern = Annotated[str, typer.Argument(metavar="[NAME]", help="DATABASE or DATABASE.TABLE; both may have `*`.")]
 Problems = Annotated[
-    bool, typer.Option("--problems", help="Show what makes tables slow, the most costly first, and what mends it.")
+    bool, typer.Option("--problems", help="Show what makes tables slow, the most costly first, and how to fix it.")
 ]
 Files = Annotated[
-    bool, typer.Option("--files", help="Also look into the folders of each table and its last partition. Slower.")
+    bool, typer.Option("--files", help="Also list the files of each table and its last partition. Slower.")
 ]
 Sample = Annotated[
-    bool, typer.Option("--sample", help="As --files, and read the first rows: do the files fit their table?")
+    bool, typer.Option("--sample", help="Like --files, and also check that the first rows match the table.")
 ]
 ColumnStatistics = Annotated[
     bool,
-    typer.Option("--column-statistics", help="Take missing statistics of columns as a problem, which --fix mends."),
+    typer.Option("--column-statistics", help="Treat missing column statistics as a problem for --fix to solve."),
 ]
 Exclude = Annotated[
     list[str] | None,
@@ -38,9 +38,9 @@ Exclude = Annotated[
         "--exclude", metavar="NAME", help="With --fix: leave out this DATABASE.TABLE; `*` works. Can be repeated."
     ),
 ]
-Top = Annotated[int, typer.Option("--top", min=1, help="How many problems are shown, or mended.")]
+Top = Annotated[int, typer.Option("--top", min=1, help="How many problems to show or fix.")]
 Fix = Annotated[
-    bool, typer.Option("--fix", help="Compact and analyze where that mends a problem, as a job. It asks first.")
+    bool, typer.Option("--fix", help="Run a job that compacts and analyzes tables where that helps. Asks first.")
 ]
 DetailedExitcode = Annotated[
     bool,
@@ -49,7 +49,7 @@ DetailedExitcode = Annotated[
 
 
 def register(app: App) -> None:
-    """Give `bdops hive` this command."""
+    """Add this command to `bdops hive`."""
     app.command()(tables)
 
 
@@ -68,23 +68,22 @@ def tables(
     accept_risk: AcceptRisk = None,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
-    """List tables with their sizes, or their problems: small files, statistics, formats, compaction, skew.
+    """List table sizes, or find storage problems.
+
+    Problems include small files, missing statistics, slow formats, overdue compaction and skew.
 
     Example: bdops hive tables shop --problems
     """
     from bdops.components.hive.tables import overview
 
     session = get_session(ctx)
-    if not fix and (within is not None or between or accept_risk or exclude):
-        raise UsageError(
-            "--exclude, --within, --between and --accept-risk are for --fix", hint="bdops hive tables --fix"
-        )
-    if detailed_exitcode and not (fix or problems):
-        raise UsageError("--detailed-exitcode is for --problems and --fix", hint="bdops hive tables --problems")
-    if column_statistics and not (fix or problems):
-        raise UsageError("--column-statistics is for --problems and --fix", hint="bdops hive tables --problems")
-    if odd := [one for one in exclude or () if one.count(".") != 1 or "/" in one]:
-        raise UsageError(f"--exclude {odd[0]} is not DATABASE.TABLE", hint="--exclude shop.orders --exclude 'tmp.*'")
+    _require_valid_options(
+        fix=fix,
+        problems=problems,
+        fix_only=within is not None or bool(between or accept_risk or exclude),
+        report_only={"--detailed-exitcode": detailed_exitcode, "--column-statistics": column_statistics},
+    )
+    _require_table_patterns(exclude or ())
     accepted = accepted_risks(["hive"], accept_risk)
     limits = _limits(session, within, between) if fix else None
     deployment = session.deployment("hive", None)
@@ -106,8 +105,26 @@ def tables(
             session.exit_code = ExitCode.CHANGES_PENDING
 
 
+def _require_valid_options(*, fix: bool, problems: bool, fix_only: bool, report_only: dict[str, bool]) -> None:
+    if fix_only and not fix:
+        raise UsageError(
+            "--exclude, --within, --between and --accept-risk are for --fix", hint="bdops hive tables --fix"
+        )
+    for option, is_given in report_only.items():
+        if is_given and not (fix or problems):
+            raise UsageError(f"{option} is for --problems and --fix", hint="bdops hive tables --problems")
+
+
+def _require_table_patterns(patterns: Sequence[str]) -> None:
+    for pattern in patterns:
+        if pattern.count(".") != 1 or "/" in pattern:
+            raise UsageError(
+                f"--exclude {pattern} is not DATABASE.TABLE", hint="--exclude shop.orders --exclude 'tmp.*'"
+            )
+
+
 def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool) -> None:
-    """A report that is sent to a file must have them. JSON and YAML have them as `notes`."""
+    """Print notes to stdout if they are part of the answer, so that a redirected report has them."""
     from bdops.core.sanitize import sanitize
     from bdops.render.text import TextWriter
 
@@ -121,7 +138,7 @@ def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool)
 
 
 def _limits(session: Session, within_s: float | None, between: str | None) -> Limits:
-    """Made before the tables are read, as that can take minutes of the window."""
+    """Compute the limits before the tables are read, which can take minutes of the window."""
     from bdops.jobs.executor import Limits
 
     return Limits(within_s=window_seconds(session, within_s, between))

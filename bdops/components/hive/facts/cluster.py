@@ -1,4 +1,4 @@
-"""How Hive's servers stand: what checks, gates and lists all ask of a state. Pure."""
+"""Facts about Hive's servers that checks, gates and views derive from a state."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ IDLE_SESSION, QUERY_TIMEOUT = "hive.server2.idle.session.timeout", "hive.query.t
 WORKERS, WORKERS_IN = "hive.compactor.worker.threads", "hive.metastore.runworker.in"
 INITIATOR = "hive.compactor.initiator.on"
 CLEANER = "metastore.compactor.cleaner.on"
-"""From Hive 4 on. Before, the cleaner runs with the initiator, and this is not told."""
+"""This setting exists from Hive 4. In older versions the cleaner runs with the initiator."""
 HOUSEKEEPING = "metastore.housekeeping.threads.on"
-"""From Hive 4 on. Among its threads is the one that ends transactions and locks without a heartbeat."""
+"""This setting exists from Hive 4. One housekeeping thread ends transactions and locks without a heartbeat."""
 BY_WRITE_IDS = "metastore.txn.use.minhistorywriteid"
-"""On by default from Hive 4.2. The cleaner then waits only for the transactions that use its table."""
+"""This is on by default from Hive 4.2. The cleaner then waits only for transactions that use its table."""
 TXN_TIMEOUT = "hive.txn.timeout"
 GIVES_UP = "hive.compactor.initiator.failed.compacts.threshold"
 ELECTION, LEADER = "metastore.housekeeping.leader.election", "metastore.housekeeping.leader.hostname"
 TEZ_POOL, TEZ_QUEUES = "hive.server2.tez.initialize.default.sessions", "hive.server2.tez.default.queues"
 TEZ_SESSIONS = "hive.server2.tez.sessions.per.default.queue"
 METASTORE_THREADS, USUAL_METASTORE_THREADS = "hive.metastore.server.max.threads", 1000
-"""A metastore that calls it `metastore.server.max.threads` answers to this name too."""
+"""A metastore that is configured with `metastore.server.max.threads` also reports it under this name."""
 LOCKS_ON, TXN_MANAGER, LOCK_MANAGER = "hive.support.concurrency", "hive.txn.manager", "hive.lock.manager"
 LOCKS_AT = "hive.zookeeper.namespace"
 SASL, TOKEN_STORE = "hive.metastore.sasl.enabled", "hive.cluster.delegation.token.store.class"
@@ -56,29 +56,29 @@ def servers(state: HiveState, role: str) -> list[Server]:
 
 
 def slow_ones(metastores: Iterable[Server]) -> list[Server]:
-    """Those that serve so slowly that a HiveServer2, which makes several calls for one answer, can seem to hang."""
+    """Return the metastores that are slow enough to make a HiveServer2, which calls them repeatedly, seem to hang."""
     return [metastore for metastore in metastores if (metastore.canary_ms or 0) >= SLOW_METASTORE_MS]
 
 
 def seconds_of(server: Server, setting: str, unit: str) -> float | None:
-    """A time in its settings; None where it is not told. `unit` is that of a bare number."""
-    # Hive goes by how a unit begins (HiveConf.unitFor).
+    """Return a duration setting in seconds, or None if it is not reported. `unit` applies to a bare number."""
+    # Hive matches a unit by its prefix (HiveConf.unitFor).
     told = re.fullmatch(r"(\d+) *(?:(ms|[smhd])[a-z]*|l)?", server.conf.get(setting, "").strip().lower())
     return int(told[1]) * parse_duration(f"1{told[2] or unit}") if told else None
 
 
 def serving(state: HiveState) -> Mapping[str, bool | None]:
-    """Whether each server answers its clients; None where bdops could not tell."""
+    """Return whether each server answers its clients, or None where bdops could not determine that."""
     return {s.name: None if s.failure == "ours" else s.failure is None for s in state.servers or ()}
 
 
 def is_without_transactions(server: Server) -> bool:
-    """False too where it does not tell its settings."""
+    """Return whether the server uses DummyTxnManager. It is False if the settings are unknown."""
     return server.conf.get(TXN_MANAGER, "").endswith("DummyTxnManager")
 
 
 def lock_namespaces(state: HiveState) -> list[str]:
-    """Where in ZooKeeper the HiveServer2 keep their locks; none where they use the metastore, or do not tell."""
+    """Return the ZooKeeper paths under which HiveServer2 instances keep locks."""
     return sorted(
         {
             "/" + s.conf.get(LOCKS_AT, "hive_zookeeper_namespace").strip("/")
@@ -91,19 +91,19 @@ def lock_namespaces(state: HiveState) -> list[str]:
 
 
 def is_called(server: Server, address: str) -> bool:
-    """Whether `host:port` means this server. A name without its domain counts, as hosts' own names often lack it."""
+    """Return whether `host:port` refers to this server. The domain is optional, because host names often lack it."""
     wanted = address.lower()
     host, _, port = wanted.rpartition(":")
     return wanted in server.names or (not is_ip(host) and f"{host.partition('.')[0]}:{port}" in server.names)
 
 
 def address_in(znode: str) -> str:
-    """`host:port` of `serverUri=host:port;version=4.0.1;sequence=0000000001`."""
+    """Return the `host:port` of `serverUri=host:port;version=4.0.1;sequence=0000000001`."""
     return znode.partition(";")[0].removeprefix("serverUri=")
 
 
 def znodes_of(server: Server, znodes: Iterable[str]) -> list[str]:
-    """Those with one of its names; else those that add a domain to one, unless its own domain is known."""
+    """Return the znodes with one of the server's names, or else with a name plus a domain if its own is unknown."""
     alike = [znode for znode in znodes if is_called(server, address_in(znode))]
     hosts = (name.rpartition(":")[0] for name in server.names)
     with_domain = {host.partition(".")[0] for host in hosts if "." in host and not is_ip(host)}
@@ -112,9 +112,9 @@ def znodes_of(server: Server, znodes: Iterable[str]) -> list[str]:
 
 
 def is_surely_its_own(server: Server, znode: str, addresses_of: Callable[[str], Iterable[str]]) -> bool:
-    """Whether a znode has one of its names, or a name that leads to its address. Only such a one may be deleted.
+    """Return whether a znode has one of the server's names, or resolves to its address. Only then may it be deleted.
 
-    A short name proves nothing: once a server's own znode is gone, that of a namesake in another domain fits best.
+    A short name proves nothing: once the server's own znode is gone, a namesake in another domain matches best.
     """
     address = address_in(znode).lower()
     host, _, port = address.rpartition(":")
@@ -122,18 +122,18 @@ def is_surely_its_own(server: Server, znode: str, addresses_of: Callable[[str], 
 
 
 def is_registered(state: HiveState, server: Server) -> bool | None:
-    """Whether clients find a HiveServer2 in ZooKeeper; None where that is not used, or was not read."""
+    """Return whether a HiveServer2 is registered in ZooKeeper, or None if discovery is unused or was not read."""
     found = state.discovery
     return bool(znodes_of(server, found.znodes)) if found and found.path else None
 
 
 def metastore_addresses(server: Server) -> list[str]:
-    """Each `host:port` that a HiveServer2 asks."""
+    """Return the `host:port` of each metastore that a HiveServer2 uses."""
     return [urlsplit(uri.strip()).netloc for uri in server.conf.get(URIS, "").split(",") if uri.strip()]
 
 
 def metastores_of(state: HiveState, server: Server) -> list[Server] | None:
-    """The metastores that a HiveServer2 asks. None: not told, or it has one that the inventory does not know."""
+    """Return the metastores that a HiveServer2 uses, or None if they are unknown or one is not in the inventory."""
     addresses = metastore_addresses(server)
     known = [next((m for m in servers(state, METASTORE) if is_called(m, address)), None) for address in addresses]
     return [m for m in known if m] if known and all(known) else None
@@ -145,19 +145,22 @@ def number(server: Server, key: str) -> int | None:
 
 
 def most_connections(server: Server) -> int | None:
-    """Each connection takes a worker thread. Over HTTP only a request does, so there is no such limit: None."""
+    """Return the worker thread limit.
+
+    It is None over HTTP, where a request holds a thread and a connection does not.
+    """
     return None if server.conf.get(TRANSPORT, "").lower() == "http" else number(server, THREADS)
 
 
 def connections(server: Server) -> int | None:
-    """By its metrics, else by its sessions, which are no more than those."""
+    """Return the connection count from the metrics, or else the session count as a lower bound."""
     if server.metrics.connections is not None:
         return server.metrics.connections
     return None if server.sessions is None else len(server.sessions)
 
 
 def compaction_workers(state: HiveState) -> int | None:
-    """The threads that compact, in servers that serve. Before Hive 4 they run in metastores alone."""
+    """Count the compaction threads of serving servers. Before Hive 4 they run only in metastores."""
     places = {m.conf.get(WORKERS_IN, METASTORE) for m in servers(state, METASTORE) if m.conf}
     able = [s for s in state.servers or () if not s.failure and ("hs2" if s.role == SERVER else METASTORE) in places]
     counts = [number(server, WORKERS) for server in able]
@@ -165,13 +168,13 @@ def compaction_workers(state: HiveState) -> int | None:
 
 
 def compacts_without_transactions(state: HiveState) -> bool:
-    """In Apache's Hive 2 and 3 a worker opens none, and the cleaner waits for locks. Vendors' builds differ."""
+    """Return whether this is Apache Hive 2 or 3, whose workers open no transaction. Vendor builds differ."""
     versions = [server.version for server in servers(state, SERVER) if server.version]
     return bool(versions) and all(re.fullmatch(r"[123]\.\d\.\d\d?", version) for version in versions)
 
 
 def initiates(metastore: Server) -> bool:
-    """With a leader by name, the others run no chores."""
+    """Return whether a metastore runs the initiator. If a leader is named, the others run no housekeeping."""
     leader = metastore.conf.get(LEADER) if metastore.conf.get(ELECTION) != "lock" else None
     leads = not leader or any(is_called(metastore, f"{leader}:{n.rpartition(':')[2]}") for n in metastore.names)
     return leads and metastore.conf.get(INITIATOR, "").lower() == "true"
@@ -182,7 +185,7 @@ def hosts_of(server: Server) -> set[str]:
 
 
 def initiators_beside_workers(state: HiveState) -> list[Server]:
-    """The metastores that serve, run the initiator, and share their host with a HiveServer2 that may compact."""
+    """Return the serving metastores that run the initiator on the host of a HiveServer2 that may compact."""
     working = [s for s in servers(state, SERVER) if s.failure != "refused" and number(s, WORKERS) != 0]
     return [
         m
@@ -193,7 +196,7 @@ def initiators_beside_workers(state: HiveState) -> list[Server]:
 
 
 def compactions_beside(state: HiveState, server: Server) -> list[Compaction]:
-    """The compactions at work that are not known to be on another host than this server."""
+    """Return the running compactions that may be on this server's host."""
     elsewhere = {host for s in state.servers or () if not hosts_of(s) & hosts_of(server) for host in hosts_of(s)}
 
     def is_elsewhere(worker: str) -> bool:
@@ -204,14 +207,14 @@ def compactions_beside(state: HiveState, server: Server) -> list[Compaction]:
 
 
 def with_a_process(state: HiveState) -> list[Server]:
-    """The HiveServer2 that have a process. One that is full or hangs may still tell why on its web port."""
+    """Return the HiveServer2 instances that have a process. A full or hung one may still answer on its web port."""
     return [
         s for s in servers(state, SERVER) if s.failure != "refused" and not (s.failure and not s.conf and s.web_error)
     ]
 
 
 def idle_times(server: Server) -> list[float | None]:
-    """In seconds, for each of its sessions. Hive's own count goes on while a client waits for its statement."""
+    """Return each session's idle time in seconds. Hive's own figure grows while a client waits for a statement."""
     running = [query for query in server.queries or () if query.runs]
     ids, users = {query.session for query in running}, {query.user for query in running}
 
@@ -222,10 +225,10 @@ def idle_times(server: Server) -> list[float | None]:
 
 
 def open_results(server: Server) -> list[Query]:
-    """Statements that are FINISHED, and not closed. One without a job may do all its work while its client reads."""
+    """Return the FINISHED statements that are not closed. One without a job does its work while the client fetches."""
     return [query for query in server.queries or () if query.state == "FINISHED" and not query.ended_at]
 
 
 def without_queries(state: HiveState) -> list[str]:
-    """The HiveServer2 that serve and list no statements."""
+    """Return the serving HiveServer2 instances that do not report their statements."""
     return [server.short for server in servers(state, SERVER) if not server.failure and server.queries is None]

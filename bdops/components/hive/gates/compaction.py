@@ -1,4 +1,4 @@
-"""The gate before a compaction: what it could lose."""
+"""The safety check before a compaction, which finds the rows and files that it could lose."""
 
 from __future__ import annotations
 
@@ -32,27 +32,27 @@ from bdops.core.units import format_list
 from bdops.errors import BdopsError
 
 ROW_IDS_S = 1800.0
-"""For the query that reads the row IDs of one partition."""
+"""The timeout for the query that reads the row IDs of one partition."""
 _INSIDE = (
-    "inside HiveServer2 (`tez.local.mode`). Once any query has failed to read a file there, a compaction can leave its "
-    "table empty. Copy the table's folder, and restart each HiveServer2 first"
+    "inside HiveServer2 (`tez.local.mode`). Once any query has failed to read a file there, a compaction can "
+    "leave its table empty. Copy the table's directory, and restart each HiveServer2 first"
 )
 
 
 def locations(deployment: Deployment, first: str) -> catalog.Locations:
-    """`catalog.locations`, by any metastore that answers."""
+    """Call `catalog.locations` on any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(collect.ANSWER_S)) as metastore:
         return catalog.locations(metastore, first)
 
 
 def locations_for(deployment: Deployment, found: catalog.Locations, table: str) -> catalog.Locations:
-    """`catalog.with_all_parts`, by any metastore that answers."""
+    """Call `catalog.with_all_parts` on any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(collect.ANSWER_S)) as metastore:
         return catalog.with_all_parts(metastore, found, table)
 
 
 def losses(deployment: Deployment, args: Compact, located: catalog.Locations) -> dict[str, str]:
-    """What this compaction could lose, by the gate's rule. Raises OperationFailed, CallFailed and Unreachable."""
+    """Return what this compaction could lose, by gate rule. Raises OperationFailed, CallFailed or Unreachable."""
     table = table_to_compact(with_role(deployment, METASTORE), args)
     part = Part(name=args.partition or "")
     found, unread = _told_by_server(deployment, table, part)
@@ -64,27 +64,29 @@ def losses(deployment: Deployment, args: Compact, located: catalog.Locations) ->
         )
     if others := compaction.sharers(table, part, located.folders):
         found[SHARED_FOLDER] = (
-            f"its files are also those of {format_list(others, 3)}. A compaction can delete or hide their rows. "
-            "Copy those into a new table first. Do not drop a table or a partition there: that can delete the folder"
+            f"its files are also those of {format_list(others, 3)}. A compaction can delete or hide their "
+            "rows. Copy those into a new table first. Do not drop a table or a partition there, because that "
+            "can delete the directory"
         )
     if cut := compaction.cut_columns(table, part):
         found[FIELDS_LOST] = (
-            f"an ALTER has changed {format_list(cut, 3)}. Any value that does not fit is lost for good. "
-            "Give the table its old columns again, or copy the partition's files first"
+            f"an ALTER has changed {format_list(cut, 3)}. Any value that does not fit is lost permanently. "
+            "Restore the table's old columns, or copy the partition's files first"
         )
     if why := "; ".join((*unread, *compaction.lost_rows(table, part, minor=args.minor))):
         copy = f"Write a copy of the table instead, as ORC and after `{statements.ROW_BY_ROW}`"
         found[ROWS_LOST] = f"{why}. {see if table.moved else copy}"
     if compaction.loses_fields(table):
         found[FIELDS_LOST] = (
-            "its files are written anew as Hive reads them. Fields without a column are dropped, as after a rename. "
-            "Values that do not fit their type become NULL. Copy its files first, if they are the only ones"
+            "its files are rewritten as Hive reads them. Fields without a column are dropped, as after a "
+            "rename. Values that do not fit their type become NULL. Copy its files first if they are the only "
+            "copy"
         )
     return found
 
 
 def _told_by_server(deployment: Deployment, table: Table, part: Part) -> tuple[dict[str, str], list[str]]:
-    """Losses by rule, and the `unread_writes` on a Hive 3. A risk stands unless a HiveServer2 rules it out."""
+    """Return losses by rule, and the `unread_writes` on Hive 3. A risk stands unless a HiveServer2 rules it out."""
     unread = list(compaction.unread_writes(table, part)) if table.before_4 and not table.before_3 else []
     local = {} if deployment.settings.compact_in_local_mode else {LOCAL_TEZ: f"Tez may run {_INSIDE}"}
     files = None
@@ -100,7 +102,7 @@ def _told_by_server(deployment: Deployment, table: Table, part: Part) -> tuple[d
 
 
 def after_failure(deployment: Deployment) -> str | None:
-    """Why no compaction may follow a failed step, whatever was accepted before. Raises Unreachable."""
+    """Return why no compaction may follow a failed step, whatever was accepted before. Raises Unreachable."""
     with (
         any_server(with_role(deployment, SERVER), timeout_s=request_timeout(collect.ANSWER_S)) as server,
         suppress(StatementFailed),
@@ -111,7 +113,7 @@ def after_failure(deployment: Deployment) -> str | None:
 
 
 def _may_insert_directly(server: Server) -> bool:
-    """Also where that is not told, or is off now: a session may have had it on."""
+    """Return whether the setting exists or is unknown. Even if it is off now, a session may have enabled it."""
     try:
         rows = server.execute(f"SET {compaction.DIRECT_INSERT}").rows
     except StatementFailed:
@@ -121,14 +123,16 @@ def _may_insert_directly(server: Server) -> bool:
 
 def _not_listed(why: str) -> dict[str, str]:
     return {
-        FOLDER_UNKNOWN: f"its folder was not listed: {why}. Hive may delete what other programs have put there. "
-        "Check with `hdfs dfs -ls -R` that it has only base_, delta_ and delete_delta_ folders with Hive's files. "
-        "Hive 2 also loses the rows of its own files that are named as 000000_0_copy_1"
+        FOLDER_UNKNOWN: (
+            f"its directory was not listed: {why}. Hive may delete files that other programs have put there. Check "
+            "with `hdfs dfs -ls -R` that it has only base_, delta_ and delete_delta_ directories with Hive's "
+            "files. Hive 2 also loses the rows of its own files with names like 000000_0_copy_1"
+        )
     }
 
 
 def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[str, str]:
-    """The cleaner follows a minor compaction too."""
+    """Return the files that the cleaner could delete. It also runs after a minor compaction."""
     if collect.is_cut_off(server, address := address_of(next(iter(table.moved.values()), table.location))):
         return _not_listed(collect.cut_off(address))
     if not (found := collect.stray_files(server, table)):
@@ -139,25 +143,25 @@ def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[st
     lost = {}
     if strays:
         lost[STRAY_FILES] = (
-            f"Hive may delete {format_list(strays, 3)} in {folder.location} and lose their rows. "
-            "They can also hide the table's own rows. Copy the whole folder elsewhere first, and compare the rows"
+            f"Hive may delete {format_list(strays, 3)} in {folder.location} and lose their rows. They can also "
+            "hide the table's own rows. Copy the whole directory elsewhere first, and compare the rows"
         )
     if why := deltas.lost_originals(table, folder):
         lost[ROWS_LOST] = why
     if doubled := deltas.doubled_writes(folder):
         lost[DOUBLED_WRITES] = (
-            f"{format_list(doubled, 2)} in {folder.location} are for the same writes. Queries may get "
-            f"these rows twice. "
-            "Was one copied there? Then Hive may delete rows. Copy the whole folder elsewhere first"
+            f"{format_list(doubled, 2)} in {folder.location} are for the same writes. Queries may get these "
+            "rows twice. If one was copied there, Hive may delete rows. Copy the whole directory elsewhere "
+            "first"
         )
     try:
         with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
             unknown = collect.unknown_writes(metastore, table, folder)
     except BdopsError as e:
-        unknown = f"no metastore told its last write id: {e.message}"
+        unknown = f"no metastore reported its last write id: {e.message}"
     lost |= {UNKNOWN_WRITES: unknown} if unknown else {}
     if not lost and (why := _copied_delta(deployment, server, table, folder)):
-        lost[COPIED_DELTA] = f"{why}. Copy the whole folder elsewhere first, and bring copied rows in by INSERT"
+        lost[COPIED_DELTA] = f"{why}. Copy the whole directory elsewhere first, and add copied rows with INSERT"
     return lost
 
 
@@ -184,7 +188,7 @@ def _copied_delta(deployment: Deployment, server: Server, table: Table, folder: 
 
 
 def _is_cleaned(deployment: Deployment, table: Table) -> bool:
-    """Whether the cleaner has removed all that earlier compactions of the table's one part have replaced."""
+    """Return whether the cleaner has removed everything that earlier compactions of this partition replaced."""
     part = table.parts[-1]
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         compactions = parse.compactions(metastore.call("show_compact", shapes().ShowCompactRequest()).compacts)

@@ -1,4 +1,4 @@
-"""Would a server that runs start again? It has read its file and opened its connections long ago. Pure."""
+"""Predicts whether a running server would start again. It read its configuration and connected long ago."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server, SiteFile
 
 _ROLE_REFUSED = re.compile(r"(password|SASL|LDAP|PAM) authentication failed|FATAL: +role ")
-"""By PostgreSQL, where a role is the same from every host. In MySQL each host can have its own account."""
+"""PostgreSQL rejects a role, which is the same from every host. In MySQL each host can have its own account."""
 _ACCOUNT_REFUSED = re.compile(r"ERROR (1045|1820|1862|3118|4151)\b(?!.*using password: NO)")
-"""By MySQL or MariaDB: a wrong or expired password, or a locked account."""
+"""MySQL or MariaDB reports a wrong or expired password, or a locked account."""
 _NOT_UNDERSTOOD = re.compile(
     r"^(?!ERROR:)\w+:  (?!.*(?:pg_hba|too many|remaining connection|does not exist|database system|permission denied))"
 )
-"""An answer of PostgreSQL to a login, as with `lc_messages` in another language."""
+"""An unrecognized PostgreSQL login error, for example with `lc_messages` set to another language."""
 
 
 def _file(state: HiveState, server: Server) -> SiteFile:
@@ -24,12 +24,12 @@ def _file(state: HiveState, server: Server) -> SiteFile:
 
 
 def may_serve(server: Server) -> bool:
-    """Only then does its stop take something away."""
+    """Return whether the server may be serving. Only then does stopping it reduce availability."""
     return server.failure in (None, "ours")
 
 
 def why_not(state: HiveState, server: Server) -> str | None:
-    """What a server would fail on at its next start."""
+    """Return why the server would certainly fail at its next start."""
     file, database = _file(state, server), state.database
     if file.broken:
         return f"{file.path}: {file.broken}"
@@ -44,13 +44,13 @@ def why_not(state: HiveState, server: Server) -> str | None:
 
 
 def _other_schema(state: HiveState, file: SiteFile) -> bool:
-    """Whether a metastore uses other tables than those that bdops has read."""
+    """Return whether a metastore uses another schema than the one that bdops has read."""
     schemas = state.database.schemas if state.database else {}
     return schemas.get(file.schema or "") is False
 
 
 def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
-    """As `ObjectStore.checkSchema`."""
+    """Apply the test of Hive's `ObjectStore.checkSchema`."""
     if state.schema_versions is None or metastore.conf.get(VERIFIES, "").lower() != "true":
         return None
     if len(state.schema_versions) != 1:
@@ -62,7 +62,7 @@ def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
 
 
 def doubt(state: HiveState, server: Server) -> str | None:
-    """A sign that a server may not start again."""
+    """Return a reason why the server might not start again."""
     file, database = _file(state, server), state.database
     if why := (file.error if file.path else state.unread.get("site_files")):
         return f"its `site_file` is not read: {why}"
@@ -74,29 +74,32 @@ def doubt(state: HiveState, server: Server) -> str | None:
         return None
     if any(refused.search(database.error or "") for refused in (_ROLE_REFUSED, _ACCOUNT_REFUSED, _NOT_UNDERSTOOD)):
         if file.login == "other password":
-            return f"its database refuses the inventory's password. That in {file.path} is another, and is not tried"
+            return (
+                f"its database refuses the inventory's password. {file.path} has a different one, which bdops does "
+                "not try"
+            )
         return "its database refuses the inventory's login, which may be the metastore's too"
     if file.login == "other password" and not database.failure:
-        return f"its database takes the inventory's password, and {file.path} has another one for the same user"
+        return f"its database accepts the inventory's password, but {file.path} has a different one for the same user"
     return None
 
 
 def warning(state: HiveState, server: Server) -> str | None:
-    """`why_not`, or else `doubt`, as a sentence."""
+    """Return the certain or possible start failure as a sentence."""
     if why := why_not(state, server):
         return f"it would not start again: {why}"
     return (why := doubt(state, server)) and f"it may not start again: {why}"
 
 
 def not_checked(state: HiveState, server: Server) -> Iterator[str]:
-    """What its start depends on, and was not looked at."""
+    """Yield what the server's start depends on and bdops could not check."""
     file, database = _file(state, server), state.database
     if why := file.error or state.unread.get("site_files"):
         yield f"its hive-site.xml ({why})"
     if server.role != METASTORE:
         return
     if "database" in state.unread or (database and database.failure):
-        yield "its database (bdops does not get in)"
+        yield "its database (bdops cannot connect)"
     elif database and not database.where:
         yield "its database (the inventory names none)"
     else:

@@ -1,4 +1,4 @@
-"""What of Hive may go down now. Pure."""
+"""The restart gate, which decides which Hive servers may go down now."""
 
 from __future__ import annotations
 
@@ -29,30 +29,30 @@ MANUAL_COMPACTION = "HIVE_MANUAL_COMPACTION"
 NO_START, START_UNKNOWN, OTHERS_JAMMED = "HIVE_NO_START", "HIVE_START_UNKNOWN", "HIVE_OTHERS_JAMMED"
 RULES = {
     **SERVER_RUNS_RULE,
-    LAST_METASTORE: "no metastore would serve, or none of those that a HiveServer2 knows",
-    LAST_SERVER: "no HiveServer2 would serve that clients can find",
-    OTHERS_JAMMED: "on each HiveServer2 that would stay, the compiler has been taken for a minute or more",
-    ROOM: "the HiveServer2 that stay have too few worker threads for the connections of those that go",
+    LAST_METASTORE: "no metastore would serve, or none of those that a HiveServer2 uses",
+    LAST_SERVER: "no HiveServer2 that clients can discover would serve",
+    OTHERS_JAMMED: "on every remaining HiveServer2, the compiler has been busy for a minute or more",
+    ROOM: "the remaining HiveServer2 instances have too few worker threads for all connections",
     NO_DATABASE: "the metastore's database does not answer, and a metastore cannot start without it",
-    NO_START: "a server would not start again: by its hive-site.xml, its login at the database, or the table VERSION",
-    START_UNKNOWN: "a server may not start again: its `site_file` is not read, or has another database or password",
-    UNKNOWN: "it is not known which servers serve, or which of them clients can find",
-    NO_WORKER: "no server has a worker that would carry out a compaction",
+    NO_START: "a server would not start again because of its hive-site.xml, its database login, or the VERSION table",
+    START_UNKNOWN: "a server may not start again: its `site_file` was not read, or names another database or password",
+    UNKNOWN: "it is unknown which servers are serving, or which of them clients can discover",
+    NO_WORKER: "no server has a worker that would run a compaction",
     STRAY_FILES: "a table has files of another program, which Hive may delete unread after a compaction",
-    DOUBLED_WRITES: "two folders are for the same writes, and a compaction may keep the rows of only one",
-    UNKNOWN_WRITES: "a table has a base or delta whose id the metastore has not given out, or that is not told",
+    DOUBLED_WRITES: "two directories hold the same writes, and a compaction may keep the rows of only one",
+    UNKNOWN_WRITES: "a table has a base or delta whose write ID the metastore has not allocated, or may not have",
     COPIED_DELTA: "a delta was copied into the table, or that cannot be ruled out: a compaction can lose its rows",
-    KILL_OVERWRITE: "a killed INSERT OVERWRITE can leave the partitions of a table without transactions empty",
-    FOLDER_UNKNOWN: "the folder of a table that is to be compacted cannot be listed, so it may have stray files",
+    KILL_OVERWRITE: "a killed INSERT OVERWRITE can leave the partitions of a non-transactional table empty",
+    FOLDER_UNKNOWN: "the directory of the table to compact cannot be listed, so it may have stray files",
     SHARED_FOLDER: "another table or partition is declared on files that a compaction would replace",
     TABLES_UNKNOWN: "not all tables were read, so one may be declared on files that a compaction would replace",
     ROWS_LOST: "Hive's compaction is known to lose or change rows of such a table or partition",
-    FIELDS_LOST: "a compaction drops what the files have and the table's columns do not show",
-    LOCAL_TEZ: "Tez runs inside HiveServer2, or that is not told: a compaction can then leave its table empty",
-    COMPACTING: "a metastore that starts would hand out a compaction that a HiveServer2 on its host may be running",
-    MANUAL_COMPACTION: "a compaction that somebody requests during a metastore's restart can run twice and double rows",
-    DDL_RUNS: "a statement such as ALTER, DROP or MSCK is at work in a metastore, and may fail if that stops",
-    TOKENS: "a metastore with Kerberos keeps its delegation tokens only in memory, and its stop ends them",
+    FIELDS_LOST: "a compaction drops data that is in the files but not in the table's columns",
+    LOCAL_TEZ: "Tez runs or may run inside HiveServer2, so a compaction can leave its table empty",
+    COMPACTING: "a starting metastore would reassign a compaction that a HiveServer2 on its host may be running",
+    MANUAL_COMPACTION: "a compaction that is requested during a metastore's restart can run twice and duplicate rows",
+    DDL_RUNS: "a statement such as ALTER, DROP or MSCK is running in a metastore, and may fail if that stops",
+    TOKENS: "a metastore with Kerberos keeps its delegation tokens only in memory, and loses them when it stops",
     **drain.RULES,
 }
 LONG_S = 60
@@ -60,41 +60,26 @@ FULL_HEAP = 0.9
 MANY_SESSIONS = 5
 SLOW_MS = 5000
 DDL_S = 1
-"""Shorter statements come and go faster than a metastore stops: to wait for one gains nothing."""
+"""Shorter statements finish faster than a metastore stops, so waiting for them gains nothing."""
 _DDL = re.compile(r"(?i)(/\*.*\*/\s*|--.*\s)?(alter|drop|msck|truncate|show|create(?!.*\bas\W+(select|with|from)\b))\b")
-"""After comments, whose line ends are lost. CREATE AS SELECT is left out: its time goes to its tasks."""
+"""Matches DDL after comments, whose line breaks are lost. CREATE AS SELECT is excluded, since it mostly runs tasks."""
 READINGS = frozenset(
     {"servers", "discovery", "database", "compactions", "locks", "zookeeper_locks", "schema_versions", "site_files"}
 )
-_DOUBLES = "An initiator that starts on its worker's host gives that to a second worker, which can double rows"
+_DOUBLES = "An initiator that starts on the worker's host reassigns it to a second worker, which can double rows"
 _STOP_WORKERS = "Stop the HiveServer2 on that host first, and start it last"
 
 
 def gate_facts(state: HiveState) -> GateFacts:
-    """One metastore and one HiveServer2 must stay, and each HiveServer2 must keep a metastore of its own list."""
-    metastores, servers = cluster.servers(state, METASTORE), cluster.servers(state, SERVER)
-    takes = {s.name: not s.failure and cluster.is_registered(state, s) is not False for s in servers}
-    room = {s.name: Member(cluster.most_connections(s) if takes[s.name] else 0, _load(s)) for s in servers}
-    serving = {m.name: Member(int(not m.failure)) for m in metastores}
-    pools = [
-        Pool(rule=LAST_METASTORE, name="metastores", members=serving, acceptable=True),
-        Pool(
-            rule=LAST_SERVER, name="HiveServer2", members={n: Member(int(t)) for n, t in takes.items()}, acceptable=True
-        ),
-    ]
-    # A jammed server passes the canary, and takes each new client.
-    free = {s.name: Member(int(takes[s.name] and not stages.is_jammed(s))) for s in servers}
-    if jammed := [s.short for s in servers if takes[s.name] and stages.is_jammed(s)]:
-        name = f"HiveServer2 (statements wait to compile on {format_list(jammed, 3)})"
-        pools.append(Pool(rule=OTHERS_JAMMED, name=name, members=free, verdict=Permission.WAIT, acceptable=True))
-    if sum(takes.values()) > 1 and all(None not in (m.capacity, m.load) for m in room.values()):
-        pools.append(Pool(rule=ROOM, name="HiveServer2", members=room, at_least=0, unit="connections", acceptable=True))
+    """Require that one metastore and one HiveServer2 stay, and that each HiveServer2 keeps one of its metastores."""
     return GateFacts(
         names=frozenset(s.name for s in state.servers or ()),
-        pools=tuple(pools),
+        pools=tuple(_pools(state)),
         budgets=tuple(_own_lists(state)),
         obstacles=(
-            *_obstacles(state),
+            *_unknown_servers(state),
+            *_unknown_discovery(state),
+            *_database_down(state),
             *_unclear_znodes(state),
             *_maybe_the_last(state),
             *_compacting(state),
@@ -106,6 +91,32 @@ def gate_facts(state: HiveState) -> GateFacts:
     )
 
 
+def _pools(state: HiveState) -> Iterator[Pool]:
+    metastores = {m.name: Member(int(not m.failure)) for m in cluster.servers(state, METASTORE)}
+    yield Pool(rule=LAST_METASTORE, name="metastores", members=metastores, acceptable=True)
+
+    servers = cluster.servers(state, SERVER)
+    available = {s.name for s in servers if not s.failure and cluster.is_registered(state, s) is not False}
+    members = {s.name: Member(int(s.name in available)) for s in servers}
+    yield Pool(rule=LAST_SERVER, name="HiveServer2", members=members, acceptable=True)
+    yield from _compiler_pool(servers, available)
+    yield from _connection_pool(servers, available)
+
+
+def _compiler_pool(servers: list[Server], available: set[str]) -> Iterator[Pool]:
+    """Require a server that can compile. A jammed one still passes the canary and accepts new clients."""
+    if jammed := [s.short for s in servers if s.name in available and stages.is_jammed(s)]:
+        free = {s.name: Member(int(s.name in available and not stages.is_jammed(s))) for s in servers}
+        name = f"HiveServer2 (statements wait to compile on {format_list(jammed, 3)})"
+        yield Pool(rule=OTHERS_JAMMED, name=name, members=free, verdict=Permission.WAIT, acceptable=True)
+
+
+def _connection_pool(servers: list[Server], available: set[str]) -> Iterator[Pool]:
+    room = {s.name: Member(cluster.most_connections(s) if s.name in available else 0, _load(s)) for s in servers}
+    if len(available) > 1 and all(None not in (m.capacity, m.load) for m in room.values()):
+        yield Pool(rule=ROOM, name="HiveServer2", members=room, at_least=0, unit="connections", acceptable=True)
+
+
 def _note(state: HiveState, server: Server) -> str | None:
     if not next_start.may_serve(server):
         return next_start.warning(state, server)
@@ -113,7 +124,7 @@ def _note(state: HiveState, server: Server) -> str | None:
 
 
 def _costs(state: HiveState, server: Server) -> Iterator[str]:
-    """What ends with a server, or waits for it. No data is lost by that, so it forbids nothing."""
+    """Yield what a stop would end or delay. No data is lost, so these are notes and not obstacles."""
     running = [query.elapsed_s or 0 for query in server.queries or () if query.runs]
     if (longest_s := max(running, default=0)) >= LONG_S:
         others = f" ({len(running)} run in all)" if running[1:] else ""
@@ -124,9 +135,9 @@ def _costs(state: HiveState, server: Server) -> Iterator[str]:
     elif running[1:]:
         yield f"it runs {len(running)} statements, and no other server takes them over. A restart by bdops waits"
     elif server.role == SERVER and server.queries is None:
-        yield "what it runs was not told: its sessions and their statements end with it"
+        yield "it does not report what it runs: its sessions and their statements end with it"
     sessions = server.sessions or ()
-    # A few young ones are probes, as is the one that read this state.
+    # A few new sessions are probes, including the one that read this state.
     if len(sessions) >= MANY_SESSIONS or any((session.age_s or 0) >= LONG_S for session in sessions):
         count = plural(len(sessions), "session")
         yield f"it ends {count}, whose clients must connect again, and lose their settings and temporary tables"
@@ -135,34 +146,39 @@ def _costs(state: HiveState, server: Server) -> Iterator[str]:
 
 @per_state
 def _first_compactions(state: HiveState) -> dict[str, str]:
-    """By server, the name of the first compaction that it works on."""
+    """Map each server to the name of the first compaction that it is running."""
     working = (compaction for compaction in reversed(state.compactions or ()) if compaction.state == "working")
     return {server.name: compaction.name for compaction in working if (server := worker_of(state, compaction))}
 
 
 def side_effects(state: HiveState, server: Server) -> Iterator[str]:
-    """The costs of a stop that no drain takes away."""
-    if compaction := _first_compactions(state).get(server.name):
-        yield f"it compacts {compaction}, which must then begin anew"
-    if [m for m in cluster.servers(state, METASTORE) if not m.failure and cluster.initiates(m)] == [server]:
-        yield "it alone runs the initiator: no compaction is begun while it is down"
+    """Yield the costs of a stop that a drain does not avoid."""
     without = replace(state, servers=tuple(s for s in state.servers or () if s.name != server.name))
-    if without.servers and cluster.compaction_workers(state) and cluster.compaction_workers(without) == 0:
-        yield "it alone has workers: nothing is compacted while it is down"
-    peers = [s for s in cluster.servers(without, server.role) if not s.failure]
-    if peers and all(map(_is_heap_full, peers)):
-        yield (
-            f"its clients go to {format_list((s.short for s in peers), 3)}, whose heap is nearly full: restart "
-            f"that first"
-        )
-    if peers and all((s.canary_ms or 0) >= SLOW_MS for s in peers):
-        yield f"its clients go to {format_list((s.short for s in peers), 3)}, where a simple call takes seconds"
+    yield from _effects_on_compaction(state, without, server)
+    yield from _effects_on_peers([s for s in cluster.servers(without, server.role) if not s.failure])
     if server.role == METASTORE and state.database and any(b.waited_s >= LONG_S for b in state.database.blockers):
         yield "a lock in its database keeps others waiting, and it may not start again until that ends (HIVE_DATABASE)"
     if server.role == METASTORE and (silent := cluster.without_queries(state)):
-        yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {format_list(silent, 3)}"
-    if unseen := ", ".join(next_start.not_checked(state, server)):
-        yield f"not checked for its next start: {unseen}"
+        yield f"bdops cannot wait for DDL, which may end half done: no statement list from {format_list(silent, 3)}"
+    if unchecked := ", ".join(next_start.not_checked(state, server)):
+        yield f"not checked for its next start: {unchecked}"
+
+
+def _effects_on_compaction(state: HiveState, without: HiveState, server: Server) -> Iterator[str]:
+    if compaction := _first_compactions(state).get(server.name):
+        yield f"it compacts {compaction}, which must then start over"
+    if [m for m in cluster.servers(state, METASTORE) if not m.failure and cluster.initiates(m)] == [server]:
+        yield "it alone runs the initiator: no compaction is queued while it is down"
+    if without.servers and cluster.compaction_workers(state) and cluster.compaction_workers(without) == 0:
+        yield "it alone has workers: nothing is compacted while it is down"
+
+
+def _effects_on_peers(peers: list[Server]) -> Iterator[str]:
+    names = format_list((peer.short for peer in peers), 3)
+    if peers and all(map(_is_heap_full, peers)):
+        yield f"its clients go to {names}, whose heap is nearly full: restart that first"
+    if peers and all((peer.canary_ms or 0) >= SLOW_MS for peer in peers):
+        yield f"its clients go to {names}, where a simple call takes seconds"
 
 
 def _no_start(state: HiveState) -> Iterator[Obstacle]:
@@ -185,7 +201,7 @@ def _tokens(state: HiveState) -> Iterator[Obstacle]:
 
 
 def _forgets_tokens(server: Server) -> bool:
-    """Where no store is set, a metastore keeps them in memory, and tells no class or that of its manager."""
+    """Return whether tokens are kept in memory. Without a store, a metastore reports no class or its manager's."""
     store = server.conf.get(cluster.TOKEN_STORE, "").rpartition(".")[2]
     in_memory = store in ("", "MemoryTokenStore", "MetastoreDelegationTokenManager")
     return in_memory and server.conf.get(cluster.SASL, "").lower() == "true"
@@ -210,9 +226,9 @@ def _own_lists(state: HiveState) -> Iterator[Budget]:
 
 
 def _compacting(state: HiveState) -> Iterator[Obstacle]:
-    """An initiator that starts takes all workers of its host for dead, also those of a HiveServer2 (HIVE-29186).
+    """Guard against HIVE-29186: a starting initiator treats all workers on its host as dead, even in a HiveServer2.
 
-    Where metastores elect a leader by a lock, the stop of any of them can start the initiator of another.
+    If metastores elect a leader with a lock, stopping any of them can start the initiator of another.
     """
     for metastore in cluster.initiators_beside_workers(state):
         stops = initiator_starters(state, metastore)
@@ -232,7 +248,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
         yield metastore.short, f"its host may run a compaction: they were not read. {_DOUBLES}", Permission.UNKNOWN
         return
     for working in cluster.compactions_beside(state, metastore):
-        # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
+        # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 keeps compacting.
         harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
         gone = f". {lost.render()} If the worker is gone, accept the risk" if lost else ""
         yield working.name, harm + gone, Permission.WAIT
@@ -246,7 +262,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
 
 
 def _ddl(state: HiveState) -> Iterator[Obstacle]:
-    """A metastore does not finish its calls on SIGTERM, and Hive does not tell at which one a statement is."""
+    """Wait for long DDL. A metastore drops its calls on SIGTERM, and Hive does not say which one a statement uses."""
     for server in cluster.servers(state, SERVER):
         known = cluster.metastores_of(state, server)
         metastores = cluster.servers(state, METASTORE) if known is None else known
@@ -269,7 +285,7 @@ def _addresses(server: Server) -> set[str]:
 
 
 def _same_server(one: Server, other: Server) -> str | None:
-    """Why two entries of the inventory seem to be one server, or one load balancer. A metastore tells no process."""
+    """Return why two inventory entries seem to be one server or one load balancer. Metastores report no process."""
     remedy = "name each server once, by its own address"
     if one.metrics.process and one.metrics.process == other.metrics.process:
         return f"its web port leads to the same process as that of {other.short}: {remedy}"
@@ -279,7 +295,7 @@ def _same_server(one: Server, other: Server) -> str | None:
 
 
 def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
-    """A drain deletes a server's znodes, and a HiveServer2 that loses its own shuts down."""
+    """Refuse ambiguous znodes. A drain deletes a server's znodes, and a HiveServer2 that loses its own shuts down."""
     znodes = state.discovery.znodes if state.discovery and state.discovery.removable else ()
     servers = cluster.servers(state, SERVER)
     fitting = {s.name: {cluster.address_in(one).lower() for one in cluster.znodes_of(s, znodes)} for s in servers}
@@ -296,38 +312,46 @@ def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
 
 
 def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
-    """A sound HiveServer2 is silent too for a session that has picked a metastore that hangs, or is slow."""
+    """Protect a silent HiveServer2 that may be healthy, because the probe's session picked a hung or slow metastore."""
     servers = cluster.servers(state, SERVER)
     metastores = cluster.servers(state, METASTORE)
     hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *cluster.slow_ones(metastores))]
     for one in servers if hung and all(s.failure for s in servers) else ():
         if one.failure == "silent" and one.queries is not None:
             harm = (
-                f"it may only wait for {format_list(hung, 3)}, and be the last that serves. Mend that metastore first"
+                f"it may only be waiting for {format_list(hung, 3)}, and be the last that serves. Fix that "
+                "metastore first"
             )
             yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
 
 
-def _obstacles(state: HiveState) -> Iterator[Obstacle]:
-    metastores, servers = cluster.servers(state, METASTORE), cluster.servers(state, SERVER)
-    for role in (metastores, servers):
-        names = frozenset(s.name for s in role)
-        for one in (s for s in role if s.failure == "ours"):
-            yield Obstacle(UNKNOWN, one.short, one.error or "", Permission.UNKNOWN, names, acceptable=True)
-        for one, other in combinations(role, 2):
-            if why := _same_server(one, other):
-                yield Obstacle(UNKNOWN, one.short, why, Permission.UNKNOWN, names, acceptable=True)
-    for one in (m for m in metastores if m.conf_is_late):
-        why = "it is too slow to tell its settings: give a longer --timeout"
-        yield Obstacle(UNKNOWN, one.short, why, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
+def _unknown_servers(state: HiveState) -> Iterator[Obstacle]:
+    metastores = cluster.servers(state, METASTORE)
+    for peers in (metastores, cluster.servers(state, SERVER)):
+        names = frozenset(s.name for s in peers)
+        for server in (s for s in peers if s.failure == "ours"):
+            yield Obstacle(UNKNOWN, server.short, server.error or "", Permission.UNKNOWN, names, acceptable=True)
+        for server, other in combinations(peers, 2):
+            if why := _same_server(server, other):
+                yield Obstacle(UNKNOWN, server.short, why, Permission.UNKNOWN, names, acceptable=True)
+    for server in (m for m in metastores if m.conf_is_late):
+        why = "it is too slow to report its settings: use a longer --timeout"
+        yield Obstacle(UNKNOWN, server.short, why, Permission.UNKNOWN, frozenset({server.name}), acceptable=True)
+
+
+def _unknown_discovery(state: HiveState) -> Iterator[Obstacle]:
+    servers = cluster.servers(state, SERVER)
     names = frozenset(s.name for s in servers)
     if state.discovery is None:
         why = state.unread.get("discovery", "it was not read")
         yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
     elif {cluster.is_registered(state, s) for s in servers if not s.failure} == {False}:
-        why = "none of those that serve is in it by its name: see `zookeeper_namespace` and `server_name`"
+        why = "no serving HiveServer2 is registered under its name: check `zookeeper_namespace` and `server_name`"
         yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
-    database = state.database
+
+
+def _database_down(state: HiveState) -> Iterator[Obstacle]:
+    database, metastores = state.database, cluster.servers(state, METASTORE)
     if database and database.where and database.failure == "error" and all(m.failure for m in metastores):
         harm = f"no metastore would start: {database.error}"
         everyone = frozenset(s.name for s in state.servers or ())

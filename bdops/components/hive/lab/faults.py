@@ -1,6 +1,6 @@
-"""What can be broken in the lab's Hive, and healed again.
+"""Faults that can be injected into the lab's Hive, and how each is repaired.
 
-What takes Hive days is written into its database: an old transaction, failed compactions, large tables.
+Faults that take days to develop are written into the database: an old transaction, failed compactions, large tables.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ if TYPE_CHECKING:
 FAULTS = Faults()
 HOLDER = "hive-sessions"
 OWNER = "lab-fault"
-"""Whose the sessions, transactions and rows of the faults are."""
+"""The user name on the sessions, transactions and rows that faults create."""
 FOUR_DAYS_MS = 4 * 86_400_000
 VISIBLE_WAIT_S = 12
 
 
 def heal_all(lab: Lab, target: str | None) -> None:
-    """Start what does not run, and wait until all serve."""
+    """Start every stopped server, and wait until all are serving."""
     hive.start(lab, lab.say)
 
 
@@ -133,7 +133,7 @@ def _metastore(lab: Lab) -> Metastore:
 
 
 def _txn_sql(lab: Lab, statements: str) -> None:
-    """Before Hive 4, the tables of transactions have names without quotes."""
+    """Run SQL on the transaction tables, whose names are unquoted before Hive 4."""
     sql(lab, statements.replace('"', "") if release_of(lab).before_4 else statements)
 
 
@@ -162,7 +162,7 @@ def _set_initiator(lab: Lab, *, on: bool) -> None:
 
 @FAULTS.add("hive-initiator-off", shows=("HIVE_COMPACTOR",), heal=lambda lab, target: _set_initiator(lab, on=True))
 def break_initiator(lab: Lab, target: str | None) -> None:
-    """No metastore begins compactions."""
+    """No metastore initiates compactions."""
     _set_initiator(lab, on=False)
 
 
@@ -197,7 +197,7 @@ def break_tables(lab: Lab, target: str | None) -> None:
     if release_of(lab).before_3:
         raise UsageError("Hive 2 has no TXN_TO_WRITE_ID, which this fault fills", hint="use a lab of Hive 3 or 4")
     heal_tables(lab, target)
-    # Hive would soon clean old ids. Future ones would be another fault: a counter that is behind.
+    # Hive would soon clean up old IDs. Future IDs would be a different fault: a counter that is behind.
     ours = f"""OLD."T2W_DATABASE" = '{OWNER}'"""
     _txn_sql(lab, f'CREATE RULE uncleaned AS ON DELETE TO "TXN_TO_WRITE_ID" WHERE {ours} DO INSTEAD NOTHING')
     rows = f"SELECT -n, '{OWNER}', 't', n FROM generate_series(1, 510000) n"

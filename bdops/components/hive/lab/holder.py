@@ -1,6 +1,6 @@
-"""Sessions that are held until SIGTERM: the process of some faults.
+"""Holds HiveServer2 sessions open until SIGTERM, for some lab faults.
 
-Run as `python -m bdops.components.hive.lab.holder FOLDER LAB HOST COUNT`.
+Run as `python -m bdops.components.hive.lab.holder DIRECTORY LAB HOST COUNT`.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""Hive in a lab with Kerberos, or with TLS and a password. With both, the login is by Kerberos.
+"""Configures the lab's Hive for Kerberos, or for TLS and a password. With both, the login uses Kerberos.
 
-No server has the transport mode http: in that Hive 4.0.1 listens on all addresses of this machine.
+No server uses the HTTP transport mode, because Hive 4.0.1 then listens on all addresses of this machine.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ BY_PASSWORD = {"hive.server2.authentication": "CUSTOM", "hive.server2.custom.aut
 
 
 def name_of(lab: Lab, host: str) -> str:
-    """What Hive's servers call a host."""
+    """Return the name by which Hive's servers know a host."""
     return kdc.host_name(host) if lab.kerberos else host
 
 
 def site(lab: Lab, role: str, host: str, own: Path) -> dict[str, object]:
-    """What logins and TLS add to a server's hive-site.xml. `own` is the folder of that file."""
+    """Return the authentication and TLS settings for a hive-site.xml in the directory `own`."""
     found: dict[str, object] = {}
     if lab.secure:
         found |= _tls(lab, role, own)
@@ -49,7 +49,7 @@ def _tls(lab: Lab, role: str, own: Path) -> dict[str, object]:
         **{f"hive.{port}.keystore.{key}": value for port in ports for key, value in store.items()},
         "hive.server2.use.SSL": True,
         "hive.server2.webui.use.ssl": True,
-        # The ZooKeeper of a secured lab speaks nothing but TLS, which bdops does not for Hive.
+        # A secured lab's ZooKeeper accepts only TLS, which bdops does not support for Hive's discovery.
         "hive.server2.support.dynamic.service.discovery": False,
     }
 
@@ -61,7 +61,7 @@ def _kerberos(lab: Lab, role: str, host: str) -> dict[str, object]:
         "hive.metastore.sasl.enabled": True,
         "hive.metastore.kerberos.keytab.file": keytab,
         "hive.metastore.kerberos.principal": f"hive/_HOST@{kdc.REALM}",
-        # For doAs: each metastore must know the tokens that the other has given out.
+        # For doAs, each metastore must know the tokens that the other has issued.
         "hive.cluster.delegation.token.store.class": f"org.apache.hadoop.hive.{package}.DBTokenStore",
     }
     if role == METASTORE:
@@ -92,7 +92,7 @@ def prepare(lab: Lab, role: str, host: str, own: Path) -> None:
             "hadoop.security.authentication": "kerberos",
             "hadoop.security.authorization": True,
             "hadoop.rpc.protection": "privacy",
-            # Tez wants its folders to be the server's own, and on this machine they are of who runs the lab.
+            # Tez requires that the server owns its directories, and here they belong to whoever runs the lab.
             "hadoop.security.auth_to_local": f"RULE:[2:$1](hive)s/.*/{user()}/\nDEFAULT",
             f"hadoop.proxyuser.{user()}.hosts": "*",
             f"hadoop.proxyuser.{user()}.users": OPERATOR,
@@ -108,7 +108,7 @@ def prepare(lab: Lab, role: str, host: str, own: Path) -> None:
 
 
 def _write_stores(lab: Lab, host: str, own: Path) -> None:
-    """Hive reads no PEM."""
+    """Write PKCS12 stores, because Hive cannot read PEM."""
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
     from cryptography.hazmat.primitives.serialization import pkcs12
@@ -134,7 +134,7 @@ def java_options(lab: Lab) -> list[str]:
 
 
 def inventory(lab: Lab) -> dict[str, Any]:
-    """What the inventory says of all servers."""
+    """Return the inventory settings that all servers share."""
     found: dict[str, Any] = {}
     if lab.secure:
         found |= {"tls": {"ca": str(security.ca_file(lab))}, "web_tls": True, "zookeeper": []}

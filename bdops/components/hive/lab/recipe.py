@@ -1,4 +1,4 @@
-"""What the lab is told about Hive."""
+"""The lab recipe for Hive."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The versions of Hive that a lab runs, each with the Hadoop and the Tez that it was built against."""
+"""The Hive versions that a lab can run, each with the Hadoop and Tez that it was built against."""
 
 from __future__ import annotations
 
@@ -15,10 +15,9 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HiveRelease(Release):
-    """scripts: the artifact with the SQL that makes the database's tables.
+    """A Hive release. `scripts` is the artifact with the schema SQL, and `schema` names the scripts to run.
 
-    schema: which of them are run.
-    site: what its hive-site.xml needs beyond that of Hive 4.
+    `site` has the hive-site.xml settings that it needs in addition to those of Hive 4.
     """
 
     scripts: str
@@ -40,7 +39,7 @@ def release_of(lab: Lab) -> HiveRelease:
 
 _HADOOP = ("common", "hdfs", "mapreduce-client-core", "mapreduce-client-common")
 _BEFORE_4 = {
-    # Compactions are jobs of MapReduce, which a metastore runs.
+    # Compactions are MapReduce jobs, which a metastore runs.
     "hive.compactor.worker.threads": 1,
     "mapreduce.framework.name": "local",
     "hive.exec.dynamic.partition.mode": "nonstrict",
@@ -52,10 +51,10 @@ RELEASES = (
         requires=("zk",),
         securable=True,
         artifacts=(
-            # What logins by SAML need is not on Maven Central. HBase is large, and nothing here uses it.
+            # The SAML dependencies are not on Maven Central. HBase is large and unused here.
             "org.apache.hive:hive-service:4.0.1 -net.shibboleth.tool -org.opensaml -org.apache.hbase",
             "org.apache.hive:hive-exec:4.0.1",
-            # The scripts that make the database's tables are in no jar.
+            # The schema scripts are not in any jar.
             "org.apache.hive:hive-standalone-metastore-server:4.0.1:tar.gz:bin",
             "org.apache.hive:hive-standalone-metastore-server:4.0.1",
             "org.apache.hadoop:hadoop-common:3.3.6",
@@ -115,7 +114,7 @@ RELEASES = (
             "org.postgresql:postgresql:42.7.3",
             "com.lmax:disruptor:3.3.6",
         ),
-        # Else a client gets no log of its statement, and so no counters.
+        # Otherwise a client gets no statement log, and so no counters.
         site=_BEFORE_4 | {"hive.async.log.enabled": False},
     ),
 )

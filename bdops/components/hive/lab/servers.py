@@ -1,6 +1,6 @@
-"""Hive in the lab: PostgreSQL, two metastores, and two HiveServer2 that run Tez in their own process.
+"""Runs Hive in the lab: PostgreSQL, two metastores, and two HiveServer2 instances with Tez in local mode.
 
-The warehouse is a folder of this machine: neither HDFS nor YARN is needed.
+The warehouse is a local directory, so neither HDFS nor YARN is needed.
 """
 
 from __future__ import annotations
@@ -39,8 +39,11 @@ METASTORE_PORT, SERVER_PORT, WEB_PORT, POSTGRES_PORT = 9083, 10000, 10002, 5433
 USER = "hive"
 WAREHOUSE = "hive-warehouse"
 WAREHOUSE_URI = f"file:///proc/self/cwd/{WAREHOUSE}"
-"""By a link in each server's working folder. Hive takes a transactional table for empty when a part of its path begins
-with a dot, as `~/.local` does (AcidUtils.acidTempDirFilter)."""
+"""A link in each server's working directory.
+
+Hive treats a transactional table as empty if a part of its path begins with a dot, as in `~/.local`
+(AcidUtils.acidTempDirFilter).
+"""
 WORKER_THREADS = 30
 START_S = 420
 
@@ -50,7 +53,7 @@ def compactor_on(lab: Lab) -> str:
 
 
 def warehouse(lab: Lab) -> Path:
-    """Has `managed` and `external`, the folders of the tables."""
+    """Return the warehouse directory, which contains `managed` and `external`."""
     return lab.folder / WAREHOUSE
 
 
@@ -67,14 +70,14 @@ def database_of(lab: Lab) -> Database:
 
 
 def site(lab: Lab, role: str, host: str) -> dict[str, object]:
-    """A server's hive-site.xml."""
+    """Return the settings of a server's hive-site.xml."""
     own, address = conf_dir(lab, role, host), lab.host(host).address
     both = {
         "javax.jdo.option.ConnectionURL": f"jdbc:postgresql://{POSTGRES_HOST}:{POSTGRES_PORT}/metastore",
         "javax.jdo.option.ConnectionDriverName": "org.postgresql.Driver",
         "javax.jdo.option.ConnectionUserName": USER,
         "javax.jdo.option.ConnectionPassword": security.password(lab, USER),
-        # Hive 2 has one folder for both kinds of tables.
+        # Hive 2 has one directory for both kinds of tables.
         "hive.metastore.warehouse.dir": f"{WAREHOUSE_URI}/{'external' if release_of(lab).before_3 else 'managed'}",
         "hive.metastore.warehouse.external.dir": f"{WAREHOUSE_URI}/external",
         "hive.metastore.event.db.notification.api.auth": False,
@@ -148,7 +151,7 @@ def site(lab: Lab, role: str, host: str) -> dict[str, object]:
 
 
 def write_site(lab: Lab, role: str, host: str, changed: Mapping[str, object] | None = None) -> bool:
-    """Write a server's configuration; whether it was another one before."""
+    """Write a server's configuration, and return whether it changed."""
     file = conf_dir(lab, role, host) / "hive-site.xml"
     text = metastore_process.site_xml(
         site(lab, role, host) | logins.site(lab, role, host, file.parent) | dict(changed or {})
@@ -160,7 +163,7 @@ def write_site(lab: Lab, role: str, host: str, changed: Mapping[str, object] | N
 
 
 def _hosts_file(lab: Lab, own: str) -> str:
-    """This machine's name may be one more of the server's host: as `_HOST` of Kerberos, or where Tez 0.9 listens."""
+    """Render a hosts file. This machine's name may alias the server's host, for Kerberos' `_HOST` and for Tez 0.9."""
     is_own = lab.kerberos or release_of(lab).java == LEGACY
     names = {host.address: [logins.name_of(lab, host.name), host.name] for host in lab.hosts}
     names["127.0.0.1"] = ["localhost"]
@@ -243,12 +246,12 @@ def programs(lab: Lab) -> Sequence[Program]:
 
 
 def sql(lab: Lab, statements: str, name: str = "metastore") -> str:
-    """What psql prints for these statements in one of the lab's databases."""
+    """Run statements in one of the lab's databases, and return psql's output."""
     return database.run(database_of(lab), "psql", [*database.PSQL, f"--dbname={name}"], timeout_s=120, given=statements)
 
 
 def start_database(lab: Lab) -> None:
-    """Start PostgreSQL. A new one gets the metastore's tables; their database has its name only once it is whole."""
+    """Start PostgreSQL, and create the metastore database if needed. It gets its name only once it is complete."""
     lab.start(POSTGRES, POSTGRES_HOST)
     lab.wait("PostgreSQL", lambda: bool(sql(lab, "SELECT 1", "postgres")), 120, of=[(POSTGRES, POSTGRES_HOST)])
     if sql(lab, "SELECT 1 FROM pg_database WHERE datname = 'metastore'", "postgres").strip():
@@ -264,7 +267,7 @@ def start_database(lab: Lab) -> None:
 
 
 def serves(one: Instance) -> bool:
-    """Raises BdopsError where it does not."""
+    """Probe a server. Raises BdopsError if it is not serving."""
     if METASTORE in one.roles:
         with Metastore(one, timeout_s=30) as metastore:
             return bool(metastore.call("get_all_databases"))
@@ -279,7 +282,7 @@ def await_serving(lab: Lab, role: str, hosts: Sequence[str]) -> None:
 
 def start(lab: Lab, say: ProgressCallback) -> None:
     start_database(lab)
-    # The first metastore of a new database writes its catalog and roles: two at once would collide.
+    # The first metastore on a new database writes its catalog and roles, and two at once would collide.
     for host in HOSTS[METASTORE]:
         lab.start(METASTORE, host)
         if not sql(lab, 'SELECT 1 FROM "ROLES"').strip():
@@ -301,7 +304,7 @@ def signal_database(lab: Lab, number: signal.Signals) -> None:
 
 
 def stop(lab: Lab, say: ProgressCallback) -> None:
-    """Kill the Java servers: all that they know is in the database, and each would take long to say goodbye."""
+    """Kill the Java servers. Their state is in the database, and a graceful stop is slow."""
     signal_database(lab, signal.SIGCONT)
     for role in (SERVER, METASTORE):
         for host in HOSTS[role]:

@@ -1,6 +1,6 @@
-"""A small warehouse with the faults that `hive advise` and `hive tables --problems` look for.
+"""Loads a small warehouse with the problems that `hive advise` and `hive tables --problems` look for.
 
-Files are written directly where that is possible: each statement that Tez runs takes seconds.
+Files are written directly where possible, because each Tez statement takes seconds.
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ COUNTRIES = ("de", "fr", "in", "jp", "br", "us", "ng", "cn")
 COLUMNS = "id bigint, user_id int, code string, amount int, country string"
 NAMES = "id, user_id, code, amount, country"
 MADE = "bdops.lab.made"
-"""A table has this property once it is whole."""
+"""A table gets this property once it is complete."""
 _WITH_EVENTS = ("orders", "users", "tiny")
 
 Run = Callable[[str], object]
 
 
 def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
-    """Make the tables that are not there yet. Their sizes are fixed: the faults need them."""
+    """Create the missing tables. Their sizes are fixed, because the problems depend on them."""
     with Server(servers.instance(lab, SERVER, servers.HOSTS[SERVER][0]), timeout_s=300) as server:
         server.execute(f"CREATE DATABASE IF NOT EXISTS {DATABASE}")
         server.execute(f"CREATE DATABASE IF NOT EXISTS {CROWD}")
@@ -51,12 +51,12 @@ def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
 
 
 def folder(lab: Lab, table: str) -> Path:
-    """Where the files of an external table are."""
+    """Return the directory of an external table."""
     return servers.warehouse(lab) / "external" / f"{DATABASE}.db" / table
 
 
 def drop(lab: Lab, run: Run, table: str) -> None:
-    """With its files, which Hive leaves of an external table."""
+    """Drop a table and delete its files, which Hive keeps for an external table."""
     run(f"DROP TABLE IF EXISTS {table}")
     for kind in ("external", "managed"):  # Hive 3 has one folder for a database, and a copy goes there.
         shutil.rmtree(servers.warehouse(lab) / kind / f"{DATABASE}.db" / table, ignore_errors=True)
@@ -89,7 +89,7 @@ def _countries(lab: Lab, run: Run, name: str) -> None:
 
 
 def _from_text(lab: Lab, run: Run, name: str) -> None:
-    """`events`, and three more tables from the same pass over the text."""
+    """Create `events` and three more tables in one pass over the text table."""
     for other in _WITH_EVENTS:
         drop(lab, run, other)
     run(f"CREATE EXTERNAL TABLE {name} ({COLUMNS}) PARTITIONED BY (ds string) STORED AS ORC")
@@ -151,16 +151,16 @@ TABLES = {
     "stock": _stale_statistics,
     "accounts": _deltas,
 }
-"""What makes each table, under the name that it is given."""
+"""The function that creates each table."""
 
 _WHOLE = f"""SELECT "TBL_NAME" FROM "TBLS" JOIN "TABLE_PARAMS" USING ("TBL_ID") WHERE "PARAM_KEY" = '{MADE}'"""
 
 
 def _crowd(location: str) -> str:
-    """SQL for the metastore's database that copies the rows of `events`: the metastore would take many minutes.
+    """Return SQL that clones the metadata of `events` in the database. The metastore API would take many minutes.
 
-    These tables have no files. Their ids are far above those that the metastore gives out. t1 has too many partitions,
-    t2 one that is far larger than the others, t3 small files, and t4 no statistics.
+    These tables have no files, and their IDs are far above those that the metastore allocates. t1 has too many
+    partitions, t2 one that is far larger than the others, t3 small files, and t4 no statistics.
     """
     each = (CROWD_PARTITIONS - LARGEST_PARTITIONS) // (CROWD_TABLES - 1)
 

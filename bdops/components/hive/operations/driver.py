@@ -1,4 +1,4 @@
-"""Hive's side of a job: the drain of a HiveServer2, kills, compactions and snapshots."""
+"""The job driver for Hive, which drains HiveServer2, kills queries, compacts tables and takes snapshots."""
 
 from __future__ import annotations
 
@@ -44,22 +44,22 @@ SNAPSHOT_ACTIONS = (CREATE, DELETE, MARK, RESTORE_TEST, CLEAN_UP)
 ASK_S = 20.0
 STATEMENT_S = 120.0
 MEASURE_S = 60.0
-"""How long a plan lists the files of its compactions. It can have thousands."""
+"""The time that a plan may spend listing files. A plan can have thousands of compactions."""
 SITE_FILES_S = 15.0
-"""A job asks for the state every few seconds. It need not run a command on each host so often."""
+"""How long site files are cached. A job reads the state every few seconds, and each file takes an SSH command."""
 ARRIVING_S = 5.0
-"""How long a client may take from reading ZooKeeper to having its session."""
+"""The time that a client may need between reading ZooKeeper and opening its session."""
 
 
 class HiveActor(BaseDriver):
-    """See `bdops.plugin.driver.Actor`."""
+    """Implements `bdops.plugin.driver.Driver` for Hive."""
 
     component = "hive"
     way_back: Mapping[str, str] = MappingProxyType(
         {
             restart.DRAIN: "A HiveServer2 that has left ZooKeeper comes back only by `bdops hive restart`.",
             kill.KILL: "A killed query cannot be brought back. Check what it wrote before it is run again.",
-            maintenance.COMPACT: "A compaction cannot be taken back.",
+            maintenance.COMPACT: "A compaction cannot be undone.",
             fix.ANALYZE: "The new statistics stay. They change no row.",
         }
     )
@@ -88,7 +88,7 @@ class HiveActor(BaseDriver):
             self._site_files_until = time.monotonic() + SITE_FILES_S
         state = read_state(self._deployment, timeout_s=timeout_s, readings=READINGS - {"site_files"})
         if any(file.path and file.error and file.name not in self.down(state) for file in self._site_files):
-            self._site_files_until = 0.0  # The gate asks again, and one lost packet must not pause the job.
+            self._site_files_until = 0.0  # Retry soon: one lost packet must not pause the job.
         self._state = state = replace(state, site_files=self._site_files)
         return state
 
@@ -118,7 +118,7 @@ class HiveActor(BaseDriver):
             return (Reason(rule=LOCAL_TEZ, verdict=Permission.REFUSE, objects=(step.name,), harm=why),)
         harms = self._compaction_risks(step)
         if cluster.compaction_workers(self.read(timeout_s=request_timeout(ASK_S))) == 0:
-            harms[NO_WORKER] = f"it would wait for ever: `{cluster.WORKERS}` is 0 in all servers of the inventory"
+            harms[NO_WORKER] = f"it would wait forever: `{cluster.WORKERS}` is 0 on all servers in the inventory"
         return tuple(
             Reason(rule=rule, verdict=Permission.REFUSE, objects=(step.name,), harm=harm, acceptable=True)
             for rule, harm in harms.items()
@@ -210,7 +210,7 @@ class HiveActor(BaseDriver):
         return self._state or self.read(timeout_s=request_timeout(ASK_S))
 
     def _drain(self, step: Step, context: ActionContext) -> None:
-        """Keep new clients away, and wait for those that are at work. Nothing takes that back, so it does not pause."""
+        """Keep new clients away, and wait for the active ones. It cannot be undone, so it does not pause."""
         instance = self._instances[step.instance or ""]
         own, alike = _znodes(instance)
         if own:
@@ -221,7 +221,7 @@ class HiveActor(BaseDriver):
         wait_until_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
 
     def _is_registered(self, step: Step) -> bool:
-        """Out of ZooKeeper it ends by itself, and its service manager may start it again."""
+        """Return whether the drain was undone. A deregistered server exits, and its service manager may restart it."""
         own, _ = _znodes(self._instances[step.instance or ""])
         return bool(own)
 
@@ -230,7 +230,7 @@ class HiveActor(BaseDriver):
         try:
             out = read_discovery(instance.settings, request_timeout(ASK_S)).removable and not self._is_registered(step)
         except BdopsError:
-            return f"{instance.name} may have left ZooKeeper: `bdops hive check` tells"
+            return f"{instance.name} may have left ZooKeeper. Run `bdops hive check`"
         closed = "Once its sessions end it closes its port, and may not exit: then add `--accept-risk SERVER_RUNS`"
         return (
             f"{instance.name} has left ZooKeeper: `{command('bdops hive restart', instance.name)}`. {closed}"
@@ -242,7 +242,7 @@ class HiveActor(BaseDriver):
         with Connection(self._instances[step.instance or ""], timeout_s=request_timeout(STATEMENT_S)) as server:
             rows = server.execute("SELECT 1", deadline_s=request_timeout(STATEMENT_S)).rows
         if rows != ((1,),):
-            raise OperationFailed(f"SELECT 1 gave {rows}", where=step.instance)
+            raise OperationFailed(f"SELECT 1 returned {rows}", where=step.instance)
 
     def _kill(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, kill.Kill)
@@ -253,7 +253,7 @@ class HiveActor(BaseDriver):
             try:
                 server.execute(f"KILL QUERY {statements.literal(args.query)}", deadline_s=request_timeout(ASK_S))
             except StatementFailed as e:
-                # Hive cancels the query, then waits for its tasks and for YARN. The list of queries tells.
+                # Hive cancels the query, then waits for its tasks and for YARN. The query list shows the outcome.
                 if e.code == "HIVE_STATEMENT_LATE":
                     context.say(kill.NOT_CONFIRMED)
                     return
@@ -277,9 +277,9 @@ class HiveActor(BaseDriver):
 
 
 def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
-    """Those that are surely its own, and those that only fit its short name.
+    """Return the znodes that are certainly this server's, and those that only match its short name.
 
-    Hive's `--deregister` is of no use: it takes all servers of a version out.
+    Hive's `--deregister` is not used, because it removes all servers of a version.
     """
     found = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
@@ -289,21 +289,24 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
 
 
 def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
-    """Raises StateUnknown, unless the risk is accepted that clients go on coming."""
+    """Raise StateUnknown, unless the user accepts the risk that new clients keep arriving."""
     names = format_list(map(cluster.address_in, znodes), 3)
-    why = f"{names} in ZooKeeper may be {instance.name} or another server: DNS does not lead that name to its address"
+    why = f"{names} in ZooKeeper may be {instance.name} or another server: that name does not resolve to its address"
     if not context.accepts(UNKNOWN):
         raise StateUnknown(
             f"{why}. The znode was not deleted",
-            hint=f"if it is this server, set that `server_name` in the inventory. Else add `--accept-risk {UNKNOWN}`",
+            hint=(
+                "If it is this server, set that `server_name` in the inventory. Otherwise add `--accept-risk "
+                f"{UNKNOWN}`."
+            ),
         )
     context.say(f"{why}. The znode stays")
 
 
 def _deregister(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
-    """Without a znode and a session it ends at once. So one of ours keeps it for clients that have just found it."""
+    """Delete the znodes. The server would exit at once without sessions, so hold one for clients that just found it."""
     session = None
-    with suppress(BdopsError):  # a server that hangs or is full must leave all the same
+    with suppress(BdopsError):  # A hung or full server must still be deregistered.
         session = Connection(instance, timeout_s=request_timeout(ASK_S))
     with session or nullcontext():
         for znode in znodes:
@@ -313,7 +316,7 @@ def _deregister(instance: Instance, znodes: Sequence[str], context: ActionContex
 
 
 def _left(instance: Instance) -> RemainingWork:
-    """By the web port: a session of ours would count itself. Out of ZooKeeper it ends after its last session."""
+    """Return the remaining sessions, read from the web port because a session of our own would count itself."""
     if is_refused(instance, request_timeout(ASK_S)):
         return RemainingWork(0)
     told = read_web(instance, request_timeout(ASK_S), ("sessions",))

@@ -1,4 +1,4 @@
-"""Killing queries: what is planned, and how their end is told. Pure."""
+"""Plans query kills, and determines whether a killed query has ended."""
 
 from __future__ import annotations
 
@@ -19,75 +19,80 @@ from bdops.plugin.driver import DONE, Progress, pending
 KILL = "kill-query"
 _READ = r"(?i)(?:[\s(]|/\*[^*]*\*/)*(?:SELECT|SHOW|DESC|DESCRIBE|EXPLAIN(?!.*ANALYZE))\b"
 NOT_CONFIRMED = (
-    "Hive has not confirmed the kill yet: its tasks are slow to end, or YARN does not answer. A task that goes on can "
-    "leave files in the table that it writes: read that table afterwards"
+    "Hive has not confirmed the kill yet: its tasks are slow to end, or YARN does not answer. A task that "
+    "keeps running can leave files in its target table, so check that table afterwards"
 )
 IN_LOCAL_MODE = (
-    "Tez runs inside this HiveServer2 (`tez.local.mode`). After a kill, its later jobs can give or write no rows, "
-    "without an error. Try a query with a GROUP BY there, and restart it if that finds nothing"
+    "Tez runs inside this HiveServer2 (`tez.local.mode`). After a kill, its later jobs can return or write no "
+    "rows, without an error. Try a query with a GROUP BY there, and restart the server if that returns nothing"
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kill:
-    """What a step is told: the query's id, and the HiveServer2 that runs it."""
+    """The arguments of a kill step: the query ID, and the HiveServer2 that runs it."""
 
     query: str
     server: str
 
 
 def kill_targets(state: HiveState, ids: Sequence[str]) -> list[Target]:
-    """One for each query. Raises UsageError for one that does not run, StateUnknown where that is not told. Pure."""
+    """Return a target for each query. Raises UsageError if one is not running, or StateUnknown if that is unknown."""
     servers = cluster.servers(state, SERVER)
     running = {q.id: (s, q) for s in servers for q in s.queries or () if q.runs and re.fullmatch(r"[\w.@-]+", q.id)}
-    # `queries` shows the id of its operation while a statement waits for the compiler.
+    # `bdops hive queries` shows the operation ID while a statement waits for the compiler.
     by_operation = {q.operation: id for id, (_, q) in running.items()}
-    ids = [by_operation.get(one, one) for one in ids]
-    if absent := [one for one in ids if one not in running]:
-        if unread := [q.id for s in servers for q in cluster.open_results(s) if q.id in absent]:
-            raise UsageError(
-                f"{format_list(unread)} has finished, and its result is still open. Nothing was killed",
-                hint="KILL QUERY does not close a result. Have its client do that: bdops hive sessions",
-            )
-        if silent := [
-            f"{s.short}: {s.web_error or 'no list'}" for s in servers if s.queries is None and s.failure != "refused"
-        ]:
-            raise StateUnknown(
-                f"{format_list(absent)} was not found, and not all told: {format_list(silent)}",
-                hint="bdops hive status",
-            )
-        raise UsageError(f"no query {format_list(absent)} runs. Nothing was killed", hint="bdops hive queries")
-    if old := [one for one in ids if (running[one][0].major or 3) < 3]:
+    ids = [by_operation.get(id, id) for id in ids]
+    if absent := [id for id in ids if id not in running]:
+        raise _not_running(servers, absent)
+    _require_killable([running[id] for id in ids])
+    return [_target(*running[id]) for id in dict.fromkeys(ids)]
+
+
+def _not_running(servers: Sequence[Server], ids: Sequence[str]) -> UsageError | StateUnknown:
+    if finished := [q.id for s in servers for q in cluster.open_results(s) if q.id in ids]:
+        return UsageError(
+            f"{format_list(finished)} has finished, and its result is still open. Nothing was killed",
+            hint="KILL QUERY does not close a result. Its client must do that: bdops hive sessions",
+        )
+    unlisted = [s for s in servers if s.queries is None and s.failure != "refused"]
+    if reasons := [f"{s.short}: {s.web_error or 'no list'}" for s in unlisted]:
+        return StateUnknown(
+            f"{format_list(ids)} was not found, but some servers did not list their queries: {format_list(reasons)}",
+            hint="bdops hive status",
+        )
+    return UsageError(f"no query {format_list(ids)} runs. Nothing was killed", hint="bdops hive queries")
+
+
+def _require_killable(chosen: Sequence[tuple[Server, Query]]) -> None:
+    if old := [query.id for server, query in chosen if (server.major or 3) < 3]:
         raise UsageError(
             f"{format_list(old)} runs on a Hive before 3, which has no KILL QUERY. Nothing was killed",
-            hint="have its client cancel it. Or find its application by `yarn application -list`, and kill that",
+            hint="Have its client cancel it, or find its application with `yarn application -list` and kill that.",
         )
-    if unnamed := [one for one in ids if _lacks_its_id(*running[one])]:
+    if unnamed := [query.id for server, query in chosen if _lacks_its_id(server, query)]:
         raise StateUnknown(
-            f"{format_list(unnamed)} is the id of an operation, and KILL QUERY takes only that of a query. "
-            f"Hive tells that "
-            "once the statement begins to compile. Nothing was killed, and it may still run",
-            hint="have its client cancel it, or try again. `bdops hive queries` shows what holds the compiler",
+            f"{format_list(unnamed)} is an operation ID, and KILL QUERY needs a query ID. Hive assigns that when "
+            "the statement begins to compile. Nothing was killed, and it may still run",
+            hint="Have its client cancel it, or try again. `bdops hive queries` shows what holds the compiler.",
         )
-    if jammed := sorted({running[one][0].short for one in ids if stages.is_jammed(running[one][0])}):
+    if jammed := sorted({server.short for server, _ in chosen if stages.is_jammed(server)}):
         raise StateUnknown(
-            f"the compiler of {format_list(jammed)} has been taken for a minute or more, and KILL QUERY "
-            f"would wait for it "
-            "too. Nothing was killed",
-            hint="have its client cancel it. `bdops hive queries` shows what compiles: "
-            "`bdops docs HIVE_COMPILE_QUEUE` says what to do if that does not end",
+            f"the compiler of {format_list(jammed)} has been busy for a minute or more, and KILL QUERY would wait "
+            "for it too. Nothing was killed",
+            hint="Have its client cancel it. If the compiler stays busy, see `bdops docs HIVE_COMPILE_QUEUE`.",
         )
-    return [
-        Target(
-            name=f"query {query.id}",
-            acts=(KILL,),
-            role="query",
-            note=f"of {query.user} on {server.short}, for {format_duration(query.elapsed_s or 0)}: {query.sql}"
-            + after_kill(query.sql),
-            args=as_json(Kill(query=query.id, server=server.name)),
-        )
-        for server, query in (running[fromkey] for fromkey in dict.fromkeys(ids))
-    ]
+
+
+def _target(server: Server, query: Query) -> Target:
+    return Target(
+        name=f"query {query.id}",
+        acts=(KILL,),
+        role="query",
+        note=f"of {query.user} on {server.short}, for {format_duration(query.elapsed_s or 0)}: {query.sql}"
+        + after_kill(query.sql),
+        args=as_json(Kill(query=query.id, server=server.name)),
+    )
 
 
 def _lacks_its_id(server: Server, query: Query) -> bool:
@@ -97,22 +102,19 @@ def _lacks_its_id(server: Server, query: Query) -> bool:
 
 
 def after_kill(sql: str) -> str:
-    """The warning to follow a statement's text; "" for a plain read. The text may be cut, so a WITH may write too."""
+    """Return the warning to append to a statement, or "" for a read. The text may be truncated, so a WITH may write."""
     if re.match(_READ, sql):
         return ""
     if re.match(r"(?i)\s*(?:ANALYZE|ALTER|DROP|MSCK|TRUNCATE)\b", sql):
-        return ". What it has changed may stay, and it may still finish: look before it is run again"
-    said = (
-        ". Does it write to a table that is not transactional? Then some or all new rows may stay: "
-        "look before it is run again"
-    )
+        return ". Its changes may stay, and it may still finish: check before you run it again"
+    said = ". If it writes to a non-transactional table, some or all new rows may stay: check before you run it again"
     if re.match(r"(?i)\s*(?:INSERT\s+INTO|CREATE|UPDATE|DELETE|MERGE)\b", sql):
         return said
     return f"{said}. A killed OVERWRITE can leave partitions there empty. If it reads the same table, let it end"
 
 
 def may_overwrite(sql: str) -> bool:
-    """Whether a statement has an OVERWRITE, or may have one behind the point where its text is cut."""
+    """Return whether a statement has an OVERWRITE, or may have one after the point where its text is truncated."""
     if re.match(_READ, sql):
         return False
     is_cut = len(sql) >= SHOWN_CHARS and not re.match(r"(?i)\s*(?:INSERT\s+INTO|CREATE|UPDATE|DELETE|MERGE)\b", sql)
@@ -120,7 +122,7 @@ def may_overwrite(sql: str) -> bool:
 
 
 def ended_by_itself(id: str, queries: Sequence[Query] | None, history: Sequence[Query]) -> str | None:
-    """What to say of a query that a kill did not find; None where it may still run. Pure."""
+    """Describe how a query ended that the kill did not find. Return None if it may still be running."""
     state = next((one for one in (*(queries or ()), *history) if one.id == id), None)
     if queries is None or (state and state.runs):
         return None

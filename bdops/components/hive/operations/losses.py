@@ -1,4 +1,4 @@
-"""What Hive's actions destroy: statements, sessions, and rows that a compaction drops. Pure."""
+"""Lists what Hive's actions destroy: statements, sessions, and rows that a compaction drops."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compacting tables: what is planned, and how it is carried out."""
+"""Plans and runs table compactions."""
 
 from __future__ import annotations
 
@@ -37,28 +37,28 @@ ASK_S = 60.0
 NOTHING_TO_COMPACT = "None of the compaction thresholds met"
 OLD_FILES_KEPT = "not to be cleaned"
 HELD_BACK = (
-    "Is a write still open (`bdops hive check`)? Resume after its end. Deltas of aborted writes only wait for "
-    "the cleaner"
+    "Check with `bdops hive check` whether a write is still open, and resume after it ends. Deltas of aborted "
+    "writes only wait for the cleaner"
 )
-NEVER_CLEANED = "On PostgreSQL, Hive 4.0.1 never ends the cleaning of a table without partitions. Resume after a write"
+NEVER_CLEANED = "On PostgreSQL, Hive 4.0.1 never finishes cleaning an unpartitioned table. Resume after a write"
 RAW_FILES = "having raw format"
 DEFAULT_POOL = "default"
 LOOK_EVERY_S = 3.0
 CLEANER_S = 30.0
-"""How long a minor compaction may keep a major one out. The cleaner runs every 5 s by default."""
+"""How long a minor compaction may block a major one. The cleaner runs every 5 s by default."""
 UNTAKEN_S = 600.0
-"""How long a compaction may stand in a queue that nobody works on. Workers look every 10 s by default."""
+"""How long a compaction may wait in an idle queue. Workers poll every 10 s by default."""
 GONE_S = 300.0
-"""How long a worker must look gone, by our own clock. The default of `hive.txn.timeout`."""
+"""How long a worker must appear dead, by our own clock. This is the default of `hive.txn.timeout`."""
 QUEUE_EVERY_S = 60.0
-"""The whole list of compactions can be long."""
+"""The interval for reading the whole compaction list, which can be long."""
 MINOR, MAJOR = 1, 2
-"""Of the metastore's CompactionType."""
+"""Values of the metastore's CompactionType."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Compact:
-    """What a step is told. `table` is `db.table`."""
+    """The arguments of a compaction step. `table` is `db.table`."""
 
     table: str
     partition: str | None = None
@@ -71,32 +71,24 @@ class TableGone(OperationFailed):
 
 
 def compacting(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
-    """`compact_targets`, by any metastore that answers."""
+    """Call `compact_targets` on any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         return compact_targets(metastore, table, partitions, minor=minor)
 
 
 def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
-    """One for the table, or for each of these partitions. Raises UsageError for what cannot be compacted."""
+    """Return a target for the table, or for each partition. Raises UsageError if it cannot be compacted."""
     database, _, name = table.lower().rpartition(".")
     database = database or "default"
     table = f"{database}.{name}"
     if not (found := catalog.told_table(metastore, table)):
-        raise UsageError(f"there is no table {table}", hint="name it as DATABASE.TABLE")
+        raise UsageError(f"there is no table {table}", hint="Name it as DATABASE.TABLE.")
     if (found.parameters or {}).get("transactional", "").lower() != "true":
-        raise UsageError(f"{table} is no ACID table: only those are compacted", hint="bdops hive tables --problems")
+        raise UsageError(f"{table} is not an ACID table: only those are compacted", hint="bdops hive tables --problems")
     if minor and metastore.before_4 and table_of(found).insert_only:
-        raise UsageError(f"{table} is insert-only: Hive 3 has no minor compaction for that", hint="leave out --minor")
+        raise UsageError(f"{table} is insert-only: Hive 3 has no minor compaction for that", hint="Omit --minor.")
     known = metastore.call("get_partition_names", database, name, -1) if found.partitionKeys else []
-    if found.partitionKeys and not partitions:
-        hint = command("--partition", known[-1]) if known else None
-        raise UsageError(f"{table} has {len(known)} partitions: say which to compact", hint=hint)
-    unescaped = {unquote(one): one for one in known} | {one: one for one in known}
-    partitions = [unescaped.get(partition, partition) for partition in partitions]
-    if absent := sorted({*partitions} - {*known}):
-        raise UsageError(
-            f"{table} has no partition {format_list(absent)}", hint=f"it has {format_list(known, 3) or 'none'}"
-        )
+    partitions = _resolve_partitions(table, partitions, known, is_partitioned=bool(found.partitionKeys))
     remark = ". On Apache's own Hive, ANALYZE then counts its files" * metastore.before_4
     if not metastore.before_4 and (why := compaction.why_it_fails(table_of(found), minor=minor)):
         remark = f". Hive 4.0.1 fails this compaction, as {why}"
@@ -110,8 +102,11 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
             role="table",
             note="its deltas are merged into one" + remark
             if minor
-            else "its rows are written anew as one base, and the old files deleted. "
-            "What an ALTER has dropped or cut from its columns is then lost" + remark,
+            else (
+                "its rows are rewritten as one base, and the old files deleted. What an ALTER has dropped or cut "
+                "from its columns is then lost"
+            )
+            + remark,
             args=as_json(Compact(table=table, partition=partition, minor=minor, fingerprint=fingerprint))
             | {PAUSES: True, INDEPENDENT: table},
         )
@@ -119,8 +114,22 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
     ]
 
 
+def _resolve_partitions(table: str, wanted: Sequence[str], known: Sequence[str], *, is_partitioned: bool) -> list[str]:
+    """Return the metastore's names for the partitions, which the user may have typed without escapes."""
+    if is_partitioned and not wanted:
+        hint = command("--partition", known[-1]) if known else None
+        raise UsageError(f"{table} has {len(known)} partitions: say which to compact", hint=hint)
+    by_spelling = {unquote(name): name for name in known} | {name: name for name in known}
+    partitions = [by_spelling.get(name, name) for name in wanted]
+    if absent := sorted({*partitions} - {*known}):
+        raise UsageError(
+            f"{table} has no partition {format_list(absent)}", hint=f"it has {format_list(known, 3) or 'none'}"
+        )
+    return partitions
+
+
 def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
-    """With the one part that is compacted. Raises TableGone, CallFailed and Unreachable."""
+    """Read the table with only the partition to compact. Raises TableGone, CallFailed or Unreachable."""
     database, _, name = args.table.partition(".")
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         if not (table := next(catalog.tables(metastore, database, [name]), None)):
@@ -132,10 +141,10 @@ def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
 
 
 def compact(deployment: Deployment, args: Compact, context: ActionContext) -> None:
-    """Ask for a compaction, and wait until it is written. Where Hive has one already, that one is waited for.
+    """Request a compaction, or follow the one that Hive already has, and wait until it is written.
 
-    Raises OperationFailed when it fails or merges nothing, and when a minor one keeps a major one out.
-    A table or partition that was dropped is passed over.
+    Raises OperationFailed if it fails, merges nothing, or is blocked by a minor compaction. A dropped table or
+    partition is skipped.
     """
     metastores = with_role(deployment, METASTORE)
     try:
@@ -152,8 +161,8 @@ def compact(deployment: Deployment, args: Compact, context: ActionContext) -> No
 def _compact(deployment: Deployment, table: Table, args: Compact, context: ActionContext) -> None:
     before = _listed(deployment, table)
     if table.before_4 and before and args.minor and len({one.span for one in before.unmerged}) < 2:
-        # Of a converted table, Hive 3 would make an empty delta that nothing deletes.
-        context.say(f"{args.table} is left as it is: it has no two deltas to merge")
+        # For a converted table, Hive 3 would create an empty delta that is never deleted.
+        context.say(f"{args.table} is left as it is: it has fewer than two deltas")
         return
     ended = _ended(deployment, _ask(deployment, args, context), args, context)
     if ended.kind == "minor" and not args.minor:
@@ -173,9 +182,9 @@ def _compact(deployment: Deployment, table: Table, args: Compact, context: Actio
         if not table.before_3 or _await_cleaner(deployment, ended, args, context):
             _recount(deployment, table, context)
         else:
-            context.say("its files are not counted anew, as the old ones are still there: run ANALYZE later")
+            context.say("its files were not recounted, because the old ones are still there: run ANALYZE later")
     else:
-        # First: the cleaner deletes their deltas, then forgets them. Unknown ones count as left behind.
+        # Read these first, because the cleaner deletes their deltas and then forgets them.
         aborted = aborted_writes(deployment, table.full_name) or set()
         after = before and _listed(deployment, table)
         if ended.state == parse.UNCLEANED and _keeps_old_files(table):
@@ -194,24 +203,27 @@ def aborted_writes(deployment: Deployment, table: str) -> set[int] | None:
 
 
 def _outcome(ended: Compaction, before: Folder | None, after: Folder | None, *, minor: bool) -> str:
-    """On Hive 4, which merges nothing behind an open write. Raises OperationFailed where that was all."""
+    """Describe the result on Hive 4, which merges nothing after an open write.
+
+    Raises OperationFailed if none merged.
+    """
     left = compaction.left_behind(before, after, minor=minor) if before and after else 0
     is_unchanged = before and after and not compaction.has_merged(before, after)
     if left and is_unchanged:
         raise OperationFailed(f"Hive has merged none of the {plural(left, 'delta')}", where=ended.name, hint=HELD_BACK)
     if ended.state == "refused":
-        unseen = "" if after else ", or an open write holds them back: its folder was not listed"
+        unseen = "" if after else ", or an open write holds them back: its directory was not listed"
         return f"{ended.name} is left as it is: Hive finds too few files to merge{unseen}"
     said = f"{ended.name} has nothing to merge now" if is_unchanged else f"{ended.name} is compacted"
     if left:
-        said += f", but for {plural(left, 'delta')}: Hive merges none behind an open write"
+        said += f", except for {plural(left, 'delta')}: Hive merges none behind an open write"
     if ended.state == OLD_FILES_KEPT:
         return f"{said}. Its old files stay, as it has the property `no_cleanup`"
     return said + ". Hive deletes the old files once nobody reads them" * (ended.state == parse.UNCLEANED)
 
 
 def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, context: ActionContext) -> bool:
-    """Whether the old files went within CLEANER_S."""
+    """Wait up to CLEANER_S, and return whether the old files were deleted."""
     until = time.monotonic() + CLEANER_S
     while ended.state == parse.UNCLEANED and time.monotonic() < until:
         context.waiting(f"the cleaner, after the {ended.kind} compaction {ended.id}")
@@ -230,9 +242,9 @@ def _listed(deployment: Deployment, table: Table) -> Folder | None:
 
 
 def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: str, context: ActionContext) -> None:
-    """Hive 3 reports success also where it did nothing."""
+    """Compare the files, because Hive 3 reports success even if it did nothing."""
     if not before or not (after := _listed(deployment, table)):
-        context.say(f"Hive calls {name} compacted. Hive 3 also says so when it did nothing: look at its folder")
+        context.say(f"Hive reports {name} as compacted. Hive 3 also says so if it did nothing: check its files")
     elif compaction.has_merged(before, after):
         context.say(f"{name} is compacted. Hive deletes the old files once nobody reads them")
     elif (left := len(after.unmerged)) + after.has_base > 1:
@@ -246,13 +258,13 @@ def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: 
 
 
 def _recount(deployment: Deployment, table: Table, context: ActionContext) -> None:
-    """Only Hive 4 counts the files after a compaction."""
+    """Update the file statistics, which only Hive 4 does by itself after a compaction."""
     for part in (part for part in table.parts if statements.can_name(table, part)):
         try:
             with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(collect.ANSWER_S)) as server:
-                # NOSCAN marks the old number of rows as right, and a vendor's Hive 3 may answer count(*) with it.
+                # NOSCAN marks the old row count as current, and a vendor's Hive 3 may answer count(*) with it.
                 if not re.fullmatch(r"\d\.\d\.\d\d?", server.version()):
-                    context.say("bdops does not count its files anew on this build of Hive: run ANALYZE")
+                    context.say("bdops does not recount its files on this build of Hive: run ANALYZE")
                     return
                 server.execute(statements.recount_files(table, part), deadline_s=request_timeout(collect.ANSWER_S))
         except BdopsError as e:
@@ -260,11 +272,11 @@ def _recount(deployment: Deployment, table: Table, context: ActionContext) -> No
 
 
 def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
-    """The id of the new compaction, or of the one that Hive has already."""
+    """Request a compaction, and return its ID or that of the one that Hive already has."""
     if changed := identity.change(deployment, args.table, args.fingerprint):
         raise OperationFailed(
             f"the table is not as planned, so it is not compacted: {changed}",
-            hint="end this job with `bdops jobs abort`, and run the command again",
+            hint="End this job with `bdops jobs abort`, and run the command again.",
             code="HIVE_TABLE_CHANGED",
         )
     database, _, name = args.table.partition(".")
@@ -281,7 +293,7 @@ def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
 
 
 def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContext) -> Compaction:
-    """Waits until it is written, or has found nothing to do. Raises OperationFailed for any other end."""
+    """Wait until the compaction is written or had nothing to do. Raises OperationFailed for any other result."""
     metastores = with_role(deployment, METASTORE)
     queue, worker, looked_at = Rate(UNTAKEN_S), Rate(GONE_S), time.monotonic()
     sight = ProgressTimeout("the list of compactions")
@@ -304,25 +316,31 @@ def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContex
                 return now
             if now.state not in ("initiated", "working"):
                 why = f"compaction {now.id} ended as '{now.state}': {now.error or 'the log of its worker says why'}"
-                hint = "Hive will refuse it again: change the table, or abort the job"
-                hint = hint if now.state == "refused" else "a resume asks for it again"
-                if RAW_FILES in (now.error or ""):
-                    hint = (
-                        "it has files from LOAD DATA, or from before its transactions. Abort the job, and compact it "
-                        "without --minor. Does Hive fail that too? Then write a copy of the table"
-                    )
-                if not now.error:
-                    hint += ". Is the table insert-only? Hive 3.1.3 fails each compaction of those: write a copy"
-                if now.state != "refused" and (known := diagnose_error(now.error)):
-                    hint = f"{known}\nAfter that, {hint}"
-                raise OperationFailed(why, where=now.name, hint=hint)
+                raise OperationFailed(why, where=now.name, hint=_failure_hint(now))
             context.waiting(f"compaction {now.id} of {now.name}: {now.state}")
         context.pause_if_due()
         context.wait(LOOK_EVERY_S)
 
 
+def _failure_hint(ended: Compaction) -> str:
+    is_refused = ended.state == "refused"
+    hint = (
+        "Hive will refuse it again: change the table, or abort the job" if is_refused else "a resume asks for it again"
+    )
+    if RAW_FILES in (ended.error or ""):
+        hint = (
+            "it has files from LOAD DATA, or from before it was transactional. Abort the job, and compact it "
+            "without --minor. If that fails too, write a copy of the table"
+        )
+    if not ended.error:
+        hint += ". If the table is insert-only, write a copy: Hive 3.1.3 fails every compaction of those"
+    if not is_refused and (known := diagnose_error(ended.error)):
+        return f"{known}\nAfter that, {hint}"
+    return hint
+
+
 def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate) -> None:
-    """Raises StillGoing if its queue has stood still for UNTAKEN_S."""
+    """Raise StillRunning if the compaction's queue has not moved for UNTAKEN_S."""
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
     pool, taken, at_work = queue_of(entries, ours.id)
@@ -331,17 +349,20 @@ def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate
         raise StillRunning(
             f"no worker has taken compaction {ours.id}, or another of its queue, for {format_duration(UNTAKEN_S)}",
             where=ours.name,
-            hint=f"it stays queued. Is `{setting}` above 0 on a running server? Then look for `Worker` in its log",
+            hint=(
+                f"It stays queued. Check that `{setting}` is above 0 on a running server, and search its log for "
+                "`Worker`."
+            ),
             code="HIVE_COMPACTION_UNTAKEN",
         )
 
 
 def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate) -> None:
-    """Raises OperationFailed if its worker has been gone for GONE_S. Hive calls it 'working' for a day more."""
+    """Raise OperationFailed if the worker has been gone for GONE_S. Hive reports 'working' for another day."""
     state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=frozenset({"servers", "transactions"}))
     lost = waits.lost_worker(state, ours)
     oldest = state.transactions.oldest if state.transactions else ()
-    # By a wrong clock each heartbeat looks old, but it still moves.
+    # With clock skew every heartbeat looks old, but it still advances.
     heard_s = next((one.heard_at.timestamp() for one in oldest if one.id == ours.transaction and one.heard_at), 0)
     if pace.is_stalled(int(heard_s), at_work=not lost) and lost:
         raise OperationFailed(
@@ -353,7 +374,7 @@ def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate)
 
 
 def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
-    """By `show_compact`: a compaction's pool, when its workers last began one (ms), and whether any works. Pure."""
+    """Return a compaction's pool, when its workers last started one (ms), and whether any is working."""
     pool = next((entry.poolName for entry in entries if entry.id == id), None) or DEFAULT_POOL
     its = [
         entry for entry in entries if (entry.poolName or DEFAULT_POOL) == pool and entry.state not in parse.NOT_TRIED
@@ -363,15 +384,17 @@ def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
 
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
-        # Before Hive 4 the answer has all of them.
+        # Before Hive 4 the response lists all compactions.
         entries = metastore.call("show_compact", shapes().ShowCompactRequest(id)).compacts
     for found in parse.compactions(entry for entry in entries if entry.id == id):
-        # Hive 4's cleaner marks a written compaction so, if it must leave the old files. A worker gives a reason.
+        # Hive 4's cleaner marks a written compaction 'refused' if it keeps the old files. A worker adds a reason.
         is_written = (
             found.state == "refused" and not found.error and _keeps_old_files(table_to_compact(metastores, args))
         )
         return replace(found, state=OLD_FILES_KEPT) if is_written else found
-    raise OperationFailed(f"compaction {id} is gone from Hive's list: was the table dropped?", where=args.table)
+    raise OperationFailed(
+        f"compaction {id} is gone from Hive's list. The table may have been dropped", where=args.table
+    )
 
 
 def _keeps_old_files(table: Table) -> bool:

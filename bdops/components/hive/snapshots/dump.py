@@ -1,4 +1,4 @@
-"""A dump of the metastore's database: what is the same for every kind of database."""
+"""The parts of a metastore dump that are the same for PostgreSQL and MySQL."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ from bdops.errors import BdopsError
 SILENT_S = 900.0
 CHUNK_BYTES = 1 << 20
 RESTORED, OWNER = "metastore", "restorer"
-"""The database of a drill, and the user who restores it. A dump can hold code, so that user has no other rights."""
+"""The database and user of a restore test. A dump can contain code, so that user has no other privileges."""
 NOT_RESTORED = "look at this machine's disk, and compare `database.bin_dir` with the version of your database"
 SCHEMA = r'[a-z_][a-z0-9_$]*|(?:"[^"\n]*")+'
-"""A name as pg_dump writes it. It goes into statements, so nothing else may pass for one."""
+"""Matches a schema name as pg_dump writes it. The name goes into SQL, so nothing else may match."""
 COUNTED = ("DBS", "TBLS", "PARTITIONS", "SDS", "COLUMNS_V2", "TABLE_PARAMS", "PARTITION_PARAMS")
-"""The tables that a drill compares. A metastore that starts does not write to them."""
+"""The tables that a restore test compares. A starting metastore does not write to them."""
 NEEDED = (*COUNTED, "SERDES", "SERDE_PARAMS", "CDS", "PARTITION_KEYS", "PARTITION_KEY_VALS", "SEQUENCE_TABLE")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contents:
-    """What is in a dump. `rows` are by the names in COUNTED; `schema` has these tables once it is restored.
+    """A summary of a dump. `rows` has the counts of the COUNTED tables, which are in `schema` after a restore.
 
-    `outside_transaction`: the tables that know no transactions, and so may be of another moment than the rest.
-    `other_schemas` have a metastore's tables too. `missing`: those of NEEDED that it does not have.
+    `outside_transaction` lists non-transactional tables, which may be from another moment than the rest.
+    `other_schemas` also have metastore tables. `missing` lists the NEEDED tables that the dump lacks.
     """
 
     schema: str
@@ -43,7 +43,10 @@ class Contents:
 
     @property
     def lacks(self) -> list[str]:
-        """What a metastore has, unless it makes its tables as it needs them or records no version."""
+        """The tables and rows that are missing.
+
+        A metastore that creates tables on demand may lack some legitimately.
+        """
         found = [f"the table {name}" for name in self.missing]
         found += [] if self.schema_version else ["a row in VERSION"]
         of_tables = ("SDS", "COLUMNS_V2") if self.rows.get("TBLS") else ()
@@ -53,7 +56,7 @@ class Contents:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Setup:
-    """A throw-away server: its superuser's login, the command that makes its folder `first`, and its own."""
+    """A temporary database server: its superuser login, the command that initializes it (`first`), and its own."""
 
     database: Database
     first: Sequence[str]
@@ -62,7 +65,7 @@ class Setup:
 
 @dataclass(frozen=True, slots=True)
 class Restored:
-    """The database of a drill, with the login of OWNER. `left_out`: what failed, and no metastore needs."""
+    """A restored database with OWNER's login. `left_out` lists objects that failed and that no metastore needs."""
 
     database: Database
     left_out: Sequence[str] = ()
@@ -70,7 +73,7 @@ class Restored:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Driver:
-    """The class and the URL for JDBC. `jar` None: it is among Hive's."""
+    """A JDBC driver class and URL. `jar` is None if Hive's own jars include it."""
 
     name: str
     url: str
@@ -80,7 +83,7 @@ class Driver:
 def output(
     argv: Sequence[str], env: Mapping[str, str], failed: Callable[[str], BdopsError], tell: Callable[[int], None]
 ) -> Iterator[bytes]:
-    """What a program prints, as it comes; `tell` gets the bytes so far. The program ends when the reader does."""
+    """Stream a program's output, and pass the byte count to `tell`. The program is killed when the reader stops."""
     with (
         tempfile.TemporaryFile() as errors,
         subprocess.Popen(
@@ -108,7 +111,7 @@ def output(
                     raise failed(errors.read().decode(errors="replace"))
                 else:
                     return
-            raise failed(f"nothing came for {format_duration(SILENT_S)}")
+            raise failed(f"no output for {format_duration(SILENT_S)}")
         finally:
             child.kill()
 
@@ -116,12 +119,12 @@ def output(
 def dump_output(
     argv: Sequence[str], env: Mapping[str, str], failed: Callable[[str], BdopsError], waiting: Callable[[str], None]
 ) -> Iterator[bytes]:
-    """`output` of a program that dumps, while a person is told how far it is."""
+    """Stream the output of a dump program, and report its progress."""
     return output(argv, env, failed, lambda size: waiting(f"the dump: {format_size(size)}"))
 
 
 def contents_of(schema: str, counts: Mapping[str, int], first: Mapping[str, Mapping[str, str]]) -> Contents | None:
-    """By the name of each table in capitals: its number of rows, and its first row. None without DBS. Pure."""
+    """Summarize a dump from each table's row count and first row, by upper-case name. Return None without DBS."""
     if "DBS" not in counts:
         return None
     next_event = first.get("NOTIFICATION_SEQUENCE", {}).get("NEXT_EVENT_ID")

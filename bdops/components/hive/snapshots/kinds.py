@@ -1,4 +1,4 @@
-"""What a snapshot and a drill need of each kind of database."""
+"""The interface that snapshots and restore tests need from each kind of database."""
 
 from __future__ import annotations
 
@@ -12,40 +12,40 @@ from bdops.components.hive.snapshots.dump import Contents, Driver, Restored, Set
 from bdops.snapshots.record import SnapshotRecord
 
 KIND = "kind"
-"""The key of a record's `state` that has `Database.kind`."""
+"""The key in a record's `state` that stores `Database.kind`."""
 
 
 class Kind(Protocol):
-    """A module such as postgres.py. All of it raises BdopsError."""
+    """A module such as postgres.py. All its functions raise BdopsError."""
 
     TITLE: str
     SUFFIX: str
 
     def dumped(self, database: Database, waiting: Callable[[str], None]) -> Iterator[bytes]:
-        """The database as of one moment. Writers are not held up."""
+        """Stream a consistent dump without blocking writers."""
 
     def read_contents(self, file: Path, database: Database) -> Contents | None:
-        """Read a dump of this database to its end. None where it has no metastore's tables."""
+        """Read a dump to its end, and summarize it. Return None if it has no metastore tables."""
 
     def require(self, bin_dir: str | None, folders: Sequence[Path]) -> None:
-        """That this machine has the server, and with the jars of these folders a driver for it."""
+        """Require that this machine has the database server, and a JDBC driver for it."""
 
     def setup(self, folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup:
-        """A throw-away server below this folder."""
+        """Describe a temporary server in this directory."""
 
     def restore(self, database: Database, file: Path, folder: Path, schema: str, *, timeout_s: float) -> Restored:
-        """Put a dump into the throw-away server of this folder. The metastore's tables are in `schema`."""
+        """Restore a dump into the temporary server of this directory. The metastore's tables are in `schema`."""
 
     def rows(self, database: Database, select: str, *, timeout_s: float) -> list[dict[str, Any]]:
-        """The rows of a SELECT that has names in double quotes."""
+        """Return the rows of a SELECT with double-quoted names."""
 
     def driver(self, database: Database, contents: Contents, folders: Sequence[Path]) -> Driver:
-        """How a metastore with the jars of these folders reaches it."""
+        """Return the JDBC driver and URL for a metastore with the jars of these directories."""
 
 
 KINDS: Mapping[str, Kind] = {"postgresql": postgres, "mysql": mysql}
 
 
 def kind_of(record: SnapshotRecord) -> str:
-    """The kind of the database that it was taken of, which the inventory may not name any more."""
+    """Return the kind of database that the snapshot was taken of. The inventory may have changed since."""
     return str(record.state.get(KIND, "postgresql"))

@@ -1,4 +1,4 @@
-"""What a metastore that bdops starts is made of: in a drill, and in the lab."""
+"""Class path and configuration for a metastore that bdops starts, in a restore test or in the lab."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ OPENS = tuple(
         "util.concurrent.atomic",
     )
 )
-"""Hive 4.0 is written for Java 8, and looks into these."""
+"""Hive 4.0 is written for Java 8, and uses reflection on these packages."""
 SECOND_COPIES = ("hadoop-client-api-", "slf4j-reload4j-", "slf4j-log4j12-", "asm-3.", "HikariCP-java7-")
-"""Jars that have the classes of another one."""
+"""Jars that duplicate the classes of another jar."""
 LOG4J = """status = error
 appender.out.type = Console
 appender.out.name = out
@@ -36,13 +36,13 @@ rootLogger.appenderRef.out.ref = out
 
 
 def class_path(folders: Iterable[Path]) -> str:
-    """The jars of these folders, hive-exec first as Hive's own script has it."""
+    """Return the class path of these directories, with hive-exec first as in Hive's own script."""
     jars = [jar for folder in folders for jar in sorted(folder.glob("*.jar")) if not jar.name.startswith(SECOND_COPIES)]
     return ":".join(map(str, sorted(jars, key=lambda jar: not jar.name.startswith("hive-exec"))))
 
 
 def site_xml(values: Mapping[str, object]) -> str:
-    """A hive-site.xml."""
+    """Render a hive-site.xml."""
     lines = (
         f"  <property><name>{key}</name><value>{escape(str(value).lower() if isinstance(value, bool) else str(value))}"
         "</value></property>\n"

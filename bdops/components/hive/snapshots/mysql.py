@@ -1,4 +1,4 @@
-"""MySQL and MariaDB: a dump is the SQL of mysqldump, in gzip. See kinds.Kind."""
+"""Dumps and restores MySQL and MariaDB as gzipped mysqldump output. Implements `kinds.Kind`."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ DRIVERS = {
     # Hive 3 knows no database by the name MariaDB.
     "mariadb-java-client*.jar": ("org.mariadb.jdbc.Driver", "mariadb", "useMysqlMetadata=true"),
 }
-"""By its jar: the class of a driver, and the scheme and an option of its URL."""
+"""The driver class, URL scheme and URL option for each driver jar."""
 ASK_S = 60.0
 _ABSENT_TABLE = "bdops_no_such_table"
 _GZIP = 16 + zlib.MAX_WBITS
@@ -58,7 +58,7 @@ def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes
     argv = mysql.command(database, "mysqldump")
     argv += ["--single-transaction", "--quick", "--hex-blob", "--complete-insert", "--quote-names", "--no-tablespaces"]
     if not mysql.is_mariadb(argv[0]):
-        # These need rights on the whole server, and the first would keep the dump from being restored beside.
+        # The defaults need server-wide privileges, and GTIDs would prevent a restore into another server.
         argv += ["--set-gtid-purged=OFF", "--loose-skip-column-statistics"]
     packer = zlib.compressobj(wbits=_GZIP)
     env, failed = mysql.environment(database), partial(mysql.failure, database, "mysqldump")
@@ -131,7 +131,7 @@ def read_contents(file: Path, database: Database) -> Contents | None:
 
 
 def contents(script: Iterable[bytes]) -> Contents | None:
-    """Of the lines of a dump. MySQL writes the rows of an INSERT in one line, newer MariaDB each in its own. Pure."""
+    """Summarize a dump. MySQL writes all rows of an INSERT on one line, and newer MariaDB one row per line."""
     counts: Counter[str] = Counter()
     first: dict[str, dict[str, str]] = {}
     loose: list[str] = []
@@ -139,7 +139,7 @@ def contents(script: Iterable[bytes]) -> Contents | None:
     table = ""
     for line in script:
         if created := _CREATE.match(line):
-            # A server with lower_case_table_names has them in small letters.
+            # A server with lower_case_table_names dumps them in lower case.
             table, columns = created[1].decode(errors="replace").upper(), []
             counts[table] = 0
         elif (engine := _ENGINE.match(line)) and engine[1] != b"InnoDB":
@@ -163,7 +163,7 @@ def require(bin_dir: str | None, folders: Sequence[Path]) -> None:
 
 
 def _first_start(bin_dir: str | None) -> list[str]:
-    """What makes a data folder, with no user who could log in without a password."""
+    """Return the command that initializes a data directory, without any passwordless user."""
     server = mysql.program("mysqld", bin_dir)
     if mysql.is_mariadb(server):
         return [mysql.program("mysql_install_db", bin_dir), "--no-defaults", "--skip-test-db", "--skip-name-resolve"]
@@ -179,12 +179,12 @@ def setup(folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup
         f"CREATE USER {user} IDENTIFIED BY '{password.read_text()}';\n"
         f"GRANT ALL ON *.* TO {user} WITH GRANT OPTION;\nCREATE DATABASE {RESTORED};\n"
     )
-    # Where the driver tells that names are in small letters, a metastore lists tables and gives none.
+    # If the driver reports lower-case names, a metastore lists tables but cannot return them.
     both = [f"--datadir={folder / 'data'}", f"--tmpdir={folder}", "--lower-case-table-names=0"]
     server = [
         *(mysql.program("mysqld", bin_dir), "--no-defaults", *both, f"--init-file={first}", mysql.LARGEST_PACKET),
         *(f"--bind-address={LOCALHOST}", f"--port={port}", "--skip-name-resolve", "--loose-mysqlx=OFF"),
-        *("--socket=socket", "--pid-file=pid"),  # in the data folder, whose path may be too long for a socket
+        *("--socket=socket", "--pid-file=pid"),  # Relative, because the full path may be too long for a socket.
         *("--skip-log-bin", "--loose-skip-symbolic-links", "--innodb-flush-log-at-trx-commit=0"),
         *("--general-log-file", temp_server.marker(folder)),  # that log is off
     ]
@@ -202,17 +202,17 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
     except OSError as e:
         raise OperationFailed(f"the dump cannot be unpacked: {e.strerror or e}", where=str(folder)) from None
     owner = replace(database, user=OWNER)
-    # In this mode the client runs no command of its own, such as `system`.
+    # In binary mode the client runs none of its own commands, such as `system`.
     try:
         mysql.run(owner, script, timeout_s=timeout_s, options=["--binary-mode"])
     except NotAuthorised as e:
-        raise OperationFailed(f"the dump needs rights that a drill does not give: {e.message}") from None
+        raise OperationFailed(f"the dump needs privileges that a drill does not grant: {e.message}") from None
     _put_names_in_capitals(owner, timeout_s)
     return Restored(owner)
 
 
 def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
-    """The dump of a server with `lower_case_table_names` has them in small letters."""
+    """Restore upper-case names, which the dump of a server with `lower_case_table_names` has lost."""
     own = "table_schema = database() AND table_type = 'BASE TABLE'"
     rows = mysql.rows(
         database, f"SELECT table_name AS name FROM information_schema.tables WHERE {own}", timeout_s=timeout_s
@@ -225,9 +225,9 @@ def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
 
 
 def for_a_drill(script: Iterable[bytes]) -> Iterator[bytes]:
-    """Without what needs rights on the server: the queries of views, definers, and folders of tables. Pure.
+    """Remove what needs server privileges: view queries, definers and table directories.
 
-    Also without triggers, which name their table as it was typed.
+    Triggers are removed too, because they name their table in its original case.
     """
     is_trigger = False
     for line in takewhile(lambda line: not line.startswith(b"-- Final view structure for view "), script):
@@ -249,7 +249,7 @@ def _driver_in(folders: Sequence[Path]) -> tuple[Path, tuple[str, str, str]]:
             for jar in sorted(folder.glob(pattern)):
                 return jar, said
     raise ConfigError(
-        "a drill starts a metastore, and there is no jar of a driver for MySQL or MariaDB",
-        hint="add its folder to `class_path` of Hive in the inventory, or apt-get install libmariadb-java",
+        "a drill starts a metastore, but there is no JDBC driver jar for MySQL or MariaDB",
+        hint="Add its directory to Hive's `class_path` in the inventory, or run `apt-get install libmariadb-java`.",
         code="HIVE_NO_DRIVER",
     )

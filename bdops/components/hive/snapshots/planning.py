@@ -1,4 +1,4 @@
-"""What is done with snapshots of the metastore's database: how one is made, and how it is proved."""
+"""Plans the creation, restore test and verification of metastore snapshots."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from bdops.snapshots.record import COMPARE, SnapshotRecord
 from bdops.snapshots.reports import verification_report
 from bdops.snapshots.targets import find_good, restore_test_target
 
-NO_FILES = "it has the tables' definitions, and none of their files: take the snapshot of HDFS after this one"
+NO_FILES = "it has the table definitions but not their files: take the HDFS snapshot after this one"
 
 
 def creating(vault: HiveVault, id: str, asked: RequestInfo) -> Proposal:
-    """Dump the database. Raises ConfigError when the inventory names none."""
+    """Plan a dump. Raises ConfigError if the inventory names no database."""
     return replace(create(vault, id, asked, f"database {vault.database().name} to"), notes=(NO_FILES,))
 
 
@@ -33,9 +33,9 @@ def drill(
     server_from: Callable[[str | None], Callable[[SnapshotRecord], TempServerArgs]],
     run_as: Sequence[str],
 ) -> Proposal:
-    """Restore a snapshot beside, start a metastore on it, compare. Raises ConfigError for what this machine lacks.
+    """Plan a restore test. Raises ConfigError if this machine lacks a program or driver.
 
-    `server_from` gives Java and the jars of a folder, or (None) of the lab. `run_as`: see HiveDrill.
+    `server_from` finds Java and the jars of a directory, or the lab's for None. For `run_as`, see RestoreTestArgs.
     """
     settings: Settings = vault.deployment.settings
     record = find_good(vault.records(), snapshot)
@@ -47,11 +47,11 @@ def drill(
     args = HiveDrill(**asdict(server), run_as=tuple(run_as), bin_dir=bin_dir)
     KINDS[kind].require(bin_dir, args.jar_folders)
     javac_for(args.java, str(record.state.get("schema_version")))
-    target = restore_test_target(record, args, "a throw-away database and metastore from it, compared, removed", at)
-    # The drill compares by itself, so that its two servers never outlive one act.
+    target = restore_test_target(record, args, "a temporary database and metastore from it, compared, removed", at)
+    # The restore action does the comparison itself, so that its two servers never outlive one action.
     return Proposal((replace(target, acts=tuple(act for act in target.acts if act != COMPARE)),))
 
 
 def verified(vault: HiveVault, snapshot: str | None) -> Report:
-    """Hold a snapshot, or (None) all, against the checksum."""
+    """Verify the checksum of one snapshot, or of all for None."""
     return verification_report(vault.files, snapshot, vault.verify, SHOWN)

@@ -1,4 +1,4 @@
-"""PostgreSQL: a dump is made by pg_dump in its own format, and read to its end by pg_restore. See kinds.Kind."""
+"""Dumps PostgreSQL in pg_dump's custom format, and reads and restores it with pg_restore. Implements `kinds.Kind`."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import takewhile
 from pathlib import Path
 from urllib.parse import quote
 
@@ -35,7 +36,7 @@ from bdops.snapshots.temp_server import LOCALHOST
 TITLE, SUFFIX = "PostgreSQL", SETTINGS.snapshot_files[0]
 CONNECT_S = 30.0
 Table = tuple[str, str]
-"""The schema as pg_dump writes it, and the name without quotes."""
+"""A schema as pg_dump writes it, and a table name without quotes."""
 _NAME = r'[a-z_][a-z0-9_$]*|(?:"[^"]*")+'
 _TABLE = rf"({_NAME})\.({_NAME})"
 _QUOTE = re.compile(r"""['"]|(?<![\w$])\$\w*\$""")
@@ -45,9 +46,9 @@ _ATTACH = re.compile(rf"ALTER TABLE ONLY {_TABLE} ATTACH PARTITION {_TABLE}")
 _ENCODING = re.compile(r"^SET client_encoding = '([A-Z0-9_]+)';$", re.MULTILINE)
 _ONLY_OF_CLIENTS = ("BIG5", "GB18030", "GBK", "JOHAB", "SHIFT_JIS_2004", "SJIS", "UHC")
 _TO_STDOUT = "--file=/dev/stdout"
-"""Not `--file=-`: old releases of pg_restore write a file of that name."""
+"""Old releases of pg_restore treat `--file=-` as a file name."""
 _SKIPPED = ("MATERIALIZED VIEW DATA ", "ROW SECURITY ", "COMMENT - EXTENSION ")
-"""A view's query may take hours, a policy hides rows from the count, and the comment fails where its extension did."""
+"""A view's query may take hours, a policy hides rows from the count, and the comment fails with its extension."""
 _OWN_SCHEMA = """SELECT relnamespace::regnamespace::text AS name FROM pg_class WHERE oid = to_regclass('"DBS"')"""
 _ENTRY = re.compile(r"(\d+); \d+ \d+ (.+)")
 _FAILED = re.compile(r"from TOC entry (\d+);")
@@ -57,7 +58,7 @@ _OF_HIVE = (
     "[A-Z]|txn|next_|hive_locks|compaction_|completed_|write_set|aux_table|min_history_|repl_txn_map|runtime_stats"
     "|materialization_rebuild_locks"
 )
-"""How the names of Hive's tables begin. Before Hive 4, those of transactions are in small letters."""
+"""Matches the start of Hive's table names. Before Hive 4, the transaction tables are in lower case."""
 
 
 def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes]:
@@ -80,7 +81,7 @@ def read_contents(file: Path, database: Database) -> Contents | None:
 
     argv = [postgres.program("pg_restore", database.bin_dir), _TO_STDOUT, str(file)]
     own = ""
-    with suppress(BdopsError):  # The dump is made, and most have only one schema.
+    with suppress(BdopsError):  # The dump is already written, and most databases have only one schema.
         own = "".join(row["name"] for row in rows(database, _OWN_SCHEMA, timeout_s=CONNECT_S))
     return contents(_lines(output(argv, {"LC_ALL": "C"}, failed, lambda size: None)), own or "public")
 
@@ -93,7 +94,7 @@ def _lines(parts: Iterable[bytes]) -> Iterator[bytes]:
 
 
 def contents(script: Iterable[bytes], own_schema: str = "") -> Contents | None:
-    """Of the lines that pg_restore prints: of `own_schema` if that has DBS, else of the first schema that has. Pure."""
+    """Summarize pg_restore's script, for `own_schema` if that has DBS, or else for the first schema that has."""
     lines = (line.decode(errors="replace") for line in script)
     created: Table | None = None
     children: defaultdict[Table, set[Table]] = defaultdict(set)
@@ -113,13 +114,10 @@ def contents(script: Iterable[bytes], own_schema: str = "") -> Contents | None:
             parent, child = _tables(attach[0])
             children[parent].add(child)
         elif copy := _COPY.fullmatch(line):
-            schema, table, count = copy[1], copy[2].strip('"'), 0
-            for row in iter(lambda: next(lines, "\\."), "\\."):
-                if not count:
-                    columns = (copy[3] or "").replace('"', "").split(", ")
-                    first[schema][table] = dict(zip(columns, row.split("\t"), strict=False))
-                count += 1
-            own_rows[schema, table] = count
+            schema, table = copy[1], copy[2].strip('"')
+            own_rows[schema, table], first_row = _read_copy(copy[3] or "", lines)
+            if first_row is not None:
+                first[schema][table] = first_row
         if line.endswith(";"):
             created = None
     counts = _counts(own_rows, children)
@@ -129,8 +127,17 @@ def contents(script: Iterable[bytes], own_schema: str = "") -> Contents | None:
     return found and replace(found, other_schemas=tuple(schemas[1:]))
 
 
+def _read_copy(columns: str, lines: Iterator[str]) -> tuple[int, dict[str, str] | None]:
+    """Consume the data of a COPY statement, and return its row count and first row."""
+    rows = takewhile(lambda line: line != "\\.", lines)
+    if (row := next(rows, None)) is None:
+        return 0, None
+    names = columns.replace('"', "").split(", ")
+    return 1 + sum(1 for _ in rows), dict(zip(names, row.split("\t"), strict=False))
+
+
 def _joined(lines: Iterator[str]) -> Iterator[str]:
-    """Without comments, and not broken within a name, a text or a function's body. It reads no line ahead."""
+    """Drop comments, and join lines that break inside a name, string or function body. It never reads ahead."""
     for line in lines:
         if line.startswith("--"):
             continue
@@ -149,9 +156,9 @@ def _tables(text: str) -> list[Table]:
 
 
 def _counts(own_rows: Mapping[Table, int], children: Mapping[Table, set[Table]]) -> dict[str, dict[str, int]]:
-    """By schema and name, the rows of each table with those of all its descendants, as a query counts them.
+    """Count each table's rows with those of its descendants, as a query does, by schema and name.
 
-    A table is left out if the dump lacks the rows of one of these, as it does for a foreign table.
+    A table is omitted if the dump lacks the rows of one of these, as it does for a foreign table.
     """
     counts: dict[str, dict[str, int]] = {}
     for schema, name in own_rows:
@@ -173,7 +180,7 @@ def setup(folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup
         address=LOCALHOST, port=port, name="postgres", user="postgres", password=secret, bin_dir=bin_dir
     )
     login = ["--username", database.user, "--pwfile", str(password), "--auth=scram-sha-256"]
-    # PostgreSQL reads the marker as a data folder, and the later -D counts.
+    # PostgreSQL reads the marker as a data directory, and the later -D overrides it.
     where = [temp_server.marker(folder), "-D", data, "-h", LOCALHOST, "-p", str(port), "-k", "", "-F"]
     return Setup(
         database=database,
@@ -183,7 +190,7 @@ def setup(folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup
 
 
 def restore(database: Database, file: Path, folder: Path, schema: str, *, timeout_s: float) -> Restored:
-    """Restore all of it as a user without rights. An extension that PostgreSQL does not trust is thus left out."""
+    """Restore the dump as an unprivileged user, which skips extensions that PostgreSQL does not trust."""
     entries = entries_in(postgres.run(database, "pg_restore", ["--list", str(file)], timeout_s=timeout_s))
     head = postgres.run(database, "pg_restore", [_TO_STDOUT, "--use-list=/dev/null", str(file)], timeout_s=timeout_s)
     password = (folder / "password").read_text()
@@ -200,27 +207,27 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
 
 
 def entries_in(listing: str) -> dict[str, str]:
-    """Of `pg_restore --list`: the kind, schema and name of each entry, by its number. Pure."""
-    # Not by splitlines: a name can have a form feed, and would then pass for further entries.
+    """Parse `pg_restore --list` into the kind, schema and name of each entry, by its number."""
+    # Do not use splitlines: a name can contain a form feed, and could then forge further entries.
     return {found[1]: found[2] for found in map(_ENTRY.match, listing.split("\n")) if found}
 
 
 def encoding_of(script: str) -> str:
-    """The encoding of a database that takes all texts of this script. Pure."""
+    """Return a database encoding that accepts all strings of this script."""
     found = _ENCODING.search(script)
     return found[1] if found and found[1] not in _ONLY_OF_CLIENTS else "UTF8"
 
 
 def failures(said: str, entries: Mapping[str, str], schema: str) -> list[str]:
-    """The entries that pg_restore has passed over, by its errors with --verbose. Pure.
+    """Return the entries that pg_restore skipped, from its --verbose errors.
 
-    Raises OperationFailed where it gave up, where one is of Hive's tables in this schema, or rows are refused.
+    Raises OperationFailed if it gave up, if one of Hive's tables in this schema failed, or if rows were rejected.
     """
     plain = schema[1:-1].replace('""', '"') if schema.startswith('"') else schema
     needed = re.compile(f"(?:{_OF_TABLES}) {re.escape(plain)} (?:{_OF_HIVE})|BLOB|LARGE OBJECT")
     _, *parts = _FAILED.split(said)
     failed = {entries.get(number, number): error for number, error in zip(parts[::2], parts[1::2], strict=True)}
-    # Neither the name nor the schema of an index or a partition tells whose it is.
+    # The name and schema of an index or partition do not show which table it belongs to.
     damaged = {what for what, why in failed.items() if re.match(_OF_TABLES, what) and _DAMAGED.search(why)}
     errors = [why for what, why in failed.items() if needed.match(what) or what in damaged]
     if errors or not failed or "errors ignored on restore" not in said:

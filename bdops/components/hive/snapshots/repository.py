@@ -1,4 +1,4 @@
-"""The snapshots of a metastore's database in a folder: dumps, each with its record beside it."""
+"""Stores metastore snapshots in a directory, as dumps with a record file next to each."""
 
 from __future__ import annotations
 
@@ -39,10 +39,10 @@ SHOWN = ("database", "schema_version", "notification_id")
 
 @dataclass(frozen=True, slots=True)
 class HiveVault(FileRepository):
-    """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
+    """The snapshots of a deployment, in a local or mounted directory."""
 
     def database(self) -> Database:
-        """Raises ConfigError when the inventory names none."""
+        """Return the database settings. Raises ConfigError if the inventory has none."""
         if self.deployment.settings.database is None:
             raise ConfigError(
                 "the inventory does not name the metastore's database",
@@ -53,13 +53,13 @@ class HiveVault(FileRepository):
         return self.deployment.settings.database
 
     def verify(self, record: SnapshotRecord) -> dict[str, Any]:
-        """Compare a file with its checksum, and return its row of a report. Raises as `SnapshotFolder.opened`."""
+        """Verify a dump's checksum, and return its report row. Raises as `SnapshotFolder.opened`."""
         with self.files.noting(record):
             self.files.verify(record)
         return {key: record.state.get(key) for key in SHOWN}
 
     def census_of(self, record: SnapshotRecord) -> Measurements:
-        """A dump whose databases are not listed shows a dropped database only by their number."""
+        """Return what a dump contains. If its databases are not listed, only their count reveals a dropped one."""
         rows, databases = record.state.get("rows", {}), record.state.get(DATABASES)
         measures = (
             Measurement("the metastore", "databases", rows.get("DBS"), exact=True, part=True),
@@ -77,7 +77,7 @@ class HiveVault(FileRepository):
         return acts.get(name) or FileRepository.act(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
-        with suppress(BdopsError):  # the dump tells what is wrong
+        with suppress(BdopsError):  # The dump itself reports any real failure.
             if read_database_load(self.database(), ASK_S).in_use is False:
                 advice = Advice("hive.database.not_in_use").render()
                 context.say(f"nobody is connected to {self.database().name}. {advice}")
@@ -143,7 +143,8 @@ def _contents(record: SnapshotRecord) -> Contents:
 def _cautions(found: Contents, kind: str) -> Iterator[str]:
     if found.lacks:
         yield (
-            f"the dump lacks {format_list(found.lacks)}. Is the database damaged? A prune keeps the whole snapshots too"
+            f"the dump lacks {format_list(found.lacks)}, so the database may be damaged. A prune keeps the "
+            "complete snapshots too"
         )
     if found.outside_transaction:
         yield (

@@ -1,4 +1,4 @@
-"""A drill: a database of its own on this machine gets a dump, and a metastore is started on it."""
+"""Tests a dump by restoring it into a temporary local database and starting a metastore on that."""
 
 from __future__ import annotations
 
@@ -37,15 +37,15 @@ NO_CHORES = {
     "metastore.compactor.cleaner.on": False,
     "metastore.compactor.worker.threads": 0,
     "metastore.housekeeping.threads.on": False,
-    "metastore.task.threads.always": HARMLESS,  # an empty list would count as not set
+    "metastore.task.threads.always": HARMLESS,  # An empty list would count as unset.
     "metastore.task.threads.remote": HARMLESS,
 }
-"""The copy names the real tables' files, and a metastore's chores delete files."""
+"""Disables housekeeping, which deletes files: the restored copy refers to the real tables' files."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HiveDrill(TempServerArgs):
-    """`run_as` comes before the database's programs, which refuse to run as root."""
+    """The arguments of a restore test. `run_as` prefixes the database programs, which refuse to run as root."""
 
     run_as: tuple[str, ...] = ()
     bin_dir: str | None = None
@@ -56,7 +56,7 @@ class HiveDrill(TempServerArgs):
 
 
 def javac_for(java_program: str, schema_version: str) -> Path | None:
-    """The compiler for java.LAUNCHER, or None where a metastore needs no launcher. Raises ConfigError."""
+    """Return the compiler for the launcher, or None if this metastore needs no launcher. Raises ConfigError."""
     if not schema_version.startswith((*BEFORE_3, "3.")):
         return None
     home = Path(java_program).resolve().parent.parent
@@ -71,10 +71,10 @@ def javac_for(java_program: str, schema_version: str) -> Path | None:
 
 
 def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: ActionContext) -> None:
-    """Restore, start a metastore, compare. What an earlier try has left goes first. Raises OperationFailed."""
+    """Restore the dump, start a metastore and compare, after removing any earlier attempt. Raises OperationFailed."""
     folder = Path(args.folder)
     if not re.fullmatch(SCHEMA, expected.schema):
-        raise OperationFailed("its record has no valid name of a schema", where=args.id, hint="take a new snapshot")
+        raise OperationFailed("its record has no valid schema name", where=args.id, hint="Take a new snapshot.")
     if expected.lacks:
         hint = "drill an older snapshot. If all lack it, check the live database with `schematool -validate`"
         raise OperationFailed(f"the dump lacks {format_list(expected.lacks)}", where=args.id, hint=hint)
@@ -96,7 +96,7 @@ def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: 
             names = {name: metastore.call("get_all_tables", name) for name in metastore.call("get_all_databases")}
             unusable = _unusable(metastore, names, has_transactions=_has_transactions(kind, database, expected))
         tables = sum(map(len, names.values()))
-        # A metastore lists its own catalog alone.
+        # A metastore lists only its own catalog.
         has_catalogs = not str(expected.schema_version).startswith(BEFORE_3)
         own = f'{expected.schema}."DBS" d' + (""" WHERE d."CTLG_NAME" = 'hive'""" if has_catalogs else "")
         (due,) = kind.rows(
@@ -106,9 +106,9 @@ def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: 
             timeout_s=ASK_S,
         )
     except Unreachable as e:
-        # The log goes with the folder.
+        # The log is deleted with the directory, so quote it now.
         hint = "run the drill again, and look at this machine's memory and disk"
-        raise temp_server.start_failure(folder, f"a throw-away server stopped answering: {e.message}", hint) from None
+        raise temp_server.start_failure(folder, f"a temporary server stopped answering: {e.message}", hint) from None
     finally:
         temp_server.remove(folder)
     wrong = [
@@ -125,23 +125,23 @@ def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: 
 
 
 def _has_transactions(kind: Kind, database: Database, expected: Contents) -> bool:
-    """A metastore without transactional tables may well lack the tables for transactions."""
+    """Return whether any table is transactional. Otherwise the database may lack the transaction tables."""
     marked = """"PARAM_KEY" = 'transactional' AND lower("PARAM_VALUE") = 'true'"""
     select = f'SELECT 1 AS "one" FROM {expected.schema}."TABLE_PARAMS" WHERE {marked} LIMIT 1'
     return bool(kind.rows(database, select, timeout_s=ASK_S))
 
 
 def _unusable(metastore: Metastore, names: Mapping[str, Sequence[str]], *, has_transactions: bool) -> str | None:
-    """Why no client could work with it. To list names, it reads only two of its tables."""
+    """Return why clients could not use the metastore. Listing names alone reads only two of its tables."""
     some = [(database, tables[:TABLES_READ]) for database, tables in names.items() if tables][:DATABASES_READ]
     errors, is_read = [], not some
     for database, tables in some:
         try:
             is_read = bool(metastore.tables(database, tables)) or is_read
-        except CallFailed as e:  # One odd table is no reason to distrust the snapshot.
+        except CallFailed as e:  # One broken table is no reason to distrust the snapshot.
             errors.append(e.message)
     if not is_read:
-        return f"it gives none of the tables that were asked for: {shorten_line(errors[0]) if errors else 'no error'}"
+        return f"it returns none of the requested tables: {shorten_line(errors[0]) if errors else 'no error'}"
     try:
         if has_transactions:
             metastore.newest_transaction()
@@ -153,7 +153,7 @@ def _unusable(metastore: Metastore, names: Mapping[str, Sequence[str]], *, has_t
 def start_database(
     kind: Kind, folder: Path, context: ActionContext, *, run_as: Sequence[str], bin_dir: str | None
 ) -> Database:
-    """An empty one, which `throwaway.remove` of the folder ends. Raises OperationFailed and ConfigError."""
+    """Start an empty database, which `temp_server.remove` stops. Raises OperationFailed or ConfigError."""
     password = folder / "password"
     password.touch(mode=0o600)
     password.write_text(secrets.token_urlsafe(18))
@@ -168,7 +168,7 @@ def start_database(
         except BdopsError:
             return False
 
-    what = f"the throw-away {kind.TITLE}"
+    what = f"the temporary {kind.TITLE}"
     temp_server.wait_until_serving(folder, answers, context, what=what, timeout_s=START_S, hint=hint)
     return setup.database
 
@@ -183,7 +183,7 @@ def _prepare(folder: Path, argv: Sequence[str], hint: str, run_as: Sequence[str]
 def start_metastore(
     args: HiveDrill, kind: Kind, database: Database, expected: Contents, context: ActionContext
 ) -> Instance:
-    """One that does no chores, beside the database of `args.folder`. Raises OperationFailed and ConfigError."""
+    """Start a metastore without housekeeping on the restored database. Raises OperationFailed or ConfigError."""
     folder, port = Path(args.folder), temp_server.free_port()
     driver = kind.driver(database, expected, args.jar_folders)
     site = {
@@ -195,7 +195,7 @@ def start_metastore(
         "metastore.thrift.bind.host": LOCALHOST,
         "metastore.thrift.port": port,
         "metastore.server.min.threads": 2,
-        # Hive 2 knows only these names. Its chores are off by default.
+        # Hive 2 knows only these names. Its housekeeping is off by default.
         "hive.metastore.port": port,
         "hive.metastore.warehouse.dir": (folder / "warehouse").as_uri(),
         **NO_CHORES,
@@ -203,7 +203,7 @@ def start_metastore(
     for name in ("hive-site.xml", "metastore-site.xml"):
         (folder / name).write_text(metastore_process.site_xml(site))
     (folder / "log4j2.properties").write_text(metastore_process.LOG4J)
-    # With these names alone it cannot find a NameNode by its name.
+    # With only these names, the metastore cannot resolve a real NameNode.
     (folder / "hosts").write_text(f"{LOCALHOST} localhost {socket.gethostname()}\n")
     jars = metastore_process.class_path(args.jar_folders) + (f":{driver.jar}" if driver.jar else "")
     options = [
@@ -220,7 +220,7 @@ def start_metastore(
             folder, [str(javac), "-d", str(folder), str(metastore_process.LAUNCHER)], "set JAVA_HOME to another JDK"
         )
         main = [metastore_process.LAUNCHER.stem, LOCALHOST, *main]
-    # It runs in the folder, whose path may have a colon.
+    # The process runs in the directory, whose path may contain a colon.
     child = temp_server.launch(folder, [args.java, *options, *own, "-cp", f".:{jars}", *main])
     host = Host(name="drill", address=LOCALHOST)
     instance = Instance(
@@ -230,9 +230,9 @@ def start_metastore(
 
     def answers() -> bool:
         if child.poll() is not None:
-            raise temp_server.start_failure(folder, "the throw-away metastore ended", hint)
+            raise temp_server.start_failure(folder, "the temporary metastore exited", hint)
         try:
-            # A port that takes a connection may still close it at the first call.
+            # A port that accepts a connection may still close it at the first call.
             with Metastore(instance, timeout_s=ASK_S) as metastore:
                 metastore.call("get_all_databases")
                 return True
@@ -240,12 +240,12 @@ def start_metastore(
             return False
 
     temp_server.wait_until_serving(
-        folder, answers, context, what="the throw-away metastore", timeout_s=START_S, hint=hint
+        folder, answers, context, what="the temporary metastore", timeout_s=START_S, hint=hint
     )
     with socket.socket() as probe:
         probe.settimeout(2)
         if probe.connect_ex((ANOTHER_ADDRESS, port)) == 0:
             raise OperationFailed(
-                "the throw-away metastore listens on all addresses, so the drill ends", hint=hint, code="DRILL_NO_START"
+                "the temporary metastore listens on all addresses, so the drill ends", hint=hint, code="DRILL_NO_START"
             )
     return instance

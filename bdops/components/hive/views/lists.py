@@ -1,4 +1,4 @@
-"""What `bdops hive` lists: servers, sessions, queries. Pure."""
+"""Builds the reports of `bdops hive status`, `sessions` and `queries`."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def _servers(state: HiveState) -> Sequence[Server]:
 
 
 def status(state: HiveState) -> Report:
-    """Each server, and how transactions and compactions stand."""
+    """List each server, and count open transactions and pending compactions."""
     serving = cluster.serving(state)
     rows = [
         {
@@ -67,7 +67,7 @@ def status(state: HiveState) -> Report:
     summary = f"{' and '.join(counts)} serve"
     if shut_out:
         summary = "" if shut_out == len(serving) else f"at least {summary}; "
-        summary += f"bdops did not get into {plural(shut_out, 'server')}"
+        summary += f"bdops could not log in to {plural(shut_out, 'server')}"
     return Report(
         status="critical" if False in told else "unknown" if None in told else "ok",
         summary=f"{state.cluster}/hive: {summary}",
@@ -77,7 +77,7 @@ def status(state: HiveState) -> Report:
 
 
 def of_servers(state: HiveState, names: Collection[str]) -> HiveState:
-    """With only these servers. Raises UsageError where no HiveServer2 is among them."""
+    """Keep only these servers. Raises UsageError if none of them is a HiveServer2."""
     kept = tuple(s for s in _servers(state) if s.name in names)
     if len(kept) < len(_servers(state)) and not any(s.role == SERVER for s in kept):
         raise UsageError("only a HiveServer2 has sessions and queries, and none is named", hint="bdops hive status")
@@ -85,22 +85,24 @@ def of_servers(state: HiveState, names: Collection[str]) -> HiveState:
 
 
 def _report(state: HiveState, field: str, table: Table, count: str) -> Report:
-    """A list of which some HiveServer2 may not have told their part."""
+    """Build a list report that names the HiveServer2 instances whose part is missing."""
     running = [s for s in _servers(state) if s.role == SERVER and s.failure != "refused"]
     refusing = [s.short for s in _servers(state) if s.role == SERVER and s.failure == "refused"]
     if refusing and not running:
-        raise StateUnknown(f"no HiveServer2 takes a connection: {format_list(refusing)}", hint="bdops hive status")
+        raise StateUnknown(f"no HiveServer2 accepts connections: {format_list(refusing)}", hint="bdops hive status")
     silent = "; ".join(f"{s.short}: {s.web_error or 'no list'}" for s in running if getattr(s, field) is None)
     if running and all(getattr(s, field) is None for s in running):
-        raise StateUnknown(f"not told: {silent}", hint="the web port tells it: `bdops doctor connect`")
+        raise StateUnknown(f"not reported: {silent}", hint="This needs the web port. Run `bdops doctor connect`.")
     summary = (
-        count + (f"; not told by {silent}" if silent else "") + (f"; down: {format_list(refusing)}" if refusing else "")
+        count
+        + (f"; not reported by {silent}" if silent else "")
+        + (f"; down: {format_list(refusing)}" if refusing else "")
     )
     return Report(status="unknown" if silent else "ok", summary=summary, tables=(table,))
 
 
 def sessions(state: HiveState) -> Report:
-    """The sessions of all HiveServer2, those idle longest first."""
+    """List the sessions of all HiveServer2 instances, longest idle first."""
     rows: list[dict[str, Any]] = [
         {"session": one.id, "server": s.short, "user": one.user, "from": one.address}
         | {"statements": one.operations, "age_s": one.age_s, "idle_s": idle_s}
@@ -117,7 +119,7 @@ def sessions(state: HiveState) -> Report:
 
 
 def queries(state: HiveState, *, ended: bool = False) -> Report:
-    """The statements that run, the oldest first; or the last ones that have ended."""
+    """List the running statements, oldest first, or the ones that ended most recently."""
     rows: list[dict[str, Any]] = [
         {"query": q.id, "server": s.short, "user": q.user, "state": "CLOSED" if q.was_left else q.state}
         | {"stage": stage.get(q.id), "elapsed_s": q.elapsed_s, "runtime_s": q.runtime_s, "sql": q.sql, "error": q.error}

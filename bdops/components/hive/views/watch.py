@@ -1,4 +1,4 @@
-"""What `bdops watch` lists of Hive, and what `bdops changes` compares. Pure."""
+"""Defines what `bdops watch` lists for Hive, and what `bdops changes` compares."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@
   mended: SELECT id, `_x` FROM t
 - sql: SELECT id AS "my id" FROM t
   error: 'ParseException line 1:13 cannot recognize input near ''AS'' ''"my id"'' ''FROM'' in selection target [at: "my id" FROM t]'
-  says: for a string
+  says: as a string
   mended: SELECT id AS `my id` FROM t
 - sql: "SELECT id,\r\n-- a comment, with a comma\r\nFROM t"
   error: 'ParseException line 1:9 missing EOF at '','' near ''id'' [at: ,]'

@@ -99,7 +99,7 @@ def test_old_indexes_are_advised_only_if_all_conditions_are_safe(rule: str, kind
     on = replace(seen, tables=tables, plan=replace(seen.plan, conditions=("(v < 9)",)))
     off = replace(on, uses_indexes=False)
     assert any(one.settings for one in (*rules.findings(off), *lookups.unused_indexes(off))) == (kind == "int")
-    assert ["rows may be missing" in " ".join(facts.of_plan(one)) for one in (on, off)] == [kind == "double", False]
+    assert ["indexes_lose_rows" in " ".join(facts.of_plan(one)) for one in (on, off)] == [kind == "double", False]
 
 
 def test_a_table_of_unknown_size_does_not_count_as_empty(monkeypatch: pytest.MonkeyPatch) -> None:
