@@ -141,9 +141,9 @@ def entrance_of(name: str) -> Discoverer:
 
 def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[str, SECTION]) -> str:
     """Render the inventory: all hosts, and each component's roles, shared settings and per-server settings."""
-    found = {name: _apart(name, one) for name, one in found.items()}
-    names = _host_names({s.address for one in found.values() for s in one.servers})
-    racks = {names[s.address]: s.rack for one in found.values() for s in one.servers if s.rack}
+    found = {name: _apart(name, discovery) for name, discovery in found.items()}
+    names = _host_names({s.address for discovery in found.values() for s in discovery.servers})
+    racks = {names[s.address]: s.rack for discovery in found.values() for s in discovery.servers if s.rack}
     hosts = {
         name: {
             **({"rack": racks[name]} if name in racks else {}),
@@ -154,12 +154,15 @@ def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[
     place = {address: n for n, address in enumerate(names)}
     components = {
         name: _component(
-            name, replace(one, servers=sorted(one.servers, key=lambda s: place[s.address])), names, given.get(name, {})
+            name,
+            replace(discovery, servers=sorted(discovery.servers, key=lambda s: place[s.address])),
+            names,
+            given.get(name, {}),
         )
-        for name, one in found.items()
+        for name, discovery in found.items()
     }
     body = {"version": 1, "clusters": {cluster: {"hosts": _folded(hosts), "components": components}}}
-    notes = "".join(f"# {note}\n" for one in found.values() for note in one.notes)
+    notes = "".join(f"# {note}\n" for discovery in found.values() for note in discovery.notes)
     return HEAD + notes + yaml.safe_dump(body, sort_keys=False, default_flow_style=None, width=120, allow_unicode=True)
 
 

@@ -144,7 +144,7 @@ def test_a_page_that_hides_other_users_is_not_taken_for_empty(optional_lab: Lab,
 
     try:
         restart({"hadoop.security.authorization": True})
-        assert "not told by node4" in optional_bdops("hive", "sessions", *PATIENT).stdout
+        assert "not reported by node4" in optional_bdops("hive", "sessions", *PATIENT).stdout
     finally:
         restart({})
 

@@ -201,7 +201,7 @@ def test_a_partition_that_is_dropped_after_the_plan_is_called_gone(
         optional_bdops("jobs", "abort")
 
 
-@pytest.mark.parametrize(("earlier", "code", "words"), [(0, 7, "none of the 2 deltas"), (2, 0, "but for 2 deltas")])
+@pytest.mark.parametrize(("earlier", "code", "words"), [(0, 7, "none of the 2 deltas"), (2, 0, "except for 2 deltas")])
 def test_deltas_behind_an_open_write_are_not_called_compacted(
     optional_bdops: Bdops, owner: Owner, eventually: Callable[..., Any], earlier: int, code: int, words: str
 ) -> None:

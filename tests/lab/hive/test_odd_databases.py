@@ -172,8 +172,8 @@ def test_the_last_dump_with_a_dropped_database_stays(sql: Any, snapshot: Snapsho
     ("damage", "says"),
     [
         ('DROP TABLE "TXNS" CASCADE', "transactional tables"),
-        ('ALTER TABLE "SDS" DROP COLUMN "LOCATION"', "gives none of the tables"),
-        ('DROP TABLE "SD_PARAMS", "SORT_COLS", "BUCKETING_COLS"', "gives none of the tables"),
+        ('ALTER TABLE "SDS" DROP COLUMN "LOCATION"', "returns none of the requested tables"),
+        ('DROP TABLE "SD_PARAMS", "SORT_COLS", "BUCKETING_COLS"', "returns none of the requested tables"),
         ('TRUNCATE "COLUMNS_V2"', "lacks a row in COLUMNS_V2"),
     ],
 )

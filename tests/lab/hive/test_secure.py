@@ -214,7 +214,7 @@ def wrong_logins(lab: Lab) -> list[tuple[dict[str, Any], str]]:
     return [
         ({"auth": "plain"}, "set `auth: kerberos`"),
         ({"auth": "nosasl"}, "it wants a login"),
-        ({"kerberos_service": "kafka"}, "does not take our Kerberos ticket"),
+        ({"kerberos_service": "kafka"}, "rejects our Kerberos ticket"),
         ({"kerberos": {"krb5_conf": str(kdc.config_file(lab))}}, "there is no Kerberos ticket"),
         ({"kerberos": kdc.inventory(lab) | other}, "`hadoop.proxyuser.*`"),
         ({"tls": {}}, "no TLS"),

@@ -97,7 +97,7 @@ def _of_polygon(args: Sequence[str]) -> str | None:
         return None
     corners = [(float(x), float(y)) for x, y in zip(args[::2], args[1::2], strict=True)]
     edges = pairwise((*corners, corners[0]))
-    if any(_separates(*one, *other) and _separates(*other, *one) for one, other in combinations(edges, 2)):
+    if any(_separates(*item, *other) and _separates(*other, *item) for item, other in combinations(edges, 2)):
         return Note("polygon_edges_cross")
     return None
 

@@ -69,7 +69,7 @@ def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
     if isinstance(node, exp.Subquery):
         # sqlglot attaches parenthesized joins to their first table.
         joins = () if isinstance(node.this, exp.Select) else node.this.args.get("joins") or ()
-        return _together([_size(one.this, withs, named) for one in (node, *joins)])
+        return _together([_size(clause.this, withs, named) for clause in (node, *joins)])
     if isinstance(node, exp.SetOperation):
         return _together([_size(side, withs, named) for side in _sides(node)])
     if isinstance(node, exp.Select):
@@ -101,22 +101,27 @@ def _own(node: exp.Expr) -> Iterator[exp.Expr]:
 
 def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:
     joins = select.args.get("joins") or ()
-    sources = [one.this for one in (select.args.get("from_"), *joins) if one]
+    sources = [clause.this for clause in (select.args.get("from_"), *joins) if clause]
     below = [(source.alias_or_name, _size(source, withs, named)) for source in sources]
-    conditions = [one for one in (select.args.get("where"), *(join.args.get("on") for join in joins)) if one]
+    conditions = [clause for clause in (select.args.get("where"), *(join.args.get("on") for join in joins)) if clause]
     parts = (part for one in (*select.selects, *conditions) for part in _own(one))
     subqueries = (_size(part, withs, named) for part in parts if isinstance(part, exp.Query))
     inner = _together([*(size for _, size in below), *subqueries])
+    gained = (sum(n - 1 for n in _terms_in(condition, below)) for condition in conditions)
+    return _Size(scans=inner.scans, terms=_selected_terms(select, below), tested=max((inner.tested, *gained)))
 
-    def terms_in(expression: exp.Expr) -> list[int]:
-        columns = (one for one in _own(expression) if isinstance(one, exp.Column))
-        return [max((1, *(size.terms[c.name] for name, size in below if c.table in ("", name)))) for c in columns]
 
+def _terms_in(expression: exp.Expr, sources: list[tuple[str, _Size]]) -> list[int]:
+    """Return the number of terms that each column of an expression expands to."""
+    columns = (node for node in _own(expression) if isinstance(node, exp.Column))
+    return [max((1, *(size.terms[c.name] for name, size in sources if c.table in ("", name)))) for c in columns]
+
+
+def _selected_terms(select: exp.Select, sources: list[tuple[str, _Size]]) -> Counter[str]:
     terms = Counter[str]()
-    for one in select.selects:
-        if one.is_star:
-            terms |= _together([size for _, size in below]).terms
-        elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(one)):  # Hive does not inline these.
-            terms[one.alias_or_name] = sum(terms_in(one))
-    gained = (sum(n - 1 for n in terms_in(condition)) for condition in conditions)
-    return _Size(scans=inner.scans, terms=terms, tested=max((inner.tested, *gained)))
+    for item in select.selects:
+        if item.is_star:
+            terms |= _together([size for _, size in sources]).terms
+        elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(item)):  # Hive does not inline these.
+            terms[item.alias_or_name] = sum(_terms_in(item, sources))
+    return terms

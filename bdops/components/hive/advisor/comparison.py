@@ -29,7 +29,9 @@ def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Pro
             f"--read-at-most and {MOST_PARTITIONS} partitions. Restrict both to fewer partitions with a WHERE"
         )
     for name, table in before.cut.items():
-        kept, then, now = ({part.name for part in one.parts} for one in (table, old.tables[name], new.tables[name]))
+        kept, then, now = (
+            {part.name for part in candidate.parts} for candidate in (table, old.tables[name], new.tables[name])
+        )
         if any(some and not some & kept for some in (then, now, then - now, now - then)):
             raise NotRun(
                 f"the two queries read different partitions of {name}, and those that fit into --read-at-most "
@@ -77,12 +79,12 @@ def lone_totals(seen: Explained, other: Explained, table: Table) -> Iterator[str
     """
 
     def key(total: exp.Expr) -> tuple[type, frozenset[str]]:
-        return type(total), frozenset(one.name for one in total.find_all(exp.Column))
+        return type(total), frozenset(node.name for node in total.find_all(exp.Column))
 
     known = {(exp.Max, frozenset(list(table.keys)[:1])), *map(key, other.query.tree.find_all(exp.AggFunc))}
     for total in seen.query.tree.find_all(exp.AggFunc):
         select = total.parent_select
         if not select or not select.find_ancestor(exp.Predicate) or select.args.get("group") or key(total) in known:
             continue
-        if any(sql.table_named(seen.query, one, {table.full_name: table}) for one in select.find_all(exp.Table)):
+        if any(sql.table_named(seen.query, node, {table.full_name: table}) for node in select.find_all(exp.Table)):
             yield total.sql("hive")

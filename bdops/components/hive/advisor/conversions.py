@@ -160,7 +160,7 @@ def may_leave_out(query: Query, call: Call) -> bool:
     """Return whether the query filters by anything other than the partition, the call, or a non-empty column."""
     table = call.origin.table
     # The trial reads the partitions of all scans of the table.
-    keys = table.keys if sum(one.name == table.name for one in query.tree.find_all(exp.Table)) == 1 else ()
+    keys = table.keys if sum(node.name == table.name for node in query.tree.find_all(exp.Table)) == 1 else ()
 
     def picks(condition: exp.Expr) -> bool:
         columns = list(condition.find_all(exp.Column))
@@ -203,4 +203,4 @@ def note(call: Call, rows: Sequence[Sequence[Any]]) -> Note | None:
 
 
 def _form(text: str) -> str:
-    return "".join("9" if one.isdigit() else one if one in punctuation + whitespace else "a" for one in text)
+    return "".join("9" if char.isdigit() else char if char in punctuation + whitespace else "a" for char in text)

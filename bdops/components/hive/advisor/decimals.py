@@ -37,19 +37,19 @@ def notes(scope: Scope, select: Select) -> Iterator[str]:
 
 
 def _bare(scope: Scope, select: Select) -> Iterator[str]:
-    for one in scope.find_all(exp.Cast):
-        if not one.to.is_type("decimal") or one.to.expressions or _is_a_count(one.this):
+    for node in scope.find_all(exp.Cast):
+        if not node.to.is_type("decimal") or node.to.expressions or _is_a_count(node.this):
             continue
-        digits, places = size(select, one.this) or (_MOST_DIGITS, 0)
+        digits, places = size(select, node.this) or (_MOST_DIGITS, 0)
         if digits > _BARE_DIGITS or places:
-            yield (Note("decimal_without_size"))
+            yield Note("decimal_without_size")
 
 
 def _narrowed(scope: Scope, select: Select) -> Iterator[str]:
     """Check only casts of columns to few digits. Computed types, and many columns, are far wider than their values."""
-    for one in scope.find_all(exp.Cast):
-        own = select.origin(one.this) if one.to.expressions else None
-        has, room = _declared(own.type) if own else None, size(select, one)
+    for node in scope.find_all(exp.Cast):
+        own = select.origin(node.this) if node.to.expressions else None
+        has, room = _declared(own.type) if own else None, size(select, node)
         if (
             own
             and own.type.startswith("decimal")
@@ -57,7 +57,7 @@ def _narrowed(scope: Scope, select: Select) -> Iterator[str]:
             and room
             and room[0] - room[1] < min(has[0] - has[1], _BARE_DIGITS)
         ):
-            yield (Note("decimal_cast_overflow", cast=one.sql("hive"), limit=10 ** (room[0] - room[1]), type=own.type))
+            yield Note("decimal_cast_overflow", cast=node.sql("hive"), limit=10 ** (room[0] - room[1]), type=own.type)
 
 
 def _is_a_count(node: exp.Expr) -> bool:
@@ -68,27 +68,25 @@ def _is_a_count(node: exp.Expr) -> bool:
 
 
 def _products(scope: Scope, select: Select) -> Iterator[str]:
-    for one in scope.find_all(exp.Mul):
-        left, right = size(select, one.left), size(select, one.right)
+    for node in scope.find_all(exp.Mul):
+        left, right = size(select, node.left), size(select, node.right)
         if not left or not right:
             continue
         kept, had = _product(left, right)[1], max(left[1], right[1])
-        if kept < had and all(kept < wanted for wanted in _wanted_places(one)):
-            whole = _whole_product(select, one)
+        if kept < had and all(kept < wanted for wanted in _wanted_places(node)):
+            whole = _whole_product(select, node)
             digits = [str(sized[0]) for factor in _factors(whole) if (sized := size(select, factor))]
-            of = "" if whole is one else f" of `{whole.sql('hive')}`"
+            of = "" if whole is node else f" of `{whole.sql('hive')}`"
             # Each multiplication adds a digit.
             room = _MOST_DIGITS - (len(digits) - 1)
-            yield (
-                Note(
-                    "decimal_product_loses_scale",
-                    product=one.sql("hive"),
-                    kept=kept,
-                    had=had,
-                    of=of,
-                    digits=" + ".join(digits),
-                    room=room,
-                )
+            yield Note(
+                "decimal_product_loses_scale",
+                product=node.sql("hive"),
+                kept=kept,
+                had=had,
+                of=of,
+                digits=" + ".join(digits),
+                room=room,
             )
 
 
@@ -114,7 +112,7 @@ def _divided_first(scope: Scope, select: Select) -> Iterator[str]:
         rounds = isinstance(one.find_ancestor(exp.Round, exp.Floor, exp.Ceil), exp.Round)
         is_rounded = any(places < _LEAST_PLACES and (places or rounds) for places in islice(_wanted_places(one), 1))
         if dividend and divisor and by and dividend[1] and not is_rounded:
-            yield (Note("division_before_multiplication", product=one.sql("hive")))
+            yield Note("division_before_multiplication", product=one.sql("hive"))
 
 
 def _multiplied_texts(select: Select) -> Iterator[str]:
@@ -122,14 +120,14 @@ def _multiplied_texts(select: Select) -> Iterator[str]:
 
     Cents are the exception: a cast to an integer truncates 1998.99... to 1998.
     """
-    for one in (one for value in select.tree.expressions for one in find_all_in_scope(value, exp.Mul)):
+    for one in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
         factors = _factors(one)
         text = next((own for own in map(select.origin, factors) if own and own.is_text), None)
         others = [factor for factor in factors if not factor.is_int]
         is_cut = isinstance(one.parent, exp.Cast) and one.parent.to.is_type(*exp.DataType.INTEGER_TYPES)
         makes_cents = is_cut and any(factor.sql() == "100" for factor in factors)
         if text and (others[1:] or makes_cents) and not one.find_ancestor(exp.Predicate):
-            yield (Note("string_arithmetic", column=text.column, product=one.sql("hive")))
+            yield Note("string_arithmetic", column=text.column, product=one.sql("hive"))
 
 
 def _widened_floats(select: Select) -> Iterator[str]:
@@ -137,19 +135,19 @@ def _widened_floats(select: Select) -> Iterator[str]:
     for value in (expression.unalias().unnest() for expression in select.tree.expressions):
         parts = value.iter_expressions() if isinstance(value, exp.Div | exp.Sum | exp.Avg) else ()
         for own in (own for own in map(select.origin, parts) if own and own.type == "float"):
-            yield (Note("float_widened", column=own.column, value=value.sql("hive")))
+            yield Note("float_widened", column=own.column, value=value.sql("hive"))
 
 
 def _rounded_first(select: Select) -> Iterator[str]:
     """Check percentages that are selected unchanged or as a string."""
-    for one in (one for value in select.tree.expressions for one in find_all_in_scope(value, exp.Mul)):
+    for one in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
         around = one.find_ancestor(exp.Round, exp.Floor, exp.Ceil, exp.Cast, exp.NumberToStr, exp.Predicate, exp.Select)
         if around is not select.tree and not (isinstance(around, exp.Cast) and around.is_type("text", "varchar")):
             continue
         for rounded, factor in permutations((one.left.unnest(), one.right.unnest())):
             places = rounded.args.get("decimals") if isinstance(rounded, exp.Round) else None
             if places and places.name != "0" and factor.name in ("100", "1000") and _is_double(select, rounded.this):
-                yield (Note("round_before_multiplication", product=one.sql("hive")))
+                yield Note("round_before_multiplication", product=one.sql("hive"))
 
 
 def _is_double(select: Select, node: exp.Expr) -> bool:
@@ -219,7 +217,7 @@ def _computed(select: Select, node: exp.Expr, depth: int) -> Size | None:
         _declared("int") if as_int and expression.is_int else size(select, expression, depth)
         for expression in node.iter_expressions()
     ]
-    sizes = [one for one in each if one]
+    sizes = [item for item in each if item]
     if None in each or not (places := max(size[1] for size in sizes)):  # Integers stay integers.
         return None
     before = max(digits - scale for digits, scale in sizes)

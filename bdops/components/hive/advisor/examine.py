@@ -107,7 +107,7 @@ class Servers:
             told = self.metastore.tables(database, [short])
         except CallFailed:
             return ""  # Hive reports the problem when it compiles the query.
-        return next((one.viewExpandedText or "" for one in told if one.tableType == "VIRTUAL_VIEW"), "")
+        return next((item.viewExpandedText or "" for item in told if item.tableType == "VIRTUAL_VIEW"), "")
 
 
 @contextmanager
@@ -185,7 +185,9 @@ def explained(hive: Hive, query: Query) -> Explained:
     query = reading.with_tables_made_anew(query, read)
     tables = {name: hive.table(name, parts) for name, parts in read.items()}
     if conf.get(BY_POSITION, "").lower() == "true":
-        tables = {name: replace(one, options={**one.options, BY_POSITION: "true"}) for name, one in tables.items()}
+        tables = {
+            name: replace(details, options={**details.options, BY_POSITION: "true"}) for name, details in tables.items()
+        }
     target = _target(hive, query)
     hive.run(statements.use(query.statement.database), {})
     is_old = any(table.before_4 for table in tables.values())
@@ -299,7 +301,9 @@ def findings(hive: Hive, seen: Explained) -> list[Flaw]:
         *_broadcast(hive, seen),
         *_switched_off(hive, seen),
     )
-    return [rules.with_text(seen.query, _checked(hive, seen, one)) for one in hazards.guarded(seen, list(found))]
+    return [
+        rules.with_text(seen.query, _checked(hive, seen, candidate)) for candidate in hazards.guarded(seen, list(found))
+    ]
 
 
 def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
@@ -307,7 +311,11 @@ def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
     if found.problem.rule != "ALL_PARTITIONS" or seen.query.stands_for:
         return found
     name = found.problem.table
-    for one in (one for one in rewrites.implied_keys(seen.query, seen.tables) if one.origin.table.full_name == name):
+    for one in (
+        candidate
+        for candidate in rewrites.implied_keys(seen.query, seen.tables)
+        if candidate.origin.table.full_name == name
+    ):
         with suppress(StatementFailed):
             left = inputs(hive, edited(seen.query.text, (one.edit,)), settings_of(seen.query)).get(name, ())
             if 2 * len(left) <= len(one.origin.table.parts):

@@ -58,7 +58,7 @@ class Explained:
         mistyped = () if self.uses_cbo else indexes.mistyped(self.query, self.tables)
         nulls = indexes.skipped_nulls(self.plan.conditions, self.tables.values())
         missing = indexes.missing_columns(self._conditions, self.tables.values())
-        return sorted({*self.badly_indexed, *missing, *nulls, *(one.column for one in mistyped)})
+        return sorted({*self.badly_indexed, *missing, *nulls, *(origin.column for origin in mistyped)})
 
     @property
     def for_indexes(self) -> dict[str, str]:

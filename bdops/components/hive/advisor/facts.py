@@ -52,4 +52,4 @@ def of_plan(seen: Explained) -> Iterator[str]:
         names = format_list(seen.unsafe_for_indexes, 3)
         yield Note("keep_indexes_off", columns=names)
     if plan.conditions and seen.uses_indexes and seen.badly_indexed:
-        yield (Note("indexes_lose_rows", columns=format_list(seen.badly_indexed, 3)))
+        yield Note("indexes_lose_rows", columns=format_list(seen.badly_indexed, 3))

@@ -77,16 +77,19 @@ def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
     """Count the findings that the old version of the statement, or of one that it inlines, also had."""
     had = {pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.tips} for pair in paired}
     return sum(
-        any((tip.problem.rule, tip.problem.table) in had.get(text, ()) for text in (one.statement.text, *one.inlined))
-        for one in new
-        for tip in one.tips
+        any(
+            (tip.problem.rule, tip.problem.table) in had.get(text, ())
+            for text in (candidate.statement.text, *candidate.inlined)
+        )
+        for candidate in new
+        for tip in candidate.tips
         if tip.stands
     )
 
 
 def pairs(old: Sequence[Advice], new: Sequence[Advice]) -> list[Pair]:
     """Pair each new statement with the most similar old one. A statement without a partner was added."""
-    before, after = ([_Marks.of(one) for one in some] for some in (old, new))
+    before, after = ([_Marks.of(candidate) for candidate in some] for some in (old, new))
     ranked = sorted(
         (-likeness, old[o].scanned_bytes != new[n].scanned_bytes, n, o)
         for n, now in enumerate(after)
@@ -156,7 +159,7 @@ def _targets(statement: Statement) -> set[str]:
 def only_in(some: Sequence[Statement], others: Sequence[Statement]) -> list[Statement]:
     """Return the statements that differ from all `others`. Comments count, because they may be query hints."""
     known = [(other.text, other.database, other.settings) for other in others]
-    return [one for one in some if (one.text, one.database, one.settings) not in known]
+    return [candidate for candidate in some if (candidate.text, candidate.database, candidate.settings) not in known]
 
 
 def _wording(statement: Statement) -> str:

@@ -26,7 +26,7 @@ def guarded(seen: Explained, found: list[Flaw]) -> list[Flaw]:
     """Drop the rewrites of all findings if a rewrite could change this query's result."""
     if not any(flaw.edits for flaw in found) or not (why := " ".join(of_query(seen))):
         return found
-    return [held(one, why) if one.edits else one for one in found]
+    return [held(candidate, why) if candidate.edits else candidate for candidate in found]
 
 
 def held(found: Flaw, why: str) -> Flaw:
@@ -56,28 +56,32 @@ def of_query(seen: Explained) -> Iterator[str]:
     """Yield each hazard with its workaround. Hive propagates constants through subqueries, joins and views."""
     trees, words = lineage.trees(seen.query, seen.tables), _unparsed_words(seen)
     if any(tree.find(*sql.TOTALS) for tree in trees) or words & {"rollup", "cube", "sets"}:
-        yield (Note("rewrite_fills_totals"))
-    by_text = any(any(unmatched(one)) for tree in trees for one in tree.find_all(exp.Select))
-    is_off = seen.query.statement.settings.get(ANTI_JOIN, "").lower() == "false"
-    is_off = is_off or any(table.before_4 for table in seen.tables.values())  # These versions reject the SET.
-    if seen.plan.anti_joins or (not is_off and (by_text or "exists" in words or {"not", "matched"} <= words)):
-        yield (Note("rewrite_loses_unmatched"))
+        yield Note("rewrite_fills_totals")
+    if seen.plan.anti_joins or _may_become_anti_join(seen, trees, words):
+        yield Note("rewrite_loses_unmatched")
     if seen.uses_cbo and _may_cut_times(seen):
         yield Note("rewrite_truncates_times", workaround=optimizer.turned_off(seen))
     for lost in optimizer.missing_rows(seen):  # A rewrite can expose a condition to the indexes that an OR was hiding.
         yield f"{lost.what} First run `SET {lost.switch}=false`."
     for table in (table for table in seen.tables.values() if table.sharing):
-        yield (
-            Note(
-                "rewrite_reads_shared_files",
-                table=table.full_name,
-                command=command("bdops hive tables", table.full_name, "--problems"),
-            )
+        yield Note(
+            "rewrite_reads_shared_files",
+            table=table.full_name,
+            command=command("bdops hive tables", table.full_name, "--problems"),
         )
-    if any(one.this for tree in trees for one in tree.find_all(exp.Rand)):
+    if any(node.this for tree in trees for node in tree.find_all(exp.Rand)):
         yield Note("rewrite_changes_seeded_rand")
     if name := _defined_later(seen):
         yield Note("rewrite_cte_shadows_table", name=name)
+
+
+def _may_become_anti_join(seen: Explained, trees: Iterable[exp.Expr], words: set[str]) -> bool:
+    if seen.query.statement.settings.get(ANTI_JOIN, "").lower() == "false":
+        return False
+    if any(table.before_4 for table in seen.tables.values()):  # These versions reject the SET.
+        return False
+    by_text = any(any(unmatched(select)) for tree in trees for select in tree.find_all(exp.Select))
+    return by_text or "exists" in words or {"not", "matched"} <= words
 
 
 def depends_on_cbo(seen: Explained) -> bool:
@@ -88,13 +92,13 @@ def depends_on_cbo(seen: Explained) -> bool:
 
 
 def _may_cut_times(seen: Explained) -> bool:
-    literals = (one.name for tree in lineage.trees(seen.query, seen.tables) for one in tree.find_all(exp.Literal))
+    literals = (node.name for tree in lineage.trees(seen.query, seen.tables) for node in tree.find_all(exp.Literal))
     return any(table.before_4 for table in seen.tables.values()) and any(map(_MICROSECONDS.search, literals))
 
 
 def _defined_later(seen: Explained) -> str | None:
     """Find a table name that a later CTE also has. Unlike standard SQL, Hive resolves it to the later CTE."""
-    parts = {one.alias: one for one in seen.query.tree.find_all(exp.CTE)}
+    parts = {node.alias: node for node in seen.query.tree.find_all(exp.CTE)}
     sources = (source for scope in sql.scopes(seen.query) for source in scope.sources.values())
     tables = (source for source in sources if isinstance(source, exp.Table) and not source.db and source.name in parts)
     return next((table.name for table in tables if table.find_ancestor(exp.CTE) is not parts[table.name]), None)
@@ -109,12 +113,12 @@ def filled_totals(select: Select) -> Iterator[str]:
 
     def columns(*nodes: exp.Expr) -> set[tuple[str, str]]:
         plain = (one for node in nodes for one in node.find_all(exp.Column) if not one.find_ancestor(exp.AggFunc))
-        return {(select.alias_of(one), one.name) for one in plain}
+        return {(select.alias_of(candidate), candidate.name) for candidate in plain}
 
     for column in sql.fixed_columns(tree.args.get("where")):
         if any(sql.is_null_in_totals(group, key, columns) for key in columns(column) & columns(*tree.expressions)):
             name = column.name
-            yield (Note("totals_filled_with_constant", name=name))
+            yield Note("totals_filled_with_constant", name=name)
 
 
 def lost_unmatched(seen: Explained, selects: Sequence[Select]) -> Iterator[Hazard]:
@@ -181,13 +185,13 @@ def _compared(on: exp.Expr | None) -> Iterator[exp.Column]:
 
 def unmatched(select: exp.Expr) -> Iterator[tuple[exp.Expr, exp.Expr | None]]:
     """Yield possible anti joins: the SELECT of a NOT EXISTS with its WHERE, or a LEFT JOIN with its ON."""
-    for one in (
+    for term in (
         condition.this.unnest()
         for condition in sql.conditions(select.args.get("where"))
         if isinstance(condition, exp.Not)
     ):
-        if isinstance(one, exp.Exists):
-            yield one.this, one.this.args.get("where")
+        if isinstance(term, exp.Exists):
+            yield term.this, term.this.args.get("where")
     tested = {null.table for null in _nulls(select)}
     for join in select.args.get("joins") or ():
         if join.kind == "ANTI" or (sql.kept_side(join) == "LEFT" and tested & {"", join.alias_or_name}):

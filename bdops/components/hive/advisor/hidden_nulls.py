@@ -30,19 +30,19 @@ def notes(seen: Explained) -> Iterator[str]:
         if isinstance(step, exp.Div) and _may_be_0(step.right, selects, seen.query.tree):
             divisor = shorten(step.right.unnest().sql("hive"), 60)
             where = "" if step.root() is seen.query.tree.root() else " in the view"
-            yield (Note("division_by_zero_not_null", divisor=divisor, where=where))
+            yield Note("division_by_zero_not_null", divisor=divisor, where=where)
         elif isinstance(step, exp.Neg | exp.Floor | exp.Ceil) and _is_text(step.this, selects):
-            yield (Note("non_numeric_string_not_null"))
+            yield Note("non_numeric_string_not_null")
 
 
 def _tested(tree: exp.Expr) -> Iterator[exp.Expr]:
     """Yield the values that are tested for NULL. The optimizer does not look inside nvl."""
-    for one in tree.find_all(exp.Is, exp.Coalesce):
-        if isinstance(one, exp.Is):
-            yield from (one.this,) if isinstance(one.expression, exp.Null) else ()
+    for node in tree.find_all(exp.Is, exp.Coalesce):
+        if isinstance(node, exp.Is):
+            yield from (node.this,) if isinstance(node.expression, exp.Null) else ()
         # sqlglot parses nvl as a Coalesce too. Only the length of the written name tells them apart.
-        elif one.meta.get("end", 0) - one.meta.get("start", 0) + 1 == len("coalesce"):
-            yield from (one.this, *one.expressions)[:-1]
+        elif node.meta.get("end", 0) - node.meta.get("start", 0) + 1 == len("coalesce"):
+            yield from (node.this, *node.expressions)[:-1]
 
 
 def _passed_on(value: exp.Expr, selects: Selects) -> Iterable[exp.Expr]:
@@ -52,7 +52,7 @@ def _passed_on(value: exp.Expr, selects: Selects) -> Iterable[exp.Expr]:
     if isinstance(value, exp.If):
         return filter(None, (value.args.get("true"), value.args.get("false")))
     if isinstance(value, exp.Cast) and value.is_type("double"):
-        is_decimal = any(_type(one, selects).startswith("decimal") for one in value.find_all(exp.Column))
+        is_decimal = any(_type(node, selects).startswith("decimal") for node in value.find_all(exp.Column))
         return () if is_decimal else (value.this,)
     return value.iter_expressions() if isinstance(value, (*_ARITHMETIC, *_COMPARISONS)) else ()
 
@@ -69,7 +69,7 @@ def _may_be_0(divisor: exp.Expr, selects: Selects, query: exp.Expr) -> bool:
         if isinstance(value, exp.Count) and _counts_each_row(value, selects):
             return not (value.parent_select or value).args.get("group")
         if isinstance(value, exp.Add):  # Adding a constant shows that the author has thought of 0.
-            return all(one.find(exp.Column, exp.Star) for one in value.flatten())
+            return all(node.find(exp.Column, exp.Star) for node in value.flatten())
         return isinstance(value, _MAY_BE_0) or bool(_type(value, selects) and not lineage.selected(value, selects))
 
     steps = list(lineage.followed([divisor], selects, factors))
@@ -93,17 +93,17 @@ def _counts_each_row(count: exp.Count, selects: Selects) -> bool:
 def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
     """Return the columns of each condition that a row passes first. A test of the divisor alone is a guard."""
     trees = (query, divisor.root())
-    clauses = [one.this for tree in trees for one in tree.find_all(exp.Where, exp.Having)]
+    clauses = [node.this for tree in trees for node in tree.find_all(exp.Where, exp.Having)]
     tests = [condition for clause in clauses for condition in sql.conditions(clause)]
-    for join in (one for tree in trees for one in tree.find_all(exp.Join)):
+    for join in (node for tree in trees for node in tree.find_all(exp.Join)):
         tests += (
             condition for condition in sql.conditions(join.args.get("on")) if not _is_on_kept_side(condition, join)
         )
     choice = divisor.find_ancestor(exp.Case, exp.If)
     while choice:
-        for asked in filter(None, (choice.this, *(one.this for one in choice.args.get("ifs") or ()))):
+        for asked in filter(None, (choice.this, *(item.this for item in choice.args.get("ifs") or ()))):
             then = asked.parent.args.get("true") if asked.parent else None
-            is_true = then and any(one is divisor for one in then.walk())  # One side of an OR is then no guard.
+            is_true = then and any(node is divisor for node in then.walk())  # One side of an OR is then no guard.
             tests += sql.conditions(asked) if is_true else (asked, *asked.find_all(exp.Predicate))
         choice = choice.find_ancestor(exp.Case, exp.If)
     return [_names(test) for test in tests if not test.find(exp.Is)]
@@ -111,12 +111,12 @@ def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
 
 def _is_on_kept_side(condition: exp.Expr, join: exp.Join) -> bool:
     """Return whether the condition is on the preserved side of an outer join, where it drops no rows."""
-    sides = {one.table == join.alias_or_name for one in condition.find_all(exp.Column) if one.table}
+    sides = {node.table == join.alias_or_name for node in condition.find_all(exp.Column) if node.table}
     return sql.kept_side(join) == "FULL" or (sql.kept_side(join), sides) in (("LEFT", {False}), ("RIGHT", {True}))
 
 
 def _names(value: exp.Expr) -> set[str]:
-    return {one.name for one in value.find_all(exp.Column)}
+    return {node.name for node in value.find_all(exp.Column)}
 
 
 def _type(value: exp.Expr, selects: Selects) -> str:
@@ -128,6 +128,7 @@ def _type(value: exp.Expr, selects: Selects) -> str:
 
 def _is_text(value: exp.Expr, selects: Selects) -> bool:
     return any(
-        isinstance(one, exp.DPipe | exp.Concat) or _type(one, selects).startswith(("string", "varchar", "char"))
-        for one in lineage.followed([value], selects)
+        isinstance(expression, exp.DPipe | exp.Concat)
+        or _type(expression, selects).startswith(("string", "varchar", "char"))
+        for expression in lineage.followed([value], selects)
     )

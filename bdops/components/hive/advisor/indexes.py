@@ -141,7 +141,7 @@ def _skips(test: exp.Expr, origin: Origin, numbers: Sequence[exp.Expr]) -> bool:
     is_negated = bool(test.args.get("negate")) or isinstance(test.find_ancestor(exp.Not, exp.Select), exp.Not)
     if not origin.is_integer:
         return origin.is_text and (is_negated or not isinstance(test, exp.NEQ))
-    literals = (one.name for number in numbers for one in number.find_all(exp.Literal))
+    literals = (node.name for number in numbers for node in number.find_all(exp.Literal))
     has_fraction = any(map(_FRACTION.search, literals)) or any(number.find(exp.Div) for number in numbers)
     is_below = isinstance(test, exp.GT if test.this.unnest() in numbers else exp.LT)
     is_negative = any(number.find(exp.Neg, exp.Sub) for number in numbers)

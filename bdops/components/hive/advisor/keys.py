@@ -86,7 +86,7 @@ def uncounted(seen: Explained) -> Iterator[str]:
     covered = {flow.target for flow in flows if counted.intersection(flow.tables)}
     sent = {name for flow in flows if flow.target not in covered for name in flow.tables}
     if names := sorted({table.full_name for table in seen.scanned if rules.is_large(table)} & sent):
-        yield (Note("join_key_not_counted", tables=format_list(names, 3)))
+        yield Note("join_key_not_counted", tables=format_list(names, 3))
 
 
 def are_all_counted(seen: Explained) -> bool:
@@ -101,7 +101,11 @@ def looked_up(seen: Explained) -> list[Key]:
     for scope in sql.scopes(seen.query):
         for join, pairs, rest in _joins(seen, scope):
             alias = join.alias_or_name
-            own = [one for one in rest if any(_alias(seen, scope, c) in (alias, "") for c in one.find_all(exp.Column))]
+            own = [
+                expression
+                for expression in rest
+                if any(_alias(seen, scope, c) in (alias, "") for c in expression.find_all(exp.Column))
+            ]
             key = _key(seen, scope, [joined for _, joined in pairs], own) if join.side in ("", "LEFT") else None
             if key and key.table.parts and key.table.size_bytes < max((t.size_bytes for t in seen.scanned), default=0):
                 found.append(replace(key, with_nulls=False))
@@ -180,7 +184,7 @@ def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr,
     )
     if not is_plain or "" in aliases or condition.find(exp.Select):
         return False
-    if {c.name for one in met for c in one.find_all(exp.Column)} & {c.name for c in columns}:
+    if {c.name for candidate in met for c in candidate.find_all(exp.Column)} & {c.name for c in columns}:
         return False
     if alias in aliases:
         return len(aliases) > 1 and isinstance(condition, exp.GT | exp.GTE | exp.LT | exp.LTE | exp.NEQ | exp.Between)
@@ -206,7 +210,7 @@ def _of_one_source(seen: Explained, scope: Scope) -> Iterator[Key]:
         by = [
             expression.this if isinstance(expression, exp.Ordered) else expression for expression in spread.expressions
         ]
-        if key := _key(seen, scope, [_selected(select, one) or one for one in by], where):
+        if key := _key(seen, scope, [_selected(select, expression) or expression for expression in by], where):
             yield replace(key, work="gets")
 
 
@@ -229,12 +233,12 @@ def _is_narrowed(seen: Explained, key: Key) -> bool:
     others = key.table.columns.keys() - set(re.findall(r"\w+", " ".join(key.conditions).lower()))
     filters = [scan.filter for scan in seen.plan.scans if scan.table == key.table.full_name]
     # Hive adds IS NOT NULL for join keys. The scans of a table that is read twice cannot be distinguished.
-    filters = filters if key.with_nulls else [re.sub(r"\b\w+\)? is not null", "", one) for one in filters]
-    return all(others.intersection(re.findall(r"\w+", one)) for one in filters)
+    filters = filters if key.with_nulls else [re.sub(r"\b\w+\)? is not null", "", term) for term in filters]
+    return all(others.intersection(re.findall(r"\w+", term)) for term in filters)
 
 
 def _keeps_rows(select: exp.Expr) -> bool:
-    changes = any(select.args.get(one) for one in ("joins", "laterals", "group", "distinct", "limit", "qualify"))
+    changes = any(select.args.get(clause) for clause in ("joins", "laterals", "group", "distinct", "limit", "qualify"))
     return isinstance(select, exp.Select) and not changes and not select.find(exp.TableSample)
 
 
@@ -267,8 +271,8 @@ def _key(seen: Explained, scope: Scope, nodes: Sequence[exp.Expr], conditions: S
 
 def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> bool:
     """Return whether the plan's partitions already reflect the condition. That fails if a table is used twice."""
-    origins = [sql.origin(seen.query, scope, one, seen.tables) for one in condition.find_all(exp.Column)]
-    names = [one.name for one in seen.query.tree.find_all(exp.Table)]
+    origins = [sql.origin(seen.query, scope, node, seen.tables) for node in condition.find_all(exp.Column)]
+    names = [node.name for node in seen.query.tree.find_all(exp.Table)]
     alone = all(
         origin and origin.is_key and (len(origin.table.parts) == 1 or names.count(origin.table.name) == 1)
         for origin in origins
@@ -280,8 +284,10 @@ def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> boo
 
 def _plain(seen: Explained, scope: Scope, alias: str, condition: exp.Expr) -> str | None:
     """Return the condition's text if it only compares this table's columns and literals. It will be executed."""
-    origins = (sql.origin(seen.query, scope, one, seen.tables) for one in condition.find_all(exp.Column))
-    if not all(isinstance(one, _PLAIN) for one in condition.walk()) or not all(o and o.alias == alias for o in origins):
+    origins = (sql.origin(seen.query, scope, node, seen.tables) for node in condition.find_all(exp.Column))
+    if not all(isinstance(node, _PLAIN) for node in condition.walk()) or not all(
+        o and o.alias == alias for o in origins
+    ):
         return None
     text = seen.query.text[slice(*place)] if (place := sql.span(seen.query, condition)) else ""
     return text if sql.calls(text) <= {"in", "and", "or", "not", "("} else None
@@ -347,14 +353,12 @@ def repeated(key: Key, most: int, rows: int, values: int) -> Iterator[str]:
         parts = len(key.table.parts)
         copies = parts > 1 and not any(column.is_key for column in key.columns)
         remedy = f"pick one of the {parts:,} partitions that it reads, or keep" if copies else "keep"
-        yield (
-            Note(
-                "join_key_not_unique",
-                table=key.table.full_name,
-                key=key.names,
-                repeats=rows - values,
-                rows=rows,
-                most=most,
-                remedy=remedy,
-            )
+        yield Note(
+            "join_key_not_unique",
+            table=key.table.full_name,
+            key=key.names,
+            repeats=rows - values,
+            rows=rows,
+            most=most,
+            remedy=remedy,
         )

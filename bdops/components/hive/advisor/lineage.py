@@ -78,7 +78,9 @@ class Select:
     def is_fixed(self, node: exp.Expr) -> bool:
         """Return whether this WHERE, or one in a subquery, fixes the column to one value."""
         own = (column for column in sql.fixed_columns(self.tree.args.get("where")) if column.name == node.name)
-        return self._column(node).is_fixed or any(self.alias_of(one) == self.alias_of(node) != "" for one in own)
+        return self._column(node).is_fixed or any(
+            self.alias_of(candidate) == self.alias_of(node) != "" for candidate in own
+        )
 
     def not_null(self, node: exp.Expr) -> bool:
         """Return whether the expression is certainly never NULL."""
@@ -114,7 +116,7 @@ class Select:
         if node.find(exp.AggFunc, exp.Window, exp.Select):
             return frozenset()
         columns = [self._whole(one) for one in node.find_all(exp.Column)]
-        joined = set(map(self.alias_of, columns)) - {one.alias for one in self.tree.args.get("laterals") or ()}
+        joined = set(map(self.alias_of, columns)) - {lateral.alias for lateral in self.tree.args.get("laterals") or ()}
         each = [self._column(column).sides for column in columns]
         return frozenset().union(*each) if all(each) and len(joined) <= 1 else frozenset()
 
@@ -175,7 +177,7 @@ def views(query: Query, tables: Mapping[str, Table]) -> dict[str, Query]:
 
 def trees(query: Query, tables: Mapping[str, Table]) -> list[exp.Query]:
     """Return the trees of the query and its views."""
-    return [one.tree for one in (query, *views(query, tables).values())]
+    return [source.tree for source in (query, *views(query, tables).values())]
 
 
 def selects(query: Query, tables: Mapping[str, Table], *, in_views: bool = False) -> Iterator[tuple[Scope, Select]]:
@@ -271,6 +273,11 @@ def _united(branches: list[list[tuple[str, Column]]]) -> list[tuple[str, Column]
     known = [branch for branch in branches if len(branch) == len(first)]
     split = max(known, key=lambda one: len({side for _, column in one for side in column.sides}))
     return [
-        (name, Column(sides=split[n][1].sides, values=tuple(value for one in known for value in one[n][1].values)))
+        (
+            name,
+            Column(
+                sides=split[n][1].sides, values=tuple(value for candidate in known for value in candidate[n][1].values)
+            ),
+        )
         for n, (name, _) in enumerate(first)
     ]

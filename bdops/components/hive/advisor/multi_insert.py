@@ -129,14 +129,12 @@ def _losses(hive: Hive, each: Sequence[Explained], table: Table) -> Iterator[str
     picking = [seen for seen in each if _has_a_filter(seen) and _grouping(seen) not in shared]
     picked = {name for seen in picking for name in parts(seen)}
     if whole and picking and len(picked) < len(table.partitions):
-        yield (
-            Note(
-                "insert_without_where_loses_rows",
-                inserts=format_list(map(str, whole)),
-                picked=len(picked),
-                total=len(table.partitions),
-                table=table.full_name,
-            )
+        yield Note(
+            "insert_without_where_loses_rows",
+            inserts=format_list(map(str, whole)),
+            picked=len(picked),
+            total=len(table.partitions),
+            table=table.full_name,
         )
 
 

@@ -28,9 +28,9 @@ def passed_over(seen: Explained) -> str:
     if not any(table.before_4 for table in seen.tables.values()):
         return seen.plan.without_cbo
     for tree in lineage.trees(seen.query, seen.tables):
-        for one in tree.find_all(*_CLAUSES):
-            if not isinstance(one.parent, exp.Window):
-                return f"the statement has {_CLAUSES[type(one)]}"
+        for node in tree.find_all(*_CLAUSES):
+            if not isinstance(node.parent, exp.Window):
+                return f"the statement has {_CLAUSES[type(node)]}"
     return ""
 
 
@@ -43,9 +43,9 @@ def risk(seen: Explained) -> str | None:
 def risk_of_subqueries(seen: Explained) -> str | None:
     """Return the part of `risk` that does not depend on column types."""
     trees = lineage.trees(seen.query, seen.tables)
-    if any(one.find(exp.Select) for tree in trees for one in tree.find_all(exp.All, exp.Any)):
+    if any(node.find(exp.Select) for tree in trees for node in tree.find_all(exp.All, exp.Any)):
         return "its ALL or ANY can give wrong rows"
-    tests = (one.this.unnest() for tree in trees for one in tree.find_all(exp.Not))
+    tests = (node.this.unnest() for tree in trees for node in tree.find_all(exp.Not))
     if any(isinstance(test, exp.In) and test.args.get("query") for test in tests):
         return "its NOT IN can lose rows if either side has a NULL"
     return None

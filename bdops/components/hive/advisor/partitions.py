@@ -42,13 +42,13 @@ def _uses(query: Query, tables: Mapping[str, Table], table: Table) -> Iterator[_
         for alias in (a for a, source in scope.sources.items() if sql.table_named(query, source, tables) is table):
             on_keys: list[exp.Expr] = []
             on_columns: list[exp.Expr] = []
-            for one in (condition for clause in clauses for condition in sql.conditions(clause)):
-                columns = (column for column in one.find_all(exp.Column) if column.parent_select is select)
+            for term in (condition for clause in clauses for condition in sql.conditions(clause)):
+                columns = (column for column in term.find_all(exp.Column) if column.parent_select is select)
                 own = [o for c in columns if (o := sql.origin(query, scope, c, tables)) and o.alias == alias]
                 if any(origin.is_key for origin in own):
-                    on_keys.append(one)
+                    on_keys.append(term)
                 elif own:
-                    on_columns.append(one)
+                    on_columns.append(term)
             yield _Use(scope, alias, tuple(on_keys), tuple(on_columns))
 
 
@@ -61,14 +61,18 @@ def uses_of_all(query: Query, tables: Mapping[str, Table], table: Table) -> list
             bool(columns) and columns <= set(table.keys) and isinstance(select, exp.Select) and _asks_for_values(select)
         )
 
-    return [one.alias for one in _uses(query, tables, table) if not (one.on_keys or wants_values(one.scope.expression))]
+    return [
+        candidate.alias
+        for candidate in _uses(query, tables, table)
+        if not (candidate.on_keys or wants_values(candidate.scope.expression))
+    ]
 
 
 def _named_keys(query: Query, tables: Mapping[str, Table], table: Table) -> Iterator[tuple[exp.Column, Table]]:
     """Yield the WHERE columns named like the table's partition keys, each with its table (this one if uncertain)."""
     selects = lineage.by_tree(query, tables)
     for where in query.tree.find_all(exp.Where):
-        for column in (one for one in where.find_all(exp.Column) if one.name in table.keys):
+        for column in (node for node in where.find_all(exp.Column) if node.name in table.keys):
             origin = select.origin(column) if (select := selects.get(id(column.parent_select))) else None
             yield column, origin.table if origin and origin.table.format != "view" else table
 
@@ -155,14 +159,14 @@ def _behind_chance(query: Query, tables: Mapping[str, Table], table: Table, uses
     selects = list(query.tree.find_all(exp.Select))
     if any(map(_blocks_pushdown, selects)):
         return None
-    drawn = {one.alias for select in selects for one in select.selects if one.alias and one.find(exp.Rand)}
+    drawn = {item.alias for select in selects for item in select.selects if item.alias and item.find(exp.Rand)}
     for column, its in _named_keys(query, tables, table):
         select, where = column.parent_select, column.find_ancestor(exp.Where)
         if not (select and where) or where.find(exp.Select) or its.full_name != table.full_name:
             continue
         is_on_table = any(use.scope.expression is select for use in uses)
         is_above = not is_on_table or select.args.get("joins") or select.args.get("laterals")
-        if is_above and (where.find(exp.Rand) or drawn & {one.name for one in where.find_all(exp.Column)}):
+        if is_above and (where.find(exp.Rand) or drawn & {node.name for node in where.find_all(exp.Column)}):
             return Cause(
                 f"its WHERE depends on rand(), which can keep the condition on {column.name} from the table",
                 f"Put that condition next to the table, without rand(): `(SELECT * FROM {table.name} WHERE ...)`. "
@@ -180,7 +184,7 @@ def _first_by_key(use: _Use, table: Table) -> Cause | None:
     if not (args.get("order") and args.get("limit")) or args.get("joins") or use.scope.find(exp.Window, exp.AggFunc):
         return None
     first = args["order"].expressions[0]
-    renamed = {one.alias for one in args["expressions"]}
+    renamed = {item.alias for item in args["expressions"]}
     is_own = isinstance(first.this, exp.Column) and first.this.table in ("", use.alias)
     if not is_own or first.name not in table.keys or first.name in renamed:
         return None
@@ -200,7 +204,7 @@ def _asks_for_values(tree: exp.Query) -> bool:
 
 def _by_time(bare: list[_Use], table: Table) -> Cause | None:
     keys = ", ".join(table.keys)
-    for one in (one for use in bare for one in use.on_columns if not one.find_ancestor(exp.Join)):
+    for one in (candidate for use in bare for candidate in use.on_columns if not candidate.find_ancestor(exp.Join)):
         for name in (column.name for column in one.find_all(exp.Column)):
             if table.columns.get(name, "").startswith(("timestamp", "date")) or name.endswith(_TIME_WORDS):
                 return Cause(
@@ -296,7 +300,7 @@ def _keeps_all(condition: exp.Expr, table: Table) -> Cause:
         return Cause(f"the text {key} is compared with the number {numbers[0].name}", f"{_as_written(table)}.")
     # Hive has no to_char, so one that it accepts is user-defined.
     own = list(condition.find_all(exp.Anonymous, exp.ToChar))
-    if any(one.find(exp.Column) for one in own):
+    if any(candidate.find(exp.Column) for candidate in own):
         return Cause(
             f"{key} stands inside a function, and no partition is ruled out",
             f"Hive skips none by a function that is not deterministic: compare {key} itself. {_as_written(table)}.",

@@ -52,9 +52,9 @@ def partial_order(query: sql.Query) -> Iterator[str]:
 
 def unordered_lists(query: sql.Query) -> Iterator[str]:
     """The order of a collected array matters if it is concatenated or indexed. A window defines its own order."""
-    for one in query.tree.find_all(exp.ArrayAgg):
-        if isinstance(one.parent, exp.ConcatWs | exp.Bracket):
-            yield (Note("collect_list_unordered"))
+    for node in query.tree.find_all(exp.ArrayAgg):
+        if isinstance(node.parent, exp.ConcatWs | exp.Bracket):
+            yield Note("collect_list_unordered")
             return
 
 
@@ -63,11 +63,11 @@ def misread_clauses(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[s
     for source in (query, *lineage.views(query, tables).values()):
         tree = source.tree
         if any(isinstance(test.parent, exp.Not) and test.args.get("query") for test in tree.find_all(exp.In)):
-            yield (Note("not_in_subquery_with_null"))
+            yield Note("not_in_subquery_with_null")
         if any(map(_drops_empty_arrays, tree.find_all(exp.Lateral))):
             yield Note("lateral_view_drops_rows")
         if lineage.nullable(source, tables, _descending_ranks(tree)) and "nulls" not in sql.words_of(source.text):
-            yield (Note("rank_desc_nulls"))
+            yield Note("rank_desc_nulls")
 
 
 def _drops_empty_arrays(view: exp.Lateral) -> bool:
@@ -133,9 +133,9 @@ def lost_by_like(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[Haza
     """Check for HIVE-29618, seen on 4.0.1 with `_` and with `\\_`. Values in a text table have no line breaks."""
     columns = {name for table in tables.values() if table.format in ("orc", "parquet") for name in table.columns}
     is_off = query.statement.settings.get(VECTORIZED, "").lower() == "false"
-    for one in () if is_off else query.tree.find_all(exp.Like):
-        names = {column.name.lower() for column in one.this.find_all(exp.Column)}
-        if one.expression.is_string and "_" in one.expression.name and names & columns:
+    for node in () if is_off else query.tree.find_all(exp.Like):
+        names = {column.name.lower() for column in node.this.find_all(exp.Column)}
+        if node.expression.is_string and "_" in node.expression.name and names & columns:
             yield Hazard(Note("like_misses_line_breaks"), VECTORIZED)
             return
 
@@ -143,7 +143,9 @@ def lost_by_like(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[Haza
 def binary_shapes(query: sql.Query) -> Iterator[str]:
     """Geometry functions return binary values."""
     values = () if query.written else (select.unalias() for select in query.tree.selects)
-    if call := next((one for one in values if isinstance(one, exp.Anonymous) and _SHAPE.fullmatch(one.name)), None):
+    if call := next(
+        (value for value in values if isinstance(value, exp.Anonymous) and _SHAPE.fullmatch(value.name)), None
+    ):
         yield Note("binary_geometry", function=call.name)
 
 
@@ -156,9 +158,13 @@ def doubled_by_merge(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[
             for condition in sql.conditions(join.args.get("on"))
             if isinstance(condition, exp.EQ)
         )
-        plain = [pair for pair in pairs if all(isinstance(one, exp.Column) and one.name not in keys for one in pair)]
+        plain = [
+            pair
+            for pair in pairs
+            if all(isinstance(candidate, exp.Column) and candidate.name not in keys for candidate in pair)
+        ]
         if join.side == "RIGHT" and len(plain) > 1:
-            yield (Note("merge_reinserts_null_keys"))
+            yield Note("merge_reinserts_null_keys")
 
 
 def _passed_over(tree: exp.Expr) -> Iterator[exp.Column]:
@@ -167,9 +173,9 @@ def _passed_over(tree: exp.Expr) -> Iterator[exp.Column]:
     Columns are skipped if the branch returns them, a WHERE or join uses them, or the query tests them for NULL.
     """
     tests = tree.find_all(exp.Is, exp.Coalesce, exp.NullSafeEQ, exp.Where, exp.Join)
-    meant = {one.name for test in tests for one in test.find_all(exp.Column)}
+    meant = {node.name for test in tests for node in test.find_all(exp.Column)}
     for branch in tree.find_all(exp.If):
-        given = {one.name for one in branch.args["true"].find_all(exp.Column)}
+        given = {node.name for node in branch.args["true"].find_all(exp.Column)}
         for _, column in _excluding(branch.this):
             # A comparison of two columns has its own note, and `<> 0` guards a division.
             test = column.find_ancestor(exp.Predicate) or column
@@ -185,7 +191,7 @@ def _excluding(where: exp.Expr) -> Iterator[tuple[type[exp.Expr], exp.Column]]:
         for condition in sql.conditions(where)
         if isinstance(condition, _ASKS_FOR) and not condition.args.get("negate")
     )
-    meant = {_as_stored(one.this).name for one in (*where.find_all(exp.Is), *asked)}
+    meant = {_as_stored(node.this).name for node in (*where.find_all(exp.Is), *asked)}
     for test, is_negated in _tests(where, is_negated=False):
         if not isinstance(test, (exp.EQ, exp.In, exp.Like) if is_negated else exp.NEQ):
             continue
@@ -228,7 +234,7 @@ def lost_blanks(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str]:
         calls = find_all_in_scope(select.tree, exp.Length, exp.Concat, exp.DPipe)
         origins = filter(None, (select.origin(expression) for call in calls for expression in call.iter_expressions()))
         if one := next((origin for origin in origins if re.fullmatch(r"char\((?!1\))\d+\)", origin.type)), None):
-            yield (Note("char_padding_dropped", column=one.column, type=one.type, length=one.type[5:-1]))
+            yield Note("char_padding_dropped", column=one.column, type=one.type, length=one.type[5:-1])
             return
 
 
@@ -263,7 +269,7 @@ def _nulls(tree: exp.Query) -> Iterator[str]:
 def _joined_totals(query: sql.Query) -> Iterator[str]:
     """Yield the inner join keys that a subquery's ROLLUP, CUBE or GROUPING SETS leaves NULL in some rows."""
     for scope in sql.scopes(query):
-        joins = (one for one in scope.expression.args.get("joins") or () if not one.side and one.kind != "ANTI")
+        joins = (join for join in scope.expression.args.get("joins") or () if not join.side and join.kind != "ANTI")
         equals = (
             condition
             for join in joins
@@ -312,7 +318,7 @@ def _last_values(tree: exp.Query) -> Iterator[str]:
     for window in tree.find_all(exp.Window):
         may_have_frame = window.args.get("spec") or window.args.get("alias")
         if isinstance(window.this, exp.LastValue) and window.args.get("order") and not may_have_frame:
-            yield (Note("last_value_default_frame"))
+            yield Note("last_value_default_frame")
 
 
 def _week_years(tree: exp.Query) -> Iterator[str]:
@@ -329,7 +335,7 @@ def _week_years(tree: exp.Query) -> Iterator[str]:
             uses = {type(_user(node)) for node in nodes if node == day}
             if uses != {exp.WeekOfYear, exp.Year}:
                 continue
-            yield (Note("iso_week_year", day=day.sql("hive")))
+            yield Note("iso_week_year", day=day.sql("hive"))
 
 
 def _seconds(tree: exp.Query) -> Iterator[str]:
@@ -355,9 +361,9 @@ def _day(value: exp.Expr) -> exp.Expr:
 
 def _slips(query: sql.Query) -> Iterator[str]:
     by_position = any(
-        one.this.is_int for order in query.tree.find_all(exp.Order) for one in order.find_all(exp.Ordered)
+        node.this.is_int for order in query.tree.find_all(exp.Order) for node in order.find_all(exp.Ordered)
     )
-    if by_position and any(not one.args.get("bucket_numerator") for one in query.tree.find_all(exp.TableSample)):
+    if by_position and any(not node.args.get("bucket_numerator") for node in query.tree.find_all(exp.TableSample)):
         yield Note("tablesample_ignores_position")
     if day := _BARE_DAY.search(re.sub(sql.QUOTED, "''", sql.without_comments(query.text))):
         yield Note("unquoted_date", day=day[0])
@@ -368,7 +374,7 @@ def _slips(query: sql.Query) -> Iterator[str]:
         and "format" not in sql.words_of(query.text)
         and (odd := _TIME_FORMAT.search(sql.without_comments(query.text)))
     ):
-        yield (Note("date_pattern_letters", format=odd[0]))
+        yield Note("date_pattern_letters", format=odd[0])
 
 
 def _json_paths(query: sql.Query) -> Iterator[str]:

@@ -119,8 +119,8 @@ def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
     """Parse EXPLAIN DEPENDENCY into each `database.table` and the partitions read from it. Raises ValueError."""
     said = json.loads(dependency)
     found: dict[str, list[str]] = {one["tablename"].replace("@", "."): [] for one in said["input_tables"]}
-    for one in said["input_partitions"]:
-        database, table, partition = one["partitionName"].split("@", 2)
+    for entry in said["input_partitions"]:
+        database, table, partition = entry["partitionName"].split("@", 2)
         found.setdefault(f"{database}.{table}", []).append(partition)
     return {name: tuple(sorted(set(parts))) for name, parts in found.items() if not name.startswith("_dummy_")}
 
@@ -229,7 +229,7 @@ def _bucket_joins(
             for side, keys in join.get("keys:", {}).items():
                 if side not in sent and by_bucket.intersection(sent.values()):
                     # Each earlier join prefixes a name with the number of its side.
-                    yield _table(scan), tuple(one.rpartition(":")[2] for one in _named(keys, names).split(", "))
+                    yield _table(scan), tuple(entry.rpartition(":")[2] for entry in _named(keys, names).split(", "))
 
 
 def _by_a_part(sink: Mapping[str, Any]) -> bool:

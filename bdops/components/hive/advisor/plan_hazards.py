@@ -60,7 +60,7 @@ def uses_decimals(seen: Explained) -> bool:
     """Return whether `wrong_decimals` or a decimal join key is possible."""
     tables, text = seen.tables.values(), _all_text(seen)
     names = (name for table in tables for name, kind in table.columns.items() if kind.startswith("decimal"))
-    return any(one in text for one in ("decimal", *names))
+    return any(kind in text for kind in ("decimal", *names))
 
 
 def wrong_decimals(vectorization: str) -> bool:
@@ -69,7 +69,7 @@ def wrong_decimals(vectorization: str) -> bool:
     When Hive widens a computed operand, it forgets an operand that is not computed: a column, or the scale of round().
     It also fails to compare two short decimals whose common type is a long one (ScaleUp).
     """
-    operands = ((column, one[3]) for one in _OPERATOR.finditer(vectorization) for column in one.group(1, 2))
+    operands = ((column, match[3]) for match in _OPERATOR.finditer(vectorization) for column in match.group(1, 2))
     return any(f"-> {column}:" not in below for column, below in operands) or bool(_FUNCTION.search(vectorization))
 
 
@@ -125,7 +125,7 @@ def _has_or_after_outer_join(seen: Explained) -> bool:
     if is_off or any(table.before_3 for table in seen.tables.values()):  # Hive 2 rejects that SET.
         return False
     trees = lineage.trees(seen.query, seen.tables)
-    ors = (one for tree in trees for one in tree.find_all(exp.Or))
-    places = (one.find_ancestor(exp.If, exp.Select, exp.Where, exp.Join) for one in ors)
+    ors = (node for tree in trees for node in tree.find_all(exp.Or))
+    places = (term.find_ancestor(exp.If, exp.Select, exp.Where, exp.Join) for term in ors)
     is_a_value = any(isinstance(place, exp.If | exp.Select) for place in places)
     return is_a_value and any(sql.kept_side(join) for tree in trees for join in tree.find_all(exp.Join))

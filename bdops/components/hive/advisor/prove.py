@@ -124,7 +124,7 @@ def by_table(tables: Mapping[str, Table]) -> Partitions:
 def only_these(table: Table) -> str:
     """Return a condition that selects exactly the table's `parts`."""
     each = (statements.condition(table, part) for part in table.parts)
-    return " OR ".join(f"({one})" for one in each) if table.keys else "true"
+    return " OR ".join(f"({item})" for item in each) if table.keys else "true"
 
 
 def narrowing(query: Query, tables: Mapping[str, Table]) -> list[Edit]:
@@ -319,8 +319,8 @@ class Prover:
             if skewed or not key.meets or most < keys.FREQUENT_ROWS or (key.meets, key) in paired:
                 continue
             paired.append((key, key.meets))
-            other = next((counts for one, counts in counted if one == key.meets), None) or self.counted(key.meets)
-            is_told = any(one == key.meets and keys.skewed(one, *counts) for one, counts in counted)
+            other = next((counts for part, counts in counted if part == key.meets), None) or self.counted(key.meets)
+            is_told = any(part == key.meets and keys.skewed(part, *counts) for part, counts in counted)
             if most * other[0] >= rules.MULTIPLIED_ROWS and not is_told:
                 yield keys.multiplied(key, *self._pairs(key, key.meets))
 
@@ -332,7 +332,7 @@ class Prover:
 
     def _pairs(self, key: keys.Key, other: keys.Key) -> tuple[int, int]:
         """Return the rows that the join produces for its worst value and in total. Only the counts are joined."""
-        a, b = (self._counts(one, with_values=True) for one in (key, other))
+        a, b = (self._counts(side, with_values=True) for side in (key, other))
         on = " AND ".join(f"a.k{n} = b.k{n}" for n in range(len(key.columns)))
         ((most, pairs),) = self._run(
             f"SELECT max(a.n * b.n), sum(a.n * b.n) FROM ({a}) a JOIN ({b}) b ON {on}", {}
@@ -356,8 +356,8 @@ def by_chance(seen: Explained) -> str | None:
     if found := _CHANCE.search(" ".join(words)):
         return found[0].split()[0]
     trees = lineage.trees(seen.query, seen.tables)
-    limited = (one for tree in trees for one in tree.find_all(exp.Query) if one.args.get("limit"))
-    return "a LIMIT that has no ORDER BY" if any(not one.args.get("order") for one in limited) else None
+    limited = (node for tree in trees for node in tree.find_all(exp.Query) if node.args.get("limit"))
+    return "a LIMIT that has no ORDER BY" if any(not candidate.args.get("order") for candidate in limited) else None
 
 
 def _source(table: Table, origin: Origin) -> str:

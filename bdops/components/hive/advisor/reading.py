@@ -82,7 +82,7 @@ def queries_of(statement: Statement) -> list[Query]:
         return []
     if not (changes or sql.VARIABLE.match(text) or {"select", "from"} & set(sql.words_of(text, statement.name))):
         return []
-    if names := dict.fromkeys(one.rpartition(":")[2] for one in sql.VARIABLE.findall(statement.database + text)):
+    if names := dict.fromkeys(part.rpartition(":")[2] for part in sql.VARIABLE.findall(statement.database + text)):
         options = " ".join(f"--hivevar {name}=VALUE" for name in names)
         raise UsageError(f"a variable has no value: give {options}", where=statement.name)
     if re.search(r"[\ud800-\udfff]", statement.database + text):
@@ -272,7 +272,7 @@ def partition_clause(query: Query) -> dict[str, bool]:
     # Drop function calls, which have commas of their own.
     head = re.sub(r"=\s*\w*\((?:[^()]|\([^()]*\))*\)", "=", head)
     clause = re.search(r"\bpartition\s*\(([^)]*)", head)
-    keys = (one.partition("=") for one in clause[1].split(",")) if clause else ()
+    keys = (part.partition("=") for part in clause[1].split(",")) if clause else ()
     return {key.strip(): bool(equals) for key, equals, _ in keys}
 
 

@@ -108,8 +108,8 @@ def cause(error: str, text: str) -> str | None:
     if start is None:
         return None
     if "ParseException" in error:
-        found = [one for one in sql.WORD.finditer(text) if one[1]]
-        words = _Words(tuple(one[1].lower() for one in found), sum(one.end() <= start for one in found))
+        found = [match for match in sql.WORD.finditer(text) if match[1]]
+        words = _Words(tuple(match[1].lower() for match in found), sum(one.end() <= start for one in found))
         causes = (*_of_signs(error, words), *_of_names(words), *_of_dialects(words), *_of_clauses(error, words))
         return next(iter(causes), None)
     column = _column_at(text, start)

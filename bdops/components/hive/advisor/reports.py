@@ -150,8 +150,8 @@ def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
         for advice in advices
     ]
     return (
-        Table(name="findings", columns=columns, rows=[one for stands, one in rows if stands]),
-        Table(name="withdrawn", columns=columns, rows=[one for stands, one in rows if not stands]),
+        Table(name="findings", columns=columns, rows=[row for stands, row in rows if stands]),
+        Table(name="withdrawn", columns=columns, rows=[row for stands, row in rows if not stands]),
         Table(name="queries", columns=(Column("query"), Column("bytes", unit="bytes")), rows=queries),
     )
 

@@ -83,7 +83,7 @@ def _join_types(select: Select) -> Iterator[str]:
     args = select.tree.args
     ons = (args.get("where"), *(join.args.get("on") for join in args.get("joins") or ()))
     for equal in (condition for on in ons for condition in sql.conditions(on) if isinstance(condition, exp.EQ)):
-        sides = [one for one in map(select.origin, (equal.this, equal.expression)) if one]
+        sides = [expression for expression in map(select.origin, (equal.this, equal.expression)) if expression]
         text = next((side for side in sides if side.is_text), None)
         number = next((side for side in sides if side.is_integer or side.type.startswith("decimal")), None)
         if text and number and select.alias_of(equal.this) != select.alias_of(equal.expression):
@@ -108,12 +108,12 @@ def _lost_by_indexes(seen: Explained) -> Iterator[Hazard]:
 def _unmatched_as_equal(select: Select) -> Iterator[str]:
     """Check flags for changed rows. A SELECT that tests for NULL anywhere is assumed to handle unmatched rows."""
     optional = {} if select.tree.find(exp.Is) else select.optional
-    tests = [one.this.unnest() for value in select.tree.expressions for one in find_all_in_scope(value, exp.If)]
+    tests = [node.this.unnest() for value in select.tree.expressions for node in find_all_in_scope(value, exp.If)]
     also_equal = [{test.left, test.right} for test in tests if isinstance(test, exp.EQ)]
     for test in (test for test in tests if isinstance(test, exp.NEQ) and {test.left, test.right} not in also_equal):
         aliases = set(map(select.alias_of, _needed(test)))
         if len(aliases) > 1 and (alias := min(aliases & optional.keys(), default=None)):
-            yield (Note("unmatched_counts_as_equal", test=test.sql("hive"), alias=alias))
+            yield Note("unmatched_counts_as_equal", test=test.sql("hive"), alias=alias)
 
 
 def _lost_outer_rows(select: Select) -> Iterator[str]:
@@ -123,8 +123,8 @@ def _lost_outer_rows(select: Select) -> Iterator[str]:
         for condition in sql.conditions(select.tree.args.get("where"))
         if isinstance(condition, (exp.EQ, exp.NEQ, exp.In, exp.Like, *_RANGES))
     )
-    needed = ((select.alias_of(c), c.name) for one in compared for c in _needed(one))
-    if lost := next((one for one in needed if one[0] in optional), None):
+    needed = ((select.alias_of(c), c.name) for expression in compared for c in _needed(expression))
+    if lost := next((term for term in needed if term[0] in optional), None):
         alias, name = lost
         side = optional[alias]
         if side == "FULL":
@@ -151,13 +151,11 @@ def _unmatched_in_full_joins(select: Select) -> Iterator[str]:
                 lacking[missed[0]] = f"coalesce({', '.join(group)})"
             group += [key for key in keys if key not in group]
         if lacking:
-            yield (
-                Note(
-                    "full_join_misses_key",
-                    alias=join.alias_or_name,
-                    columns=" or ".join(lacking),
-                    keys=" and ".join(lacking.values()),
-                )
+            yield Note(
+                "full_join_misses_key",
+                alias=join.alias_or_name,
+                columns=" or ".join(lacking),
+                keys=" and ".join(lacking.values()),
             )
 
 
@@ -211,14 +209,12 @@ def _kept_outer_rows(seen: Explained, scope: Scope) -> Iterator[str]:
         by_value = isinstance(condition, exp.EQ) and isinstance(condition.expression, exp.Literal)
         own = sql.origin(seen.query, scope, condition.this, seen.tables) if by_value else None
         if own and not own.is_key and kind in ("FULL", "RIGHT" if own.alias == joins[0].alias_or_name else "LEFT"):
-            yield (
-                Note(
-                    "on_keeps_outer_rows",
-                    alias=own.alias,
-                    column=own.column,
-                    kind=kind,
-                    place="a subquery of that table" if kind == "FULL" else "the WHERE",
-                )
+            yield Note(
+                "on_keeps_outer_rows",
+                alias=own.alias,
+                column=own.column,
+                kind=kind,
+                place="a subquery of that table" if kind == "FULL" else "the WHERE",
             )
 
 
@@ -231,9 +227,9 @@ def _ranges(select: Select) -> Iterator[str]:
         for bound in (value.name for value in condition.iter_expressions() if value.is_string):
             asked, stored = _DAY.match(bound), _DAY.match(max(values, default=""))
             if asked and stored and asked[1] != stored[1]:
-                yield (Note("partition_date_format", key=key.column, example=stored.string, bound=bound))
+                yield Note("partition_date_format", key=key.column, example=stored.string, bound=bound)
             elif odd := _misplaced(values, bound):
-                yield (Note("partition_number_as_string", key=key.column, value=odd, bound=bound))
+                yield Note("partition_number_as_string", key=key.column, value=odd, bound=bound)
 
 
 def _null_partitions(seen: Explained, scope: Scope) -> Iterator[str]:
@@ -244,7 +240,7 @@ def _null_partitions(seen: Explained, scope: Scope) -> Iterator[str]:
         if not key or not key.is_key or not key.is_text:
             continue
         if key.column in null_keys(key.table):
-            yield (Note("is_null_misses_default_partition", key=key.column))
+            yield Note("is_null_misses_default_partition", key=key.column)
 
 
 def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[str]:
@@ -260,17 +256,17 @@ def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[s
             for condition in conditions
             if isinstance(condition, exp.GT | exp.GTE | exp.NEQ) and condition.expression.is_string
         ),
-        *(one for one in not_in if isinstance(one, exp.In | exp.EQ)),
+        *(term for term in not_in if isinstance(term, exp.In | exp.EQ)),
         *scope.find_all(exp.Max),
     )
-    for key in filter(None, (select.origin(one.this) for one in uses)):
+    for key in filter(None, (select.origin(use.this) for use in uses)):
         nulls = f"{key.column}={NULL_PARTITION}"
         is_read = any(nulls in part.name.split("/") for part in key.table.parts)
         if not key.is_text or not is_read or NULL_PARTITION in seen.query.text:
             continue
-        named = (one.name for tree in lineage.trees(seen.query, seen.tables) for one in tree.find_all(exp.Table))
+        named = (node.name for tree in lineage.trees(seen.query, seen.tables) for node in tree.find_all(exp.Table))
         if list(named).count(key.table.name) == 1:
-            yield (Note("default_partition_as_string", table=key.table.full_name, key=key.column))
+            yield Note("default_partition_as_string", table=key.table.full_name, key=key.column)
 
 
 def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
@@ -279,8 +275,8 @@ def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
     A renamed column is not missing. A table that is read twice is skipped, because it is unknown which scan has the old
     partition.
     """
-    used = [select.origin(one) for one in find_all_in_scope(select.tree, exp.Column)]
-    for own in filter(None, (*used, *(one.origin for _, one in select.result()))):
+    used = [select.origin(node) for node in find_all_in_scope(select.tree, exp.Column)]
+    for own in filter(None, (*used, *(item.origin for _, item in select.result()))):
         table = own.table
         is_read_once = sum(scan.table == table.full_name for scan in seen.plan.scans) == 1
         if own.is_key or table.format in ("orc", "avro") or not is_read_once:
@@ -292,10 +288,10 @@ def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
 
 
 def _null_texts(scope: Scope, select: Select) -> Iterator[str]:
-    for array in (one for one in scope.find_all(exp.Array) if isinstance(one.parent, exp.ConcatWs)):
+    for array in (node for node in scope.find_all(exp.Array) if isinstance(node.parent, exp.ConcatWs)):
         needed = (column for expression in array.expressions for column in _needed(expression))
-        if column := next((one for one in needed if not select.not_null(one)), None):
-            yield (Note("concat_ws_array_null", column=column.name))
+        if column := next((term for term in needed if not select.not_null(term)), None):
+            yield Note("concat_ws_array_null", column=column.name)
 
 
 def _casts(select: Select) -> Iterator[str]:
@@ -306,31 +302,31 @@ def _casts(select: Select) -> Iterator[str]:
         value = condition.args.get("high") or condition.expression
         if isinstance(condition, exp.NEQ):
             if own.is_text and value.is_number:
-                yield (Note("string_compared_with_number", column=own.column, condition=condition.sql()))
+                yield Note("string_compared_with_number", column=own.column, condition=condition.sql())
         elif own.type == "timestamp" and value.is_string and _DAY.fullmatch(value.name):
             yield Note("range_ends_at_midnight", column=own.column, day=value.name)
 
 
 def _unread_dates(scope: Scope, select: Select) -> Iterator[str]:
     """sqlglot wraps one of these nodes around each string that a function treats as a date."""
-    for one in scope.find_all(exp.TsOrDsToDate, exp.TsOrDsAdd, exp.TimeStrToTime, exp.AddMonths):
-        if one.find_ancestor(exp.Coalesce, exp.Case, exp.If, exp.Order, exp.Having):
+    for node in scope.find_all(exp.TsOrDsToDate, exp.TsOrDsAdd, exp.TimeStrToTime, exp.AddMonths):
+        if node.find_ancestor(exp.Coalesce, exp.Case, exp.If, exp.Order, exp.Having):
             continue  # The query may handle the other format, or the name may be an alias.
-        key = select.origin(one.this)
-        literal = one.this.name if one.this.is_string else ""
+        key = select.origin(node.this)
+        literal = node.this.name if node.this.is_string else ""
         value = max(_values(key), default="") if key and key.is_key and key.is_text else literal
         if (day := _DAY.match(value)) and day[1] != "-":
             text = f"substr(..., 1, {day.end()})" if value[day.end() :] else "..."
-            yield (Note("date_function_format", value=value, text=text, separator=day[1]))
+            yield Note("date_function_format", value=value, text=text, separator=day[1])
             return
 
 
 def _misplaced(values: set[str], bound: str) -> str | None:
     """Find a value that string comparison misplaces. If all values have one length, a shorter bound is a prefix."""
-    numbers = all(re.fullmatch(r"[0-9]{1,19}", one) for one in (bound, *values))
+    numbers = all(re.fullmatch(r"[0-9]{1,19}", expression) for expression in (bound, *values))
     if not numbers or len(set(map(len, values))) == 1:
         return None
-    return min((one for one in values if (one < bound) != (int(one) < int(bound))), default=None)
+    return min((value for value in values if (value < bound) != (int(value) < int(bound))), default=None)
 
 
 def _unions(tree: exp.Query) -> Iterator[str]:
@@ -352,12 +348,12 @@ def _columns(seen: Explained, select: Select) -> Iterator[str]:
     if not (target := seen.target):
         return
     wanted, order = writing.columns_to_fill(seen.query, target)
-    given = [(name, one.origin.type if one.origin else "") for name, one in select.result()]
+    given = [(name, item.origin.type if item.origin else "") for name, item in select.result()]
     if len(given) != len(wanted):
         return
     pairs, names = list(zip(given, wanted, strict=True)), {name for name, _ in given}
     if moved := [f"{name} into {to}" for (name, _), to in pairs if name != to and name in wanted and to in names]:
-        yield (Note("insert_by_position", moves=format_list(moved, 3), order=order))
+        yield Note("insert_by_position", moves=format_list(moved, 3), order=order)
     elif lost := [
         f"{to} is {wanted[to]} and gets {kind} ({how})" for (_, kind), to in pairs if (how := _loss(kind, wanted[to]))
     ]:
@@ -367,7 +363,7 @@ def _columns(seen: Explained, select: Select) -> Iterator[str]:
             if target.may_lose_types
             else way
         )
-        yield (Note("insert_narrows_type", table=target.full_name, losses=format_list(lost, 3), caution=way))
+        yield Note("insert_narrows_type", table=target.full_name, losses=format_list(lost, 3), caution=way)
 
 
 def _loss(given: str, wanted: str) -> str | None:

@@ -190,8 +190,8 @@ def _split_or(query: Query, scope: Scope, condition: exp.Or, tables: Mapping[str
 
 def _has_capitals(query: Query, table: Table) -> bool:
     """Return whether the query may read a struct field with capitals, which a UNION ALL would turn to lower case."""
-    names = {one.name.lower() for one in query.tree.find_all(exp.Identifier)}
-    has_star = any(not isinstance(one.parent, exp.Count) for one in query.tree.find_all(exp.Star))
+    names = {node.name.lower() for node in query.tree.find_all(exp.Identifier)}
+    has_star = any(not isinstance(node.parent, exp.Count) for node in query.tree.find_all(exp.Star))
     return any(has_star or name in names for name in statements.cased_columns(table))
 
 
@@ -275,7 +275,7 @@ def _true_or_false(key: Origin, condition: exp.Expr) -> bool:
 
 def _is_plain(query: Query, source: object) -> bool:
     """Return whether a subquery can replace this table: no sample, database qualifier or INPUT__FILE__NAME is used."""
-    own = any(one.args.get("db") or "__" in one.name for one in query.tree.find_all(exp.Column))
+    own = any(node.args.get("db") or "__" in node.name for node in query.tree.find_all(exp.Column))
     return isinstance(source, exp.Table) and _given(source) <= {"this", "db", "alias"} and not own
 
 

@@ -114,7 +114,7 @@ def _all_partitions(seen: Explained) -> Iterator[Flaw]:
     told = {newest.filtered.full_name for newest in newest_subqueries(seen)}
     # A subquery cannot replace the table of an UPDATE, or a FROM that other INSERTs share.
     ors = () if seen.query.stands_for else rewrites.split_ors(seen.query, seen.tables)
-    splits = {one.origin.table.full_name: one for one in ors if not one.origin.is_bucket}
+    splits = {term.origin.table.full_name: term for term in ors if not term.origin.is_bucket}
     for table in seen.scanned:
         if not reads_all(seen, table) or not has_much(table) or table.full_name in told:
             continue
@@ -146,8 +146,8 @@ def newest_subqueries(seen: Explained) -> list[Newest]:
     if re.search(r"(?i)\b(?:materialized\s+view|scheduled\s+query)\b", seen.query.head):
         return []  # Hive stores and reruns their text, so a constant would become stale.
     found = rewrites.newest_by_subquery(seen.query, seen.tables)
-    large = (one for one in found if len(one.filtered.parts) > 1 and is_large(one.filtered))
-    return [one for one in large if not partitions.uses_of_all(seen.query, seen.tables, one.filtered)]
+    large = (candidate for candidate in found if len(candidate.filtered.parts) > 1 and is_large(candidate.filtered))
+    return [candidate for candidate in large if not partitions.uses_of_all(seen.query, seen.tables, candidate.filtered)]
 
 
 def newest_finding(newest: Newest, value: str | None) -> Flaw:
@@ -248,8 +248,14 @@ def _count_by_scan(seen: Explained) -> Iterator[Problem]:
 
 def distincts_of(select: exp.Expr) -> int:
     """Count the different DISTINCT aggregates of this SELECT, excluding its subqueries."""
-    found = (one for column in select.expressions for one in column.find_all(exp.Distinct))
-    return len({one.sql().lower() for one in found if _is_of_a_group(one) and one.parent_select is select})
+    found = (node for column in select.expressions for node in column.find_all(exp.Distinct))
+    return len(
+        {
+            candidate.sql().lower()
+            for candidate in found
+            if _is_of_a_group(candidate) and candidate.parent_select is select
+        }
+    )
 
 
 def _is_of_a_group(distinct: exp.Distinct) -> bool:
@@ -263,7 +269,7 @@ def are_few(flows: Sequence[Flow]) -> bool:
 
 def _distincts(seen: Explained) -> Iterator[Problem]:
     kinds = max(map(distincts_of, seen.query.tree.find_all(exp.Select)), default=0)
-    asked = {one.name for where in seen.query.tree.find_all(exp.Where) for one in where.find_all(exp.Column)}
+    asked = {node.name for where in seen.query.tree.find_all(exp.Where) for node in where.find_all(exp.Column)}
     is_narrow = any(asked & table.columns.keys() for table in seen.scanned) and are_few(seen.plan.flows)
     if kinds >= SEVERAL_DISTINCTS and not is_narrow and any(map(is_large, seen.scanned)):
         yield Problem(

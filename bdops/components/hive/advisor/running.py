@@ -36,7 +36,7 @@ def running_statements(
 
 def slow_compiles(deployment: Deployment) -> dict[str, str]:
     """Map the `plain` text of each statement that has been compiling for long to the reason for skipping it."""
-    readers = {one.name: partial(_slow_compiles, one) for one in with_role(deployment, SERVER)}
+    readers = {instance.name: partial(_slow_compiles, instance) for instance in with_role(deployment, SERVER)}
     told = read_all(readers, timeout_s=3 * LOOK_S)
     return {text: why for each in told.values.values() for text, why in each.items()}
 
@@ -76,5 +76,7 @@ def with_guess(advice: Advice) -> Advice:
 
 def texts_in(page: Sequence[Mapping[str, Any]]) -> dict[str, str]:
     """Map the text of each running query in `/api/v1/queries/active` to its ID."""
-    shown = (one.get("queryDisplay") or {} for one in page if one["state"] in ("PENDING", "RUNNING"))
-    return {one["queryString"].strip(): one.get("queryId", "a query") for one in shown if one.get("queryString")}
+    shown = (entry.get("queryDisplay") or {} for entry in page if entry["state"] in ("PENDING", "RUNNING"))
+    return {
+        entry["queryString"].strip(): entry.get("queryId", "a query") for entry in shown if entry.get("queryString")
+    }

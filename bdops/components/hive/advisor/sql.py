@@ -266,8 +266,8 @@ def conditions(clause: exp.Expr | None) -> Iterator[exp.Expr]:
 
 def fixed_columns(clause: exp.Expr | None) -> Iterator[exp.Column]:
     """Yield the columns that a WHERE or ON fixes to one value."""
-    for one in (condition for condition in conditions(clause) if isinstance(condition, exp.EQ | exp.In)):
-        sides = list(one.iter_expressions())
+    for term in (condition for condition in conditions(clause) if isinstance(condition, exp.EQ | exp.In)):
+        sides = list(term.iter_expressions())
         for column, value in permutations(sides) if len(sides) == 2 else ():
             if isinstance(column, exp.Column) and not value.find(exp.Column, exp.Select, exp.Rand, exp.Uuid):
                 yield column
@@ -282,7 +282,7 @@ def choices(node: exp.Expr) -> Iterator[exp.Expr]:
             for expression in node.iter_expressions()
             if isinstance(node, exp.Coalesce) or expression is not node.this
         )
-        yield from (choice for one in values for choice in choices(one))
+        yield from (choice for value in values for choice in choices(value))
     else:
         yield node
 
@@ -302,7 +302,9 @@ def table_named(query: Query, node: object, tables: Mapping[str, Table]) -> Tabl
 def is_of_both_sides(select: exp.Expr, column: exp.Column) -> bool:
     """Return whether the column is named in a USING clause."""
     joins = select.args.get("joins") or ()
-    return not column.table and any(one.name == column.name for join in joins for one in join.args.get("using") or ())
+    return not column.table and any(
+        identifier.name == column.name for join in joins for identifier in join.args.get("using") or ()
+    )
 
 
 def origin(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Table]) -> Origin | None:
@@ -323,8 +325,8 @@ def origin(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Tabl
 def calls(text: str) -> set[str]:
     """Return the called function names, in lower case and without a database. A script counts as `transform`."""
     pairs = list(pairwise(words_of(text)))
-    names = {one.strip('`"').rpartition(".")[2] for one, then in pairs if then == "("}
-    script = any(one == "using" and then != "(" for one, then in pairs)
+    names = {side.strip('`"').rpartition(".")[2] for side, then in pairs if then == "("}
+    script = any(side == "using" and then != "(" for side, then in pairs)
     return names | {"transform"} if script else names
 
 
@@ -332,7 +334,9 @@ def is_null_in_totals(group: exp.Expr, key: Hashable, keys_in: Callable[[exp.Exp
     """Return whether ROLLUP, CUBE or GROUPING SETS omit a key from some rows. `keys_in` lists a node's keys."""
     sets = [expression for sets in group.find_all(exp.GroupingSets) for expression in sets.expressions]
     return (
-        bool(group.find(*TOTALS)) and key in keys_in(group) and not (sets and all(key in keys_in(one) for one in sets))
+        bool(group.find(*TOTALS))
+        and key in keys_in(group)
+        and not (sets and all(key in keys_in(grouping) for grouping in sets))
     )
 
 

@@ -72,7 +72,7 @@ def _fields(lines: Iterable[_Line]) -> dict[str, Any]:
         if not (said := _FIELD.fullmatch(line.text)):
             children.append(_named([line]))
         elif said[1].endswith(" Tree:"):  # A merge join has one tree for each side.
-            found.setdefault(said[1], []).extend(_named([one]) for one in line.below)
+            found.setdefault(said[1], []).extend(_named([child]) for child in line.below)
         else:
             found[said[1]] = _value(said[1], said[2], line.below)
     return found | ({"children": children if children[1:] else children[0]} if children else {})
@@ -85,7 +85,7 @@ def _value(name: str, text: str | None, below: list[_Line]) -> object:
         return _named(below)
     if name == "Edges:":
         edges = (line.text.partition(" <- ") for line in below)
-        return {to: [{"parent": one, "type": kind} for one, kind in _EDGE.findall(some)] for to, _, some in edges}
+        return {to: [{"parent": edge, "type": kind} for edge, kind in _EDGE.findall(some)] for to, _, some in edges}
     if name in ("keys:", "input vertices:"):
         return dict(line.text.partition(" ")[::2] for line in below)
     return " ".join(line.text for line in below)

@@ -164,7 +164,7 @@ class Moment:
 def slow_steps(lines: Sequence[str]) -> list[Match]:
     """Return each kind of step that took a minute or more, with its count and newest line."""
     lines = [line for line in lines if not _NO_NUMBER.search(line)]
-    found = [*_phases(lines), *_vertices(lines), *(one for run in _runs(lines) for one in _of_run(run))]
+    found = [*_phases(lines), *_vertices(lines), *(vertex for run in _runs(lines) for vertex in _of_run(run))]
     found = found or list(_longest_vertex(lines))
     by_advice: dict[str, list[tuple[Wait, str]]] = defaultdict(list)
     for wait, line in found:
@@ -242,7 +242,7 @@ def _of_run(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
 
 def _setbacks(job: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
     """MapReduce shows failed tasks only through falling percentages. One setback is normal on a busy cluster."""
-    stages = filter(None, (_STAGE.search(one.line) for one in job))
+    stages = filter(None, (_STAGE.search(vertex.line) for vertex in job))
     back = [b for a, b in pairwise(stages) if 0 < int(b[2]) + int(b[3]) < int(a[2]) + int(a[3]) < 200]
     if len(back) > 1:
         what = f"the progress of {back[0][1]} fell back {len(back)} times: tasks failed or were killed, and restarted"
@@ -307,8 +307,8 @@ def _time_of(line: str) -> float | None:
 def _all_done(vertices: Sequence[Vertex]) -> bool:
     """A progress line shows a vertex without input as `-/-` until the end."""
     counted = [vertex for vertex in vertices if vertex.total >= 0]
-    ended = len(counted) == len(vertices) or any(not one.reads for one in counted)
-    return ended and all(one.done == one.total for one in counted)
+    ended = len(counted) == len(vertices) or any(not vertex.reads for vertex in counted)
+    return ended and all(vertex.done == vertex.total for vertex in counted)
 
 
 def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
@@ -318,11 +318,11 @@ def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
     if at_work:
         if _are_mappers_starved(vertices, left):
             return Wait("mappers were due, and none ran", NO_ROOM)
-        return _of_vertex(at_work[0], sum(one.running for one in left))
-    if any(one.failed for one in left):
+        return _of_vertex(at_work[0], sum(candidate.running for candidate in left))
+    if any(candidate.failed for candidate in left):
         return Wait("tasks failed, and were tried again", RETRIES)
-    maps = [one for one in left if one.reads]
-    if maps and all(one.total < 0 for one in maps):
+    maps = [candidate for candidate in left if candidate.reads]
+    if maps and all(vertex.total < 0 for vertex in maps):
         return Wait(f"the input of {maps[0].name} was not yet split into tasks", SPLITS)
     return Wait("tasks were due, and none ran", NO_ROOM) if left else None
 

@@ -43,7 +43,7 @@ def changes(hive: Hive, old: Sequence[Statement], new: Sequence[Statement], most
     gone, added = ([*filter(_reads, only_in(*both))] for both in ((old, new), (new, old)))
     if gone and len(gone) != len(added):
         why = f"{len(gone)} old and {len(added)} new statements differ, so bdops cannot pair them: give one of each"
-        yield from (Change(new=one.name, not_proved=why) for one in added)
+        yield from (Change(new=problem.name, not_proved=why) for problem in added)
         return
     for before, after in zip(gone, added, strict=False):
         try:
@@ -74,7 +74,7 @@ def change(old: Query, new: Query, proof: Proof) -> Change:
 
 def _way_of_writing(query: Query) -> tuple[str | None, str]:
     """Return the target and the normalized head. String literals keep their case, because they may be paths."""
-    words = (one if one[0] in "'\"" else one.lower().strip("`") for one in sql.WORD.findall(query.head) if one)
+    words = (word if word[0] in "'\"" else word.lower().strip("`") for word in sql.WORD.findall(query.head) if word)
     head = " ".join(words).replace("insert into table ", "insert into ")
     return reading.target_of(query), head.replace(f" {query.statement.database} . ", " ")
 
@@ -85,7 +85,7 @@ def _name(value: exp.Expr) -> str:
 
 def _notes(old: Query, new: Query, proof: Proof) -> Iterator[str]:
     """Rows are compared only by their values, and in any order."""
-    was, now = (one.tree.args.get("order") for one in (old, new))
+    was, now = (source.tree.args.get("order") for source in (old, new))
     if proof.equal is False and was and old.tree.args.get("limit"):
         yield Note("limit_with_ties")
     if proof.equal and was and was != now:

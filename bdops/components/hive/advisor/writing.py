@@ -42,7 +42,7 @@ def union_subfolders(seen: Explained) -> Iterator[str]:
 def subfolders(seen: Explained) -> Iterator[str]:
     """Check a statement that has a UNION ALL, or for which bdops suggests one."""
     if seen.query.writes_ungathered and (not seen.target or (seen.target.has_files and not seen.target.transactional)):
-        yield (Note("union_writes_subdirectories"))
+        yield Note("union_writes_subdirectories")
 
 
 def kept_by_overwrite(seen: Explained) -> Iterator[str]:
@@ -53,7 +53,7 @@ def kept_by_overwrite(seen: Explained) -> Iterator[str]:
     dynamic = len(seen.target.keys.keys() - reading.static_keys(seen.query))
     # A SELECT that cannot be parsed has no columns.
     if 0 < dynamic == sum(isinstance(select.unalias(), exp.Literal) for select in tree.selects[-dynamic:]):
-        yield (Note("dynamic_overwrite_keeps_rows"))
+        yield Note("dynamic_overwrite_keeps_rows")
 
 
 def columns_to_fill(query: sql.Query, target: Table) -> tuple[dict[str, str], str]:
@@ -140,7 +140,9 @@ def _of_columns(seen: Explained) -> Iterator[str]:
         return
     values = [select.unalias() for select in query.tree.selects]
     # These can expand to several columns. So can a lone function, and a pattern in backticks.
-    is_open = any(one.is_star or (isinstance(one, exp.Column) and not re.fullmatch(r"\w+", one.name)) for one in values)
+    is_open = any(
+        value.is_star or (isinstance(value, exp.Column) and not re.fullmatch(r"\w+", value.name)) for value in values
+    )
     if is_open or not values or (len(values) == 1 and not isinstance(values[0], exp.Column | exp.Literal | exp.Null)):
         return
     wanted, order = columns_to_fill(query, target)
@@ -151,7 +153,7 @@ def _of_columns(seen: Explained) -> Iterator[str]:
         for value, (name, kind) in zip(values, wanted.items(), strict=True):
             if isinstance(value, exp.Null) and "<" in kind:
                 quoted = re.sub(r"(\w+):", r"`\1`:", kind)  # A field name may be a reserved word.
-                yield (Note("insert_untyped_null", name=name, type=quoted))
+                yield Note("insert_untyped_null", name=name, type=quoted)
                 return
 
 
@@ -166,10 +168,10 @@ def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None)
     def may_give_a_string(table: Table) -> bool:
         others = {name for name, kind in table.columns.items() if not re.search("string|char", kind)}
         reads_only_others = named and named <= {*others, *table.keys} and not query.tree.find(exp.Star)
-        is_direct = table.name in {one.name for one in query.tree.find_all(exp.Table)}
+        is_direct = table.name in {node.name for node in query.tree.find_all(exp.Table)}
         return len(others) < len(table.columns) and not (reads_only_others and is_direct)
 
     names = [table.full_name for table in scanned if table.format != "text" and may_give_a_string(table)]
     if names:
         where = f"{target.full_name} is stored as text" if target else "The new table is stored as text by default"
-        yield (Note("text_target_splits_rows", where=where, tables=format_list(names, 3)))
+        yield Note("text_target_splits_rows", where=where, tables=format_list(names, 3))

@@ -97,7 +97,10 @@ def rows(database: Database, select: str, *, timeout_s: float, settings: Sequenc
     own = [f"statement_timeout = {max(1, int(timeout_s * 800))}", *settings]
     own += ['search_path = "{}"'.format(database.schema.replace('"', '""'))] if database.schema else []
     # Use two commands: before PostgreSQL 13, a timeout does not apply to the command that sets it.
-    texts = ("; ".join(f"SET LOCAL {one}" for one in own), f"SELECT coalesce(json_agg(t), '[]') FROM ({select}) t")
+    texts = (
+        "; ".join(f"SET LOCAL {session}" for session in own),
+        f"SELECT coalesce(json_agg(t), '[]') FROM ({select}) t",
+    )
     # psql does not interpret meta-commands in these --command strings, whatever a name contains.
     args = [*PSQL, "--single-transaction", *(f"--command={text}" for text in texts)]
     return list(json.loads(run(database, "psql", args, timeout_s=timeout_s)))

@@ -95,7 +95,7 @@ class FrontPage:
     def _zone(self) -> tzinfo:
         """The JVM's time zone. The page has only an abbreviation, and CST is ambiguous."""
         (runtime,) = json.loads(self._web.ask("/jmx?qry=java.lang:type=Runtime").expect().body)["beans"]
-        return zone_named({one["key"]: one["value"] for one in runtime["SystemProperties"]}["user.timezone"])
+        return zone_named({entry["key"]: entry["value"] for entry in runtime["SystemProperties"]}["user.timezone"])
 
     def _queries(self, rows: list[Row]) -> Iterator[dict[str, Any]]:
         ended = 0
@@ -142,9 +142,9 @@ def tables(page: bytes) -> dict[str, list[Row]]:
 
     found: dict[str, list[Row]] = {}
     for section in LexborHTMLParser(page.decode(errors="replace")).css("section"):
-        title = "".join(one.text() for one in section.css("h2")).strip()
+        title = "".join(heading.text() for heading in section.css("h2")).strip()
         for field in (field for field, end in TITLES.items() if title.endswith(end)):
-            names, *rows, total = ([_cell(one) for one in line.css("th, td")] for line in section.css("tr"))
+            names, *rows, total = ([_cell(cell) for cell in line.css("th, td")] for line in section.css("tr"))
             if not "".join(total).startswith("Total number"):
                 raise ValueError(f"{title} in {PAGE} is cut short")
             found[field] = [dict(zip(names, row, strict=True)) for row in rows]
@@ -160,7 +160,7 @@ def profile(page: bytes) -> Row:
     found = {_cell(cells[0]): _cell(cells[1]) for cells in lines if len(cells) == 2}
     # The compiler's timings appear once it has finished (Driver.compileInternal).
     for section in whole.css("#tab_perfLogging section"):
-        if "Compile-Time Perf-Logger" in "".join(one.text() for one in section.css("h3")):
+        if "Compile-Time Perf-Logger" in "".join(heading.text() for heading in section.css("h3")):
             has_tasks = bool(whole.css("#tab_stages td"))
             found[parse.STAGE] = "executing" if has_tasks else "compiled" if section.css("td") else "compiling"
     return found

@@ -152,7 +152,7 @@ def _selected(database: Database, password: str, select: str, timeout_s: float) 
         ):
             cursor.execute(select)
             names = [column[0] for column in cursor.description]
-            return [names, *(["NULL" if one is None else one for one in row] for row in cursor.fetchall())]
+            return [names, *(["NULL" if value is None else value for value in row] for row in cursor.fetchall())]
     except pymysql.Error as e:
         raise failure(database, "a query", "ERROR " + ": ".join(map(str, e.args))) from None
     except OSError as e:

@@ -327,7 +327,7 @@ class _Posts(Wire):
             raise Unreachable(said, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE)
         self._in, self._understood = BytesIO(answer.expect().body), True
         # Without its cookie, the server would query LDAP on every call.
-        if cookies := [one.partition(";")[0] for one in answer.headers.getlist("Set-Cookie")]:
+        if cookies := [cookie.partition(";")[0] for cookie in answer.headers.getlist("Set-Cookie")]:
             self._cookie = {"Cookie": "; ".join(cookies)}
 
     def _refusal(self, challenge: str, said: str) -> NotAuthorised:

@@ -123,7 +123,9 @@ def _pool(deployment: Deployment, readings: frozenset[str] | None) -> AbstractCo
         "processes": with_role(deployment, METASTORE),
         "site_files": [instance for instance in deployment.instances if instance.settings.site_file],
     }
-    if all(one.host.ssh.none for name in asked if readings is None or name in readings for one in asked[name]):
+    if all(
+        instance.host.ssh.none for name in asked if readings is None or name in readings for instance in asked[name]
+    ):
         return nullcontext()
     from bdops.transport.ssh.pool import SshPool
 
@@ -195,7 +197,7 @@ def _probe_servers(
         expected=tuple(ExpectedServer(name=i.name, host=i.host.name, rack=i.host.rack) for i in deployment.instances),
         servers=doubting_do_as(tuple(map(server, deployment.instances))),
         unread={name: results.unread[name] for name in independent if name in results.unread},
-        **{name: results.values.get(name) for name in independent},
+        **{name: results.values[name] for name in independent if name in results.values},
     )
 
 
@@ -318,7 +320,7 @@ def read_database(settings: Database | None, timeout_s: float) -> DatabaseState:
         (facts,) = database.rows(settings, DATABASE_FACTS, timeout_s=timeout_s)
     except BdopsError as e:
         return DatabaseState(where=where, failure="ours" if failure_of(e) == "ours" else "error", error=e.message)
-    blockers = tuple(Blocker(**one) for one in facts["blockers"] or ())
+    blockers = tuple(Blocker(**entry) for entry in facts["blockers"] or ())
     return DatabaseState(
         where=where,
         user=settings.user,

@@ -133,7 +133,7 @@ def read_apart(metastores: Sequence[Instance], timeout_s: float) -> tuple[Apart,
         }
 
         def sights() -> dict[str, Sight]:
-            return {name: _sight(one) for name, one in opened.items()}
+            return {name: _sight(metastore) for name, metastore in opened.items()}
 
         first = sights()
         if not apart(first, first) or not apart(first, sights()):

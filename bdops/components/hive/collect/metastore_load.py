@@ -69,7 +69,7 @@ def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | Non
     unread: Mapping[str, str] = {}
     if pool and asked:
         # A slow login continues after SSH_S, because other readers wait for the same connection.
-        tasks = {one.name: partial(_process, pool, one, timeout_s) for one in asked}
+        tasks = {instance.name: partial(_process, pool, instance, timeout_s) for instance in asked}
         found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
         values, unread = found.values, found.unread
     return tuple(
@@ -121,12 +121,12 @@ def _with_use(settings: Database, sessions: Sequence[Mapping[str, Any]], counts:
 
 def in_use(seen: Sequence[Mapping[str, Any]], port: int, counts: Mapping[str, int]) -> bool | None:
     """Return whether others use the database, or None if its sessions cannot show that."""
-    if any(one["uses_it"] for one in seen):
+    if any(session["uses_it"] for session in seen):
         return True
     if counts.get("wsrep_cluster_size", 0) > 1:
         return None  # The metastores may use another member of this Galera cluster.
     # A standby has no metastore sessions, and a pooler on another port may have given bdops its only one.
-    is_direct = any(one["primary_port"] == port for one in seen)
+    is_direct = any(session["primary_port"] == port for session in seen)
     return False if is_direct and len(seen) >= counts.get("Threads_connected", 0) else None
 
 

@@ -150,14 +150,14 @@ def sessions(page: Sequence[Mapping[str, Any]]) -> tuple[Session, ...]:
     """Parse `/api/v1/sessions`."""
     return tuple(
         Session(
-            id=one["sessionId"],
-            user=one.get("username"),
-            address=one.get("ipAddress"),
-            operations=one.get("operationCount"),
-            age_s=one.get("activeTime"),
-            idle_s=one.get("idleTime"),
+            id=entry["sessionId"],
+            user=entry.get("username"),
+            address=entry.get("ipAddress"),
+            operations=entry.get("operationCount"),
+            age_s=entry.get("activeTime"),
+            idle_s=entry.get("idleTime"),
         )
-        for one in page
+        for entry in page
     )
 
 
@@ -177,20 +177,22 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
     """Parse `/api/v1/queries`. A statement that has not begun to compile has only an operation ID."""
     return tuple(
         Query(
-            id=shown.get("queryId") or one["operationId"],
-            state=one["state"],
-            user=one.get("userName"),
+            id=shown.get("queryId") or entry["operationId"],
+            state=entry["state"],
+            user=entry.get("userName"),
             sql=one_line(_with_closed_comments(shown.get("queryString") or "")),
-            elapsed_s=None if one.get("elapsedTime") is None else one["elapsedTime"] / 1000,
-            ended_at=moment(one.get("endTime")),
+            elapsed_s=None if entry.get("elapsedTime") is None else entry["elapsedTime"] / 1000,
+            ended_at=moment(entry.get("endTime")),
             error=root_error(redact_as_in(shown.get("errorMessage") or "", shown.get("queryString") or "")),
-            session=one.get("sessionId"),
-            runtime_s=_runtime_s(one),
-            operation=one.get("operationId"),
-            stage=("executing" if shown.get("taskDisplays") else one.get(STAGE)) if one["state"] == "RUNNING" else None,
+            session=entry.get("sessionId"),
+            runtime_s=_runtime_s(entry),
+            operation=entry.get("operationId"),
+            stage=("executing" if shown.get("taskDisplays") else entry.get(STAGE))
+            if entry["state"] == "RUNNING"
+            else None,
         )
-        for one in page
-        for shown in [{k: v for k, v in (one.get("queryDisplay") or {}).items() if v != "UNKNOWN"}]
+        for entry in page
+        for shown in [{k: v for k, v in (entry.get("queryDisplay") or {}).items() if v != "UNKNOWN"}]
     )
 
 
@@ -203,13 +205,13 @@ def transactions(answer: Any) -> Transactions:
         aborted=sum(txn.state == ABORTED for txn in answer.open_txns),
         oldest=tuple(
             Transaction(
-                id=one.id,
-                user=one.user,
-                host=one.hostname,
-                started_at=moment(one.startedTime),
-                heard_at=moment(one.lastHeartbeatTime),
+                id=entry.id,
+                user=entry.user,
+                host=entry.hostname,
+                started_at=moment(entry.startedTime),
+                heard_at=moment(entry.lastHeartbeatTime),
             )
-            for one in still_open[:OLDEST_KEPT]
+            for entry in still_open[:OLDEST_KEPT]
         ),
     )
 
@@ -245,10 +247,10 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
         history[f"{entry.dbname}.{entry.tablename}", entry.partitionname].append(entry)
     found = []
     for (table, partition), (newest, *earlier) in history.items():
-        tried = [one for one in (newest, *earlier) if one.state not in NOT_TRIED]
-        failed = tried[: next((n for n, one in enumerate(tried) if one.state != "failed"), len(tried))]
-        uncleaned = (moment(one.start) or moment(one.enqueueTime) for one in tried if one.state == UNCLEANED)
-        ends = (one.nextTxnId for one in tried if one.state == UNCLEANED)
+        tried = [entry for entry in (newest, *earlier) if entry.state not in NOT_TRIED]
+        failed = tried[: next((n for n, entry in enumerate(tried) if entry.state != "failed"), len(tried))]
+        uncleaned = (moment(entry.start) or moment(entry.enqueueTime) for entry in tried if entry.state == UNCLEANED)
+        ends = (entry.nextTxnId for entry in tried if entry.state == UNCLEANED)
         found.append(
             Compaction(
                 id=newest.id or 0,

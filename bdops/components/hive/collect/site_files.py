@@ -40,7 +40,7 @@ def read_site_files(deployment: Deployment, timeout_s: float, pool: SshPool | No
     if pool and (asked := [instance for instance in deployment.instances if files[instance.name].path]):
         limit_s = min(timeout_s, request_timeout(READ_S))
         addresses = {instance.host.name.lower(): instance.host.address.lower() for instance in deployment.instances}
-        tasks = {one.name: partial(_site_file, pool, one, addresses, limit_s) for one in asked}
+        tasks = {instance.name: partial(_site_file, pool, instance, addresses, limit_s) for instance in asked}
         found = read_all(tasks, timeout_s=limit_s)
         files |= {**found.values, **{name: replace(files[name], error=why) for name, why in found.unread.items()}}
     return tuple(files.values())
@@ -98,7 +98,7 @@ def _with_url(file: SiteFile, url: str, database: Database, addresses: Mapping[s
     kind = "postgresql" if found["kind"] == "postgresql" else "mysql"
     is_there = any(
         database.address.lower() in (host, addresses.get(host)) and int(port or USUAL_PORTS[kind]) == database.tcp_port
-        for host, _, port in (one.partition(":") for one in found["hosts"].lower().split(","))
+        for host, _, port in (part.partition(":") for part in found["hosts"].lower().split(","))
     )
     # At another address a pooler may know the same database by another name.
     if kind != database.kind or (is_there and found["name"] != database.name):

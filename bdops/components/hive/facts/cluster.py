@@ -118,7 +118,7 @@ def is_surely_its_own(server: Server, znode: str, addresses_of: Callable[[str], 
     """
     address = address_in(znode).lower()
     host, _, port = address.rpartition(":")
-    return address in server.names or any(f"{one}:{port}" in server.names for one in addresses_of(host))
+    return address in server.names or any(f"{address}:{port}" in server.names for address in addresses_of(host))
 
 
 def is_registered(state: HiveState, server: Server) -> bool | None:

@@ -55,7 +55,9 @@ def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
         return None
     if len(state.schema_versions) != 1:
         return f"the table VERSION of its database has {len(state.schema_versions)} rows, and needs one"
-    schema, own = (re.match(r"(\d+)\.(\d+)", one or "") for one in (state.schema_versions[0], metastore.version))
+    schema, own = (
+        re.match(r"(\d+)\.(\d+)", version or "") for version in (state.schema_versions[0], metastore.version)
+    )
     if schema and own and [*map(int, schema.groups())] < [*map(int, own.groups())]:
         return f"it is Hive {own[0]}, and the table VERSION of its database says {schema[0]}"
     return None

@@ -182,12 +182,12 @@ def _effects_on_peers(peers: list[Server]) -> Iterator[str]:
 
 
 def _no_start(state: HiveState) -> Iterator[Obstacle]:
-    for one in filter(next_start.may_serve, state.servers or ()):
-        if warning := next_start.warning(state, one):
-            is_sure = next_start.why_not(state, one)
+    for server in filter(next_start.may_serve, state.servers or ()):
+        if warning := next_start.warning(state, server):
+            is_sure = next_start.why_not(state, server)
             rule, verdict = (NO_START, Permission.REFUSE) if is_sure else (START_UNKNOWN, Permission.UNKNOWN)
             harm = f"{warning}. See `bdops docs HIVE_NEXT_START`"
-            yield Obstacle(rule, one.short, harm, verdict, frozenset({one.name}), acceptable=True)
+            yield Obstacle(rule, server.short, harm, verdict, frozenset({server.name}), acceptable=True)
 
 
 def _tokens(state: HiveState) -> Iterator[Obstacle]:
@@ -298,7 +298,7 @@ def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
     """Refuse ambiguous znodes. A drain deletes a server's znodes, and a HiveServer2 that loses its own shuts down."""
     znodes = state.discovery.znodes if state.discovery and state.discovery.removable else ()
     servers = cluster.servers(state, SERVER)
-    fitting = {s.name: {cluster.address_in(one).lower() for one in cluster.znodes_of(s, znodes)} for s in servers}
+    fitting = {s.name: {cluster.address_in(znode).lower() for znode in cluster.znodes_of(s, znodes)} for s in servers}
     for server in servers:
         own = fitting[server.name]
         if others := [s.short for s in servers if s != server and own & fitting[s.name]]:
@@ -316,13 +316,13 @@ def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
     servers = cluster.servers(state, SERVER)
     metastores = cluster.servers(state, METASTORE)
     hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *cluster.slow_ones(metastores))]
-    for one in servers if hung and all(s.failure for s in servers) else ():
-        if one.failure == "silent" and one.queries is not None:
+    for server in servers if hung and all(s.failure for s in servers) else ():
+        if server.failure == "silent" and server.queries is not None:
             harm = (
                 f"it may only be waiting for {format_list(hung, 3)}, and be the last that serves. Fix that "
                 "metastore first"
             )
-            yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
+            yield Obstacle(UNKNOWN, server.short, harm, Permission.UNKNOWN, frozenset({server.name}), acceptable=True)
 
 
 def _unknown_servers(state: HiveState) -> Iterator[Obstacle]:

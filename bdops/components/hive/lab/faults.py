@@ -117,7 +117,10 @@ def heal_sessions(lab: Lab, target: str | None) -> None:
     every = [hive.instance(lab, SERVER, host) for host in HOSTS[SERVER]]
 
     def closed() -> bool:
-        return all(len(read_web(one, 20, ("sessions",)).get("sessions", ())) < hive.WORKER_THREADS / 2 for one in every)
+        return all(
+            len(read_web(instance, 20, ("sessions",)).get("sessions", ())) < hive.WORKER_THREADS / 2
+            for instance in every
+        )
 
     lab.wait("the sessions to be closed", closed, 120)
 

@@ -101,7 +101,7 @@ def site(lab: Lab, role: str, host: str) -> dict[str, object]:
         }
     return both | {
         "hive.metastore.uris": ",".join(
-            f"thrift://{logins.name_of(lab, one)}:{METASTORE_PORT}" for one in HOSTS[METASTORE]
+            f"thrift://{logins.name_of(lab, node)}:{METASTORE_PORT}" for node in HOSTS[METASTORE]
         ),
         "hive.server2.thrift.bind.host": logins.name_of(lab, host),
         "hive.server2.thrift.port": SERVER_PORT,
@@ -260,7 +260,7 @@ def start_database(lab: Lab) -> None:
     sql(lab, "DROP DATABASE IF EXISTS begun; CREATE DATABASE begun;", "postgres")
     with tarfile.open(lab.artifact("hive", release.scripts)) as packed:
         for name in release.schema:
-            script = packed.extractfile(next(one for one in packed if one.name.endswith(f"/{name}.postgres.sql")))
+            script = packed.extractfile(next(entry for entry in packed if entry.name.endswith(f"/{name}.postgres.sql")))
             assert script
             sql(lab, script.read().decode(), "begun")
     sql(lab, "ALTER DATABASE begun RENAME TO metastore", "postgres")

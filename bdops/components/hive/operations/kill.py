@@ -123,7 +123,7 @@ def may_overwrite(sql: str) -> bool:
 
 def ended_by_itself(id: str, queries: Sequence[Query] | None, history: Sequence[Query]) -> str | None:
     """Describe how a query ended that the kill did not find. Return None if it may still be running."""
-    state = next((one for one in (*(queries or ()), *history) if one.id == id), None)
+    state = next((query for query in (*(queries or ()), *history) if query.id == id), None)
     if queries is None or (state and state.runs):
         return None
     if state and state.state == "FINISHED":

@@ -160,7 +160,7 @@ def compact(deployment: Deployment, args: Compact, context: ActionContext) -> No
 
 def _compact(deployment: Deployment, table: Table, args: Compact, context: ActionContext) -> None:
     before = _listed(deployment, table)
-    if table.before_4 and before and args.minor and len({one.span for one in before.unmerged}) < 2:
+    if table.before_4 and before and args.minor and len({delta.span for delta in before.unmerged}) < 2:
         # For a converted table, Hive 3 would create an empty delta that is never deleted.
         context.say(f"{args.table} is left as it is: it has fewer than two deltas")
         return
@@ -363,7 +363,14 @@ def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate)
     lost = waits.lost_worker(state, ours)
     oldest = state.transactions.oldest if state.transactions else ()
     # With clock skew every heartbeat looks old, but it still advances.
-    heard_s = next((one.heard_at.timestamp() for one in oldest if one.id == ours.transaction and one.heard_at), 0)
+    heard_s = next(
+        (
+            transaction.heard_at.timestamp()
+            for transaction in oldest
+            if transaction.id == ours.transaction and transaction.heard_at
+        ),
+        0,
+    )
     if pace.is_stalled(int(heard_s), at_work=not lost) and lost:
         raise OperationFailed(
             f"the worker of compaction {ours.id} seems to be gone. {lost.render()}",
@@ -379,7 +386,7 @@ def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
     its = [
         entry for entry in entries if (entry.poolName or DEFAULT_POOL) == pool and entry.state not in parse.NOT_TRIED
     ]
-    return pool, max((one.start or 0 for one in its), default=0), any(one.state == "working" for one in its)
+    return pool, max((entry.start or 0 for entry in its), default=0), any(one.state == "working" for one in its)
 
 
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:

@@ -220,7 +220,7 @@ def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
     names = {str(row["name"]) for row in rows}
     small = sorted(name for name in names if re.fullmatch("[a-z0-9_]+", name) and name.upper() not in names)
     if "dbs" in small:
-        renames = ", ".join(f"`{one}` TO `{one.upper()}`" for one in small)
+        renames = ", ".join(f"`{name}` TO `{name.upper()}`" for name in small)
         mysql.run(database, f"RENAME TABLE {renames};", timeout_s=timeout_s)
 
 

@@ -163,10 +163,10 @@ def _counts(own_rows: Mapping[Table, int], children: Mapping[Table, set[Table]])
     counts: dict[str, dict[str, int]] = {}
     for schema, name in own_rows:
         family = {(schema, name)}
-        while more := {child for one in family for child in children.get(one, ())} - family:
+        while more := {child for member in family for child in children.get(member, ())} - family:
             family |= more
         if family <= own_rows.keys():
-            counts.setdefault(schema, {})[name] = sum(own_rows[one] for one in family)
+            counts.setdefault(schema, {})[name] = sum(own_rows[member] for member in family)
     return counts
 
 

@@ -44,7 +44,7 @@ def surplus_files(table: Table, folder: Folder, below: Iterable[Entry]) -> Itera
     `below` is everything in `folder`, the last partition's directory.
     """
     replaced = folder.replaced if table.transactional else set()
-    read = [one.name for one in below if not one.is_folder and not re.search(r"(?:^|/)[._]", one.name)]
+    read = [entry.name for entry in below if not entry.is_folder and not re.search(r"(?:^|/)[._]", entry.name)]
     read = [name for name in read if name.partition("/")[0] not in replaced]
     beyond = [name for name in read if (_bucket_of(name) or 0) >= table.buckets]
     if not beyond or not applies(table, table.parts[-1] if table.parts else Part()):

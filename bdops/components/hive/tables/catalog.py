@@ -96,9 +96,11 @@ def locations(
             names, room = metastore.call("get_all_tables", database), at_most - len(found)
             if len(names) > room:
                 unread[database] = too_many
-            for one in tables(metastore, database, names[:room]) if room else ():
-                found[one.full_name] = one.location
-                partitioned += (one,) if one.keys and one.location and (one.transactional or database == first) else ()
+            for item in tables(metastore, database, names[:room]) if room else ():
+                found[item.full_name] = item.location
+                partitioned += (
+                    (item,) if item.keys and item.location and (item.transactional or database == first) else ()
+                )
         except CallFailed as e:
             unread[database] = e.message
     below = _partition_locations(metastore, partitioned, parts)
@@ -109,10 +111,10 @@ def with_all_parts(metastore: Metastore, found: Locations, table: str) -> Locati
     """Add the location of every partition of this `db.table`, without a limit. Raises CallFailed and Unreachable."""
     database, _, name = table.partition(".")
     folders = dict(found.folders)
-    for one in (table for table in tables(metastore, database, [name]) if table.keys):
+    for item in (table for table in tables(metastore, database, [name]) if table.keys):
         names = metastore.call("get_partition_names", database, name, -1)
         missing = [part for part in names if f"{table}/{part}" not in folders]
-        folders |= {f"{table}/{part.name}": at for part, at in _located_parts(metastore, one, missing) if at}
+        folders |= {f"{table}/{part.name}": at for part, at in _located_parts(metastore, item, missing) if at}
     return replace(found, folders=folders)
 
 
@@ -146,9 +148,11 @@ def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None 
     folders = {part.name: located[part] for part in parts if located[part]}
     sample = _descriptors(metastore, table, parts, compared)
     # Some metastores report it only here.
-    folders |= {name: one.location for name, one in sample.items() if one.location}
+    folders |= {name: details.location for name, details in sample.items() if details.location}
     stored = {
-        name: storage_of(one, table.table_options, table.location) for name, one in sample.items() if one.inputFormat
+        name: storage_of(details, table.table_options, table.location)
+        for name, details in sample.items()
+        if details.inputFormat
     }
     return replace(
         table,
@@ -163,7 +167,7 @@ def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None 
         },
         unlocated=frozenset(part.name for part in parts if part.name not in folders),
         other_columns=_other_columns(table, sample),
-        other_storage={name: one for name, one in stored.items() if one != table.storage},
+        other_storage={name: storage for name, storage in stored.items() if storage != table.storage},
     )
 
 
@@ -177,7 +181,7 @@ def _descriptors(metastore: Metastore, table: Table, parts: Sequence[Part], most
         told = metastore.call("get_partitions_by_names", table.database, table.name, list(sample.values()))
     except CallFailed:
         return {}
-    own = {tuple(one.values): one.sd for one in told}
+    own = {tuple(item.values): item.sd for item in told}
     return {name: own[values] for values, name in sample.items() if own.get(values)}
 
 
@@ -185,7 +189,7 @@ def _other_columns(table: Table, sample: Mapping[str, Any]) -> dict[str, dict[st
     # Avro takes its columns from its schema, not from the metastore.
     if not table.columns or table.format == "avro":
         return {}
-    own = {name: [(column.name, column.type) for column in one.cols or ()] for name, one in sample.items()}
+    own = {name: [(column.name, column.type) for column in details.cols or ()] for name, details in sample.items()}
     return {name: dict(columns) for name, columns in own.items() if columns and columns != list(table.columns.items())}
 
 
@@ -219,7 +223,7 @@ def _located_parts(metastore: Metastore, table: Table, names: Sequence[str]) -> 
     """Yield each partition with its location, or "" if the metastore does not report it."""
     for start in range(0, len(names), PARTITIONS_AT_ONCE):
         some = list(names[start : start + PARTITIONS_AT_ONCE])
-        told = {tuple(one.values): (one.parameters, at) for one, at in _partitions(metastore, table, some)}
+        told = {tuple(item.values): (item.parameters, at) for item, at in _partitions(metastore, table, some)}
         for name in some:
             parameters, location = told.get(values_of(name), (None, None))
             yield part_of(name, parameters or {}), location or ""

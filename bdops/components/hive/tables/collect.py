@@ -226,7 +226,7 @@ def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | No
     level = top.entries
     for depth in range(1, len(keys)):
         statement = statements.list_leaves(start, keys[:depth], within="*")
-        if not statement or sum(one.is_folder for one in level) > MOST_MEASURED:
+        if not statement or sum(entry.is_folder for entry in level) > MOST_MEASURED:
             return None
         if not (rows := _rows(server, statement)):  # It also fails if nothing matches.
             return None
@@ -298,7 +298,7 @@ def _misplaced_writes(server: Server, table: Table) -> list[str]:
     table, last = with_last_folder(server, table)
     if not last or table.parts[-1].known_files > sample.MOST_FILES:
         return []
-    has_deletions = any(one.name.startswith("delete_delta_") for one in last.unmerged)
+    has_deletions = any(delta.name.startswith("delete_delta_") for delta in last.unmerged)
     # Hive 2 keeps deletions in its plain deltas.
     return [] if has_deletions or table.before_3 else _misplaced(server, table, table.parts[-1])
 

@@ -171,9 +171,9 @@ def left_behind(before: Folder, after: Folder, *, minor: bool) -> int:
     left = after.unmerged
     if len(left) + (not minor and after.has_base) < 2:
         return 0
-    if minor and sorted(one.name.partition("_")[0] for one in left) == ["delete", "delta"]:
+    if minor and sorted(delta.name.partition("_")[0] for delta in left) == ["delete", "delta"]:
         return 0  # Hive merges only deltas of the same kind.
-    return len({one.name for one in left} & {one.name for one in before.unmerged})
+    return len({delta.name for delta in left} & {one.name for one in before.unmerged})
 
 
 def has_merged(before: Folder, after: Folder) -> bool:
@@ -181,4 +181,4 @@ def has_merged(before: Folder, after: Folder) -> bool:
     names = {entry.name for entry in before.entries}
     starts = {0, *(entry.span[0] for entry in before.entries if entry.span)}
     made = (entry for entry in after.entries if entry.name not in names and not entry.is_of_a_statement)
-    return any(one.span[0] in starts for one in made if one.span)
+    return any(delta.span[0] in starts for delta in made if delta.span)

@@ -46,17 +46,15 @@ def notes(table: Table) -> Iterator[str]:
             f"If Hive refuses that, {declare_anew(table)}." if "Orc" in table.serde else None,
         )
     if table.format == "text" and re.match(r"(?i)utf[-_]?(?:16|32)", table.charset):
-        yield (Note("wide_charset", table=table.full_name, charset=table.charset))
+        yield Note("wide_charset", table=table.full_name, charset=table.charset)
     elif table.serde == PLAIN_SERDE and table.has_other_charset:
-        yield (Note("charset_ignored_by_jobs", table=table.full_name, charset=table.charset))
+        yield Note("charset_ignored_by_jobs", table=table.full_name, charset=table.charset)
     for name in table.conflicting_options:
-        yield (
-            Note(
-                "conflicting_serde_options",
-                table=table.full_name,
-                name=name,
-                scope=", its own or those of a partition" * bool(table.keys),
-            )
+        yield Note(
+            "conflicting_serde_options",
+            table=table.full_name,
+            name=name,
+            scope=", its own or those of a partition" * bool(table.keys),
         )
     yield from _text(table)
     yield from _partitions(table)
@@ -83,30 +81,24 @@ def _text(table: Table) -> Iterator[str]:
         return
     # Hive reads a number as a character code.
     if table.serde == PLAIN_SERDE and len(table.delimiter.encode()) > 1 and not re.fullmatch(r"-?\d+", table.delimiter):
-        yield (
-            Note(
-                "multi_byte_delimiter",
-                table=table.full_name,
-                delimiter=table.delimiter,
-                scope=", if you set it on the table and on each partition" * bool(table.keys),
-            )
+        yield Note(
+            "multi_byte_delimiter",
+            table=table.full_name,
+            delimiter=table.delimiter,
+            scope=", if you set it on the table and on each partition" * bool(table.keys),
         )
     if table.serde == PLAIN_SERDE and table.delimiter == "t":
-        yield (
-            Note("delimiter_is_letter_t", table=table.full_name, scope=", for each partition too" * bool(table.keys))
-        )
+        yield Note("delimiter_is_letter_t", table=table.full_name, scope=", for each partition too" * bool(table.keys))
     if table.serde == PLAIN_SERDE and (null := table.options.get("serialization.null.format", r"\N")) != r"\N":
-        yield (Note("custom_null_format", table=table.full_name, null=null))
+        yield Note("custom_null_format", table=table.full_name, null=null)
     typed = [name for name, kind in table.columns.items() if _is_number(kind)]
     if typed and table.serde.endswith("OpenCSVSerde"):
-        yield (Note("csv_serde_reads_strings", columns=format_list(typed, 3), table=table.full_name))
+        yield Note("csv_serde_reads_strings", columns=format_list(typed, 3), table=table.full_name)
     for key, value in table.odd_skips.items():
         yield Note("invalid_skip_count", table=table.full_name, value=value, key=key)
     if table.skips_lines and table.size_bytes >= table.files * GOOD_FILE_BYTES > 0:
-        yield (
-            Note(
-                "skipped_lines_prevent_splits", table=table.full_name, size=format_size(table.size_bytes / table.files)
-            )
+        yield Note(
+            "skipped_lines_prevent_splits", table=table.full_name, size=format_size(table.size_bytes / table.files)
         )
 
 
@@ -195,21 +187,19 @@ def _other_location(table: Table, name: str, location: str) -> Note | None:
 
 def _values(table: Table) -> Iterator[str]:
     if nulls := [name for name in table.partitions if NULL_PARTITION in name]:
-        yield (
-            Note(
-                "default_partition", table=table.full_name, partitions=plural(len(nulls), "partition"), example=nulls[0]
-            )
+        yield Note(
+            "default_partition", table=table.full_name, partitions=plural(len(nulls), "partition"), example=nulls[0]
         )
     if keys := statements.misread_nulls(table):
-        yield (Note("null_key_misread", table=table.full_name, keys=format_list(keys)))
+        yield Note("null_key_misread", table=table.full_name, keys=format_list(keys))
     if keys := statements.misread_booleans(table):
-        yield (Note("boolean_key_misread", keys=format_list(keys), table=table.full_name))
+        yield Note("boolean_key_misread", keys=format_list(keys), table=table.full_name)
     if keys := statements.scaled_keys(table):
-        yield (Note("decimal_key_misread", keys=format_list(keys), table=table.full_name))
+        yield Note("decimal_key_misread", keys=format_list(keys), table=table.full_name)
     columns = zip(*map(values_of, table.partitions), strict=False)
     for (key, kind), column in zip(table.keys.items(), columns, strict=False):
         if odd := _odd_values(kind, sorted(set(column) - {NULL_PARTITION})):
-            yield (Note("irregular_key_values", key=key, table=table.full_name, problem=odd))
+            yield Note("irregular_key_values", key=key, table=table.full_name, problem=odd)
 
 
 def _is_number(kind: str) -> bool:
@@ -238,7 +228,7 @@ def _odd_numbers(kind: str, values: list[str]) -> str | None:
 
 def _odd_dates(kind: str, values: list[str]) -> str | None:
     # Hive writes fractional seconds only if there are any.
-    forms = {re.sub(r"\d", "0", one.partition(".")[0] if kind == "timestamp" else one): one for one in values}
+    forms = {re.sub(r"\d", "0", value.partition(".")[0] if kind == "timestamp" else value): value for value in values}
     if all(map(_DAY.fullmatch, values)) and len(forms) > 1:
         if len({re.sub("0+", "0", form) for form in forms}) == 1:
             return f"has dates that lack zeros and so sort wrongly, such as {min(values, key=len)}"
@@ -250,4 +240,4 @@ def rows_lost_in_blocks(table: Table) -> Iterator[str]:
     """Without tasks, Hive skips the header and footer lines in every block of a file (HIVE-25765, seen on 4.0.1)."""
     is_large = any(part.known_bytes > max(part.known_files, 1) * SMALLEST_BLOCK_BYTES for part in table.parts)
     if table.skips_lines and table.format == "text" and is_large:
-        yield (Note("header_skipped_in_each_block", table=table.full_name, size=format_size(SMALLEST_BLOCK_BYTES)))
+        yield Note("header_skipped_in_each_block", table=table.full_name, size=format_size(SMALLEST_BLOCK_BYTES))

@@ -26,23 +26,21 @@ _ACID_FILE = re.compile(r"bucket_\d+(?:_\d+)?(?:_flush_length)?")
 def notes(table: Table, last: Folder) -> Iterator[str]:
     """`last` is the directory of the last partition, or of an unpartitioned table."""
     if twins := _twins(last):
-        yield (
-            Note(
-                "duplicate_compaction",
-                table=table.full_name,
-                location=last.location,
-                names=format_list(twins, 2),
-                repair=_doubled_rows(table),
-            )
+        yield Note(
+            "duplicate_compaction",
+            table=table.full_name,
+            location=last.location,
+            names=format_list(twins, 2),
+            repair=_doubled_rows(table),
         )
     elif why := lost_originals(table, last):
         yield Note("originals_lost_by_compaction", table=table.full_name, why=why)
     elif strays := stray_files(table, last):
-        yield (Note("files_outside_deltas", table=table.full_name, files=format_list(strays, 3)))
+        yield Note("files_outside_deltas", table=table.full_name, files=format_list(strays, 3))
     elif _is_called_empty(table) and any(_ORIGINAL.fullmatch(entry.name) for entry in last.entries):
-        yield (Note("files_unknown_to_statistics", table=table.full_name))
+        yield Note("files_unknown_to_statistics", table=table.full_name)
     elif not table.before_4 and any(entry.name.startswith("HIVE_UNION_SUBDIR") for entry in last.entries):
-        yield (Note("union_subdirectories_in_acid_table", table=table.full_name))
+        yield Note("union_subdirectories_in_acid_table", table=table.full_name)
 
 
 def _doubled_rows(table: Table) -> str:
@@ -126,20 +124,18 @@ def may_lack_files(table: Table, folder: Folder) -> bool:
 
 def missing_files(table: Table, folder: Folder, below: Sequence[Entry]) -> Iterator[str]:
     """Compare a recursive listing with the metastore. The next write recounts the files, which hides the loss."""
-    there = sum(not one.is_folder and not PurePosixPath(one.name).name.startswith((".", "_")) for one in below)
-    size_bytes, part = sum(one.size_bytes for one in below if not one.is_folder), table.parts[-1]
+    there = sum(not entry.is_folder and not PurePosixPath(entry.name).name.startswith((".", "_")) for entry in below)
+    size_bytes, part = sum(entry.size_bytes for entry in below if not entry.is_folder), table.parts[-1]
     if there < (part.files or 0) or size_bytes < (part.size_bytes or 0):
-        yield (
-            Note(
-                "delta_files_missing",
-                table=table.full_name,
-                files=plural(there, "data file"),
-                size_bytes=size_bytes,
-                location=folder.location,
-                counted=part.files,
-                counted_bytes=part.size_bytes or 0,
-                restore=HOW_BACK,
-            )
+        yield Note(
+            "delta_files_missing",
+            table=table.full_name,
+            files=plural(there, "data file"),
+            size_bytes=size_bytes,
+            location=folder.location,
+            counted=part.files,
+            counted_bytes=part.size_bytes or 0,
+            restore=HOW_BACK,
         )
 
 
@@ -154,9 +150,9 @@ def stray_files(table: Table, folder: Folder) -> list[str]:
     insert-only table (AcidUtils, "original files"; `hive.mm.allow.originals`).
     """
     seen = [entry for entry in folder.entries if not entry.is_hidden and (entry.is_folder or entry.size_bytes)]
-    own = {one.name for one in seen if one.is_folder and _OF_A_WRITE.match(one.name)}
+    own = {entry.name for entry in seen if entry.is_folder and _OF_A_WRITE.match(entry.name)}
     reads_originals = not table.insert_only and not any(name.startswith("base_") for name in own)
-    others = (one.name for one in seen if one.name not in own)
+    others = (entry.name for entry in seen if entry.name not in own)
     return [name for name in others if not (reads_originals and _ORIGINAL.fullmatch(name))]
 
 
@@ -181,7 +177,7 @@ def has_plain_files(folder: Folder, below: Iterable[Entry]) -> bool:
     Hive 4.0.1 then refuses a minor compaction ("raw format"), unless those files are in a base.
     """
     replaced = folder.replaced
-    paths = (PurePosixPath(one.name) for one in below if not one.is_folder)
+    paths = (PurePosixPath(entry.name) for entry in below if not entry.is_folder)
     read = (path for path in paths if path.parts[0] not in replaced and not path.parts[0].startswith((".", "base_")))
     return any(_ORIGINAL.fullmatch(path.name) for path in read)
 
@@ -192,7 +188,7 @@ def strays_inside(below: Iterable[Entry]) -> list[str]:
     Hive 4.0.1 ignores them, or reads one named `000000_0` instead of its own file, whose rows are then lost.
     """
     writes: dict[str, list[PurePosixPath]] = {}
-    for path in (PurePosixPath(one.name) for one in below if not one.is_folder and one.size_bytes):
+    for path in (PurePosixPath(entry.name) for entry in below if not entry.is_folder and entry.size_bytes):
         if _OF_A_WRITE.match(path.parts[0]) and not any(part.startswith((".", "_")) for part in path.parts):
             writes.setdefault(path.parts[0], []).append(path)
     found: list[str] = []

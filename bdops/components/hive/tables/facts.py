@@ -187,7 +187,7 @@ class Table:
     @property
     def formats(self) -> set[str]:
         """The formats of the table and of its compared partitions."""
-        return {self.format, *(one.format for one in self.other_storage.values())}
+        return {self.format, *(storage.format for storage in self.other_storage.values())}
 
     @property
     def miscounted(self) -> set[str]:
@@ -207,8 +207,13 @@ class Table:
     @property
     def conflicting_options(self) -> list[str]:
         """The options whose value in TBLPROPERTIES differs from that in the SerDe of the table or a partition."""
-        stored = (one for one in (self.storage, *self.other_storage.values()) if one.format not in COMPRESSION)
-        each = (serde_options.conflicts(self.table_options, one.options, one.serde, one.delimiter) for one in stored)
+        stored = (
+            storage for storage in (self.storage, *self.other_storage.values()) if storage.format not in COMPRESSION
+        )
+        each = (
+            serde_options.conflicts(self.table_options, storage.options, storage.serde, storage.delimiter)
+            for storage in stored
+        )
         return sorted({key for keys in each for key in keys})
 
     @property

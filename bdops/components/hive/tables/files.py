@@ -45,15 +45,13 @@ def _hidden_folders(table: Table, folder: Folder) -> Iterator[str]:
     hidden = [entry for entry in folder.entries if entry.is_folder and entry.is_hidden]
     counted = table.parts[-1].on_disk if table.parts and folder.read else None
     more = counted[1] - sum(entry.size_bytes for entry in folder.entries if not entry.is_folder) if counted else 0
-    if more >= _TELLING_BYTES and not all(one.is_unfinished for one in hidden):
-        yield (
-            Note(
-                "data_in_hidden_directories",
-                table=table.full_name,
-                size=format_size(more),
-                names=format_list(entry.name for entry in hidden),
-                location=folder.location,
-            )
+    if more >= _TELLING_BYTES and not all(entry.is_unfinished for entry in hidden):
+        yield Note(
+            "data_in_hidden_directories",
+            table=table.full_name,
+            size=format_size(more),
+            names=format_list(entry.name for entry in hidden),
+            location=folder.location,
         )
 
 
@@ -77,20 +75,18 @@ def _left_over(table: Table, folder: Folder) -> Iterator[str]:
     numbered = (
         entry for entry in folder.entries if entry.changed and not entry.is_folder and _OF_A_TASK.fullmatch(entry.name)
     )
-    days = {one.name: date.fromisoformat(one.changed) for one in numbered}
+    days = {entry.name: date.fromisoformat(entry.changed) for entry in numbered}
     names = sorted(days)
     # One run may go past midnight.
     old = [name for name in names if (days[names[0]] - days[name]).days > 1]
     if old and old == names[-len(old) :]:
-        yield (
-            Note(
-                "files_of_earlier_run",
-                table=table.full_name,
-                old=format_list(old, 3),
-                old_day=days[old[0]],
-                new=names[0],
-                new_day=days[names[0]],
-            )
+        yield Note(
+            "files_of_earlier_run",
+            table=table.full_name,
+            old=format_list(old, 3),
+            old_day=days[old[0]],
+            new=names[0],
+            new_day=days[names[0]],
         )
 
 
@@ -104,7 +100,7 @@ def _subfolders(table: Table, folder: Folder) -> Iterator[str]:
 def _files(table: Table, folder: Folder) -> Iterator[str]:
     files = [entry for entry in folder.entries if not entry.is_folder and not entry.is_hidden]
     if written := [file.name for file in files if file.name.endswith(_OPEN)]:
-        yield (Note("files_being_written", table=table.full_name, files=format_list(written, 3)))
+        yield Note("files_being_written", table=table.full_name, files=format_list(written, 3))
     if short := [file for file in files if file.size_bytes in _TOO_SHORT.get(table.format, ())]:
         names = format_list((f"{file.name} ({file.size_bytes} bytes)" for file in short), 3)
         yield Note(
@@ -120,21 +116,19 @@ def _text_files(table: Table, files: list[Entry]) -> Iterator[str]:
     packed = [file for file in files if file.ending in _UNSPLIT and file.size_bytes >= problems.GOOD_FILE_BYTES]
     if packed:
         largest = max(packed, key=lambda one: one.size_bytes)
-        yield (
-            Note(
-                "unsplittable_file",
-                table=table.full_name,
-                size=format_size(largest.size_bytes),
-                file=largest.name,
-                codec=_UNSPLIT[largest.ending],
-            )
+        yield Note(
+            "unsplittable_file",
+            table=table.full_name,
+            size=format_size(largest.size_bytes),
+            file=largest.name,
+            codec=_UNSPLIT[largest.ending],
         )
 
 
 def are_splittable(folder: Folder) -> bool:
     """Return whether all text files can be split. Hadoop picks the codec by file extension."""
     seen = [entry for entry in folder.entries if not entry.is_hidden]
-    return bool(seen) and not any(one.is_folder or one.ending in (*_UNSPLIT, ".lz4") for one in seen)
+    return bool(seen) and not any(entry.is_folder or entry.ending in (*_UNSPLIT, ".lz4") for entry in seen)
 
 
 def _loaded(table: Table, folder: Folder) -> Iterator[str]:
@@ -142,7 +136,7 @@ def _loaded(table: Table, folder: Folder) -> Iterator[str]:
     if hidden := [
         file.name for file in files if file.is_hidden and file.ending in _BY_ENDING and not file.is_unfinished
     ]:
-        yield (Note("hidden_data_files", table=table.full_name, files=format_list(hidden, 3)))
+        yield Note("hidden_data_files", table=table.full_name, files=format_list(hidden, 3))
     files = [file for file in files if not file.is_hidden]
     yield from _other_formats(table, files)
     yield from _buckets(table, folder, files)
@@ -150,7 +144,7 @@ def _loaded(table: Table, folder: Folder) -> Iterator[str]:
 
 def _other_formats(table: Table, files: list[Entry]) -> Iterator[str]:
     if odd := [file.name for file in files if _BY_ENDING.get(file.ending, table.format) != table.format]:
-        yield (Note("files_of_other_format", table=table.full_name, format=table.format, files=format_list(odd, 3)))
+        yield Note("files_of_other_format", table=table.full_name, format=table.format, files=format_list(odd, 3))
     if packed := [
         file.name for file in files if file.name.endswith((".zip", ".tar", ".tar.gz", ".tgz", ".xlsx", ".xls"))
     ]:
@@ -159,38 +153,32 @@ def _other_formats(table: Table, files: list[Entry]) -> Iterator[str]:
         table.format == "text" and table.serde == PLAIN_SERDE and not table.delimiter and len(table.columns) > 1
     )
     if by_default and (named := [file.name for file in files if file.ending in (".csv", ".tsv")]):
-        yield (Note("csv_without_delimiter", table=table.full_name, files=format_list(named, 3)))
+        yield Note("csv_without_delimiter", table=table.full_name, files=format_list(named, 3))
 
 
 def _buckets(table: Table, folder: Folder, files: list[Entry]) -> Iterator[str]:
     if table.bucket_columns and (loose := [file.name for file in files if not _BUCKET.match(file.name)]):
-        yield (
-            Note(
-                "files_not_named_as_buckets", table=table.full_name, buckets=table.buckets, files=format_list(loose, 3)
-            )
+        yield Note(
+            "files_not_named_as_buckets", table=table.full_name, buckets=table.buckets, files=format_list(loose, 3)
         )
     yield from buckets.surplus_files(table, folder, files)
     present = sum(not entry.is_folder and not entry.is_hidden for entry in folder.entries)
     is_bucketed = buckets.applies(table, table.parts[-1] if table.parts else Part())
     if is_bucketed and 0 < present < table.buckets:
-        yield (
-            Note(
-                "fewer_files_than_buckets",
-                table=table.full_name,
-                buckets=table.buckets,
-                files=plural(present, "file"),
-                location=folder.location,
-            )
+        yield Note(
+            "fewer_files_than_buckets",
+            table=table.full_name,
+            buckets=table.buckets,
+            files=plural(present, "file"),
+            location=folder.location,
         )
     if is_bucketed and present > table.buckets and any(_COPY.search(file.name) for file in files):
-        yield (
-            Note(
-                "more_files_than_buckets",
-                table=table.full_name,
-                buckets=table.buckets,
-                present=present,
-                location=folder.location,
-            )
+        yield Note(
+            "more_files_than_buckets",
+            table=table.full_name,
+            buckets=table.buckets,
+            present=present,
+            location=folder.location,
         )
 
 
@@ -209,4 +197,4 @@ def _twice(table: Table, folder: Folder) -> Iterator[str]:
             if _COPY.search(name)
             else "They come from two Spark jobs. A rerun job can also commit what a killed one has left"
         )
-        yield (Note("duplicate_files", table=table.full_name, name=name, first=first, how=how))
+        yield Note("duplicate_files", table=table.full_name, name=name, first=first, how=how)

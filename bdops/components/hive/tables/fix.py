@@ -95,7 +95,9 @@ def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tu
         if any(kept := [part not in (*out, *recounts) for part in problem.parts]):
             parts, statements = tuple(compress(problem.parts, kept)), tuple(compress(problem.statements, kept))
             chosen.append(replace(problem, parts=parts, statements=statements))
-        if len({(one.table, one.what) for one in chosen}) == top:  # A problem may have steps of two kinds.
+        if (
+            len({(candidate.table, candidate.what) for candidate in chosen}) == top
+        ):  # A problem may have steps of two kinds.
             break
     return chosen, [f"--fix leaves out {format_list(names)}. {why}." for why, names in passed_over.items()]
 
@@ -128,7 +130,7 @@ def _without_work(deployment: Deployment, problem: Problem, until: float) -> dic
             table, folder = collect.with_last_folder(server, table)
             if not folder or not folder.is_one_write or time.monotonic() > until:
                 break
-            merged = [one for one in analyzable(table) if not has_many_files(table, one)]
+            merged = [candidate for candidate in analyzable(table) if not has_many_files(table, candidate)]
             found[part] = analyze_statement(table, merged[0]) if merged else None
     return found
 
@@ -152,8 +154,11 @@ def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
     small = [problem for problem in problems if problem.rule == "SMALL_FILES" and problem.statements]
     lines = []
     if small:
-        lines += [f"--fix does not merge the small files of {format_list(one.table for one in small)}.", *NOT_MERGED]
-        lines += (f"  {statement};" for one in small[:top] for statement in one.statements)
+        lines += [
+            f"--fix does not merge the small files of {format_list(candidate.table for candidate in small)}.",
+            *NOT_MERGED,
+        ]
+        lines += (f"  {statement};" for candidate in small[:top] for statement in candidate.statements)
     if len(small) > top:
         lines.append(f"These are the statements for {top} of {len(small)} tables (--top).")
     if stuck := [problem.table for problem in problems if problem.rule == "NOT_COMPACTED" and not problem.parts]:

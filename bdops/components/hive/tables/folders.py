@@ -35,30 +35,26 @@ def notes(table: Table, top: Folder | None, last: Folder | None) -> Iterator[str
 
 def _unfinished(table: Table, folder: Folder) -> Iterator[str]:
     if left := [entry for entry in folder.entries if entry.is_unfinished]:
-        start, names = on_any_hdfs(folder.location), {one.name for one in left}
+        start, names = on_any_hdfs(folder.location), {candidate.name for candidate in left}
         firsts = {name: on_any_hdfs(at).removeprefix(start).partition("/")[0] for name, at in table.moved.items()}
         if inside := [name for name, first in firsts.items() if first in names]:
-            yield (
-                Note(
-                    "partition_in_staging_directory",
-                    table=table.full_name,
-                    partitions=format_list(inside, 3),
-                    location=table.moved[inside[0]],
-                )
+            yield Note(
+                "partition_in_staging_directory",
+                table=table.full_name,
+                partitions=format_list(inside, 3),
+                location=table.moved[inside[0]],
             )
             return
         oldest = min(left, key=lambda one: one.changed)
         size = "" if folder.unfinished_bytes is None else f" with {format_size(folder.unfinished_bytes)}"
-        yield (
-            Note(
-                "unfinished_writes",
-                table=table.full_name,
-                writes=plural(len(left), "unfinished write"),
-                size=size,
-                location=folder.location,
-                oldest=oldest.name,
-                day=oldest.changed,
-            )
+        yield Note(
+            "unfinished_writes",
+            table=table.full_name,
+            writes=plural(len(left), "unfinished write"),
+            size=size,
+            location=folder.location,
+            oldest=oldest.name,
+            day=oldest.changed,
         )
 
 
@@ -83,31 +79,29 @@ def _without_key_prefix(table: Table, seen: Sequence[Entry], there: Set[str], kn
     is_gone = any(part.unreadable for part in table.parts[-1:])
     if is_gone and (same := [name for name in odd if name in known and name not in there]):
         way = f"rename each to begin with `{key}=`" if table.is_full_acid else "SET LOCATION of each partition"
-        yield (Note("directories_named_by_value", table=table.full_name, names=format_list(same, 3), repair=way))
+        yield Note("directories_named_by_value", table=table.full_name, names=format_list(same, 3), repair=way)
     # If all partitions have directories with other names, that is deliberate.
     elif odd and (there or not known):
-        yield (Note("directories_without_key", table=table.full_name, key=key, names=format_list(odd, 3)))
+        yield Note("directories_without_key", table=table.full_name, key=key, names=format_list(odd, 3))
 
 
 def _outside_partitions(table: Table, top: Folder, seen: Sequence[Entry]) -> Iterator[str]:
     if misnamed := [stray.name for stray in top.strays if stray.is_folder and not _has_its_key(table, stray)]:
         pattern = "/".join(f"{key}=..." for key in table.keys)
         yield Note("misnamed_directories", table=table.full_name, pattern=pattern, names=format_list(misnamed, 3))
-    if loose := [one.name for one in (*seen, *top.strays) if not one.is_folder and one.size_bytes]:
+    if loose := [entry.name for entry in (*seen, *top.strays) if not entry.is_folder and entry.size_bytes]:
         # A compaction deletes what is moved into a transactional partition.
         where = (
             "to an external table, and INSERT from there"
             if table.transactional
             else "into the directory of its partition"
         )
-        yield (
-            Note(
-                "files_outside_partitions",
-                table=table.full_name,
-                files=plural(len(loose), "file"),
-                names=format_list(loose, 3),
-                where=where,
-            )
+        yield Note(
+            "files_outside_partitions",
+            table=table.full_name,
+            files=plural(len(loose), "file"),
+            names=format_list(loose, 3),
+            where=where,
         )
 
 
@@ -125,14 +119,12 @@ def _passed_over(table: Table, top: Folder) -> Iterator[str]:
         at = {name: table.other_storage[name].location for name in names}
         if all(on_any_hdfs(at[name]) == on_any_hdfs(table.usual_folder(name)) for name in names):
             way = f"Only the address differs, so first check whether these are two directories at all. {way}"
-        yield (
-            Note(
-                "partition_directory_ignored",
-                table=table.full_name,
-                partitions=format_list(names, 3),
-                location=at[names[0]],
-                repair=way,
-            )
+        yield Note(
+            "partition_directory_ignored",
+            table=table.full_name,
+            partitions=format_list(names, 3),
+            location=at[names[0]],
+            repair=way,
         )
 
 
@@ -146,7 +138,7 @@ def placed(table: Table) -> dict[str, str]:
 def overlap(table: Table, paths: Mapping[str, str]) -> str | None:
     """Return a note if a partition reads the table's own directory, or part of one that MSCK would add."""
     for name, path in paths.items():
-        keys = [one.partition("=")[0] for one in path.split("/")]
+        keys = [part.partition("=")[0] for part in path.split("/")]
         is_anothers = path.startswith(f"{name.partition('=')[0]}=") and path.split("/")[0] != name.split("/")[0]
         if not path or (is_anothers and keys != list(table.keys)):
             return Note(
@@ -165,7 +157,7 @@ def overlap(table: Table, paths: Mapping[str, str]) -> str | None:
 def by_folders(table: Table, paths: Mapping[str, str], there: Container[str]) -> Table:
     """Set `folder_names`: m=1 may be stored in m=01, and a renamed partition under its old name."""
     keys = list(table.keys)
-    alike = {name: path for name, path in paths.items() if [one.partition("=")[0] for one in path.split("/")] == keys}
+    alike = {name: path for name, path in paths.items() if [part.partition("=")[0] for part in path.split("/")] == keys}
     return replace(table, folder_names={name: path for name, path in alike.items() if path in there})
 
 
@@ -201,13 +193,11 @@ def _expected(table: Table) -> list[str]:
 def _gone(table: Table, top: Folder, absent: Sequence[str]) -> Iterator[str]:
     moved = {part.name for part in table.parts if part.name in table.moved and not part.unreadable}
     if unseen := [name for name in absent if name in moved]:
-        yield (
-            Note(
-                "own_locations_not_checked",
-                table=table.full_name,
-                partitions=format_list(unseen, 3),
-                location=table.moved[unseen[0]],
-            )
+        yield Note(
+            "own_locations_not_checked",
+            table=table.full_name,
+            partitions=format_list(unseen, 3),
+            location=table.moved[unseen[0]],
         )
     if not (gone := [name for name in absent if name not in moved]):
         return
@@ -232,8 +222,8 @@ def strays(table: Table, top: Folder, below: Sequence[Entry] | None, absent: Ite
     """
     near = {name.partition("/")[0] for name in absent}
     read = tuple(f"{on_any_hdfs(at).rstrip('/')}/" for at in table.moved.values())
-    seen = [one for one in below or () if "/." not in one.name and "/_" not in one.name]
-    parents = {one.name.rpartition("/")[0] for one in seen}
+    seen = [entry for entry in below or () if "/." not in entry.name and "/_" not in entry.name]
+    parents = {entry.name.rpartition("/")[0] for entry in seen}
 
     def is_stray(one: Entry) -> bool:
         depth = one.name.count("/")
@@ -244,7 +234,9 @@ def strays(table: Table, top: Folder, below: Sequence[Entry] | None, absent: Ite
     start = on_any_hdfs(top.location).rstrip("/")
     found = filter(is_stray, (*top.entries, *seen) if below else ())
     return tuple(
-        one for one in found if one.name.partition("/")[0] not in near and not f"{start}/{one.name}/".startswith(read)
+        candidate
+        for candidate in found
+        if candidate.name.partition("/")[0] not in near and not f"{start}/{candidate.name}/".startswith(read)
     )
 
 

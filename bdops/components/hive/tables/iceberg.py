@@ -47,6 +47,6 @@ def notes(name: str, totals: Totals) -> Iterator[str]:
         caveat = "That merges only within a partition. If each has one file, they need a coarser key."
         yield note.followed_by(caveat if totals.partitioned else None)
     if totals.delete_files >= max(MANY_FILES, files // 10):
-        yield (Note("iceberg_delete_files", name=name, files=totals.delete_files))
+        yield Note("iceberg_delete_files", name=name, files=totals.delete_files)
     if totals.snapshots >= MANY_SNAPSHOTS:
-        yield (Note("iceberg_many_snapshots", name=name, snapshots=totals.snapshots))
+        yield Note("iceberg_many_snapshots", name=name, snapshots=totals.snapshots)

@@ -20,7 +20,7 @@ def fingerprint(told: Any) -> str | None:
     """
     if not told:
         return None
-    columns = [(one.name, one.type) for one in (*(told.sd.cols or ()), *(told.partitionKeys or ()))]
+    columns = [(column.name, column.type) for column in (*(told.sd.cols or ()), *(told.partitionKeys or ()))]
     return sha256(repr((told.createTime, told.sd.location, told.sd.inputFormat, columns)).encode()).hexdigest()[:16]
 
 

@@ -53,7 +53,7 @@ def losses(table: Table, part: Part, rows: Sequence[Sequence[Any]]) -> Iterator[
     if is_csv := storage.serde.endswith(_CSV):
         signs = ("\ufffd", "\\", *(storage.options.get(name, usual) for name, usual in _CSV_SIGNS.items()))
         first_file = takewhile(lambda pair: pair[0][0] < pair[1][0], pairs)
-        pairs = [pair for pair in first_file if not any(sign in str(one) for sign in signs for one in pair[0])]
+        pairs = [pair for pair in first_file if not any(sign in str(part) for sign in signs for part in pair[0])]
     null = storage.options.get("serialization.null.format", r"\N")
     lines = [_line(after[0] - row[0], row[1:], table.columns, null) for row, after in pairs if after[0] > row[0]]
     if is_csv:
@@ -73,13 +73,13 @@ def _dropped_signs(lines: Sequence[_Line]) -> Iterator[Note]:
     """Check quoted CSV whose values need no escaping. Quotes come in pairs, and all lines end alike."""
     odd = Counter(line.spare % 2 for line in lines if not line.nulls)
     if min(odd[0], odd[1]) >= _FEWEST:
-        yield (Note("csv_serde_drops_bytes"))
+        yield Note("csv_serde_drops_bytes")
 
 
 def _more_fields(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[Note]:
     allowed = len("\r") + _PADDING * sum(not kind.startswith(_TEXTS) for kind in types.values())
     if (usual := spare[len(spare) // 4]) > allowed:
-        yield (Note("more_fields_than_columns", bytes=usual, columns=plural(len(types), "column")))
+        yield Note("more_fields_than_columns", bytes=usual, columns=plural(len(types), "column"))
 
 
 def _cut_values(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[Note]:

@@ -68,7 +68,7 @@ class Folder:
     def read(self) -> tuple[int, int] | None:
         """The count and size of the files that queries read, or None if some are in subdirectories."""
         seen = [entry for entry in self.entries if not entry.is_hidden]
-        return None if any(one.is_folder for one in seen) else (len(seen), sum(one.size_bytes for one in seen))
+        return None if any(entry.is_folder for entry in seen) else (len(seen), sum(one.size_bytes for one in seen))
 
     @property
     def is_one_write(self) -> bool:
@@ -115,7 +115,7 @@ class Folder:
         bases = sorted(
             (entry.span, entry.name) for entry in self.entries if entry.span and entry.name.startswith("base_")
         )
-        read = {one.name for one in self.unmerged} | {name for _, name in bases[-1:]}
+        read = {delta.name for delta in self.unmerged} | {name for _, name in bases[-1:]}
         return {entry.name for entry in self.entries if entry.span or bases} - read
 
     @property
@@ -128,8 +128,8 @@ class Folder:
         bases = [id for name, id in writes.items() if re.fullmatch(r"base_\d+_v\d+", name)]
         if not left:
             return len(writes) > 1 and max(writes.values()) in bases
-        is_merged = all(re.search(r"_v\d+$", one.name) and not one.is_of_a_statement for one in left)
-        is_one = len(left) == len({one.name.partition("_")[0] for one in left})
+        is_merged = all(re.search(r"_v\d+$", entry.name) and not entry.is_of_a_statement for entry in left)
+        is_one = len(left) == len({entry.name.partition("_")[0] for entry in left})
         return is_merged and is_one and sum("delta_" in name for name in writes) > len(left)
 
     def without(self, write_ids: Collection[int]) -> Folder:
@@ -160,7 +160,7 @@ def is_lost(listing: Folder, part: Part) -> bool:
 
 def is_whole(below: Sequence[Entry], top: Folder, part: Part) -> bool:
     """Check a recursive listing by its total size. It has no entry count that would reveal lost lines."""
-    size = sum(one.size_bytes for one in below if not one.is_folder)
+    size = sum(entry.size_bytes for entry in below if not entry.is_folder)
     return not top.entries or (part.on_disk is not None and size >= part.known_bytes)
 
 

@@ -33,7 +33,7 @@ def notes(table: Table) -> Iterator[str]:
         yield from of_foreign(table)
         return
     if table.holds_its_database:
-        yield (Note("table_contains_database", table=table.full_name, location=table.location))
+        yield Note("table_contains_database", table=table.full_name, location=table.location)
     yield from _locations(table)
     yield from islice(_not_to_compact(table), 1)
     yield from definition.notes(table)
@@ -77,19 +77,17 @@ def _partition_sizes(table: Table) -> Iterator[str]:
 def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:
     """Yield one note for all `no_column_statistics` problems, because a warehouse may have hundreds."""
     if found:
-        yield (
-            Note(
-                "no_column_statistics",
-                tables=format_list((problem.table for problem in found), 3),
-                command=command("bdops hive tables", found[0].table, "--problems", "--column-statistics", "--fix"),
-            )
+        yield Note(
+            "no_column_statistics",
+            tables=format_list((problem.table for problem in found), 3),
+            command=command("bdops hive tables", found[0].table, "--problems", "--column-statistics", "--fix"),
         )
 
 
 def of_lost_comments(names: Sequence[str]) -> Iterator[str]:
     """Yield one note for all tables with `lost_comments`, because they share the cause."""
     if names:
-        yield (Note("lost_comments", tables=format_list(names, 3)))
+        yield Note("lost_comments", tables=format_list(names, 3))
 
 
 def _gone(table: Table, first: Part, *others: Part) -> str:
@@ -146,36 +144,32 @@ def called_empty(table: Table) -> Iterator[str]:
     """Check a table whose files were not counted."""
     unseen = any(part.files == 0 and not part.on_disk for part in table.parts)
     if unseen and table.is_countable and not table.keys and not table.transactional:
-        yield (
-            Note(
-                "table_listed_as_empty",
-                table=table.full_name,
-                command=command("bdops hive tables", table.full_name, "--problems", "--files"),
-            )
+        yield Note(
+            "table_listed_as_empty",
+            table=table.full_name,
+            command=command("bdops hive tables", table.full_name, "--problems", "--files"),
         )
 
 
 def _not_to_compact(table: Table) -> Iterator[str]:
     for part in table.parts if table.transactional else ():
         for why in compaction.lost_rows(table, part):
-            yield (Note("compaction_loses_rows", name="/".join(filter(None, (table.full_name, part.name))), why=why))
+            yield Note("compaction_loses_rows", name="/".join(filter(None, (table.full_name, part.name))), why=why)
 
 
 def _unnamed(table: Table) -> Iterator[str]:
     if names := [part.name for part in problems.unnamed(table)]:
-        yield (Note("partition_cannot_be_analyzed", partitions=format_list(names, 3), table=table.full_name))
+        yield Note("partition_cannot_be_analyzed", partitions=format_list(names, 3), table=table.full_name)
 
 
 def _large_bases(table: Table) -> Iterator[str]:
     for part in table.parts if table.transactional else ():
         if part.compacted and problems.has_many_files(table, part):
-            yield (
-                Note(
-                    "small_files_in_base",
-                    table=table.full_name,
-                    where=_in_partition(part),
-                    how=problems.how_to_merge(table),
-                )
+            yield Note(
+                "small_files_in_base",
+                table=table.full_name,
+                where=_in_partition(part),
+                how=problems.how_to_merge(table),
             )
 
 
@@ -187,23 +181,21 @@ def _variables(table: Table) -> Iterator[str]:
     if odd := [name for name in table.partitions if _VARIABLE.search(name)]:
         first = Part(name=odd[0])
         drop = f" For this one, write: {statements.drop_partition(table, first)}" * statements.can_drop(table, first)
-        yield (
-            Note(
-                "unexpanded_variable_in_partition",
-                table=table.full_name,
-                partitions=plural(len(odd), "partition"),
-                example=odd[0],
-                describe=statements.describe(table, first),
-                drop=drop,
-            )
+        yield Note(
+            "unexpanded_variable_in_partition",
+            table=table.full_name,
+            partitions=plural(len(odd), "partition"),
+            example=odd[0],
+            describe=statements.describe(table, first),
+            drop=drop,
         )
 
 
 def _old_columns(table: Table) -> Iterator[str]:
     if table.format != "avro" and any(
-        _NO_TYPE in one.values() for one in (table.columns, *table.other_columns.values())
+        _NO_TYPE in columns.values() for columns in (table.columns, *table.other_columns.values())
     ):
-        yield (Note("column_types_lost", table=table.full_name, repair=definition.declare_anew(table)))
+        yield Note("column_types_lost", table=table.full_name, repair=definition.declare_anew(table))
     alike: dict[tuple[tuple[str, str], ...], list[str]] = {}
     for name, own in table.other_columns.items():
         alike.setdefault(tuple(own.items()), []).append(name)
@@ -252,16 +244,14 @@ def _replaced_files(table: Table) -> Iterator[str]:
         # Hive's marker files, such as `_orc_acid_version`, add to the count but hardly to the size.
         is_larger = part.known_bytes > 1.2 * (part.size_bytes or 0)
         if part.uncleaned:
-            yield (Note("files_wait_for_cleaner", table=table.full_name, where=_in_partition(part)))
+            yield Note("files_wait_for_cleaner", table=table.full_name, where=_in_partition(part))
         elif part.accurate and part.files and part.known_files > part.files and is_larger and not part.compacted:
-            yield (
-                Note(
-                    "replaced_files_remain",
-                    table=table.full_name,
-                    files=part.known_files,
-                    where=_in_partition(part),
-                    counted=part.files,
-                )
+            yield Note(
+                "replaced_files_remain",
+                table=table.full_name,
+                files=part.known_files,
+                where=_in_partition(part),
+                counted=part.files,
             )
 
 
@@ -270,37 +260,33 @@ def _crowded_folders(table: Table) -> Iterator[str]:
     still = (part for part in crowded if part.known_files >= SEVERAL_FILES)
     tiny = next((part for part in still if part.known_bytes < part.known_files * problems.MIB), None)
     if not table.transactional and any(0 < (part.rows or 0) <= 2 * (part.files or 0) for part in crowded):
-        yield (Note("single_row_files", table=table.full_name))
+        yield Note("single_row_files", table=table.full_name)
     elif tiny and not table.transactional and not any(problems.small_files(table)):
         few = ": too few to cost much yet" * (tiny.known_files <= problems.MANY_FILES)
-        yield (
-            Note(
-                "tiny_files",
-                table=table.full_name,
-                files=tiny.known_files,
-                size=format_size(tiny.known_bytes / tiny.known_files),
-                few=few,
-            )
+        yield Note(
+            "tiny_files",
+            table=table.full_name,
+            files=tiny.known_files,
+            size=format_size(tiny.known_bytes / tiny.known_files),
+            few=few,
         )
 
 
 def _layout(table: Table) -> Iterator[str]:
     name, size = table.full_name, format_size(table.size_bytes)
     if table.external and table.keys and not table.partitions:
-        yield (
-            Note(
-                "external_table_without_partitions",
-                name=name,
-                repair=statements.add_folders(table),
-                key=next(iter(table.keys)),
-            )
+        yield Note(
+            "external_table_without_partitions",
+            name=name,
+            repair=statements.add_folders(table),
+            key=next(iter(table.keys)),
         )
     if table.external and not table.keys and any(part.on_disk == (0, 0) for part in table.parts):
         yield Note("external_table_without_files", name=name, location=table.location)
     if zoned := statements.zoned_columns(table):
-        yield (Note("zoned_timestamps", name=name, columns=format_list(zoned, 3)))
+        yield Note("zoned_timestamps", name=name, columns=format_list(zoned, 3))
     if "_hoodie_commit_time" in table.columns:
-        yield (Note("hudi_table", name=name))
+        yield Note("hudi_table", name=name)
     if table.format in _BY_ROWS and table.size_bytes >= problems.LARGE_TEXT_BYTES:
         too = " and no columns" * (table.format != "rc")
         yield Note("row_oriented_format", name=name, size=size, format=_BY_ROWS[table.format], too=too)
@@ -308,14 +294,12 @@ def _layout(table: Table) -> Iterator[str]:
     spare = sum(max(min(part.known_files, table.buckets) - 1, 0) for part in table.parts)
     has_many = table.files >= table.buckets >= MANY_BUCKETS or spare >= problems.MANY_FILES
     if has_many and table.size_bytes < table.files * problems.FILE_COST_BYTES:
-        yield (
-            Note(
-                "too_many_buckets",
-                name=name,
-                buckets=table.buckets,
-                files=table.files,
-                size=format_size(table.size_bytes / table.files),
-            )
+        yield Note(
+            "too_many_buckets",
+            name=name,
+            buckets=table.buckets,
+            files=table.files,
+            size=format_size(table.size_bytes / table.files),
         )
     if not table.keys and table.size_bytes >= HUGE_BYTES:
         yield Note("huge_unpartitioned_table", name=name, size=size)

@@ -117,10 +117,10 @@ def copy_notes(found: Sequence[Problem], notes: Iterable[str] = ()) -> Iterator[
     by_hand = any(MANUAL_COPY in problem.suggests for problem in found if not (problem.statements or problem.commands))
     if by_hand or MANUAL_COPY in suggestions(notes):
         yield Note("manual_copy")
-    texts = {(one.table, text) for one in found for text in one.statements}
+    texts = {(candidate.table, text) for candidate in found for text in candidate.statements}
     copies = [name + made[1] for name, text in texts if (made := _MAKES_A_COPY.match(text))]
     if copies:
-        yield (Note("copy_lacks_metadata"))
+        yield Note("copy_lacks_metadata")
     for name, count in sorted(Counter(copies).items()):
         if count > 1:
             yield Note("copies_share_name", count=count, name=name)

@@ -125,11 +125,11 @@ def note(table: Table, part: Part, rows: int, finding: Note) -> Note:
 def _only_null(columns: Columns, types: Mapping[str, str]) -> Iterator[str]:
     """Yield all-NULL columns and struct fields. Deeper names are skipped, because a map key would reveal a value."""
     for name, values in columns.items():
-        if not (filled := [one for one in values if one is not None]):
+        if not (filled := [value for value in values if value is not None]):
             yield name
         elif types.get(name, "").startswith("struct<"):
             with suppress(ValueError):  # Hive's JSON is invalid if it has a binary value or a numeric key.
-                rows = [json.loads(one) for one in filled]
+                rows = [json.loads(value) for value in filled]
                 yield from (f"{name}.{key}" for key in rows[0] if all(row.get(key) is None for row in rows))
 
 
@@ -138,17 +138,17 @@ def _name(table: Table, part: Part) -> str:
 
 
 def _of_strings(columns: Columns) -> Iterator[Note]:
-    if spelled := [name for name, values in columns.items() if any(one in _FOR_NULL for one in values)]:
-        yield (Note("null_as_word", columns=format_list(spelled, 3)))
+    if spelled := [name for name, values in columns.items() if any(value in _FOR_NULL for value in values)]:
+        yield Note("null_as_word", columns=format_list(spelled, 3))
     if broken := [name for name, values in columns.items() if any(isinstance(v, str) and "\n" in v for v in values)]:
-        yield (Note("values_with_line_breaks", columns=format_list(broken, 3)))
+        yield Note("values_with_line_breaks", columns=format_list(broken, 3))
 
 
 def _of_empty_rows(columns: Columns, storage: Storage) -> Iterator[Note]:
     """An empty text line reads as '' in a first string column. With a single column, that is a valid value."""
     if "json" in storage.serde.lower() or (storage.format == "text" and len(columns) > 1):
         rows = zip(*columns.values(), strict=True)
-        if empty := sum(first in (None, "") and all(one is None for one in rest) for first, *rest in rows):
+        if empty := sum(first in (None, "") and all(value is None for value in rest) for first, *rest in rows):
             if storage.serde.endswith("RegexSerDe"):
                 yield Note("unmatched_lines", rows=plural(empty, "row"))
             else:
@@ -160,14 +160,14 @@ def _of_booleans(columns: Columns, table: Table, storage: Storage) -> Iterator[N
     empty = [name for name, values in columns.items() if 2 * values.count(None) > len(values)]
     flags = [name for name in empty if table.columns.get(name) == "boolean"]
     if flags and storage.serde == PLAIN_SERDE and not any(_of_text(columns, table, storage)):
-        yield (Note("boolean_spelling", columns=format_list(flags, 3)))
+        yield Note("boolean_spelling", columns=format_list(flags, 3))
 
 
 def _of_nested_maps(columns: Columns, types: Mapping[str, str], storage: Storage) -> Iterator[Note]:
     for name, values in columns.items() if storage.serde == PLAIN_SERDE else ():
         is_nested = re.match(r"map<[^<]*,array<", types.get(name, ""))
-        if is_nested and 2 * sum(":null" in str(one) for one in values) > len(values):
-            yield (Note("array_inside_map", name=name))
+        if is_nested and 2 * sum(":null" in str(value) for value in values) > len(values):
+            yield Note("array_inside_map", name=name)
 
 
 def _of_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
@@ -177,7 +177,7 @@ def _of_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
         rest = list(dropwhile(lambda one: one is None, columns[name]))
         is_followed = any(columns[later][0] is not None for later in names[n + 1 :])
         if is_followed and 0 < len(rest) < len(columns[name]) and None not in rest:
-            yield (Note("parquet_column_renamed", name=name))
+            yield Note("parquet_column_renamed", name=name)
             return
 
 
@@ -190,49 +190,51 @@ def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
     """Detect padding from another system's CHAR. Hive ignores trailing spaces only in its own CHAR type."""
 
     def is_padded(values: Sequence[Any]) -> bool:
-        texts = {one for one in values if one and isinstance(one, str)}
+        texts = {value for value in values if value and isinstance(value, str)}
         return len({*map(len, texts)}) == 1 < len({len(text.rstrip(" ")) for text in texts if text.strip()})
 
     if names := [
         name for name in columns if re.match("string|varchar", types.get(name, "")) and is_padded(columns[name])
     ]:
-        yield (Note("padded_values", columns=format_list(names, 3)))
+        yield Note("padded_values", columns=format_list(names, 3))
 
 
 def _of_question_marks(columns: Columns) -> Iterator[Note]:
     """One such value may mean "unknown", but values of several lengths were once words."""
     for name, values in columns.items():
-        if len({one for one in values if isinstance(one, str) and re.fullmatch(r"\?\?[? ]*", one)}) > 1:
-            yield (Note("question_marks", name=name))
+        if len({value for value in values if isinstance(value, str) and re.fullmatch(r"\?\?[? ]*", value)}) > 1:
+            yield Note("question_marks", name=name)
 
 
 def _of_writers(columns: Columns, storage: Storage) -> Iterator[Note]:
     """Detect loader bugs that show in the values themselves."""
 
     def having(pattern: str) -> list[str]:
-        texts = {name: [one for one in values if one and isinstance(one, str)] for name, values in columns.items()}
+        texts = {
+            name: [value for value in values if value and isinstance(value, str)] for name, values in columns.items()
+        }
         return [
             name for name, some in texts.items() if 2 * sum(bool(re.fullmatch(pattern, v)) for v in some) > len(some)
         ]
 
     if names := having(_JAVA_OBJECT):
-        yield (Note("java_object_names", columns=format_list(names, 3)))
+        yield Note("java_object_names", columns=format_list(names, 3))
     if storage.format in COMPRESSION and (names := having(".*\ufffd.*")):
-        yield (Note("broken_characters_in_values", columns=format_list(names, 3)))
+        yield Note("broken_characters_in_values", columns=format_list(names, 3))
     if storage.format in COMPRESSION and len(names := having('".*"')) > 1:
-        yield (Note("values_in_quotes", columns=format_list(names, 3)))
+        yield Note("values_in_quotes", columns=format_list(names, 3))
 
 
 def _with_delimiter(columns: Columns) -> Iterator[Note]:
     """Check only rows that look correct: a binary file and an unsplit line also contain this byte."""
     if split := [name for name, values in columns.items() if any(isinstance(v, str) and "\1" in v for v in values)]:
-        yield (Note("default_delimiter_in_values", columns=format_list(split, 3)))
+        yield Note("default_delimiter_in_values", columns=format_list(split, 3))
 
 
 def _of_times(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
     """1970-01-01 is exempt, because it stands for "unknown" or for a time without a date."""
     for name in (name for name in columns if types.get(name, "").startswith("timestamp")):
-        days = {str(one)[:10] for one in columns[name] if one is not None}
+        days = {str(value)[:10] for value in columns[name] if value is not None}
         if days and all("1970-01-10" <= day <= "1970-01-25" for day in days):
             yield Note("times_in_1970", name=name)
 
@@ -322,7 +324,7 @@ def _likely_delimiter(lines: Sequence[str], fields: int) -> str | None:
 def _begins_without_numbers(columns: Columns, types: Mapping[str, str]) -> bool:
     """A header may use other names than the columns, but its words fit only string columns."""
     typed = [values for name, values in columns.items() if not re.search("string|char|<", types.get(name, "string"))]
-    empty = [all(one is None for one in row) for row in zip(*typed, strict=True)]
+    empty = [all(value is None for value in row) for row in zip(*typed, strict=True)]
     return len(empty) > 3 and empty[0] and not any(empty[1:])
 
 
@@ -355,7 +357,7 @@ def _pushed(columns: Columns, types: Mapping[str, str]) -> str | None:
     for name, after in pairwise(dropwhile(lambda one: not is_text[one], columns)):
         if not is_text[name] and is_text[after]:
             forms = {form(value) for value in columns[name] if value is not None}
-            own = [one for one, other in zip(columns[name], columns[after], strict=True) if form(other) in forms]
-            if len(own) > 1 and all(one is None for one in own):
+            own = [value for value, other in zip(columns[name], columns[after], strict=True) if form(other) in forms]
+            if len(own) > 1 and all(value is None for value in own):
                 return name
     return None

@@ -44,17 +44,15 @@ def shared_folders(homes: Iterable[Home]) -> Iterator[str]:
                 by_condition[condition].append(guest)
                 told.update([pair] * (host.name != host.table))
         for condition, some in by_condition.items():
-            deleting = dict.fromkeys(one.table for one in (host, *some) if one.deletes)
+            deleting = dict.fromkeys(location.table for location in (host, *some) if location.deletes)
             more = " So can that of one partition, and more partitions may be shared."
-            yield (
-                Note(
-                    "shared_directory",
-                    name=host.name,
-                    others=format_list((guest.name for guest in some), 3),
-                    condition=condition,
-                    tables=format_list(deleting, 3),
-                    more=more * any(home.name != home.table for home in (host, *some) if home.deletes),
-                )
+            yield Note(
+                "shared_directory",
+                name=host.name,
+                others=format_list((guest.name for guest in some), 3),
+                condition=condition,
+                tables=format_list(deleting, 3),
+                more=more * any(home.name != home.table for home in (host, *some) if home.deletes),
             )
 
 
@@ -71,4 +69,4 @@ def _hosts(homes: Iterable[Home]) -> Iterator[tuple[Home, list[Home]]]:
             folder = folder.rpartition("/")[0]
     for folder, hosts in at.items():
         for host in hosts.values():
-            yield host, [one for one in within[folder] if one.table != host.table and (host.deletes or one.deletes)]
+            yield host, [home for home in within[folder] if home.table != host.table and (host.deletes or home.deletes)]

@@ -27,13 +27,19 @@ def notes(table: Table) -> Iterator[str]:
     plain = [part for part in counted if _hardly_compressed(table, part)]
     if table.format == "orc" and table.compression == "NONE" and table.size_bytes >= WORTH_BYTES:
         yield _to_compress(table, f"has {format_size(table.size_bytes)}, and its compression is switched off")
-    elif (size := sum(part.size_bytes or 0 for part in plain)) >= WORTH_BYTES:
-        raw = format_size(sum(part.raw_bytes or 0 for part in plain))
-        where = f" in {plural(len(plain), 'partition')}" if table.keys else ""
-        yield _to_compress(table, f"is hardly compressed{where}: {raw} of rows take {format_size(size)}")
+    elif note := _poorly_compressed(table, plain):
+        yield note
     elif table.format in COMPRESSION and not table.transactional:
         # The files of a transactional table also hold old versions of changed rows.
         yield from _swollen(table, [part for part in counted if (part.rows or 0) >= ENOUGH_ROWS])
+
+
+def _poorly_compressed(table: Table, parts: list[Part]) -> str | None:
+    if (size := sum(part.size_bytes or 0 for part in parts)) < WORTH_BYTES:
+        return None
+    raw = format_size(sum(part.raw_bytes or 0 for part in parts))
+    where = f" in {plural(len(parts), 'partition')}" if table.keys else ""
+    return _to_compress(table, f"is hardly compressed{where}: {raw} of rows take {format_size(size)}")
 
 
 def _to_compress(table: Table, what: str) -> str:
@@ -63,14 +69,12 @@ def _swollen(table: Table, parts: list[Part]) -> Iterator[str]:
     if sum(lost.values()) >= WORTH_BYTES:
         worst = max(lost, key=lambda part: lost[part])
         times = round(room(worst) / room(good), 1)
-        yield (
-            Note(
-                "partition_compresses_poorly",
-                table=table.full_name,
-                worst=worst.name,
-                times=format(times, "g"),
-                good=good.name,
-                excess=format_size(sum(lost.values())),
-                partitions=plural(len(lost), "such partition"),
-            )
+        yield Note(
+            "partition_compresses_poorly",
+            table=table.full_name,
+            worst=worst.name,
+            times=format(times, "g"),
+            good=good.name,
+            excess=format_size(sum(lost.values())),
+            partitions=plural(len(lost), "such partition"),
         )

@@ -63,7 +63,7 @@ def status(state: HiveState) -> Report:
     ]
     waiting = None if state.compactions is None else sum(c.state in ("initiated", "working") for c in state.compactions)
     told = set(serving.values())
-    shut_out = sum(one is None for one in serving.values())
+    shut_out = sum(value is None for value in serving.values())
     summary = f"{' and '.join(counts)} serve"
     if shut_out:
         summary = "" if shut_out == len(serving) else f"at least {summary}; "
@@ -104,10 +104,10 @@ def _report(state: HiveState, field: str, table: Table, count: str) -> Report:
 def sessions(state: HiveState) -> Report:
     """List the sessions of all HiveServer2 instances, longest idle first."""
     rows: list[dict[str, Any]] = [
-        {"session": one.id, "server": s.short, "user": one.user, "from": one.address}
-        | {"statements": one.operations, "age_s": one.age_s, "idle_s": idle_s}
+        {"session": session.id, "server": s.short, "user": session.user, "from": session.address}
+        | {"statements": session.operations, "age_s": session.age_s, "idle_s": idle_s}
         for s in _servers(state)
-        for one, idle_s in zip(s.sessions or (), cluster.idle_times(s), strict=True)
+        for session, idle_s in zip(s.sessions or (), cluster.idle_times(s), strict=True)
     ]
     rows.sort(key=lambda row: -(row["idle_s"] or 0))
     names = map(Column, ("session", "server", "user", "from", "statements"))
