@@ -8,7 +8,7 @@ from typing import Any
 from bdops.core.model import Host, Instance, Service
 from bdops.core.units import format_list
 from bdops.inventory import documents
-from bdops.inventory.levels import Level, cluster_level, default_values, filler, host_level, over
+from bdops.inventory.levels import Level, cluster_level, default_values, filler, host_level, merge_layers
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Path, Scope, hosts_of_roles, known_role
 from bdops.inventory.problems import spelling_hint
@@ -151,7 +151,7 @@ class ComponentResolver:
             "ssh": of_host["ssh"],
         }
         origins.layers[name] = layers
-        service = over(layers["service"])
+        service = merge_layers(layers["service"])
         return Instance(
             cluster=self._scope.name,
             component=self._component,
@@ -160,7 +160,7 @@ class ComponentResolver:
             settings=settings,
             process=process,
             service=Service(**service) if service else None,
-            vars=over(layers["vars"]),
+            vars=merge_layers(layers["vars"]),
         )
 
     def _merged_settings(self, roles: Sequence[Role], levels: Sequence[Level], owner: str) -> Any:
@@ -168,17 +168,17 @@ class ComponentResolver:
         key = (*(id(role) for role in roles), *(id(level) for level in levels))
         if key not in self._merged:
             values: dict[str, Any] = {}
-            for said in (*(role.defaults for role in roles), *(level.settings for level in levels)):
-                values = self._reader.merge(values, said)
+            for declared in (*(role.defaults for role in roles), *(level.settings for level in levels)):
+                values = self._reader.merge(values, declared)
             self._merged[key] = self._reader.merged(values, levels[-1].path, owner, self._problems)
         return self._merged[key]
 
     def _refuse_ambiguous(self, of_roles: Sequence[Level], mine: Sequence[Level]) -> None:
         """Report two roles of one process that set different values, because neither takes precedence."""
-        said: dict[str, Level] = {}
+        values: dict[str, Level] = {}
         for level in of_roles:
             for key, value in level.settings.items():
-                other = said.setdefault(key, level)
+                other = values.setdefault(key, level)
                 if other.settings[key] != value and not any(key in each.settings for each in mine):
                     self._problems.add(
                         (*level.path, key),

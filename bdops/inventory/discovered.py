@@ -141,7 +141,7 @@ def entrance_of(name: str) -> Discoverer:
 
 def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[str, SECTION]) -> str:
     """Render the inventory: all hosts, and each component's roles, shared settings and per-server settings."""
-    found = {name: _apart(name, discovery) for name, discovery in found.items()}
+    found = {name: _separate_hosts(name, discovery) for name, discovery in found.items()}
     names = _host_names({s.address for discovery in found.values() for s in discovery.servers})
     racks = {names[s.address]: s.rack for discovery in found.values() for s in discovery.servers if s.rack}
     hosts = {
@@ -166,7 +166,7 @@ def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[
     return HEAD + notes + yaml.safe_dump(body, sort_keys=False, default_flow_style=None, width=120, allow_unicode=True)
 
 
-def _apart(name: str, found: Discovery) -> Discovery:
+def _separate_hosts(name: str, found: Discovery) -> Discovery:
     """Give a second server of one kind on es1 the address `es1 2`, because an inventory host runs only one."""
     shared, seen, servers = settings(name).shared_process, Counter[tuple[str, str]](), []
     for server in found.servers:

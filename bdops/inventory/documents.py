@@ -71,7 +71,7 @@ _AMOUNTS: tuple[tuple[Callable[[str], float], str], ...] = (
 )  # fmt: skip
 
 
-def moment(value: object) -> datetime:
+def parse_timestamp(value: object) -> datetime:
     """Parse `2026-12-01` (midnight UTC) or `2026-12-01T18:00`, with or without an offset. Raises ValueError."""
     if isinstance(value, str):
         for parse in (date.fromisoformat, datetime.fromisoformat):
@@ -193,7 +193,7 @@ class CheckDoc(Doc):
     """The limits of a check that has several, by their names in checks.md."""
 
     @model_validator(mode="after")
-    def _said_whole(self) -> CheckDoc:
+    def _require_both_limits(self) -> CheckDoc:
         given = self.model_fields_set & {"warning", "critical"}
         if len(given) == 1:
             raise ValueError("expected both warning and critical; null stands for none")
@@ -213,7 +213,7 @@ class MuteDoc(Doc):
     """A pattern of check codes, such as `KAFKA_*`."""
     object: Text = "*"
     """A pattern for the objects of the findings."""
-    until: Annotated[datetime, BeforeValidator(moment), WithJsonSchema({"type": "string"})]
+    until: Annotated[datetime, BeforeValidator(parse_timestamp), WithJsonSchema({"type": "string"})]
     """When the mute expires: a date (00:00 UTC) or a timestamp."""
     reason: Text
     """The reason, which is shown with the muted findings."""

@@ -31,19 +31,19 @@ def require_known_checks(
         root = inventory.origins.roots[cluster.name]
         problems = Problems(root, inventory.source)
         path: tuple[Key, ...] = ("clusters", cluster.name)
-        _judge(path, cluster.checks, cluster.mutes, everything, problems, but=others)
+        _check_section(path, cluster.checks, cluster.mutes, everything, problems, but=others)
         for deployment in cluster.deployments:
             if only not in (None, deployment.component):
                 continue
             own = {c: o for c, o in deployment.checks.items() if cluster.checks.get(c) is not o}
             mutes = deployment.mutes[len(cluster.mutes) :]
             codes = known.get(deployment.component, {})
-            _judge((*path, "components", deployment.component), own, mutes, codes, problems)
+            _check_section((*path, "components", deployment.component), own, mutes, codes, problems)
         errors += problems.errors()
     raise_all(errors)
 
 
-def _judge(
+def _check_section(
     path: tuple[Key, ...],
     checks: Mapping[str, CheckOverride],
     mutes: tuple[Mute, ...],

@@ -38,10 +38,10 @@ class Level:
     def service_layer(self, fill: Callable[[str, Path], str] | None = None) -> Layer:
         """Return the level's service settings, with placeholders substituted by `fill`."""
         path = (*self.path, "service")
-        said = said_in(self.service)
+        values = set_fields(self.service)
         if fill:
-            said |= {key: _filled(said[key], (*path, key), fill) for key in FILLED if key in said}
-        return Layer(self.name, said, path)
+            values |= {key: _filled(values[key], (*path, key), fill) for key in FILLED if key in values}
+        return Layer(self.name, values, path)
 
     def vars_layer(self) -> Layer:
         return Layer(self.name, self.vars, (*self.path, "vars"))
@@ -77,7 +77,7 @@ def _filled(value: Any, path: Path, fill: Callable[[str, Path], str]) -> Any:
     return fill(value, path) if isinstance(value, str) else tuple(fill(each, path) for each in value)
 
 
-def over(layers: Sequence[Layer]) -> dict[str, Any]:
+def merge_layers(layers: Sequence[Layer]) -> dict[str, Any]:
     """Merge the layers' values. Later layers override earlier ones."""
     merged: dict[str, Any] = {}
     for layer in layers:
@@ -85,7 +85,7 @@ def over(layers: Sequence[Layer]) -> dict[str, Any]:
     return merged
 
 
-def said_in(section: BaseModel, only: Sequence[str] | None = None) -> dict[str, Any]:
+def set_fields(section: BaseModel, only: Sequence[str] | None = None) -> dict[str, Any]:
     """Return the fields that a section sets. Null counts as unset."""
     given = section.model_fields_set if only is None else section.model_fields_set.intersection(only)
     if not given:

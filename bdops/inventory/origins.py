@@ -22,7 +22,7 @@ class Layer:
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class Assignment:
     """The value that one level assigns to a key. `origin` is None for a built-in default."""
 
     level: str
@@ -36,8 +36,8 @@ class Explanation:
 
     target: str
     key: str
-    said: Said
-    overrode: tuple[Said, ...]
+    said: Assignment
+    overrode: tuple[Assignment, ...]
 
 
 @dataclass(slots=True)
@@ -59,8 +59,8 @@ class Origins:
 
     def origin(self, name: str, key: str) -> Origin | None:
         """Return where the effective value was set, or None for a default or an unset key."""
-        said = self._said(name, key)
-        return said[-1].origin if said else None
+        assignments = self._assignments(name, key)
+        return assignments[-1].origin if assignments else None
 
     def explain(self, target: str, key: str) -> Explanation:
         """Explain a host's or instance's `key`, such as `port`, `tls.ca`, `service.unit`, `vars.x` or `ssh.port`.
@@ -72,10 +72,10 @@ class Origins:
                 f"no instance, host, component or cluster is called {target!r}",
                 hint=spelling_hint(target, (*self.layers, *self.hosts), "names"),
             )
-        said = self._said(target, key)
-        if not said:
+        assignments = self._assignments(target, key)
+        if not assignments:
             raise UsageError(f"{target} has no value {key!r}", hint=spelling_hint(key, self.keys(target), "its values"))
-        return Explanation(target, key, said[-1], tuple(reversed(said[:-1])))
+        return Explanation(target, key, assignments[-1], tuple(reversed(assignments[:-1])))
 
     def keys(self, target: str) -> list[str]:
         """Return every key of a target that is set or has a default."""
@@ -99,7 +99,7 @@ class Origins:
                 return target[:index], target[index + 1 :]
         return target, None
 
-    def _said(self, target: str, key: str) -> list[Said]:
+    def _assignments(self, target: str, key: str) -> list[Assignment]:
         sections = self.sections(target)
         head, _, rest = key.partition(".")
         tries: list[tuple[str, str]] = [(name, key) for name in ("settings", "host") if name in sections]
@@ -107,14 +107,14 @@ class Origins:
             tries.insert(0 if head == "settings" else len(tries), (head, rest))
         root = self.roots.get(target.partition("/")[0])
         for section, inner in tries:
-            said = []
+            assignments = []
             for layer in sections[section]:
                 path = _find(layer.values, inner)
                 if path is not None:
                     origin = origin_of(root, (*layer.path, *path)) if layer.path is not None else None
-                    said.append(Said(layer.level, _value(layer.values, path), origin))
-            if said:
-                return said
+                    assignments.append(Assignment(layer.level, _value(layer.values, path), origin))
+            if assignments:
+                return assignments
         return []
 
 

@@ -74,18 +74,18 @@ def hosts_of_roles(
     names = [role.name for role in settings.roles]
     sections = {name: section for name, section in doc.roles.items() if name in names}
     roles_have_hosts = any(section.hosts for section in sections.values())
-    everywhere, told = _own_hosts(scope, component, doc, settings)
+    everywhere, host_roles = _own_hosts(scope, component, doc, settings)
     if not doc.hosts and not roles_have_hosts:
         _report_no_hosts(path, names, problems)
         return {}
-    if not told and not roles_have_hosts:
+    if not host_roles and not roles_have_hosts:
         return {role.name: everywhere for role in settings.roles if role.by_default}
-    places = {name: frozenset(host for host, roles in told.items() if name in roles) for name in names}
+    places = {name: frozenset(host for host, roles in host_roles.items() if name in roles) for name in names}
     for name, section in sections.items():
         at = (*path, "roles", name)
         if section.hosts:
             places[name] |= scope.expand(section.hosts, (*at, "hosts"))
-        elif doc.hosts and not told:
+        elif doc.hosts and not host_roles:
             places[name] = everywhere
         elif not places[name]:
             problems.add_consequence(at, "the role has no hosts", hint="add `hosts:` to it")
@@ -115,12 +115,12 @@ def _own_hosts(
     if not isinstance(doc.hosts, Mapping):
         return (scope.expand(doc.hosts, path) if doc.hosts else frozenset()), {}
     everywhere: set[str] = set()
-    told: dict[str, tuple[str, ...]] = {}
+    host_roles: dict[str, tuple[str, ...]] = {}
     for key, section in doc.hosts.items():
         hosts = scope.expand((key,), (*path, key))
         everywhere |= hosts
         for role in section.roles or ():
             known_role(role, component, settings, (*path, key, "roles"), scope.problems)
         if section.roles:
-            told |= {host: (*told.get(host, ()), *section.roles) for host in hosts}
-    return frozenset(everywhere), told
+            host_roles |= {host: (*host_roles.get(host, ()), *section.roles) for host in hosts}
+    return frozenset(everywhere), host_roles

@@ -12,7 +12,7 @@ from bdops.core.redaction import may_name_secret
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import plural
 from bdops.errors import UsageError
-from bdops.inventory.origins import Explanation, Origins, Said
+from bdops.inventory.origins import Assignment, Explanation, Origins
 from bdops.inventory.ranges import fold
 from bdops.inventory.selectors import select, select_cluster_hosts
 
@@ -38,23 +38,23 @@ def as_data(value: Any, name: str = "") -> Any:
     return HIDDEN if may_name_secret(str(name)) and isinstance(value, str) else value
 
 
-InForce = Callable[[str, Any], Any]
+EffectiveSettings = Callable[[str, Any], Any]
 """Returns a component's settings as they should be shown."""
 
 
-def _as_they_are(component: str, settings: Any) -> Any:
+def _unchanged(component: str, settings: Any) -> Any:
     return settings
 
 
 def inventory_data(
-    inventory: Inventory, names: Iterable[str], effective_settings: InForce = _as_they_are
+    inventory: Inventory, names: Iterable[str], effective_settings: EffectiveSettings = _unchanged
 ) -> dict[str, Any]:
     """Return the resolved inventory with the selected instances, and all hosts of their clusters."""
     chosen = frozenset(names)
     return {cluster.name: _cluster_data(cluster, chosen, effective_settings) for cluster in inventory.clusters}
 
 
-def _cluster_data(cluster: Cluster, chosen: frozenset[str], effective_settings: InForce) -> dict[str, Any]:
+def _cluster_data(cluster: Cluster, chosen: frozenset[str], effective_settings: EffectiveSettings) -> dict[str, Any]:
     return {
         "vars": as_data(cluster.vars),
         "uses": list(cluster.uses),
@@ -81,7 +81,7 @@ def _host_data(host: Host) -> dict[str, Any]:
     return data
 
 
-def _instance_data(instance: Instance, effective_settings: InForce) -> dict[str, Any]:
+def _instance_data(instance: Instance, effective_settings: EffectiveSettings) -> dict[str, Any]:
     return {
         "host": instance.host.name,
         "process": instance.process,
@@ -107,7 +107,7 @@ def _mute_data(mute: Mute) -> dict[str, Any]:
 
 
 def show_report(
-    inventory: Inventory, selector: str | None, cluster: str | None, effective_settings: InForce = _as_they_are
+    inventory: Inventory, selector: str | None, cluster: str | None, effective_settings: EffectiveSettings = _unchanged
 ) -> Report:
     """Report a table of instances. JSON and YAML have the whole resolved inventory."""
     chosen = select(inventory, selector, cluster=cluster)
@@ -213,18 +213,18 @@ def explain_report(origins: Origins, words: str) -> Report:
         found = [origins.explain(target, each) for each in origins.keys(target)]
         if not found:
             raise UsageError(f"{target} has no values of its own", hint="name one of its hosts or instances")
-        rows = [{"key": each.key, **_said_data(each.said, each.key)} for each in found]
+        rows = [{"key": each.key, **_assignment_data(each.said, each.key)} for each in found]
         columns = (Column("key"), Column("value"), Column("where"), Column("level"))
         return Report(facts={"_target": target}, tables=(Table(name="values", columns=columns, rows=rows),))
     explanation = origins.explain(target, key)
     return Report(
-        facts={"target": target, "key": key, **_said_data(explanation.said, key)},
+        facts={"target": target, "key": key, **_assignment_data(explanation.said, key)},
         tables=(_overrode(explanation),) if explanation.overrode else (),
     )
 
 
 def _overrode(explanation: Explanation) -> Table:
-    rows = [_said_data(said, explanation.key) for said in explanation.overrode]
+    rows = [_assignment_data(assignment, explanation.key) for assignment in explanation.overrode]
     return Table(
         name="overrode",
         title="in place of",
@@ -233,9 +233,9 @@ def _overrode(explanation: Explanation) -> Table:
     )
 
 
-def _said_data(said: Said, key: str) -> dict[str, Any]:
+def _assignment_data(assignment: Assignment, key: str) -> dict[str, Any]:
     return {
-        "value": as_data(said.value, key.rpartition(".")[2]),
-        "where": str(said.origin) if said.origin else "built in",
-        "level": said.level,
+        "value": as_data(assignment.value, key.rpartition(".")[2]),
+        "where": str(assignment.origin) if assignment.origin else "built in",
+        "level": assignment.level,
     }

@@ -16,7 +16,7 @@ from bdops.core.model import WORK_DIR, CheckOverride, Cluster, Deployment, Host,
 from bdops.errors import ConfigError
 from bdops.inventory import documents
 from bdops.inventory.components import ComponentResolver
-from bdops.inventory.levels import default_values, said_in
+from bdops.inventory.levels import default_values, set_fields
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Scope
 from bdops.inventory.problems import Problems, spelling_hint
@@ -69,9 +69,9 @@ def resolve_cluster(
             )
         )
     origins.layers[name] = {
-        "host": (Layer("default", {"work_dir": WORK_DIR}), Layer(f"cluster {name}", said_in(doc, _OF_HOSTS), path)),
-        "ssh": (Layer(f"cluster {name}", said_in(doc.ssh), (*path, "ssh")),),
-        "service": (Layer(f"cluster {name}", said_in(doc.service), (*path, "service")),),
+        "host": (Layer("default", {"work_dir": WORK_DIR}), Layer(f"cluster {name}", set_fields(doc, _OF_HOSTS), path)),
+        "ssh": (Layer(f"cluster {name}", set_fields(doc.ssh), (*path, "ssh")),),
+        "service": (Layer(f"cluster {name}", set_fields(doc.service), (*path, "service")),),
         "vars": (Layer(f"cluster {name}", doc.vars, (*path, "vars")),),
     }
     return Cluster(
@@ -117,9 +117,9 @@ def _hosts(
             host = _host(name, section, doc, configured, at, problems)
             hosts.append(host)
             at_config = (*(at if section.ssh.config else path[:-1]), "ssh", "config")
-            said = said_in(section, ("address", "rack", "update_domain", "work_dir", "groups"))
-            said |= {key: getattr(host, key) for key in ("address", "work_dir") if key in said}
-            said_of_all = {key: _of_host(value, name) for key, value in said_in(doc, _OF_HOSTS).items()}
+            values = set_fields(section, ("address", "rack", "update_domain", "work_dir", "groups"))
+            values |= {key: getattr(host, key) for key in ("address", "work_dir") if key in values}
+            said_of_all = {key: _of_host(value, name) for key, value in set_fields(doc, _OF_HOSTS).items()}
             origins.hosts[f"{cluster}/{name}"] = {
                 "host": (
                     Layer("default", {"address": name, "work_dir": WORK_DIR}),
@@ -129,7 +129,7 @@ def _hosts(
                         at_config,
                     ),
                     Layer(f"cluster {cluster}", said_of_all, path[:-1]),
-                    Layer(f"host {key}", said, at),
+                    Layer(f"host {key}", values, at),
                 ),
                 "ssh": (
                     Layer("default", defaults),
@@ -138,8 +138,8 @@ def _hosts(
                         {k: v for k, v in configured.items() if k != "address"},
                         at_config,
                     ),
-                    Layer(f"cluster {cluster}", said_in(doc.ssh), ("clusters", cluster, "ssh")),
-                    Layer(f"host {key}", said_in(section.ssh), (*at, "ssh")),
+                    Layer(f"cluster {cluster}", set_fields(doc.ssh), ("clusters", cluster, "ssh")),
+                    Layer(f"host {key}", set_fields(section.ssh), (*at, "ssh")),
                 ),
                 "vars": (
                     Layer(f"cluster {cluster}", doc.vars, ("clusters", cluster, "vars")),
@@ -171,7 +171,7 @@ def _host(
             f"{(section.work_dir or doc.work_dir)!r} is not an absolute path",
             hint="only {host} is filled in: work_dir: '/var/tmp/bdops/{host}'",
         )
-    ssh = {**configured, **said_in(doc.ssh), **said_in(section.ssh)}
+    ssh = {**configured, **set_fields(doc.ssh), **set_fields(section.ssh)}
     ssh.pop("address", None)
     # A cluster's bastion may be one of its hosts, and must not jump through itself.
     if ssh.get("jump") in (name, address):

@@ -90,10 +90,10 @@ def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any
 def _describe(definition: dict[str, Any], kind: type) -> None:
     """Add field descriptions to a class's definition, and the defaults of its resolved class."""
     result = next((made for section, made in _RESULTS.items() if section is kind), kind)
-    said = field_docstrings(result)
+    values = field_docstrings(result)
     for name, each in definition["properties"].items():
-        if name in said:
-            each["description"] = said[name]
+        if name in values:
+            each["description"] = values[name]
         if result is not kind and (default := _default(result, name)) is not None:
             each["default"] = list(default) if isinstance(default, tuple) else default
     definition.pop("description", None)

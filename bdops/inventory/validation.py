@@ -61,7 +61,7 @@ def validate_model(model: type[D], data: dict[str, Any], problems: Problems) -> 
             return model.model_validate(data)
         except ValidationError as e:
             for path in _report(e, (), model, data, problems, again=attempt > 0):
-                if not _take_out(data, path):
+                if not _remove(data, path):
                     return None
     return None
 
@@ -100,7 +100,7 @@ class SettingsReader:
             if not wrong:
                 return rest
             for at in wrong:
-                _take_out(rest, at)
+                _remove(rest, at)
         return rest
 
     def merged(self, data: Mapping[str, Any], path: Sequence[Key], owner: str, problems: Problems) -> Any | None:
@@ -157,13 +157,13 @@ def _report(
             continue
         by_path.setdefault(_path_in(data, each["loc"], each["type"] == "missing"), []).append(each)
     for path, errors in by_path.items():
-        message, hint = _words(path, errors, kind, prefix, known)
+        message, hint = _describe(path, errors, kind, prefix, known)
         add((*prefix, *path), message, hint=hint)
         wrong.append(path[:-1] if errors[0]["type"] == "missing" else path)
     return wrong
 
 
-def _words(
+def _describe(
     path: tuple[Key, ...], errors: list[Any], kind: Any, prefix: Sequence[Key], known: frozenset[str] | None
 ) -> tuple[str, str | None]:
     first = errors[0]
@@ -252,7 +252,7 @@ def _path_in(data: Any, loc: Sequence[Key], missing: bool) -> tuple[Key, ...]:
     return tuple(path)
 
 
-def _take_out(data: Any, path: Sequence[Key]) -> bool:
+def _remove(data: Any, path: Sequence[Key]) -> bool:
     """Remove the value at `path`, or its whole list, whose other items would otherwise get wrong line numbers.
 
     Return False if `path` is the root.

@@ -10,9 +10,9 @@ import pytest
 from bdops.checks.model import CheckResult
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.log_lines import LOG_RULES
@@ -90,7 +90,7 @@ def test_a_server_that_hangs_and_tells_no_statements_is_asked_for_its_threads() 
 
 def failed(kind: int | None, error: str | None) -> CheckResult:
     told = {"dbname": "shop", "tablename": "t", "type": kind, "state": "failed", "errorMessage": error}
-    entries = [shapes().ShowCompactResponseElement(id=n, **told) for n in (1, 2)]
+    entries = [thrift_types().ShowCompactResponseElement(id=n, **told) for n in (1, 2)]
     return result(replace(HEALTHY, compactions=parse.compactions(entries)), "HIVE_COMPACTION_FAILED")
 
 
@@ -118,7 +118,7 @@ def test_a_join_by_or_has_no_key() -> None:
     # https://ithy.com/article/hive-query-opt-yl7cipws. The recorded plan of another join without a key stands in.
     text = "SELECT max(o.amount + t.amount) FROM orders o LEFT JOIN tiny t ON o.id = t.id OR o.user_id = t.user_id"
     hive = recorded.Recorded({key.replace(BAD["CROSS_PRODUCT"], text): v for key, v in recorded.load().items()})
-    found = advice(hive, Statement(name="q", text=text, database="shop"))
+    found = analyze(hive, Statement(name="q", text=text, database="shop"))
     assert found
     assert any("cannot join by an OR" in line for line, _ in reports.lines(found))
 

@@ -12,7 +12,7 @@ import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.component import COMPONENT as HIVE
 from tests.field.test_hive_doris_before_an_alarm import WELL
@@ -28,7 +28,7 @@ NO_OFFSET = "failed to get latest offset for partition: 0, err: Local: "
 
 def said(text: str, *settings: str) -> str:
     hive = Recorded(load(FILE))
-    found = advice(hive, Statement(name="q", text=text, database="told", settings=dict.fromkeys(settings, "1")))
+    found = analyze(hive, Statement(name="q", text=text, database="told", settings=dict.fromkeys(settings, "1")))
     assert found
     return "\n".join(line for line, _ in reports.lines(found))
 

@@ -13,7 +13,7 @@ from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Database, DorisState, Repair, Spread
 from bdops.components.doris.views.lists import remains
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import HiveState
@@ -113,7 +113,9 @@ def test_a_database_without_tables_is_why_no_metastore_starts() -> None:
 def compacted(*entries: tuple[str, int | None]) -> HiveState:
     """One table's compactions, the oldest first: their state, and how many minutes ago they began."""
     told = [
-        shapes().ShowCompactResponseElement(id=n, dbname="shop", tablename="t", state=state, start=ago and ms_ago(ago))
+        thrift_types().ShowCompactResponseElement(
+            id=n, dbname="shop", tablename="t", state=state, start=ago and ms_ago(ago)
+        )
         for n, (state, ago) in enumerate(entries, 1)
     ]
     return replace(HEALTHY, compactions=parse.compactions(told))

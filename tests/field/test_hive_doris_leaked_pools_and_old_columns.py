@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates.stop_notes import stop_notes
-from bdops.components.hive.client.metastore import CallFailed, shapes
+from bdops.components.hive.client.metastore import CallFailed, thrift_types
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.tables.catalog import with_parts
 from bdops.components.hive.tables.facts import Table
@@ -51,7 +51,7 @@ class Days:
         self.old = old
 
     def call(self, name: str, *args: Any) -> Any:
-        thrift = shapes()
+        thrift = thrift_types()
         if name == "get_partition_names":
             return ["dt=1", "dt=2", "dt=3"]
         if name == "get_partitions_with_specs":

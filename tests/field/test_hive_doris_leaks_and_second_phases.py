@@ -15,7 +15,7 @@ from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Database, DorisState
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, Process
@@ -49,7 +49,7 @@ def with_tablets(condition: str) -> DorisState:
 @pytest.mark.parametrize("text", TOLD)
 def test_a_slow_query_is_told_its_cause(text: str) -> None:
     hive = Recorded(load(FILE))
-    found = advice(hive, Statement(name="q", text=text, database="visits"), prove_within_bytes=None)
+    found = analyze(hive, Statement(name="q", text=text, database="visits"), prove_within_bytes=None)
     assert found
     assert TOLD[text] in "\n".join(line for line, _ in reports.lines(found))
 

@@ -11,7 +11,7 @@ import pytest
 from bdops.checks.model import CheckResult, Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Repair
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.component import COMPONENT as HIVE
@@ -133,7 +133,7 @@ class LikeOneDistinct(Recorded):
 )
 def test_several_distinct_counts_multiply_the_rows(columns: str, rules: list[str]) -> None:
     statement = Statement(name="q", text=f"SELECT {columns} {LikeOneDistinct.REST}", database="shop")
-    found = advice(LikeOneDistinct(KEPT), statement, prove_within_bytes=None)
+    found = analyze(LikeOneDistinct(KEPT), statement, prove_within_bytes=None)
     assert found
     assert [tip.problem.rule for tip in found.tips] == rules
 

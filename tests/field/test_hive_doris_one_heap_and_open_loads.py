@@ -9,8 +9,8 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.hive.advisor import reading, reports
-from bdops.components.hive.advisor.advise import Advice, Tip
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.advise import Analysis, Suggestion
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.plan import plan_of
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.advisor.writing import kept_by_overwrite
@@ -96,15 +96,15 @@ def test_a_select_that_was_not_parsed_has_no_constants(select: str, is_noted: bo
     text = f"INSERT OVERWRITE TABLE t PARTITION (dt) {select}"
     (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
     target = Table(database="d", name="t", format="orc", keys={"dt": "string"})
-    seen = Explained(query=query, plan=plan_of({}), tables={}, target=target)
+    seen = QueryContext(query=query, plan=plan_of({}), tables={}, target=target)
     assert bool(list(kept_by_overwrite(seen))) is is_noted
 
 
 @pytest.mark.parametrize("settings", [1, 2])
 def test_several_settings_need_a_session_of_their_own(settings: int) -> None:
     statements = (*(f"SET key{n}=1" for n in range(settings)), "INSERT INTO t SELECT * FROM s")
-    tip = Tip(
+    tip = Suggestion(
         Problem(rule="TEXT_FORMAT", table="d.s", what="text", remedy="Copy.", cost_bytes=1, statements=statements)
     )
-    advice = Advice(statement=Statement(name="q", text="SELECT * FROM s", database="d"), tips=(tip,))
+    advice = Analysis(statement=Statement(name="q", text="SELECT * FROM s", database="d"), tips=(tip,))
     assert any("a session of their own" in line for line, _ in reports.lines(advice)) is (settings > 1)

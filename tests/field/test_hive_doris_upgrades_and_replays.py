@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.facts import cluster
@@ -85,7 +85,9 @@ SHARED = changed(HEALTHY, S3, names=("node1:10000",))
 
 
 def compacting(state: HiveState, worker: str | None, how: str = "working") -> HiveState:
-    told = shapes().ShowCompactResponseElement(id=5, dbname="shop", tablename="orders", state=how, workerid=worker)
+    told = thrift_types().ShowCompactResponseElement(
+        id=5, dbname="shop", tablename="orders", state=how, workerid=worker
+    )
     return replace(state, compactions=parse.compactions([told]))
 
 

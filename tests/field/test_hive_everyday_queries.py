@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor import reports, script, versions
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.tables import definition, folders
 from bdops.components.hive.tables.facts import Part, Table
@@ -116,7 +116,7 @@ def hive() -> Hive:
 
 def printed(hive: Hive, text: str) -> str:
     (statement,) = script.statements(text, database="sweep", name="q")
-    found = advice(hive, statement, prove_within_bytes=1 << 30, repeats=True)
+    found = analyze(hive, statement, prove_within_bytes=1 << 30, repeats=True)
     assert found
     return "\n".join(line for line, _ in reports.lines(found))
 

@@ -10,7 +10,7 @@ import pytest
 
 from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import Severity
-from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.advise import Analysis, analyze
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.collect import parse
@@ -263,8 +263,8 @@ class Like(Recorded):
         return super().table("shop.orders" if name == "shop.t" else name, partitions)
 
 
-def advised(text: str, like: str = "SELECT sum(amount) FROM orders WHERE country = 'de'") -> Advice:
-    said = advice(Like(like), Statement(name="q", text=text, database="shop"))
+def advised(text: str, like: str = "SELECT sum(amount) FROM orders WHERE country = 'de'") -> Analysis:
+    said = analyze(Like(like), Statement(name="q", text=text, database="shop"))
     assert said
     return said
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor import reading, reports, script, sql
-from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.advise import Analysis, analyze
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.plan import Counters
 from bdops.components.hive.advisor.prove import Proof
@@ -43,8 +43,8 @@ def last(text: str, database: str = "d") -> Statement:
     return script.statements(text, database=database, name="q")[-1]
 
 
-def advised(hive: Hive, text: str, database: str = "d", within_bytes: int | None = None) -> Advice:
-    found = advice(hive, last(text, database), prove_within_bytes=within_bytes)
+def advised(hive: Hive, text: str, database: str = "d", within_bytes: int | None = None) -> Analysis:
+    found = analyze(hive, last(text, database), prove_within_bytes=within_bytes)
     assert found
     return found
 

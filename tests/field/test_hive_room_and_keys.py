@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.script import statements
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import MIB
@@ -73,7 +73,7 @@ def hive() -> Recorded:
 
 def said(text: str, within_bytes: int | None = None) -> str:
     *_, statement = statements(text, database="told", name="q", variables={})
-    found = advice(hive(), statement, prove_within_bytes=within_bytes)
+    found = analyze(hive(), statement, prove_within_bytes=within_bytes)
     assert found
     assert not found.not_proved
     return "\n".join(line for line, _ in reports.lines(found))

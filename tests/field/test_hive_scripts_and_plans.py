@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor import reports, script
-from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.advise import Analysis, analyze
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import MIB, problems
 from bdops.errors import OperationFailed, UsageError
@@ -75,8 +75,8 @@ def kept() -> Recorded:
     return Recorded(load(FILE))
 
 
-def advised(text: str, hive: Recorded, within_bytes: int | None = None, database: str = "told") -> Advice:
-    found = advice(hive, script.statements(text, database=database, name="q")[-1], prove_within_bytes=within_bytes)
+def advised(text: str, hive: Recorded, within_bytes: int | None = None, database: str = "told") -> Analysis:
+    found = analyze(hive, script.statements(text, database=database, name="q")[-1], prove_within_bytes=within_bytes)
     assert found
     return found
 

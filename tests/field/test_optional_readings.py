@@ -13,7 +13,7 @@ import pytest
 from bdops.components.flink import gates as flink_gates
 from bdops.components.flink.collect import parse as flink_parse
 from bdops.components.flink.state import Job
-from bdops.components.hive.collect.collector import NO_TOKEN, doubting_do_as
+from bdops.components.hive.collect.collector import NO_TOKEN, attribute_impersonation_errors
 from bdops.components.hive.state import Server
 from bdops.components.trino import gates as trino_gates
 from bdops.components.yarn import gates as yarn_gates
@@ -130,5 +130,8 @@ def test_a_trino_worker_with_the_id_of_another_may_have_work() -> None:
 
 def test_a_hiveserver2_without_a_metastore_is_down_unless_one_is_known_to_answer() -> None:
     server = Server(name="prod/hive/a/hiveserver2", role="hiveserver2", failure="error", error=f"no {NO_TOKEN}")
-    assert doubting_do_as((server,))[0].failure == "error"
-    assert doubting_do_as((server, Server(name="prod/hive/b/metastore", role="metastore")))[0].failure == "ours"
+    assert attribute_impersonation_errors((server,))[0].failure == "error"
+    assert (
+        attribute_impersonation_errors((server, Server(name="prod/hive/b/metastore", role="metastore")))[0].failure
+        == "ours"
+    )

@@ -18,9 +18,9 @@ from bdops.collect.state_file import load_state
 from bdops.components.doris.collect import parse as doris_parse
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
@@ -73,7 +73,7 @@ def ms_ago(minutes: int) -> int:
 
 def locked(*locks: dict[str, Any]) -> CheckResult:
     usual = {"dbname": "shop", "tablename": "t", "state": 1, "type": 3, "user": "etl", "hostname": "job7"}
-    told = [shapes().ShowLocksResponseElement(**{**usual, "lockid": n, **one}) for n, one in enumerate(locks, 1)]
+    told = [thrift_types().ShowLocksResponseElement(**{**usual, "lockid": n, **one}) for n, one in enumerate(locks, 1)]
     return result(replace(HEALTHY, locks=parse.locks(told)), "HIVE_LOCKS")
 
 
@@ -152,7 +152,7 @@ class Joined(recorded.Recorded):
 def test_a_frequent_key_is_found_in_each_kind_of_join(join: str, frequent_is_null: bool, is_skewed: bool) -> None:
     # http://dmtolpeko.com/2014/10/07/reduce-99-or-skewed-joins-in-hive/
     statement = Statement(name="q", text=BAD["SKEWED_KEY"].replace("LEFT JOIN", join), database="shop")
-    found = advice(Joined(join, frequent_is_null=frequent_is_null), statement, prove_within_bytes=1 << 30)
+    found = analyze(Joined(join, frequent_is_null=frequent_is_null), statement, prove_within_bytes=1 << 30)
     assert found
     assert [tip.problem.rule for tip in found.tips if tip.stands] == ["SKEWED_KEY"] * is_skewed
 

@@ -9,12 +9,12 @@ from bdops.components.hive.checks import CHECKS
 from bdops.components.hive.checks.causation import CAUSATION
 from bdops.components.hive.checks.work import named_work
 from bdops.components.hive.collect.collector import read_state
-from bdops.components.hive.collect.endpoints import DOORS
+from bdops.components.hive.collect.endpoints import ENDPOINTS
 from bdops.components.hive.facts.cluster import serving
 from bdops.components.hive.gates.restart import READINGS, RULES, gate_facts
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState
-from bdops.components.hive.views.watch import LISTS, TRACES
+from bdops.components.hive.views.watch import CHANGE_TRACKING, LISTS
 from bdops.core.model import Deployment
 from bdops.plugin.component import Component
 from bdops.plugin.driver import Driver
@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HiveState]:
     """Create the job driver. It is imported here because read-only commands do not need it."""
-    from bdops.components.hive.operations.driver import HiveActor
+    from bdops.components.hive.operations.driver import HiveDriver
 
-    return HiveActor(deployment, pool)
+    return HiveDriver(deployment, pool)
 
 
 COMPONENT = Component(
@@ -44,8 +44,8 @@ COMPONENT = Component(
     gate_readings=READINGS,
     driver=driver,
     messages=LOG_RULES,
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
+    changes=CHANGE_TRACKING,
     work=named_work,
 )

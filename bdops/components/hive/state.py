@@ -297,7 +297,7 @@ class Compaction:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Apart:
+class Disagreement:
     """A disagreement between metastores: `name` lacks something that `other` has."""
 
     __pydantic_config__: ClassVar = STRICT
@@ -352,5 +352,5 @@ class HiveState:
     database_load: DatabaseLoad | None = None
     schema_versions: tuple[str, ...] | None = None
     counters: tuple[IdCounter, ...] | None = None
-    apart: tuple[Apart, ...] | None = None
+    apart: tuple[Disagreement, ...] | None = None
     backups: SnapshotStatus | None = None

@@ -15,8 +15,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.advisor.advise import Advice, advice
-from bdops.components.hive.advisor.examine import Hive, opened
+from bdops.components.hive.advisor.advise import Analysis, analyze
+from bdops.components.hive.advisor.examine import Hive, open_hive
 from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.prove import MEASURING, MOST_ROWS, Proof, same_rows
 from bdops.components.hive.advisor.sql import Statement
@@ -39,7 +39,7 @@ Eventually = Callable[..., Any]
 
 @pytest.fixture(scope="module")
 def real(optional_lab: Lab) -> Iterator[Hive]:
-    with opened(optional_lab.deployment("hive"), timeout_s=120, deadline_s=STATEMENT_S) as one:
+    with open_hive(optional_lab.deployment("hive"), timeout_s=120, deadline_s=STATEMENT_S) as one:
         yield one
 
 
@@ -93,8 +93,8 @@ def owner(optional_lab: Lab) -> Iterator[Owner]:
         yield Owner(optional_lab, server, undo)
 
 
-def advised(hive: Hive, text: str, within_bytes: int | None = 1 << 30) -> Advice:
-    found = advice(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
+def advised(hive: Hive, text: str, within_bytes: int | None = 1 << 30) -> Analysis:
+    found = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
     assert found
     assert not found.not_proved
     return found
@@ -211,7 +211,7 @@ def test_no_broadcast_is_advised_by_a_guess(real: Hive, owner: Owner) -> None:
     text = "SELECT o.id, o.code, u.name FROM orders o JOIN {} u ON o.user_id = u.user_id"
 
     def rules(table: str, settings: dict[str, str]) -> set[str]:
-        found = advice(real, Statement(name="q", text=text.format(table), database="shop", settings=settings))
+        found = analyze(real, Statement(name="q", text=text.format(table), database="shop", settings=settings))
         assert found
         return {tip.problem.rule for tip in found.tips}
 

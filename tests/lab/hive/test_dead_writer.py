@@ -58,7 +58,7 @@ def test_its_lock_is_named_with_the_setting_that_would_end_it(
         eventually(lambda: not held(), 120)
         assert ids(lab, "SELECT id FROM orphan") == [1]
         metastore, _ = cluster.servers(read_state(lab.deployment("hive"), timeout_s=30), METASTORE)
-        assert cluster.seconds_of(metastore, cluster.TXN_TIMEOUT, "s") == 600
+        assert cluster.duration_setting(metastore, cluster.TXN_TIMEOUT, "s") == 600
     finally:
         start_anew(lab, {})
         ids(lab, *(f"ABORT TRANSACTIONS {one.transaction}" for one in held()), "DROP TABLE orphan")

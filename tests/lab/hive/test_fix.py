@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.lab import warehouse
-from bdops.components.hive.tables.fix import analyze, planned
+from bdops.components.hive.tables.fix import analyze, plan_fixes
 from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -133,7 +133,7 @@ def test_the_count_stays_right_beside_partitions_of_text(optional_bdops: Bdops, 
         parts=parts,
         statements=texts,
     )
-    targets = planned(hive, [unseen], 1).targets
+    targets = plan_fixes(hive, [unseen], 1).targets
     assert [one.args["statement"] for one in targets] == [texts[0], texts[2]]
     step: Any = replace(targets[0], args={**targets[0].args, "partition": "p=2", "statement": texts[1]})
     said: list[str] = []

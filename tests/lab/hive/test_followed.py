@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.prove import only_these
+from bdops.components.hive.advisor.prove import restrict_to
 from bdops.components.hive.lab import warehouse
 from bdops.components.hive.lab.servers import WAREHOUSE_URI
 from bdops.components.hive.tables import catalog, statements
@@ -177,7 +177,7 @@ def test_no_alter_is_offered_that_takes_the_types_of_a_json_table(optional_bdops
 def test_a_proof_selects_the_partition_that_it_means(real: Hive, owner: Owner, kind: str, one: str, other: str) -> None:
     made(owner, f"(id int) PARTITIONED BY (k {kind})", f"k={one}", f"k={other}")
     owner.run("MSCK REPAIR TABLE odd")
-    assert ids(owner, f"odd WHERE {only_these(real.table('shop.odd', (f'k={one}',)))}") == [0]
+    assert ids(owner, f"odd WHERE {restrict_to(real.table('shop.odd', (f'k={one}',)))}") == [0]
 
 
 def test_a_copy_keeps_a_decimal_key(real: Hive, owner: Owner) -> None:

@@ -78,11 +78,11 @@ def test_an_anti_join_that_loses_rows_is_named(real: Hive, owner: Owner, rest: s
 def test_a_proof_on_one_partition_would_hide_the_fault(real: Hive) -> None:
     texts = (TOTALS.format("ds", "events").format(one) for one in ("true", "id >= 0"))
     queries = (reading.queries_of(Statement(name="q", text=text, database="shop"))[0] for text in texts)
-    old, new = (examine.explained(real, query) for query in queries)
+    old, new = (examine.build_context(real, query) for query in queries)
     one = old.size_bytes // 20
     with pytest.raises(prove.NotRun, match="only one value"):
-        comparison.compared(real, old, new, one)
-    assert comparison.compared(real, old, new, 3 * one).equal
+        comparison.compare(real, old, new, one)
+    assert comparison.compare(real, old, new, 3 * one).equal
 
 
 @pytest.mark.parametrize(
@@ -137,7 +137,7 @@ def test_a_proof_tries_the_way_round(optional_bdops: Bdops, text: str, outcome: 
 
 def test_a_set_that_hive_refuses_shows_nothing(real: Hive) -> None:
     (query,) = reading.queries_of(Statement(name="q", text="SELECT id FROM tiny", database="shop"))
-    found = way_round.outcome(real, examine.explained(real, query), "hive.security.authorization.manager", 1 << 30)
+    found = way_round.outcome(real, examine.build_context(real, query), "hive.security.authorization.manager", 1 << 30)
     assert (found.said.startswith("bdops could not test that"), found.is_shown) == (True, False), found
 
 
@@ -185,7 +185,7 @@ def test_a_subquery_that_needs_the_optimizer_is_named(real: Hive, owner: Owner, 
     owner.run("SET hive.cbo.enable=false")
     assert set(owner.measured(text).rows) != rows
     off = Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"})
-    assert words in " ".join((advise.advice(real, off) or pytest.fail("no advice")).notes)
+    assert words in " ".join((advise.analyze(real, off) or pytest.fail("no advice")).notes)
 
 
 def test_a_second_distinct_count_changes_the_first(real: Hive, owner: Owner) -> None:

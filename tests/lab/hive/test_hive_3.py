@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import CACHE, Hive
 from bdops.components.hive.advisor.explained import INDEX_FILTER
 from bdops.components.hive.advisor.plan_hazards import VECTORIZED
@@ -83,7 +83,7 @@ def test_a_distribute_by_loses_rows_only_with_the_indexes(real: Hive, owner: Own
     text = f"SELECT id FROM {table} WHERE code > 2 DISTRIBUTE BY id"
     for value, rows in (("false", 1), ("true", 0)):
         assert len(owner.server.execute(text, conf={INDEX_FILTER: value}).rows) == rows
-        found = advice(real, Statement(name="q", text=text, database="shop", settings={INDEX_FILTER: value}))
+        found = analyze(real, Statement(name="q", text=text, database="shop", settings={INDEX_FILTER: value}))
         assert found
         assert any("has DISTRIBUTE BY" in note for note in found.notes) is (rows == 0)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import Hive, inputs, plan
 from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.script import statements
@@ -47,7 +47,7 @@ def targets(owner: Owner) -> Owner:
 def test_the_partitions_are_those_of_the_whole_statement(
     real: Hive, targets: Owner, source: str, partitions: int
 ) -> None:
-    found = advice(real, Statement(name="q", text=source + INSERTS, database="shop"))
+    found = analyze(real, Statement(name="q", text=source + INSERTS, database="shop"))
     assert found
     assert found.partitions == len(inputs(real, source + INSERTS, {})["shop.events"]) == partitions
     assert ("SHARED_FROM" in [tip.problem.rule for tip in found.tips]) is (partitions > 2)
@@ -89,7 +89,7 @@ def test_an_insert_without_a_where_is_warned_where_it_loses_rows(
     real: Hive, targets: Owner, before: str, whole: str, picking: str, loses: bool
 ) -> None:
     text = f"FROM events INSERT OVERWRITE TABLE first_day SELECT {whole} INSERT INTO second_day SELECT {picking}"
-    found = advice(real, statements(before + text, database="shop", name="q")[0])
+    found = analyze(real, statements(before + text, database="shop", name="q")[0])
     assert found
     targets.run(*filter(None, (before.rstrip(";"), text)))
     ((rows,),) = targets.measured("SELECT count(id) FROM first_day").rows
@@ -131,7 +131,7 @@ def test_a_merge_that_only_inserts_skips_partitions_by_its_condition(real: Hive,
 def test_strict_mode_is_told_where_it_refuses_the_inserts_together(real: Hive, targets: Owner) -> None:
     settings = {"hive.strict.checks.no.partition.filter": "true"}
     text = f"FROM (SELECT * FROM events) e{INSERTS}"
-    found = advice(real, Statement(name="q", text=text, database="shop", settings=settings))
+    found = analyze(real, Statement(name="q", text=text, database="shop", settings=settings))
     assert found
     assert ("without a partition filter" in found.notes[0], found.is_sized) == (True, False), found.notes
 
@@ -152,6 +152,6 @@ def test_rand_is_not_blamed_for_what_a_window_does(real: Hive) -> None:
 
 def test_rand_above_a_join_is_named_without_the_optimizer(real: Hive) -> None:
     text = "SELECT e.id FROM events e JOIN users u ON e.user_id = u.user_id WHERE e.ds = '2026-01-01' AND rand() > 0.5"
-    found = advice(real, Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"}))
+    found = analyze(real, Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"}))
     assert found
     assert any("depends on rand()" in tip.problem.what for tip in found.tips), found

@@ -16,7 +16,7 @@ from bdops.components.hive.collect.collector import read_database, read_state
 from bdops.components.hive.collect.site_files import USER
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers
-from bdops.components.hive.operations.driver import SITE_FILES_S, HiveActor
+from bdops.components.hive.operations.driver import SITE_FILES_S, HiveDriver
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import SiteFile
 from bdops.lab import security
@@ -111,7 +111,7 @@ def test_a_site_file_that_was_broken_since_the_start(optional_lab: Lab, optional
 def test_a_job_sees_a_site_file_that_breaks_while_it_runs(optional_lab: Lab) -> None:
     path = servers.conf_dir(optional_lab, SERVER, "node4") / "hive-site.xml"
     with SshPool() as pool:
-        actor = HiveActor(optional_lab.deployment("hive"), pool)
+        actor = HiveDriver(optional_lab.deployment("hive"), pool)
 
         def file() -> SiteFile:
             return next(file for file in actor.read(timeout_s=30).site_files or () if file.path == str(path))

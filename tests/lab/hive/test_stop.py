@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bdops.components.hive.advisor.examine import opened
+from bdops.components.hive.advisor.examine import open_hive
 from bdops.components.hive.advisor.prove import refuse_local_mode
 from bdops.components.hive.client.discovery import read_discovery
 from bdops.components.hive.client.server import Server
@@ -61,7 +61,7 @@ def test_no_proof_runs_inside_hiveserver2_unless_the_inventory_allows_it(
     refused = optional_bdops(*argv, "--prove", BDOPS_INVENTORY=str(file), timeout_s=300)
     assert (refused.returncode, "tez.local.mode" in refused.stderr) == (5, True), refused.stderr
     assert "HIDDEN_FILTER" in optional_bdops(*argv, BDOPS_INVENTORY=str(file), timeout_s=300).stdout
-    with opened(optional_lab.deployment("hive"), timeout_s=120, deadline_s=120) as on_yarn:
+    with open_hive(optional_lab.deployment("hive"), timeout_s=120, deadline_s=120) as on_yarn:
         on_yarn.run("SET tez.local.mode=false", {})
         refuse_local_mode(on_yarn)
 

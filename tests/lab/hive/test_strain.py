@@ -10,7 +10,7 @@ import pytest
 from bdops.checks.advice import render_all
 from bdops.checks.model import Severity
 from bdops.components.hive.checks.compactions import diagnose_cleaner
-from bdops.components.hive.client.metastore import Metastore, shapes
+from bdops.components.hive.client.metastore import Metastore, thrift_types
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.collect.web import STARTED_S, read_web
@@ -69,12 +69,12 @@ def test_the_transaction_that_holds_the_cleaner_is_told_by_its_id(owner: Owner, 
     table = owner.own("uncleaned")
     owner.run(f"CREATE TABLE {table} (id int) {FULL}", *[f"INSERT INTO {table} VALUES (1)"] * 2)
     with Metastore(servers.instance(owner.lab, METASTORE, "node1"), timeout_s=60) as metastore:
-        (id,) = metastore.call("open_txns", shapes().OpenTxnRequest(1, "reader", "etl1")).txn_ids
+        (id,) = metastore.call("open_txns", thrift_types().OpenTxnRequest(1, "reader", "etl1")).txn_ids
         try:
             owner.run(f"ALTER TABLE {table} COMPACT 'major'")
             state = eventually(waiting, 240)
         finally:
-            metastore.call("abort_txn", shapes().AbortTxnRequest(id))
+            metastore.call("abort_txn", thrift_types().AbortTxnRequest(id))
     (one,) = (c for c in state.compactions if c.table == f"shop.{table}")
     assert one.cleaned_after > id
     assert f"transaction {id} of reader" in render_all(diagnose_cleaner(state, one))[0].text

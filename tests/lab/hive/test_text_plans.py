@@ -31,7 +31,7 @@ def in_order(plan: Plan) -> Plan:
 
 def both(real: Hive, text: str) -> tuple[Plan, Plan]:
     (query,) = reading.queries_of(Statement(name="q", text=text, database="shop"))
-    tables, conf = examine.explained(real, query).tables, examine.settings_of(query)
+    tables, conf = examine.build_context(real, query).tables, examine.settings_of(query)
     lines = (line for (line,) in real.run(f"EXPLAIN {text}", {**conf, **text_plan.AS_TEXT}).rows)
     of_text = old_plan.completed(text_plan.stages(lines), query, tables)
     return in_order(of_text), in_order(examine.plan(real, text, conf))

@@ -228,7 +228,7 @@ def test_a_table_that_was_altered_after_the_plan_is_not_compacted(
     owner.run(f"CREATE TABLE {owner.own('cut')} (s string) {FULL}", *["INSERT INTO cut VALUES ('abcdef')"] * 2)
     deployment = owner.lab.deployment("hive")
     start = saved(optional_bdops, tmp_path, "hive", "compact", "shop.cut")
-    (target,) = maintenance.compacting(deployment, "shop.cut", (), minor=False)
+    (target,) = maintenance.plan_compaction(deployment, "shop.cut", (), minor=False)
     owner.run("ALTER TABLE cut CHANGE s s varchar(2)")
     done = optional_bdops(*start, timeout_s=300)
     assert (done.returncode, "altered or replaced" in done.stderr) == (5, True), done.stderr

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import ENGINE, Hive
 from bdops.components.hive.advisor.multi_insert import SHARED_GROUPS
 from bdops.components.hive.advisor.sql import Statement
@@ -69,6 +69,6 @@ def save(kept: dict[str, Any], file: Path = FILE) -> None:
 
 def printed(hive: Hive, text: str, database: str = "told", within_bytes: int | None = None) -> str:
     """What `bdops hive advise` prints of this statement."""
-    found = advice(hive, Statement(name="q", text=text, database=database), prove_within_bytes=within_bytes)
+    found = analyze(hive, Statement(name="q", text=text, database=database), prove_within_bytes=within_bytes)
     assert found
     return "\n".join(line for line, _ in reports.lines(found))

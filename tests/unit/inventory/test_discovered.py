@@ -93,7 +93,7 @@ def test_how_a_server_is_named(text: str, host: str, port: int | None, tls: bool
 
 @pytest.mark.parametrize("text", ["", ":9092", "kafka1:x", "https://"])
 def test_what_is_no_address(text: str) -> None:
-    with pytest.raises(UsageError, match="no HOST:PORT"):
+    with pytest.raises(UsageError, match="expected HOST:PORT"):
         SeedAddress.of("kafka", text)
 
 

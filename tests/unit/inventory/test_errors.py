@@ -114,7 +114,7 @@ CASES: dict[str, tuple[str, int, str, str | None]] = {
     "roles of one process that disagree": (
         "    components:\n      queue: {hosts: n1, roles: {broker: {port: 1},\n        controller: {port: 2}}}\n",
         6,
-        "role controller says otherwise",
+        "role controller sets another value",
         "instances",
     ),
     "two ports of one instance": (

@@ -20,7 +20,7 @@ from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.flink.snapshots.presence import require_present
 from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hive.snapshots.repository import HiveVault
+from bdops.components.hive.snapshots.repository import HiveRepository
 from bdops.components.kafka.snapshots import repository as kafka_vault
 from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.planning import drill as kafka_drill
@@ -109,7 +109,7 @@ def test_a_kafka_topic_is_lost_only_if_all_topics_were_read(unread: dict[str, st
 
 
 def test_a_dropped_hive_database_shows_in_records_that_only_count_rows(tmp_path: Path) -> None:
-    repository = HiveVault.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
+    repository = HiveRepository.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
     records = [replace(ONE, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
     assert [(drop.snapshot, drop.definite) for drop in drops(repository.census(records))] == [("with-50", True)]
 

@@ -26,7 +26,7 @@ from bdops.components.hive.advisor import (
     writing,
 )
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained, Flaw, Hazard
+from bdops.components.hive.advisor.explained import Hazard, Issue, QueryContext
 from bdops.components.hive.advisor.prove import NotRun, Proof, Prover
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import StatementFailed
@@ -38,7 +38,7 @@ MAY_BE_WRONG, MAY_BE_MISSING = "its rows may be wrong:", "rows may be missing:"
 
 
 @dataclass(frozen=True, slots=True)
-class Tip:
+class Suggestion:
     problem: Problem
     proof: Proof | None = None
 
@@ -49,7 +49,7 @@ class Tip:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Advice:
+class Analysis:
     """The analysis of one statement.
 
     `tips` are sorted by the work that they save. `partitions`, `files` and `size_bytes` are what the query reads, and
@@ -62,7 +62,7 @@ class Advice:
     """
 
     statement: Statement
-    tips: tuple[Tip, ...] = ()
+    tips: tuple[Suggestion, ...] = ()
     partitions: int = 0
     all_partitions: int = 0
     files: int = 0
@@ -78,40 +78,42 @@ class Advice:
     is_refused: bool = False
 
 
-def advice(
+def analyze(
     hive: Hive, statement: Statement, *, prove_within_bytes: int | None = None, repeats: bool = False
-) -> Advice | None:
+) -> Analysis | None:
     """Analyze a statement. Return None if it reads no table and gets no note.
 
     With `prove_within_bytes`, test runs may read that much each. With `repeats` too, the smaller side of each join is
     searched for duplicate keys. Raises UsageError and StatementFailed for an invalid statement, and Unreachable.
     """
     queries = () if unplanned.VIEW.match(statement.text) else reading.queries_of(statement)
-    if not (contexts := [examine.explained(hive, query) for query in queries]):
+    if not (contexts := [examine.build_context(hive, query) for query in queries]):
         note = unplanned.without_a_plan(statement.text)
-        return Advice(statement=statement, notes=(note,)) if note else None
-    speeds = [_check_speed(hive, seen, prove_within_bytes) for seen in contexts]
-    shared = multi_insert.together(hive, contexts)
-    checked = [_check_result(hive, seen, prove_within_bytes) for seen in contexts]
+        return Analysis(statement=statement, notes=(note,)) if note else None
+    speeds = [_check_speed(hive, ctx, prove_within_bytes) for ctx in contexts]
+    shared = multi_insert.combine_inserts(hive, contexts)
+    checked = [_check_result(hive, ctx, prove_within_bytes) for ctx in contexts]
     analysis = _summarize(_measure_input(statement, contexts, shared), shared, speeds, checked)
     is_proving = prove_within_bytes is not None
     notes = [*(f"{MAY_BE_WRONG} {loss}" for loss in shared.losses), *shared.notes]
     notes += (note for speed in speeds for note in speed.notes)
-    for seen, speed, result in zip(contexts, speeds, checked, strict=True):
-        notes += (*seen.query.stands_for, *facts.of_tables(seen), *result.notes, *facts.of_plan(seen))
-        notes += _unexamined(seen, analysis.tips, speed, is_proving=is_proving)
+    for ctx, speed, result in zip(contexts, speeds, checked, strict=True):
+        notes += (*ctx.query.stands_for, *facts.of_tables(ctx), *result.notes, *facts.of_plan(ctx))
+        notes += _unexamined(ctx, analysis.tips, speed, is_proving=is_proving)
     notes += _risks_of_advice(contexts, analysis.tips, notes)
     notes += _closing_notes(contexts, analysis, checked, is_proving=is_proving)
     if repeats and prove_within_bytes is not None:
-        notes[:0] = (note for seen in contexts for note in prove.repeated_keys(hive, seen, prove_within_bytes))
+        notes[:0] = (note for ctx in contexts for note in prove.repeated_keys(hive, ctx, prove_within_bytes))
     return replace(analysis, notes=tuple(dict.fromkeys(notes)))
 
 
-def _measure_input(statement: Statement, contexts: Sequence[Explained], shared: multi_insert.Together) -> Advice:
+def _measure_input(
+    statement: Statement, contexts: Sequence[QueryContext], shared: multi_insert.CombinedInserts
+) -> Analysis:
     # The INSERTs of one statement read their FROM once.
-    scanned = (*(table for seen in contexts for table in seen.scanned), *shared.wider)
+    scanned = (*(table for ctx in contexts for table in ctx.scanned), *shared.wider)
     parts = {(table.full_name, part.name): part for table in scanned for part in table.parts}.values()
-    return Advice(
+    return Analysis(
         statement=statement,
         partitions=sum(bool(part.name) for part in parts),
         all_partitions=sum({table.full_name: len(table.partitions) for table in scanned}.values()),
@@ -119,16 +121,16 @@ def _measure_input(statement: Statement, contexts: Sequence[Explained], shared: 
         size_bytes=sum(part.known_bytes for part in parts),
         scanned_bytes=volume.scanned_bytes(contexts) | Counter({t.full_name: t.size_bytes for t in shared.wider}),
         is_sized=shared.is_known and all(map(volume.is_sized, contexts)),
-        stops_at=max((seen.plan.limit for seen in contexts if seen.plan.stops_early), default=0),
-        inlined=frozenset(text for seen in contexts for text in seen.query.inlined),
-        is_refused=any(any(writing.refusals(seen)) for seen in contexts),
+        stops_at=max((ctx.plan.limit for ctx in contexts if ctx.plan.stops_early), default=0),
+        inlined=frozenset(text for ctx in contexts for text in ctx.query.inlined),
+        is_refused=any(any(writing.refusals(ctx)) for ctx in contexts),
     )
 
 
 def _summarize(
-    analysis: Advice, shared: multi_insert.Together, speeds: Sequence[_Speed], checked: Sequence[_Result]
-) -> Advice:
-    tips = dict.fromkeys((*(tip for speed in speeds for tip in speed.tips), *map(Tip, shared.problems)))
+    analysis: Analysis, shared: multi_insert.CombinedInserts, speeds: Sequence[_Speed], checked: Sequence[_Result]
+) -> Analysis:
+    tips = dict.fromkeys((*(tip for speed in speeds for tip in speed.tips), *map(Suggestion, shared.problems)))
     return replace(
         analysis,
         tips=tuple(sorted(tips, key=lambda tip: (not tip.stands, -tip.problem.cost_bytes))),
@@ -138,62 +140,64 @@ def _summarize(
     )
 
 
-def _risks_of_advice(contexts: Sequence[Explained], tips: Sequence[Tip], notes: Sequence[str]) -> list[str]:
+def _risks_of_advice(contexts: Sequence[QueryContext], tips: Sequence[Suggestion], notes: Sequence[str]) -> list[str]:
     """Warn of what can go wrong if the user adds the clauses, or writes the copies, that bdops has suggested."""
     suggested = suggestions(notes).union(*(tip.problem.suggests for tip in tips))
-    risks = [note for seen in contexts for note in optimizer.cautions(seen, suggested)]
+    risks = [note for ctx in contexts for note in optimizer.cautions(ctx, suggested)]
     if "UNION ALL" in suggested:
-        risks += (note for seen in contexts for note in writing.subfolders(seen))
+        risks += (note for ctx in contexts for note in writing.subfolders(ctx))
     return [*risks, *copy_notes([tip.problem for tip in tips if tip.stands], notes)]
 
 
 def _closing_notes(
-    contexts: Sequence[Explained], analysis: Advice, checked: Sequence[_Result], *, is_proving: bool
+    contexts: Sequence[QueryContext], analysis: Analysis, checked: Sequence[_Result], *, is_proving: bool
 ) -> Iterator[str]:
     was_tested = any(result.was_tried for result in checked) or any(tip.proof for tip in analysis.tips)
     if is_proving and not was_tested and not analysis.not_proved:
         yield Note("nothing_to_prove")
     if any(tip.stands for tip in analysis.tips):
         return
-    calls = [call for seen in contexts for call in conversions.calls(seen) if not call.compares]
+    calls = [call for ctx in contexts for call in conversions.calls(ctx) if not call.compares]
     if calls and not is_proving and not analysis.is_doubted:
         yield Note("conversion_needs_prove", call=calls[0])
-    yield from _below_thresholds([table for seen in contexts for table in seen.scanned])
+    yield from _below_thresholds([table for ctx in contexts for table in ctx.scanned])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Speed:
     """The findings on the speed of one SELECT, and the notes from its test runs."""
 
-    tips: tuple[Tip, ...]
+    tips: tuple[Suggestion, ...]
     notes: tuple[str, ...]
     not_proved: str | None
 
 
-def _check_speed(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Speed:
-    guesses = list(lookups.unused_indexes(seen))
-    flaws = [*examine.findings(hive, seen), *guesses]
+def _check_speed(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None) -> _Speed:
+    guesses = list(lookups.unused_indexes(ctx))
+    flaws = [*examine.findings(hive, ctx), *guesses]
     proofs, counted, not_proved = {}, [], None
-    if prove_within_bytes is not None and prove.needs_a_run(seen, flaws):
-        proofs, counted, not_proved = _run_proofs(hive, seen, flaws, prove_within_bytes)
+    if prove_within_bytes is not None and prove.needs_a_run(ctx, flaws):
+        proofs, counted, not_proved = _run_proofs(hive, ctx, flaws, prove_within_bytes)
     proved = {n for n, proof in proofs.items() if proof.verdict == "proved"}
-    tips = [Tip(flaw.problem, proofs.get(n)) for n, flaw in enumerate(flaws) if n in proved or flaw not in guesses]
-    tips += [Tip(item) for item in counted if isinstance(item, Problem)]
+    tips = [
+        Suggestion(flaw.problem, proofs.get(n)) for n, flaw in enumerate(flaws) if n in proved or flaw not in guesses
+    ]
+    tips += [Suggestion(item) for item in counted if isinstance(item, Problem)]
     notes = [item for item in counted if isinstance(item, str)]
-    if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in seen.tables.values()):
+    if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in ctx.tables.values()):
         notes.append(Note("no_counters"))
     return _Speed(tips=tuple(tips), notes=tuple(notes), not_proved=not_proved)
 
 
 def _run_proofs(
-    hive: Hive, seen: Explained, flaws: Sequence[Flaw], most_bytes: int
+    hive: Hive, ctx: QueryContext, flaws: Sequence[Issue], most_bytes: int
 ) -> tuple[dict[int, Proof], list[Problem | str], str | None]:
     """Return the proofs by the index of their flaw, the findings and notes from counts, and why a run was refused."""
     proofs: dict[int, Proof] = {}
     counted: list[Problem | str] = []
     not_proved = None
     try:
-        prover = Prover(hive, seen, most_bytes)
+        prover = Prover(hive, ctx, most_bytes)
         try:
             for n, flaw in enumerate(flaws):
                 if flaw.has_new_form:
@@ -216,49 +220,49 @@ class _Result:
     is_shown: bool
 
 
-def _check_result(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Result:
-    query, tables = seen.query, seen.tables
-    wrong = list(results.notes(seen))
-    missing: list[Hazard | str] = [*pitfalls.dropped_nulls(query, tables), *hazards.lost_nulls(seen)]
-    missing += (*pitfalls.lost_by_like(query, tables), *optimizer.missing_rows(seen))
+def _check_result(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None) -> _Result:
+    query, tables = ctx.query, ctx.tables
+    wrong = list(results.notes(ctx))
+    missing: list[Hazard | str] = [*pitfalls.dropped_nulls(query, tables), *hazards.lost_nulls(ctx)]
+    missing += (*pitfalls.lost_by_like(query, tables), *optimizer.missing_rows(ctx))
     outcomes, trials = {}, conversions.Trials()
     if prove_within_bytes is not None:
-        trials = conversions.trials(hive, seen, prove_within_bytes)
+        trials = conversions.trials(hive, ctx, prove_within_bytes)
         wrong += trials.unread
         switches = dict.fromkeys(note.switch for note in (*wrong, *missing) if isinstance(note, Hazard))
-        outcomes = {switch: way_round.outcome(hive, seen, switch, prove_within_bytes) for switch in switches}
+        outcomes = {switch: way_round.outcome(hive, ctx, switch, prove_within_bytes) for switch in switches}
 
     def with_outcome(note: Hazard | str) -> str:
         return f"{note} {outcomes[note.switch].said}" if outcomes and isinstance(note, Hazard) else str(note)
 
     notes = (
-        *writing.refusals(seen),
+        *writing.refusals(ctx),
         *(f"{MAY_BE_WRONG} {with_outcome(note)}" for note in wrong),
         *trials.remarks,
-        *writing.split_rows(query, seen.scanned, seen.target),
+        *writing.split_rows(query, ctx.scanned, ctx.target),
         *(f"{MAY_BE_MISSING} {with_outcome(note)}" for note in missing),
         *pitfalls.doubled_by_merge(query, tables),
-        *writing.kept_by_overwrite(seen),
+        *writing.kept_by_overwrite(ctx),
         *pitfalls.binary_shapes(query),
         *pitfalls.lost_blanks(query, tables),
         *pitfalls.partial_order(query),
         *pitfalls.unordered_lists(query),
         *pitfalls.misread_clauses(query, tables),
-        *writing.union_subfolders(seen),
+        *writing.union_subfolders(ctx),
     )
     is_shown = any(outcome.is_shown for outcome in outcomes.values())
     return _Result(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
 
 
-def _unexamined(seen: Explained, tips: Sequence[Tip], speed: _Speed, *, is_proving: bool) -> Iterator[str]:
+def _unexamined(ctx: QueryContext, tips: Sequence[Suggestion], speed: _Speed, *, is_proving: bool) -> Iterator[str]:
     """Name the rules that could not be evaluated, because they count rows."""
     if not is_proving:
-        if not seen.query.unsure and prove.needs_a_run(seen, ()):
+        if not ctx.query.unsure and prove.needs_a_run(ctx, ()):
             yield Note("skew_needs_prove")
         return
-    is_counted = not speed.not_proved and keys.are_all_counted(seen)
+    is_counted = not speed.not_proved and keys.are_all_counted(ctx)
     if not is_counted and not any(tip.problem.rule == "SKEWED_KEY" for tip in tips):
-        yield from keys.uncounted(seen)
+        yield from keys.uncounted(ctx)
 
 
 def _below_thresholds(scanned: Sequence[Table]) -> Iterator[str]:

@@ -15,7 +15,7 @@ class Script:
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class Request:
     """The options of one `hive advise` run.
 
     `script` is None to analyze the running queries. `older` is the version to compare with. `prove_within_bytes` limits

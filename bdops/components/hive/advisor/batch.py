@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bdops.components.hive.advisor import growth, reading, refusals, volume
-from bdops.components.hive.advisor.advise import Advice, advice
-from bdops.components.hive.advisor.asked import Asked, Script
-from bdops.components.hive.advisor.examine import Hive, NeedsScriptTable, SubstituteFailed, explained, opened
+from bdops.components.hive.advisor.advise import Analysis, analyze
+from bdops.components.hive.advisor.asked import Request, Script
+from bdops.components.hive.advisor.examine import Hive, NeedsScriptTable, SubstituteFailed, build_context, open_hive
 from bdops.components.hive.advisor.prove import refuse_local_mode
 from bdops.components.hive.advisor.running import plain, running_statements, slow_compiles, with_guess
 from bdops.components.hive.advisor.script import statements
@@ -23,39 +23,41 @@ from bdops.errors import BdopsError, UsageError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Advised:
+class BatchResult:
     """The analyses of a script, and in `old` those of its older version.
 
     `failed` maps each statement or server that could not be analyzed to the reason. `unmeasured` names the statements
     that `pairs` and the totals do not cover.
     """
 
-    advices: Sequence[Advice]
-    old: Sequence[Advice] | None
+    advices: Sequence[Analysis]
+    old: Sequence[Analysis] | None
     failed: Mapping[str, str]
     changes: Sequence[Change] = ()
     pairs: Sequence[growth.Pair] = ()
     unmeasured: Sequence[str] = ()
 
 
-def advised(deployment: Deployment, asked: Asked, doing: Callable[[str], None], *, timeout_s: float) -> Advised:
+def analyze_batch(
+    deployment: Deployment, request: Request, doing: Callable[[str], None], *, timeout_s: float
+) -> BatchResult:
     """Analyze the request.
 
     Raises UsageError for command-line SQL without a SELECT, the error of its only statement if that fails, and NotRun
     if a proof could crash HiveServer2.
     """
-    database = asked.database.lower()
-    if asked.script:
-        given, failed = _parse(asked.script, asked), {}
+    database = request.database.lower()
+    if request.script:
+        given, failed = _parse(request.script, request), {}
     else:
         given, failed = running_statements(deployment, database, timeout_s)
-    older = _parse(asked.older, asked) if asked.older else None
+    older = _parse(request.older, request) if request.older else None
     slow = slow_compiles(deployment)
-    with opened(deployment, timeout_s=timeout_s, deadline_s=asked.deadline_s) as hive:
-        if asked.prove_within_bytes is not None and not deployment.settings.prove_in_local_mode:
+    with open_hive(deployment, timeout_s=timeout_s, deadline_s=request.deadline_s) as hive:
+        if request.prove_within_bytes is not None and not deployment.settings.prove_in_local_mode:
             refuse_local_mode(hive)
-        batch = _Batch(hive, asked, given, older, slow, failed, doing)
-        new = batch.analyze_all(given, asked.prove_within_bytes)
+        batch = _Batch(hive, request, given, older, slow, failed, doing)
+        new = batch.analyze_all(given, request.prove_within_bytes)
         old = None if older is None else batch.analyze_all(older, None, "old ")
         changed = batch.prove_changes(old, new)
     if batch.is_inline and not new and not failed:
@@ -63,16 +65,16 @@ def advised(deployment: Deployment, asked: Asked, doing: Callable[[str], None], 
         raise UsageError("the SQL contains no SELECT", hint=hint)
     new = list(with_withheld(new))
     if old is None or older is None:
-        return Advised(advices=new, old=None, failed=failed)
+        return BatchResult(advices=new, old=None, failed=failed)
     old, new = growth.counted_once(old), growth.counted_once(new)
     pairs = growth.pairs(old, new) if old and not failed else []
     unmeasured = growth.unmeasured(older, given, new)
-    return Advised(advices=new, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
+    return BatchResult(advices=new, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
 
 
-def _parse(script: Script, asked: Asked) -> list[Statement]:
+def _parse(script: Script, request: Request) -> list[Statement]:
     name = script.file or "query"
-    return statements(script.text, database=asked.database.lower(), name=name, variables=asked.variables)
+    return statements(script.text, database=request.database.lower(), name=name, variables=request.variables)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +82,7 @@ class _Batch:
     """Analyzes statements in one session, and adds those that fail to `failed`."""
 
     hive: Hive
-    asked: Asked
+    asked: Request
     given: Sequence[Statement]
     older: Sequence[Statement] | None
     slow_to_compile: Mapping[str, str]
@@ -91,7 +93,7 @@ class _Batch:
     def is_inline(self) -> bool:
         return self.asked.script is not None and self.asked.script.file is None
 
-    def analyze_all(self, batch: Sequence[Statement], most_bytes: int | None, label: str = "") -> list[Advice]:
+    def analyze_all(self, batch: Sequence[Statement], most_bytes: int | None, label: str = "") -> list[Analysis]:
         analyses = []
         for statement in batch:
             self.show_progress(f"analyzing {label}{statement.name}")
@@ -107,7 +109,7 @@ class _Batch:
                 self.failed[label + statement.name] = reason
         return analyses
 
-    def prove_changes(self, old: Sequence[Advice] | None, new: Sequence[Advice]) -> list[Change]:
+    def prove_changes(self, old: Sequence[Analysis] | None, new: Sequence[Analysis]) -> list[Change]:
         # A failed statement is missing from its list, so the others would be paired wrongly.
         if not old or self.failed or self.asked.prove_within_bytes is None:
             return []
@@ -115,13 +117,13 @@ class _Batch:
         before, after = ([analysis.statement for analysis in version] for version in (old, new))
         return list(changes(self.hive, before, after, self.asked.prove_within_bytes))
 
-    def _analyze(self, statement: Statement, most_bytes: int | None) -> Advice | None:
+    def _analyze(self, statement: Statement, most_bytes: int | None) -> Analysis | None:
         if reason := self.slow_to_compile.get(plain(statement.text)):
             raise UsageError(f"bdops does not request its plan: {reason}", where=statement.name)
-        analysis = advice(self.hive, statement, prove_within_bytes=most_bytes, repeats=True)
+        analysis = analyze(self.hive, statement, prove_within_bytes=most_bytes, repeats=True)
         if analysis and growth.is_view(statement) and self._differs(statement):
             # Hive explains the queries of both versions with the view that it has now.
-            contexts = [explained(self.hive, query) for query in reading.queries_of(statement)]
+            contexts = [build_context(self.hive, query) for query in reading.queries_of(statement)]
             return replace(analysis, scanned_bytes=volume.scanned_bytes(contexts))
         return with_guess(analysis) if analysis and not self.asked.script else analysis
 
@@ -144,11 +146,11 @@ class _Batch:
         return refusals.next_step(error.message, statement)
 
 
-def with_withheld(advices: Sequence[Advice]) -> Iterator[Advice]:
+def with_withheld(advices: Sequence[Analysis]) -> Iterator[Analysis]:
     """Add a note for each setting that was withheld from Hive, at the first statement that it affects."""
-    told: set[str] = set()
+    reported: set[str] = set()
     for result in advices:
-        new = sorted(result.statement.withheld - told)
-        told.update(new)
+        new = sorted(result.statement.withheld - reported)
+        reported.update(new)
         note = Note("settings_withheld", settings=format_list(new, len(new)))
         yield replace(result, notes=(*result.notes, note)) if new else result

@@ -10,12 +10,12 @@ from sqlglot import exp
 
 from bdops.components.hive.advisor import hazards, prove, sql
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import MOST_PARTITIONS, NotRun, Proof, Prover
 from bdops.components.hive.tables.facts import Table
 
 
-def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Proof:
+def compare(hive: Hive, old: QueryContext, new: QueryContext, most_bytes: int) -> Proof:
     """Run both queries on the same subset. Raises NotRun and StatementFailed."""
     # Check first: with the other query's partitions added, a join would not appear to multiply its rows.
     prove.refuse_unbounded(old)
@@ -51,12 +51,12 @@ def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Pro
                 "small copy"
             )
     proof = before.proof_of(before.answer(old.query, {}), after.answer(new.query, {}))
-    if proof.equal is False and (why := prove.by_chance(old)):
+    if proof.equal is False and (why := prove.nondeterministic_part(old)):
         raise NotRun(f"the rows differ, as they may between two runs of the old one: compare both without {why}")
     return replace(proof, partitions=prove.hidden_gain(*map(prove.by_table, (old.tables, new.tables, before.cut))))
 
 
-def tables_of_both(old: Explained, new: Explained) -> dict[str, Table]:
+def tables_of_both(old: QueryContext, new: QueryContext) -> dict[str, Table]:
     """Return the tables with the partitions that either query reads, newest last."""
     tables = {**old.tables, **new.tables}
     for name in old.tables.keys() & new.tables.keys():
@@ -72,7 +72,7 @@ def _fixes_a_key(whole: Table, cut: Table) -> bool:
     return any(count(cut, place) == 1 < count(whole, place) for place in range(len(whole.keys)))
 
 
-def lone_totals(seen: Explained, other: Explained, table: Table) -> Iterator[str]:
+def lone_totals(ctx: QueryContext, other: QueryContext, table: Table) -> Iterator[str]:
     """Yield the aggregates of a table that a subquery filters by, and that `other` may have replaced by a constant.
 
     The maximum of the first partition key is exempt, because the subset contains the newest partitions.
@@ -82,9 +82,9 @@ def lone_totals(seen: Explained, other: Explained, table: Table) -> Iterator[str
         return type(total), frozenset(node.name for node in total.find_all(exp.Column))
 
     known = {(exp.Max, frozenset(list(table.keys)[:1])), *map(key, other.query.tree.find_all(exp.AggFunc))}
-    for total in seen.query.tree.find_all(exp.AggFunc):
+    for total in ctx.query.tree.find_all(exp.AggFunc):
         select = total.parent_select
         if not select or not select.find_ancestor(exp.Predicate) or select.args.get("group") or key(total) in known:
             continue
-        if any(sql.table_named(seen.query, node, {table.full_name: table}) for node in select.find_all(exp.Table)):
+        if any(sql.table_named(ctx.query, node, {table.full_name: table}) for node in select.find_all(exp.Table)):
             yield total.sql("hive")

@@ -18,7 +18,7 @@ from sqlglot.optimizer.scope import find_all_in_scope
 
 from bdops.components.hive.advisor import lineage, sql
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import NotRun, Prover
 from bdops.components.hive.advisor.sql import Origin, Query
 from bdops.components.hive.client.server import StatementFailed
@@ -81,12 +81,12 @@ class Trials:
     remarks: tuple[str, ...] = ()
 
 
-def calls(seen: Explained) -> list[Call]:
+def calls(ctx: QueryContext) -> list[Call]:
     """Return the first few calls, except those that are expected to fail and those behind a view that may hide rows."""
-    query, found = seen.query, dict[tuple[str, str], Call]()
-    in_views = {table.name for tree in lineage.trees(query, seen.tables)[1:] for table in tree.find_all(exp.Table)}
+    query, found = ctx.query, dict[tuple[str, str], Call]()
+    in_views = {table.name for tree in lineage.trees(query, ctx.tables)[1:] for table in tree.find_all(exp.Table)}
     validated = _validated_columns(query)
-    for _, select in lineage.selects(query, seen.tables):
+    for _, select in lineage.selects(query, ctx.tables):
         for column in find_all_in_scope(select.tree, exp.Column):
             if not ((origin := select.origin(column)) and origin.is_text and origin.table.has_files):
                 continue
@@ -129,30 +129,30 @@ def _in_functions(node: exp.Expr) -> Iterator[exp.Column]:
     return (column for one in node.find_all(exp.Func) for column in one.find_all(exp.Column))
 
 
-def trials(hive: Hive, seen: Explained, most_bytes: int) -> Trials:
+def trials(hive: Hive, ctx: QueryContext, most_bytes: int) -> Trials:
     """Run each call once, without the query's conditions and within `most_bytes`. Raises Unreachable."""
 
     @cache
     def prover(table: str) -> Prover:
-        return Prover(hive, replace(seen, tables={table: seen.tables[table]}), most_bytes)
+        return Prover(hive, replace(ctx, tables={table: ctx.tables[table]}), most_bytes)
 
     unread, remarks = [], []
-    for call in calls(seen):
+    for call in calls(ctx):
         values = f"substr({statements.quoted(call.origin.column)}, 1, {SHOWN_CHARACTERS}), {call.trial}"
         try:
-            said = note(call, prover(call.origin.table.full_name).first_rows(call.origin, values, ROWS))
+            text = note(call, prover(call.origin.table.full_name).first_rows(call.origin, values, ROWS))
         except NotRun as e:
             remarks.append(Note("conversion_not_tried", call=call, reason=e.message))
             continue
         except StatementFailed:
             remarks.append(Note("conversion_trial_failed", call=call))
             continue
-        if said and call.compares:  # max is often used only to pick any value of a group.
-            remarks.append(said)
-        elif said and may_leave_out(seen.query, call):
-            remarks.append(said.followed_by("That does no harm if the query's conditions exclude those rows."))
-        elif said:
-            unread.append(said)
+        if text and call.compares:  # max is often used only to pick any value of a group.
+            remarks.append(text)
+        elif text and may_leave_out(ctx.query, call):
+            remarks.append(text.followed_by("That does no harm if the query's conditions exclude those rows."))
+        elif text:
+            unread.append(text)
     return Trials(tuple(unread), tuple(remarks))
 
 

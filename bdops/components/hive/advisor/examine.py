@@ -22,8 +22,8 @@ from bdops.components.hive.advisor import (
     switches,
     text_plan,
 )
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
-from bdops.components.hive.advisor.optimizer import CBO, passed_over
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
+from bdops.components.hive.advisor.optimizer import CBO, skipped_by_optimizer
 from bdops.components.hive.advisor.plan import Plan, inputs_in, plan_of, without_cbo
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT, has_guessed_sizes
 from bdops.components.hive.advisor.sql import Origin, Query, edited, only_limits, placed, unplaced
@@ -104,14 +104,14 @@ class Servers:
     def view_text(self, name: str) -> str:
         database, _, short = name.partition(".")
         try:
-            told = self.metastore.tables(database, [short])
+            reported = self.metastore.tables(database, [short])
         except CallFailed:
             return ""  # Hive reports the problem when it compiles the query.
-        return next((item.viewExpandedText or "" for item in told if item.tableType == "VIRTUAL_VIEW"), "")
+        return next((item.viewExpandedText or "" for item in reported if item.tableType == "VIRTUAL_VIEW"), "")
 
 
 @contextmanager
-def opened(deployment: Deployment, *, timeout_s: float, deadline_s: float) -> Iterator[Hive]:
+def open_hive(deployment: Deployment, *, timeout_s: float, deadline_s: float) -> Iterator[Hive]:
     """Open a session and a metastore connection. Raises Unreachable, NotAuthorised and ConfigError."""
     timeout_s = max(timeout_s, collect.ANSWER_S)
     with (
@@ -142,16 +142,16 @@ def _said(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]
 def _formatted(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> str | None:
     """Run EXPLAIN FORMATTED. Return None if only the plain EXPLAIN shows the real plan (see `text_plan`)."""
     try:
-        said = "".join(_said(hive, f"FORMATTED {how}", text, conf))
+        message = "".join(_said(hive, f"FORMATTED {how}", text, conf))
     except StatementFailed as e:
         if e.code == "HIVE_STATEMENT_LATE":
             raise
         return None  # Some queries need the optimizer. If the query is invalid, the plain EXPLAIN reports that.
-    if '"cboInfo":"Plan not optimized by CBO."' in said:  # Hive also reports this if it has proved the result empty.
+    if '"cboInfo":"Plan not optimized by CBO."' in message:  # Hive also reports this if it has proved the result empty.
         with suppress(StatementFailed):
             if "Plan optimized by CBO." in _said(hive, "", text, {**conf, "hive.explain.user": "true"}):
                 return None
-    return None if '"cboInfo":"Plan not optimized by CBO due to missing statistics' in said else said
+    return None if '"cboInfo":"Plan not optimized by CBO due to missing statistics' in message else message
 
 
 def _odd(error: Exception) -> StatementFailed:
@@ -169,15 +169,15 @@ def inputs(hive: Hive, text: str, conf: Mapping[str, str]) -> dict[str, tuple[st
 def plan(hive: Hive, text: str, conf: Mapping[str, str], of: tuple[Query, Mapping[str, Table]] | None = None) -> Plan:
     """Return the plan of a SELECT. On Hive 2, scans get table names only if `of` is given. Raises StatementFailed."""
     try:
-        said = json.loads(_formatted(hive, "", text, conf) or "{}")
-        stages = said["STAGE PLANS"] if said else text_plan.stages(_said(hive, "", text, {**conf, **AS_TEXT}))
-        told = old_plan.completed(stages, *of) if of and old_plan.is_old(stages) else plan_of(stages)
-        return replace(told, without_cbo=without_cbo(said.get("cboInfo", "")))
+        message = json.loads(_formatted(hive, "", text, conf) or "{}")
+        stages = message["STAGE PLANS"] if message else text_plan.stages(_said(hive, "", text, {**conf, **AS_TEXT}))
+        reported = old_plan.completed(stages, *of) if of and old_plan.is_old(stages) else plan_of(stages)
+        return replace(reported, without_cbo=without_cbo(message.get("cboInfo", "")))
     except (ValueError, KeyError) as e:
         raise _odd(e) from None
 
 
-def explained(hive: Hive, query: Query) -> Explained:
+def build_context(hive: Hive, query: Query) -> QueryContext:
     """Collect the plan and tables of a query. Raises StatementFailed if Hive rejects it."""
     hive.run(statements.use(query.statement.database), {})
     conf = settings_of(query)
@@ -192,19 +192,25 @@ def explained(hive: Hive, query: Query) -> Explained:
     hive.run(statements.use(query.statement.database), {})
     is_old = any(table.before_4 for table in tables.values())
     indexes = setting(hive, conf, INDEX_FILTER) if is_old else conf.get(INDEX_FILTER, "")
-    told = _sorted_apart(query, plan(hive, query.text, conf, (query, tables)))
-    if query.fills_a_table and not query.must_scan and Explained(query=query, plan=told, tables=tables).from_statistics:
-        return explained(hive, replace(query, must_scan=True))
-    if query.written and told.without_tasks:  # An INSERT has tasks even if its SELECT alone has none.
-        told = replace(told, map_reduce=setting(hive, conf, ENGINE).lower() == "mr")
-    if told.stops_early and only_limits(query.tree) and _is_within(told.limit, tables):
-        told = replace(told, stops_early=False)
-    seen = Explained(query=query, plan=told, tables=tables, target=target, uses_indexes=indexes.lower() != "false")
-    if passed_over(seen):
+    reported = _sorted_apart(query, plan(hive, query.text, conf, (query, tables)))
+    if (
+        query.fills_a_table
+        and not query.must_scan
+        and QueryContext(query=query, plan=reported, tables=tables).from_statistics
+    ):
+        return build_context(hive, replace(query, must_scan=True))
+    if query.written and reported.without_tasks:  # An INSERT has tasks even if its SELECT alone has none.
+        reported = replace(reported, map_reduce=setting(hive, conf, ENGINE).lower() == "mr")
+    if reported.stops_early and only_limits(query.tree) and _is_within(reported.limit, tables):
+        reported = replace(reported, stops_early=False)
+    seen = QueryContext(
+        query=query, plan=reported, tables=tables, target=target, uses_indexes=indexes.lower() != "false"
+    )
+    if skipped_by_optimizer(seen):
         seen = replace(seen, uses_cbo=False)
     elif hazards.depends_on_cbo(seen):
         seen = replace(seen, uses_cbo=setting(hive, conf, CBO).lower() != "false")
-    return replace(seen, plan=replace(told, wrong_decimals=_wrong_decimals(hive, seen, query.text, conf)))
+    return replace(seen, plan=replace(reported, wrong_decimals=_wrong_decimals(hive, seen, query.text, conf)))
 
 
 def _is_within(limit: int, tables: Mapping[str, Table]) -> bool:
@@ -215,24 +221,24 @@ def _is_within(limit: int, tables: Mapping[str, Table]) -> bool:
     return is_counted and rules.MANY_ROWS <= sum(table.rows for table in tables.values()) <= limit
 
 
-def _wrong_decimals(hive: Hive, seen: Explained, text: str, conf: Mapping[str, str]) -> bool | None:
-    if not plan_hazards.uses_decimals(seen) or any(table.before_3 for table in seen.tables.values()):
+def _wrong_decimals(hive: Hive, ctx: QueryContext, text: str, conf: Mapping[str, str]) -> bool | None:
+    if not plan_hazards.uses_decimals(ctx) or any(table.before_3 for table in ctx.tables.values()):
         return False  # Hive 2 has no short decimals.
-    if seen.query.written:  # An INSERT has tasks even if its SELECT alone has none.
+    if ctx.query.written:  # An INSERT has tasks even if its SELECT alone has none.
         conf = {**conf, "hive.fetch.task.conversion": "none"}
     try:
-        asked = ("VECTORIZATION EXPRESSION", reading.with_values(seen.query, text))
-        said = _formatted(hive, *asked, conf) or "\n".join(_said(hive, *asked, {**conf, **AS_TEXT}))
+        asked = ("VECTORIZATION EXPRESSION", reading.with_values(ctx.query, text))
+        message = _formatted(hive, *asked, conf) or "\n".join(_said(hive, *asked, {**conf, **AS_TEXT}))
     except (StatementFailed, UsageError):
         return None
-    return plan_hazards.wrong_decimals(said)
+    return plan_hazards.wrong_decimals(message)
 
 
-def _other_plan(hive: Hive, seen: Explained, text: str, settings: Mapping[str, str]) -> Plan:
+def _other_plan(hive: Hive, ctx: QueryContext, text: str, settings: Mapping[str, str]) -> Plan:
     """Return the plan of a rewritten form of the query."""
-    conf = {**settings_of(seen.query), **settings}
-    told = _sorted_apart(seen.query, plan(hive, text, conf, (seen.query, seen.tables)))
-    return replace(told, wrong_decimals=_wrong_decimals(hive, seen, text, conf))
+    conf = {**settings_of(ctx.query), **settings}
+    reported = _sorted_apart(ctx.query, plan(hive, text, conf, (ctx.query, ctx.tables)))
+    return replace(reported, wrong_decimals=_wrong_decimals(hive, ctx, text, conf))
 
 
 def setting(hive: Hive, conf: Mapping[str, str], key: str) -> str:
@@ -240,13 +246,13 @@ def setting(hive: Hive, conf: Mapping[str, str], key: str) -> str:
     return conf.get(key) or "".join(row[0] for row in hive.run(f"SET {key}", {}).rows).partition("=")[2]
 
 
-def _sorted_apart(query: Query, told: Plan) -> Plan:
+def _sorted_apart(query: Query, reported: Plan) -> Plan:
     """Correct the plan of a lone SORT BY. EXPLAIN shows it like an ORDER BY, but Hive uses several reducers."""
     clauses = query.tree.find_all(exp.Order, exp.Limit, exp.Distribute, exp.Cluster)
     if {type(clause) for clause in clauses if not isinstance(clause.parent, exp.Window)} != {exp.Sort}:
-        return told
-    flows = (replace(f, kind="shuffle") if (f.kind, f.work) == ("one task", "sort") else f for f in told.flows)
-    return replace(told, flows=tuple(flows))
+        return reported
+    flows = (replace(f, kind="shuffle") if (f.kind, f.work) == ("one task", "sort") else f for f in reported.flows)
+    return replace(reported, flows=tuple(flows))
 
 
 def _target(hive: Hive, query: Query) -> Table | None:
@@ -284,72 +290,72 @@ def taken(hive: Hive, query: Query, conf: Mapping[str, str]) -> tuple[Query, dic
     raise errors[0]
 
 
-def findings(hive: Hive, seen: Explained) -> list[Flaw]:
+def findings(hive: Hive, ctx: QueryContext) -> list[Issue]:
     """Return all findings that do not need the query to run."""
-    changed = seen.query.statement.changed  # The newest partition of these tables is not known yet.
+    changed = ctx.query.statement.changed  # The newest partition of these tables is not known yet.
     newest = (
         rules.newest_finding(
             subquery,
             None if subquery.is_narrowed or subquery.asked.table.name in changed else _largest(hive, subquery.asked),
         )
-        for subquery in rules.newest_subqueries(seen)
+        for subquery in rules.newest_subqueries(ctx)
     )
     found = (
-        *(_with_implied_keys(hive, seen, finding) for finding in rules.findings(seen)),
-        *one_task.findings(seen),
+        *(_with_implied_keys(hive, ctx, finding) for finding in rules.findings(ctx)),
+        *one_task.findings(ctx),
         *newest,
-        *_broadcast(hive, seen),
-        *_switched_off(hive, seen),
+        *_broadcast(hive, ctx),
+        *_switched_off(hive, ctx),
     )
     return [
-        rules.with_text(seen.query, _checked(hive, seen, candidate)) for candidate in hazards.guarded(seen, list(found))
+        rules.with_text(ctx.query, _checked(hive, ctx, candidate)) for candidate in hazards.guarded(ctx, list(found))
     ]
 
 
-def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
+def _with_implied_keys(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
     """Turn ALL_PARTITIONS into OR_OVER_JOIN if Hive confirms that the rewrite reads at most half of them."""
-    if found.problem.rule != "ALL_PARTITIONS" or seen.query.stands_for:
+    if found.problem.rule != "ALL_PARTITIONS" or ctx.query.stands_for:
         return found
     name = found.problem.table
     for one in (
         candidate
-        for candidate in rewrites.implied_keys(seen.query, seen.tables)
+        for candidate in rewrites.implied_keys(ctx.query, ctx.tables)
         if candidate.origin.table.full_name == name
     ):
         with suppress(StatementFailed):
-            left = inputs(hive, edited(seen.query.text, (one.edit,)), settings_of(seen.query)).get(name, ())
+            left = inputs(hive, edited(ctx.query.text, (one.edit,)), settings_of(ctx.query)).get(name, ())
             if 2 * len(left) <= len(one.origin.table.parts):
                 remedy = (
                     "Each side of the OR names partitions. Repeat those conditions separately, and Hive reads "
                     f"{len(left)}."
                 )
-                return Flaw(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (one.edit,))
+                return Issue(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (one.edit,))
     return found
 
 
-def _checked(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
+def _checked(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
     """Drop the finding's rewrite if the plan of that rewrite can return wrong rows."""
-    if not found.has_new_form or not plan_hazards.are_possible(seen):
+    if not found.has_new_form or not plan_hazards.are_possible(ctx):
         return found
     try:
-        other = _other_plan(hive, seen, edited(seen.query.text, found.edits), found.settings)
+        other = _other_plan(hive, ctx, edited(ctx.query.text, found.edits), found.settings)
     except StatementFailed as e:
         return hazards.held(
             found, f"Hive returned no plan for the rewrite: {e.message}. Compare the rows of both forms."
         )
-    why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.of_other(seen, other))
+    why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.of_other(ctx, other))
     return hazards.held(found, why) if why else found
 
 
-def _switched_off(hive: Hive, seen: Explained) -> Iterator[Flaw]:
+def _switched_off(hive: Hive, ctx: QueryContext) -> Iterator[Issue]:
     """Report a disabled optimization only if Hive's own plan is better with it enabled."""
-    for key in switches.switched_off(seen) if any(map(rules.is_large, seen.scanned)) else ():
-        other = _other_plan(hive, seen, seen.query.text, {key: "true"})
-        is_better = any(then * 2 <= now > 0 for now, then in zip(_costs(seen.plan), _costs(other), strict=True))
-        if key.startswith("hive.auto.convert.join") and has_guessed_sizes(seen):
+    for key in switches.switched_off(ctx) if any(map(rules.is_large, ctx.scanned)) else ():
+        other = _other_plan(hive, ctx, ctx.query.text, {key: "true"})
+        is_better = any(then * 2 <= now > 0 for now, then in zip(_costs(ctx.plan), _costs(other), strict=True))
+        if key.startswith("hive.auto.convert.join") and has_guessed_sizes(ctx):
             continue
-        if is_better and not hazards.needs_off(seen, key, other) and not any(plan_hazards.of_other(seen, other)):
-            yield switches.finding(seen, key)
+        if is_better and not hazards.needs_off(ctx, key, other) and not any(plan_hazards.of_other(ctx, other)):
+            yield switches.finding(ctx, key)
 
 
 def _costs(one: Plan) -> tuple[int, ...]:
@@ -370,13 +376,13 @@ def _largest(hive: Hive, key: Origin) -> str | None:
     return None
 
 
-def _broadcast(hive: Hive, seen: Explained) -> Iterator[Flaw]:
+def _broadcast(hive: Hive, ctx: QueryContext) -> Iterator[Issue]:
     """Check whether a higher broadcast limit changes Hive's plan. The usual ceiling is a third of a container."""
-    is_product = seen.plan.cross_rows >= rules.CROSS_ROWS  # A broadcast does not reduce a cross product.
-    is_large = any(map(rules.is_large, seen.scanned))
-    if is_product or not seen.plan.shuffle_joins or not is_large or has_guessed_sizes(seen):
+    is_product = ctx.plan.cross_rows >= rules.CROSS_ROWS  # A broadcast does not reduce a cross product.
+    is_large = any(map(rules.is_large, ctx.scanned))
+    if is_product or not ctx.plan.shuffle_joins or not is_large or has_guessed_sizes(ctx):
         return
-    conf = settings_of(seen.query)
+    conf = settings_of(ctx.query)
 
     def number(key: str) -> int:
         value = setting(hive, conf, key)
@@ -388,6 +394,6 @@ def _broadcast(hive: Hive, seen: Explained) -> Iterator[Flaw]:
     )
     higher = min(limit * HIGHER_LIMIT, container_mb * MIB // 3)
     if higher > limit:
-        other = plan(hive, seen.query.text, {**conf, BROADCAST_LIMIT: str(higher)}, (seen.query, seen.tables))
-        if other.shuffle_joins < seen.plan.shuffle_joins and other.sent_bytes * FEWER_SENT <= seen.plan.sent_bytes:
-            yield rules.broadcast_finding(seen, limit, higher)
+        other = plan(hive, ctx.query.text, {**conf, BROADCAST_LIMIT: str(higher)}, (ctx.query, ctx.tables))
+        if other.shuffle_joins < ctx.plan.shuffle_joins and other.sent_bytes * FEWER_SENT <= ctx.plan.sent_bytes:
+            yield rules.broadcast_finding(ctx, limit, higher)

@@ -26,7 +26,7 @@ class Hazard:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Explained:
+class QueryContext:
     """A query with its plan and the tables that it reads. Each table's `parts` are the partitions that are read.
 
     `target` is the table that an INSERT fills. `uses_indexes` means that INDEX_FILTER is on, the default since Hive 4.
@@ -96,7 +96,7 @@ class Explained:
 
 
 @dataclass(frozen=True, slots=True)
-class Flaw:
+class Issue:
     """A problem with a query. `edits` and `settings` describe a rewrite that returns the same rows."""
 
     problem: Problem

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor import partitions, rules
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.note import Note
 from bdops.components.hive.tables.notes import notes as notes_on
@@ -15,22 +15,22 @@ from bdops.components.hive.tables.notes import of_foreign
 from bdops.core.units import format_list
 
 
-def of_tables(seen: Explained) -> Iterator[str]:
-    for table in seen.tables.values():
-        yield from _unexamined_table(seen, table)
-    for table in (table for table in seen.scanned if table.parts):
+def of_tables(ctx: QueryContext) -> Iterator[str]:
+    for table in ctx.tables.values():
+        yield from _unexamined_table(ctx, table)
+    for table in (table for table in ctx.scanned if table.parts):
         if any((part.size_bytes, part.on_disk) == (None, None) for part in table.parts):
             yield Note("size_unknown", table=table.full_name)
         yield from notes_on(table)
-    if any(scan.pruned_late for scan in seen.plan.scans):
+    if any(scan.pruned_late for scan in ctx.plan.scans):
         yield Note("dynamic_pruning")
-    if seen.from_statistics and seen.query.tree.find(exp.AggFunc):
+    if ctx.from_statistics and ctx.query.tree.find(exp.AggFunc):
         yield Note("answered_from_statistics")
 
 
-def _unexamined_table(seen: Explained, table: Table) -> Iterator[str]:
+def _unexamined_table(ctx: QueryContext, table: Table) -> Iterator[str]:
     # Hive 4 lists no partitions for an aggregate that it answers from their statistics.
-    is_answered = seen.plan.without_tasks and not seen.plan.scans and seen.query.tree.find(exp.AggFunc)
+    is_answered = ctx.plan.without_tasks and not ctx.plan.scans and ctx.query.tree.find(exp.AggFunc)
     if table.format == "other" and not table.is_countable:
         yield from of_foreign(table)
         if table.iceberg:
@@ -38,18 +38,18 @@ def _unexamined_table(seen: Explained, table: Table) -> Iterator[str]:
         else:
             yield Note("unknown_format_not_checked", table=table.full_name)
     elif table.keys and table.has_files and not table.parts and not is_answered:
-        yield partitions.why_none(table, seen.plan.scans)
+        yield partitions.why_none(table, ctx.plan.scans)
     elif table.spark_format:
         yield Note("spark_table_not_checked", table=table.full_name)
 
 
-def of_plan(seen: Explained) -> Iterator[str]:
-    plan = seen.plan
+def of_plan(ctx: QueryContext) -> Iterator[str]:
+    plan = ctx.plan
     if plan.wrong_decimals is None:
         yield Note("decimals_not_checked")
-    large = {table.full_name for table in seen.scanned if rules.is_large(table) and table.format in rules.INDEXED}
-    if large and plan.conditions and seen.unsafe_for_indexes:
-        names = format_list(seen.unsafe_for_indexes, 3)
+    large = {table.full_name for table in ctx.scanned if rules.is_large(table) and table.format in rules.INDEXED}
+    if large and plan.conditions and ctx.unsafe_for_indexes:
+        names = format_list(ctx.unsafe_for_indexes, 3)
         yield Note("keep_indexes_off", columns=names)
-    if plan.conditions and seen.uses_indexes and seen.badly_indexed:
-        yield Note("indexes_lose_rows", columns=format_list(seen.badly_indexed, 3))
+    if plan.conditions and ctx.uses_indexes and ctx.badly_indexed:
+        yield Note("indexes_lose_rows", columns=format_list(ctx.badly_indexed, 3))

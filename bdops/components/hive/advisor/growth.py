@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from bdops.components.hive.advisor import sql, unplanned
-from bdops.components.hive.advisor.advise import Advice
+from bdops.components.hive.advisor.advise import Analysis
 from bdops.components.hive.advisor.script import INCLUDE
 from bdops.components.hive.advisor.sql import Statement
 
@@ -43,8 +43,8 @@ class Growth:
 class Pair:
     """Two versions of one statement."""
 
-    old: Advice
-    new: Advice
+    old: Analysis
+    new: Analysis
 
     @property
     def growth(self) -> Growth:
@@ -56,7 +56,7 @@ class Pair:
         return own.is_much and (own.old_bytes > 0 or own.new_bytes >= _MATTERS * whole.old_bytes)
 
 
-def counted_once(advices: Iterable[Advice]) -> list[Advice]:
+def counted_once(advices: Iterable[Analysis]) -> list[Analysis]:
     """Subtract the bytes of substitutes for the script's own tables, which count where the table is created."""
     paid: dict[str, Counter[str]] = {}
     found = []
@@ -68,12 +68,12 @@ def counted_once(advices: Iterable[Advice]) -> list[Advice]:
     return found
 
 
-def total(old: Sequence[Advice], new: Sequence[Advice]) -> Growth:
+def total(old: Sequence[Analysis], new: Sequence[Analysis]) -> Growth:
     """Return the total growth, excluding view definitions, which read nothing."""
     return Growth(*(sum(a.scanned_bytes.total() for a in some if not is_view(a.statement)) for some in (old, new)))
 
 
-def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
+def old_findings(new: Sequence[Analysis], paired: Iterable[Pair]) -> int:
     """Count the findings that the old version of the statement, or of one that it inlines, also had."""
     had = {pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.tips} for pair in paired}
     return sum(
@@ -87,7 +87,7 @@ def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
     )
 
 
-def pairs(old: Sequence[Advice], new: Sequence[Advice]) -> list[Pair]:
+def pairs(old: Sequence[Analysis], new: Sequence[Analysis]) -> list[Pair]:
     """Pair each new statement with the most similar old one. A statement without a partner was added."""
     before, after = ([_Marks.of(candidate) for candidate in some] for some in (old, new))
     ranked = sorted(
@@ -115,7 +115,7 @@ class _Marks:
     is_view: bool
 
     @classmethod
-    def of(cls, advice: Advice) -> _Marks:
+    def of(cls, advice: Analysis) -> _Marks:
         one = advice.statement
         return cls(set(_wording(one).split()), set(advice.scanned_bytes), _targets(one), is_view(one))
 
@@ -127,7 +127,7 @@ class _Marks:
         return common + _ALIKE / 2 * bool(self.reads & other.reads) + 2 * bool(self.writes & other.writes)
 
 
-def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]) -> list[str]:
+def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Analysis]) -> list[str]:
     """Name the new statements that may read more than is counted. An included file can change under the same name."""
     changed = only_in(new, old)
     uncounted = [
@@ -140,7 +140,7 @@ def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequ
 
 
 def _affected_by_views(
-    old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]
+    old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Analysis]
 ) -> list[Statement]:
     """Return the changed views that were not inlined, and their readers. Hive explains those with its current view."""
     inlined = {text for analysis in advices for text in analysis.inlined}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import permutations
 from textwrap import shorten
@@ -11,7 +11,7 @@ from textwrap import shorten
 from sqlglot import exp
 
 from bdops.components.hive.advisor import hidden_nulls, indexes, lineage, optimizer, sql
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw, Hazard
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, Issue, QueryContext
 from bdops.components.hive.advisor.lineage import Select
 from bdops.components.hive.advisor.optimizer import CBO
 from bdops.components.hive.advisor.plan import Plan
@@ -22,48 +22,48 @@ ANTI_JOIN = "hive.auto.convert.anti.join"
 _MICROSECONDS = re.compile(r":\d\d\.\d{3}0*[1-9]")
 
 
-def guarded(seen: Explained, found: list[Flaw]) -> list[Flaw]:
+def guarded(ctx: QueryContext, found: list[Issue]) -> list[Issue]:
     """Drop the rewrites of all findings if a rewrite could change this query's result."""
-    if not any(flaw.edits for flaw in found) or not (why := " ".join(of_query(seen))):
+    if not any(flaw.edits for flaw in found) or not (why := " ".join(of_query(ctx))):
         return found
     return [held(candidate, why) if candidate.edits else candidate for candidate in found]
 
 
-def held(found: Flaw, why: str) -> Flaw:
+def held(found: Issue, why: str) -> Issue:
     """Return the finding without its rewrite. `why` must end with what to do first."""
     remedy = f"bdops does not rewrite this query, as its rows could change. {why} Then: {found.problem.remedy}"
-    return Flaw(replace(found.problem, remedy=remedy))
+    return Issue(replace(found.problem, remedy=remedy))
 
 
-def needs_off(seen: Explained, key: str, turned_on: Plan) -> bool:
+def needs_off(ctx: QueryContext, key: str, turned_on: Plan) -> bool:
     """Return whether a disabled setting may be what keeps the result correct. `turned_on` is the plan with it on."""
     if key == INDEX_FILTER:
-        return bool(seen.unsafe_for_indexes)
-    has_lateral = any(tree.find(exp.Lateral) for tree in lineage.trees(seen.query, seen.tables))
-    is_exposed = turned_on.anti_joins or has_lateral or "lateral" in _unparsed_words(seen)
-    return (is_exposed and key in (CBO, "hive.optimize.ppd")) or (key == CBO and any(hidden_nulls.notes(seen)))
+        return bool(ctx.unsafe_for_indexes)
+    has_lateral = any(tree.find(exp.Lateral) for tree in lineage.trees(ctx.query, ctx.tables))
+    is_exposed = turned_on.anti_joins or has_lateral or "lateral" in _unparsed_words(ctx)
+    return (is_exposed and key in (CBO, "hive.optimize.ppd")) or (key == CBO and any(hidden_nulls.notes(ctx)))
 
 
-def _unparsed_words(seen: Explained) -> set[str]:
+def _unparsed_words(ctx: QueryContext) -> set[str]:
     """Return the words that no tree covers: the statement's other INSERTs, and views that sqlglot cannot parse."""
-    query, parsed = seen.query, lineage.views(seen.query, seen.tables)
-    texts = [table.view_text for name, table in seen.tables.items() if table.format == "view" and name not in parsed]
+    query, parsed = ctx.query, lineage.views(ctx.query, ctx.tables)
+    texts = [table.view_text for name, table in ctx.tables.items() if table.format == "view" and name not in parsed]
     texts += [query.statement.text] if query.stands_for else []
     return {word.lower() for text in texts for word in sql.WORD.findall(text)}
 
 
-def of_query(seen: Explained) -> Iterator[str]:
+def of_query(ctx: QueryContext) -> Iterator[str]:
     """Yield each hazard with its workaround. Hive propagates constants through subqueries, joins and views."""
-    trees, words = lineage.trees(seen.query, seen.tables), _unparsed_words(seen)
+    trees, words = lineage.trees(ctx.query, ctx.tables), _unparsed_words(ctx)
     if any(tree.find(*sql.TOTALS) for tree in trees) or words & {"rollup", "cube", "sets"}:
         yield Note("rewrite_fills_totals")
-    if seen.plan.anti_joins or _may_become_anti_join(seen, trees, words):
+    if ctx.plan.anti_joins or _may_become_anti_join(ctx, trees, words):
         yield Note("rewrite_loses_unmatched")
-    if seen.uses_cbo and _may_cut_times(seen):
-        yield Note("rewrite_truncates_times", workaround=optimizer.turned_off(seen))
-    for lost in optimizer.missing_rows(seen):  # A rewrite can expose a condition to the indexes that an OR was hiding.
+    if ctx.uses_cbo and _may_cut_times(ctx):
+        yield Note("rewrite_truncates_times", workaround=optimizer.turned_off(ctx))
+    for lost in optimizer.missing_rows(ctx):  # A rewrite can expose a condition to the indexes that an OR was hiding.
         yield f"{lost.what} First run `SET {lost.switch}=false`."
-    for table in (table for table in seen.tables.values() if table.sharing):
+    for table in (table for table in ctx.tables.values() if table.sharing):
         yield Note(
             "rewrite_reads_shared_files",
             table=table.full_name,
@@ -71,35 +71,35 @@ def of_query(seen: Explained) -> Iterator[str]:
         )
     if any(node.this for tree in trees for node in tree.find_all(exp.Rand)):
         yield Note("rewrite_changes_seeded_rand")
-    if name := _defined_later(seen):
+    if name := _defined_later(ctx):
         yield Note("rewrite_cte_shadows_table", name=name)
 
 
-def _may_become_anti_join(seen: Explained, trees: Iterable[exp.Expr], words: set[str]) -> bool:
-    if seen.query.statement.settings.get(ANTI_JOIN, "").lower() == "false":
+def _may_become_anti_join(ctx: QueryContext, trees: Iterable[exp.Expr], words: set[str]) -> bool:
+    if ctx.query.statement.settings.get(ANTI_JOIN, "").lower() == "false":
         return False
-    if any(table.before_4 for table in seen.tables.values()):  # These versions reject the SET.
+    if any(table.before_4 for table in ctx.tables.values()):  # These versions reject the SET.
         return False
     by_text = any(any(unmatched(select)) for tree in trees for select in tree.find_all(exp.Select))
     return by_text or "exists" in words or {"not", "matched"} <= words
 
 
-def depends_on_cbo(seen: Explained) -> bool:
+def depends_on_cbo(ctx: QueryContext) -> bool:
     """Return whether any warning for this query depends on `uses_cbo`."""
-    if any(indexes.mistyped(seen.query, seen.tables)) or optimizer.risk_of_subqueries(seen):
+    if any(indexes.mistyped(ctx.query, ctx.tables)) or optimizer.risk_of_subqueries(ctx):
         return True
-    return _may_cut_times(seen) or any(hidden_nulls.notes(seen))
+    return _may_cut_times(ctx) or any(hidden_nulls.notes(ctx))
 
 
-def _may_cut_times(seen: Explained) -> bool:
-    literals = (node.name for tree in lineage.trees(seen.query, seen.tables) for node in tree.find_all(exp.Literal))
-    return any(table.before_4 for table in seen.tables.values()) and any(map(_MICROSECONDS.search, literals))
+def _may_cut_times(ctx: QueryContext) -> bool:
+    literals = (node.name for tree in lineage.trees(ctx.query, ctx.tables) for node in tree.find_all(exp.Literal))
+    return any(table.before_4 for table in ctx.tables.values()) and any(map(_MICROSECONDS.search, literals))
 
 
-def _defined_later(seen: Explained) -> str | None:
+def _defined_later(ctx: QueryContext) -> str | None:
     """Find a table name that a later CTE also has. Unlike standard SQL, Hive resolves it to the later CTE."""
-    parts = {node.alias: node for node in seen.query.tree.find_all(exp.CTE)}
-    sources = (source for scope in sql.scopes(seen.query) for source in scope.sources.values())
+    parts = {node.alias: node for node in ctx.query.tree.find_all(exp.CTE)}
+    sources = (source for scope in sql.scopes(ctx.query) for source in scope.sources.values())
     tables = (source for source in sources if isinstance(source, exp.Table) and not source.db and source.name in parts)
     return next((table.name for table in tables if table.find_ancestor(exp.CTE) is not parts[table.name]), None)
 
@@ -121,13 +121,13 @@ def filled_totals(select: Select) -> Iterator[str]:
             yield Note("totals_filled_with_constant", name=name)
 
 
-def lost_unmatched(seen: Explained, selects: Sequence[Select]) -> Iterator[Hazard]:
+def lost_unmatched(ctx: QueryContext, selects: Sequence[Select]) -> Iterator[Hazard]:
     """Check for an anti join with a condition on its left side only, which Hive treats as a filter.
 
     A key that has a single value on the right side becomes such a condition.
     """
     by_tree = {id(select.tree): select for select in selects}
-    for outer in selects if seen.plan.anti_joins else ():
+    for outer in selects if ctx.plan.anti_joins else ():
         for side, clause in unmatched(outer.tree):
             inner = by_tree.get(id(side), outer)
             for note in _one_sided(
@@ -151,9 +151,9 @@ def _one_sided(outer: Select, inner: Select, right: set[str], clause: exp.Expr |
                 yield Note("anti_join_constant_key", key=key.sql())
 
 
-def lost_nulls(seen: Explained) -> Iterator[Hazard]:
+def lost_nulls(ctx: QueryContext) -> Iterator[Hazard]:
     """Hive treats IS NULL after a LEFT JOIN as "no match", even on a column that can itself be NULL."""
-    selects = lineage.by_tree(seen.query, seen.tables) if seen.plan.anti_joins else {}
+    selects = lineage.by_tree(ctx.query, ctx.tables) if ctx.plan.anti_joins else {}
     null_tests = (null for select in selects.values() for null in _nulls(select.tree))
     columns = [node for node in lineage.followed(null_tests, selects) if isinstance(node, exp.Column)]
     for select in selects.values():

@@ -11,7 +11,7 @@ from textwrap import shorten
 from sqlglot import exp
 
 from bdops.components.hive.advisor import lineage, sql
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.lineage import Selects
 from bdops.components.hive.tables.note import Note
 
@@ -20,16 +20,16 @@ _COMPARISONS = (exp.EQ, exp.NEQ, exp.GT, exp.GTE, exp.LT, exp.LTE, exp.Not)
 _MAY_BE_0 = (exp.Sub, exp.Sum, exp.Avg, exp.Min, exp.Max, exp.Count, exp.DateDiff, exp.Length)
 
 
-def notes(seen: Explained) -> Iterator[str]:
+def notes(ctx: QueryContext) -> Iterator[str]:
     """Yield notes that apply only while the optimizer is on."""
-    tested = [value for tree in lineage.trees(seen.query, seen.tables) for value in _tested(tree)]
-    if not tested or any(table.before_4 for table in seen.tables.values()):
+    tested = [value for tree in lineage.trees(ctx.query, ctx.tables) for value in _tested(tree)]
+    if not tested or any(table.before_4 for table in ctx.tables.values()):
         return
-    selects = lineage.by_tree(seen.query, seen.tables)
+    selects = lineage.by_tree(ctx.query, ctx.tables)
     for step in lineage.followed(tested, selects, lambda value: _passed_on(value, selects)):
-        if isinstance(step, exp.Div) and _may_be_0(step.right, selects, seen.query.tree):
+        if isinstance(step, exp.Div) and _may_be_0(step.right, selects, ctx.query.tree):
             divisor = shorten(step.right.unnest().sql("hive"), 60)
-            where = "" if step.root() is seen.query.tree.root() else " in the view"
+            where = "" if step.root() is ctx.query.tree.root() else " in the view"
             yield Note("division_by_zero_not_null", divisor=divisor, where=where)
         elif isinstance(step, exp.Neg | exp.Floor | exp.Ceil) and _is_text(step.this, selects):
             yield Note("non_numeric_string_not_null")

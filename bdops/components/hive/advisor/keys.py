@@ -14,7 +14,7 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import rules, sql
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.note import Note
@@ -67,68 +67,70 @@ class Key:
         return " and ".join(column.column for column in self.columns)
 
 
-def shuffled(seen: Explained) -> list[Key]:
+def shuffled(ctx: QueryContext) -> list[Key]:
     """Return the keys by which rows of a large table are shuffled."""
     found: list[Key] = []
-    for scope in sql.scopes(seen.query):
-        for key in (*_of_joins(seen, scope), *_of_one_source(seen, scope), *_of_groups(seen, scope)):
+    for scope in sql.scopes(ctx.query):
+        for key in (*_of_joins(ctx, scope), *_of_one_source(ctx, scope), *_of_groups(ctx, scope)):
             # The count may read fewer partitions than the query.
             by_partition = len(key.table.parts) > 1 and any(column.is_key for column in key.columns)
-            if rules.is_large(key.table) and not by_partition and key not in found and not _is_narrowed(seen, key):
+            if rules.is_large(key.table) and not by_partition and key not in found and not _is_narrowed(ctx, key):
                 found.append(key)
     return found[:MOST_COUNTS]
 
 
-def uncounted(seen: Explained) -> Iterator[str]:
+def uncounted(ctx: QueryContext) -> Iterator[str]:
     """Yield a note if a shuffle join of large tables has no side that `shuffled` can count."""
-    counted = {key.table.full_name for key in shuffled(seen) if key.work == "joins"}
-    flows = [flow for flow in seen.plan.flows if flow.kind == "shuffle" and flow.work == "join"]
+    counted = {key.table.full_name for key in shuffled(ctx) if key.work == "joins"}
+    flows = [flow for flow in ctx.plan.flows if flow.kind == "shuffle" and flow.work == "join"]
     covered = {flow.target for flow in flows if counted.intersection(flow.tables)}
     sent = {name for flow in flows if flow.target not in covered for name in flow.tables}
-    if names := sorted({table.full_name for table in seen.scanned if rules.is_large(table)} & sent):
+    if names := sorted({table.full_name for table in ctx.scanned if rules.is_large(table)} & sent):
         yield Note("join_key_not_counted", tables=format_list(names, 3))
 
 
-def are_all_counted(seen: Explained) -> bool:
+def are_all_counted(ctx: QueryContext) -> bool:
     """Return whether `shuffled` covers both sides of the only join, in tables that a count reads completely."""
-    counted = [key for key in shuffled(seen) if key.work == "joins" and len(key.table.parts) == 1]
-    return seen.plan.joins == 1 and len({key.table.full_name for key in counted}) == 2
+    counted = [key for key in shuffled(ctx) if key.work == "joins" and len(key.table.parts) == 1]
+    return ctx.plan.joins == 1 and len({key.table.full_name for key in counted}) == 2
 
 
-def looked_up(seen: Explained) -> list[Key]:
+def looked_up(ctx: QueryContext) -> list[Key]:
     """Return the join keys of smaller lookup tables, which authors usually assume to be unique."""
     found: list[Key] = []
-    for scope in sql.scopes(seen.query):
-        for join, pairs, rest in _joins(seen, scope):
+    for scope in sql.scopes(ctx.query):
+        for join, pairs, rest in _joins(ctx, scope):
             alias = join.alias_or_name
             own = [
                 expression
                 for expression in rest
-                if any(_alias(seen, scope, c) in (alias, "") for c in expression.find_all(exp.Column))
+                if any(_alias(ctx, scope, c) in (alias, "") for c in expression.find_all(exp.Column))
             ]
-            key = _key(seen, scope, [joined for _, joined in pairs], own) if join.side in ("", "LEFT") else None
-            if key and key.table.parts and key.table.size_bytes < max((t.size_bytes for t in seen.scanned), default=0):
+            key = _key(ctx, scope, [joined for _, joined in pairs], own) if join.side in ("", "LEFT") else None
+            if key and key.table.parts and key.table.size_bytes < max((t.size_bytes for t in ctx.scanned), default=0):
                 found.append(replace(key, with_nulls=False))
-    return [key for key in found if not _is_narrowed(seen, key)][:MOST_COUNTS]
+    return [key for key in found if not _is_narrowed(ctx, key)][:MOST_COUNTS]
 
 
-def _alias(seen: Explained, scope: Scope, node: exp.Expr) -> str:
+def _alias(ctx: QueryContext, scope: Scope, node: exp.Expr) -> str:
     """Return the alias of the source of a plain column, or "" if that is uncertain."""
     if not isinstance(node, exp.Column):
         return ""
-    if origin := sql.origin(seen.query, scope, node, seen.tables):
+    if origin := sql.origin(ctx.query, scope, node, ctx.tables):
         return origin.alias
     first = scope.expression.args.get("from_")
     return node.table or (first.alias_or_name if first and not scope.expression.args.get("joins") else "")
 
 
-def _joins(seen: Explained, scope: Scope) -> Iterator[tuple[exp.Join, list[tuple[exp.Expr, exp.Expr]], list[exp.Expr]]]:
+def _joins(
+    ctx: QueryContext, scope: Scope
+) -> Iterator[tuple[exp.Join, list[tuple[exp.Expr, exp.Expr]], list[exp.Expr]]]:
     """Yield each join with its equalities (joined side last) and the other conditions of its ON and the WHERE."""
     select = scope.expression
     for join in select.args.get("joins") or ():
         pairs, rest = [], list(sql.conditions(select.args.get("where")))
         for condition in sql.conditions(join.args.get("on")):
-            sides = {_alias(seen, scope, side): side for side in condition.iter_expressions()}
+            sides = {_alias(ctx, scope, side): side for side in condition.iter_expressions()}
             joined = sides.pop(join.alias_or_name, None)
             if (
                 isinstance(condition, exp.EQ)
@@ -143,9 +145,9 @@ def _joins(seen: Explained, scope: Scope) -> Iterator[tuple[exp.Join, list[tuple
             yield join, pairs, rest
 
 
-def _of_joins(seen: Explained, scope: Scope) -> Iterator[Key]:
+def _of_joins(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     select = scope.expression
-    for join, pairs, rest in _joins(seen, scope) if seen.plan.shuffle_joins else ():
+    for join, pairs, rest in _joins(ctx, scope) if ctx.plan.shuffle_joins else ():
         first, joined = select.args["from_"].alias_or_name, join.alias_or_name
         aliases = {"LEFT": (first,), "RIGHT": (joined,)}.get(join.side, (first, joined))
         keeps_first = all(other.side == "LEFT" for other in select.args["joins"])
@@ -153,32 +155,32 @@ def _of_joins(seen: Explained, scope: Scope) -> Iterator[Key]:
         conditions = [test for test in rest if not (join.side and test.find_ancestor(exp.Join) is join)]
         ours, theirs = zip(*pairs, strict=True)
         for side, other in ((ours, theirs), (theirs, ours)):
-            alias = _alias(seen, scope, side[0])
-            before = [condition for condition in conditions if not _comes_later(seen, scope, alias, condition, other)]
-            key = _key(seen, scope, side, before) if alias in aliases else None
-            if key and (seen.plan.shuffle_joins == seen.plan.joins or (keeps_first and _is_shuffled(seen, key))):
-                yield _with_other_side(seen, scope, replace(key, with_nulls=bool(join.side)), other, rest)
+            alias = _alias(ctx, scope, side[0])
+            before = [condition for condition in conditions if not _comes_later(ctx, scope, alias, condition, other)]
+            key = _key(ctx, scope, side, before) if alias in aliases else None
+            if key and (ctx.plan.shuffle_joins == ctx.plan.joins or (keeps_first and _is_shuffled(ctx, key))):
+                yield _with_other_side(ctx, scope, replace(key, with_nulls=bool(join.side)), other, rest)
 
 
 def _with_other_side(
-    seen: Explained, scope: Scope, key: Key, columns: Sequence[exp.Expr], conditions: Sequence[exp.Expr]
+    ctx: QueryContext, scope: Scope, key: Key, columns: Sequence[exp.Expr], conditions: Sequence[exp.Expr]
 ) -> Key:
-    unfiltered = _key(seen, scope, columns, ()) if len(columns) == 1 else None
+    unfiltered = _key(ctx, scope, columns, ()) if len(columns) == 1 else None
     if unfiltered and unfiltered.columns[0].is_integer and key.columns[0].is_text:
         return replace(key, as_double=True)
-    other = _key(seen, scope, columns, conditions)
+    other = _key(ctx, scope, columns, conditions)
     other = other and replace(other, with_nulls=False)
-    return replace(key, meets=other) if other and not _is_narrowed(seen, other) else key
+    return replace(key, meets=other) if other and not _is_narrowed(ctx, other) else key
 
 
-def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr, met: Sequence[exp.Expr]) -> bool:
+def _comes_later(ctx: QueryContext, scope: Scope, alias: str, condition: exp.Expr, met: Sequence[exp.Expr]) -> bool:
     """Return whether a condition needs the other table of the only join, and so applies only after the shuffle.
 
     An equality between both tables is another key. Hive copies a condition on the other table's key, `met`, to this
     table.
     """
     columns = list(condition.find_all(exp.Column))
-    aliases = {_alias(seen, scope, column) for column in columns}
+    aliases = {_alias(ctx, scope, column) for column in columns}
     is_plain = len(scope.expression.args["joins"]) == 1 and not any(
         isinstance(s, Scope) for s in scope.sources.values()
     )
@@ -191,47 +193,47 @@ def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr,
     return bool(aliases)
 
 
-def _is_shuffled(seen: Explained, key: Key) -> bool:
-    flows = (flow for flow in seen.plan.flows if flow.kind == "shuffle" and flow.work == "join")
+def _is_shuffled(ctx: QueryContext, key: Key) -> bool:
+    flows = (flow for flow in ctx.plan.flows if flow.kind == "shuffle" and flow.work == "join")
     names = {column.column for column in key.columns}
     return any(flow.tables == (key.table.full_name,) and names <= set(re.findall(r"\w+", flow.keys)) for flow in flows)
 
 
-def _of_one_source(seen: Explained, scope: Scope) -> Iterator[Key]:
+def _of_one_source(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     select = scope.expression
-    if not _keeps_rows(select) or not any(flow.kind == "shuffle" for flow in seen.plan.flows):
+    if not _keeps_rows(select) or not any(flow.kind == "shuffle" for flow in ctx.plan.flows):
         return
     where = list(sql.conditions(select.args.get("where")))
-    for window in () if seen.plan.first_rows else select.find_all(exp.Window):
+    for window in () if ctx.plan.first_rows else select.find_all(exp.Window):
         by = window.args.get("partition_by") if window.parent_select is select else None
-        if by and (key := _key(seen, scope, by, where)):
+        if by and (key := _key(ctx, scope, by, where)):
             yield replace(key, work="sorts")
     if scope.is_root and (spread := select.args.get("distribute") or select.args.get("cluster")):
         by = [
             expression.this if isinstance(expression, exp.Ordered) else expression for expression in spread.expressions
         ]
-        if key := _key(seen, scope, [_selected(select, expression) or expression for expression in by], where):
+        if key := _key(ctx, scope, [_selected(select, expression) or expression for expression in by], where):
             yield replace(key, work="gets")
 
 
-def _of_groups(seen: Explained, scope: Scope) -> Iterator[Key]:
+def _of_groups(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     """Yield group keys only if all values reach the reducer. Mappers pre-aggregate sums and counts."""
     select = scope.expression
     group = select.args.get("group")
     if not group or not group.expressions or select.args.get("joins") or select.args.get("laterals"):
         return
     lists = any(expression.find(exp.ArrayAgg) for expression in select.expressions)
-    whole = lists or seen.plan.whole_groups or (seen.plan.whole_distincts and rules.distincts_of(select))
-    key = _key(seen, scope, group.expressions, list(sql.conditions(select.args.get("where")))) if whole else None
-    by = (set(re.findall(r"\w+", flow.keys)) for flow in seen.plan.flows if flow.kind == "shuffle")
+    whole = lists or ctx.plan.whole_groups or (ctx.plan.whole_distincts and rules.distincts_of(select))
+    key = _key(ctx, scope, group.expressions, list(sql.conditions(select.args.get("where")))) if whole else None
+    by = (set(re.findall(r"\w+", flow.keys)) for flow in ctx.plan.flows if flow.kind == "shuffle")
     if key and {column.column for column in key.columns} in by:
         yield replace(key, work="groups")
 
 
-def _is_narrowed(seen: Explained, key: Key) -> bool:
+def _is_narrowed(ctx: QueryContext, key: Key) -> bool:
     """Return whether Hive filters the table by a column that the count does not, as for an outer SELECT's condition."""
     others = key.table.columns.keys() - set(re.findall(r"\w+", " ".join(key.conditions).lower()))
-    filters = [scan.filter for scan in seen.plan.scans if scan.table == key.table.full_name]
+    filters = [scan.filter for scan in ctx.plan.scans if scan.table == key.table.full_name]
     # Hive adds IS NOT NULL for join keys. The scans of a table that is read twice cannot be distinguished.
     filters = filters if key.with_nulls else [re.sub(r"\b\w+\)? is not null", "", term) for term in filters]
     return all(others.intersection(re.findall(r"\w+", term)) for term in filters)
@@ -252,27 +254,27 @@ def _selected(select: exp.Expr, column: exp.Expr) -> exp.Expr | None:
     return named or (exp.column(column.name) if select.is_star else None)
 
 
-def _key(seen: Explained, scope: Scope, nodes: Sequence[exp.Expr], conditions: Sequence[exp.Expr]) -> Key | None:
-    alias, *others = {_alias(seen, scope, node) for node in nodes}
+def _key(ctx: QueryContext, scope: Scope, nodes: Sequence[exp.Expr], conditions: Sequence[exp.Expr]) -> Key | None:
+    alias, *others = {_alias(ctx, scope, node) for node in nodes}
     if others or not alias:
         return None
-    conditions = [condition for condition in conditions if not _picks_partitions(seen, scope, condition)]
+    conditions = [condition for condition in conditions if not _picks_partitions(ctx, scope, condition)]
     if isinstance(inner := scope.sources.get(alias), Scope):
         select = inner.expression
         if conditions or inner.outer_columns or not _keeps_rows(select):
             return None
         below = [_selected(select, node) or exp.Null() for node in nodes]
-        return _key(seen, inner, below, list(sql.conditions(select.args.get("where"))))
-    columns = [origin for node in nodes if (origin := sql.origin(seen.query, scope, node, seen.tables))]
-    texts = [text for condition in conditions if (text := _plain(seen, scope, alias, condition))]
+        return _key(ctx, inner, below, list(sql.conditions(select.args.get("where"))))
+    columns = [origin for node in nodes if (origin := sql.origin(ctx.query, scope, node, ctx.tables))]
+    texts = [text for condition in conditions if (text := _plain(ctx, scope, alias, condition))]
     is_whole = len(columns) == len(nodes) and len(texts) == len(conditions) and columns[0].table.has_files
     return Key(tuple(columns), tuple(texts)) if is_whole else None
 
 
-def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> bool:
+def _picks_partitions(ctx: QueryContext, scope: Scope, condition: exp.Expr) -> bool:
     """Return whether the plan's partitions already reflect the condition. That fails if a table is used twice."""
-    origins = [sql.origin(seen.query, scope, node, seen.tables) for node in condition.find_all(exp.Column)]
-    names = [node.name for node in seen.query.tree.find_all(exp.Table)]
+    origins = [sql.origin(ctx.query, scope, node, ctx.tables) for node in condition.find_all(exp.Column)]
+    names = [node.name for node in ctx.query.tree.find_all(exp.Table)]
     alone = all(
         origin and origin.is_key and (len(origin.table.parts) == 1 or names.count(origin.table.name) == 1)
         for origin in origins
@@ -282,14 +284,14 @@ def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> boo
     )
 
 
-def _plain(seen: Explained, scope: Scope, alias: str, condition: exp.Expr) -> str | None:
+def _plain(ctx: QueryContext, scope: Scope, alias: str, condition: exp.Expr) -> str | None:
     """Return the condition's text if it only compares this table's columns and literals. It will be executed."""
-    origins = (sql.origin(seen.query, scope, node, seen.tables) for node in condition.find_all(exp.Column))
+    origins = (sql.origin(ctx.query, scope, node, ctx.tables) for node in condition.find_all(exp.Column))
     if not all(isinstance(node, _PLAIN) for node in condition.walk()) or not all(
         o and o.alias == alias for o in origins
     ):
         return None
-    text = seen.query.text[slice(*place)] if (place := sql.span(seen.query, condition)) else ""
+    text = ctx.query.text[slice(*place)] if (place := sql.span(ctx.query, condition)) else ""
     return text if sql.calls(text) <= {"in", "and", "or", "not", "("} else None
 
 

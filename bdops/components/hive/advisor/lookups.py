@@ -8,7 +8,7 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import rules, sql
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.note import MANUAL_COPY
@@ -19,30 +19,30 @@ NARROW_RANGE = 0.01
 FEW_MATCHES = 0.001
 
 
-def _of_large_table(seen: Explained, scope: Scope, node: exp.Expr) -> Origin | None:
-    origin = sql.origin(seen.query, scope, node, seen.tables)
+def _of_large_table(ctx: QueryContext, scope: Scope, node: exp.Expr) -> Origin | None:
+    origin = sql.origin(ctx.query, scope, node, ctx.tables)
     return origin if origin and not origin.is_key and rules.is_large(origin.table) and origin.table.has_files else None
 
 
-def conditions(seen: Explained) -> Iterator[tuple[Origin, str, bool]]:
+def conditions(ctx: QueryContext) -> Iterator[tuple[Origin, str, bool]]:
     """Yield the `=`, IN and BETWEEN conditions on indexed files, with their text and whether they test equality."""
-    for scope in () if seen.unsafe_for_indexes else sql.scopes(seen.query):
+    for scope in () if ctx.unsafe_for_indexes else sql.scopes(ctx.query):
         for condition in sql.conditions(scope.expression.args.get("where")):
             if not isinstance(condition, exp.EQ | exp.In | exp.Between):
                 continue
-            origin = _of_large_table(seen, scope, condition.this)
+            origin = _of_large_table(ctx, scope, condition.this)
             plain = all(
                 isinstance(value, exp.Literal) for value in condition.iter_expressions() if value is not condition.this
             )
             if not origin or not origin.column.isidentifier():  # Hive 4.0.1 uses no index for a name such as `my col`.
                 continue
-            if plain and origin.table.format == "orc" and (place := sql.span(seen.query, condition)):
-                yield origin, seen.query.text[slice(*place)], not isinstance(condition, exp.Between)
+            if plain and origin.table.format == "orc" and (place := sql.span(ctx.query, condition)):
+                yield origin, ctx.query.text[slice(*place)], not isinstance(condition, exp.Between)
 
 
-def unused_indexes(seen: Explained) -> Iterator[Flaw]:
+def unused_indexes(ctx: QueryContext) -> Iterator[Issue]:
     """Guess that enabling indexes would speed up a lookup. The guess becomes a finding only if a test run proves it."""
-    for origin, _, _ in () if seen.uses_indexes else list(conditions(seen))[:1]:
+    for origin, _, _ in () if ctx.uses_indexes else list(conditions(ctx))[:1]:
         problem = Problem(
             rule="SWITCHED_OFF",
             table=origin.table.full_name,
@@ -51,7 +51,7 @@ def unused_indexes(seen: Explained) -> Iterator[Flaw]:
             "or have a bloom filter on it.",
             cost_bytes=origin.table.size_bytes // 2,
         )
-        yield rules.with_text(seen.query, Flaw(problem, settings=seen.for_indexes))
+        yield rules.with_text(ctx.query, Issue(problem, settings=ctx.for_indexes))
 
 
 def scattered(origin: Origin, equality: bool, matches: int, rows_read: int) -> Problem | None:

@@ -18,7 +18,7 @@ from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, reading, rules, sql
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.sql import Query
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables import statements
@@ -37,7 +37,7 @@ REMEDY = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Together:
+class CombinedInserts:
     """`wider` has the tables that are read beyond what the INSERTs need. `losses` has notes on lost rows."""
 
     wider: tuple[Table, ...] = ()
@@ -47,10 +47,10 @@ class Together:
     is_known: bool = True
 
 
-def together(hive: Hive, each: Sequence[Explained]) -> Together:
+def combine_inserts(hive: Hive, each: Sequence[QueryContext]) -> CombinedInserts:
     """Analyze the shared FROM. Hive is queried only if separate INSERTs would skip partitions. Raises Unreachable."""
     if not each[1:]:
-        return Together()
+        return CombinedInserts()
     needed: dict[str, set[str]] = defaultdict(set)
     tables = {name: table for seen in each for name, table in seen.tables.items()}
     for name, table in (pair for seen in each for pair in seen.tables.items()):
@@ -59,20 +59,20 @@ def together(hive: Hive, each: Sequence[Explained]) -> Together:
     try:
         source = reading.shared_source(each[0].query.statement)
         if plain := _plain_table(source, tables):
-            return Together(losses=tuple(_losses(hive, each, plain)))
+            return CombinedInserts(losses=tuple(_losses(hive, each, plain)))
         if not pruned:
-            return Together()
+            return CombinedInserts()
         hive.run(statements.use(source.statement.database), {})
         _, read = examine.taken(hive, source, examine.settings_of(source))
     except (StatementFailed, UsageError) as e:
         if not pruned:
-            return Together()
+            return CombinedInserts()
         note = Note("shared_from_unknown", table=pruned[0], error=e.message)
-        return Together(notes=(note,), is_known=False)
+        return CombinedInserts(notes=(note,), is_known=False)
     return _excess([hive.table(name, read[name]) for name in pruned if set(read.get(name, ())) - needed[name]], needed)
 
 
-def _excess(wider: Sequence[Table], needed: Mapping[str, set[str]]) -> Together:
+def _excess(wider: Sequence[Table], needed: Mapping[str, set[str]]) -> CombinedInserts:
     problems, notes = [], []
     for table in wider:
         problem = _problem(table, needed[table.full_name])
@@ -80,7 +80,7 @@ def _excess(wider: Sequence[Table], needed: Mapping[str, set[str]]) -> Together:
             problems.append(problem)
         else:
             notes.append(Note("shared_from_reads_more", table=problem.table, what=problem.what, remedy=problem.remedy))
-    return Together(wider=tuple(wider), problems=tuple(problems), notes=tuple(notes))
+    return CombinedInserts(wider=tuple(wider), problems=tuple(problems), notes=tuple(notes))
 
 
 def _plain_table(source: Query, tables: Mapping[str, Table]) -> Table | None:
@@ -93,14 +93,14 @@ def _plain_table(source: Query, tables: Mapping[str, Table]) -> Table | None:
     return table if table and table.format != "view" else None
 
 
-def _has_a_filter(seen: Explained) -> bool:
-    where = seen.query.tree.args.get("where")
+def _has_a_filter(ctx: QueryContext) -> bool:
+    where = ctx.query.tree.args.get("where")
     return bool(where and where.find(exp.Column))
 
 
-def _grouping(seen: Explained) -> frozenset[str] | None:
+def _grouping(ctx: QueryContext) -> frozenset[str] | None:
     """Return the INSERT's group keys, if any. INSERTs with equal keys share a step that precedes their conditions."""
-    tree = seen.query.tree
+    tree = ctx.query.tree
     if group := tree.args.get("group"):
         return frozenset(
             expression.name if isinstance(expression, exp.Column) else expression.sql()
@@ -113,21 +113,21 @@ def _grouping(seen: Explained) -> frozenset[str] | None:
     )
 
 
-def _losses(hive: Hive, each: Sequence[Explained], table: Table) -> Iterator[str]:
-    is_parsed = all(seen.query.tree.selects for seen in each)
+def _losses(hive: Hive, each: Sequence[QueryContext], table: Table) -> Iterator[str]:
+    is_parsed = all(ctx.query.tree.selects for ctx in each)
     settings = each[0].query.statement.settings
     if not is_parsed or settings.get(PUSHDOWN, "").lower() == "false":
         return
 
-    def parts(seen: Explained) -> set[str]:
-        return {part.name for part in getattr(seen.tables.get(table.full_name), "parts", ())}
+    def parts(ctx: QueryContext) -> set[str]:
+        return {part.name for part in getattr(ctx.tables.get(table.full_name), "parts", ())}
 
-    whole = {n: _grouping(seen) for n, seen in enumerate(each, 1) if parts(seen) and not _has_a_filter(seen)}
+    whole = {n: _grouping(ctx) for n, ctx in enumerate(each, 1) if parts(ctx) and not _has_a_filter(ctx)}
     shared = set(whole.values()) - {None}
     if shared and examine.setting(hive, settings, SHARED_GROUPS).lower() == "false":
         shared = set()
-    picking = [seen for seen in each if _has_a_filter(seen) and _grouping(seen) not in shared]
-    picked = {name for seen in picking for name in parts(seen)}
+    picking = [ctx for ctx in each if _has_a_filter(ctx) and _grouping(ctx) not in shared]
+    picked = {name for ctx in picking for name in parts(ctx)}
     if whole and picking and len(picked) < len(table.partitions):
         yield Note(
             "insert_without_where_loses_rows",

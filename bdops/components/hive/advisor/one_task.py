@@ -8,7 +8,7 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import sql
-from bdops.components.hive.advisor.explained import Explained, Flaw
+from bdops.components.hive.advisor.explained import Issue, QueryContext
 from bdops.components.hive.advisor.rules import MANY_ROWS, ROW_BYTES, are_few, is_large, names_of
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import Problem
@@ -42,16 +42,16 @@ _ALONE = {
 """Maps the task's work to the reason why there is only one task, and to the remedy."""
 
 
-def findings(seen: Explained) -> Iterator[Flaw]:
+def findings(ctx: QueryContext) -> Iterator[Issue]:
     """Use the query's text if it shows the cause, and otherwise the plan."""
-    if _is_guessed(seen):
-        return map(Flaw, _windows(seen))
-    return map(Flaw, [*_sort_of_all(seen), *_windows(seen)] or [*_one_reducer(seen)] or _one_writer(seen))
+    if _is_guessed(ctx):
+        return map(Issue, _windows(ctx))
+    return map(Issue, [*_sort_of_all(ctx), *_windows(ctx)] or [*_one_reducer(ctx)] or _one_writer(ctx))
 
 
-def _is_guessed(seen: Explained) -> bool:
+def _is_guessed(ctx: QueryContext) -> bool:
     """Return whether row estimates are guesses: statistics cannot predict a HAVING or an anti join."""
-    tree = seen.query.tree
+    tree = ctx.query.tree
     ons = (on for join in tree.find_all(exp.Join) if join.side and (on := join.args.get("on")))
     keys = [column for on in ons for column in on.find_all(exp.Column)]
     lacks = any(
@@ -60,22 +60,22 @@ def _is_guessed(seen: Explained) -> bool:
         for where in tree.find_all(exp.Where)
         for condition in sql.conditions(where)
     )
-    return seen.plan.guessed or lacks or bool(tree.find(exp.Having))
+    return ctx.plan.guessed or lacks or bool(tree.find(exp.Having))
 
 
-def _one_reducer(seen: Explained) -> Iterator[Problem]:
-    for flow in seen.plan.flows:
+def _one_reducer(ctx: QueryContext) -> Iterator[Problem]:
+    for flow in ctx.plan.flows:
         if flow.work == "window" and flow.first_rows:
             continue
         rows = min(flow.rows, flow.limit or flow.rows) if flow.work == "sort" else flow.rows
         if flow.kind == "one task" and flow.counted and rows >= MANY_ROWS and flow.work in _ALONE:
             why, remedy = _ALONE[flow.work]
             suggests = ("SORT BY",) if flow.work == "sort" else ()
-            if flow.work == "sort" and seen.query.tree.find(exp.Limit):
+            if flow.work == "sort" and ctx.query.tree.find(exp.Limit):
                 remedy, suggests = "ORDER BY and LIMIT select the rows, so remove one only if other rows will do.", ()
             yield Problem(
                 rule="ONE_REDUCER",
-                table=names_of(seen.scanned) or format_list(flow.tables),
+                table=names_of(ctx.scanned) or format_list(flow.tables),
                 what=f"{flow.target} is one task, and gets about {rows:,} rows for {why}",
                 remedy=f"No setting gives it more tasks. {remedy}",
                 cost_bytes=flow.size_bytes,
@@ -83,14 +83,14 @@ def _one_reducer(seen: Explained) -> Iterator[Problem]:
             )
 
 
-def _one_writer(seen: Explained) -> Iterator[Problem]:
+def _one_writer(ctx: QueryContext) -> Iterator[Problem]:
     """Check an INSERT with a LIMIT. The plan of its SELECT lacks this step, because the fetch applies the LIMIT."""
-    tree, tables = seen.query.tree, [table for table in seen.tables.values() if table.parts]
-    if any(table.format == "view" for table in seen.tables.values()):
+    tree, tables = ctx.query.tree, [table for table in ctx.tables.values() if table.parts]
+    if any(table.format == "view" for table in ctx.tables.values()):
         return
-    rows = min(seen.plan.limit, sum(table.rows for table in tables))
-    is_busy = seen.plan.flows or seen.plan.joins or seen.plan.conditions
-    if seen.query.written and sql.only_limits(tree) and not is_busy and rows >= MANY_ROWS:
+    rows = min(ctx.plan.limit, sum(table.rows for table in tables))
+    is_busy = ctx.plan.flows or ctx.plan.joins or ctx.plan.conditions
+    if ctx.query.written and sql.only_limits(tree) and not is_busy and rows >= MANY_ROWS:
         yield Problem(
             rule="ONE_REDUCER",
             table=names_of(tables),
@@ -105,14 +105,14 @@ def _one_writer(seen: Explained) -> Iterator[Problem]:
         )
 
 
-def _sort_of_all(seen: Explained) -> Iterator[Problem]:
+def _sort_of_all(ctx: QueryContext) -> Iterator[Problem]:
     # Without column statistics, Hive assumes that a GROUP BY keeps half of the rows.
-    guessed = any(flow.work == "group" and not flow.counted for flow in seen.plan.flows)
-    tree, rows = seen.query.tree, 0 if guessed else seen.plan.result_rows
-    if tree.args.get("order") and not tree.args.get("limit") and not seen.query.written and rows >= MANY_ROWS:
+    guessed = any(flow.work == "group" and not flow.counted for flow in ctx.plan.flows)
+    tree, rows = ctx.query.tree, 0 if guessed else ctx.plan.result_rows
+    if tree.args.get("order") and not tree.args.get("limit") and not ctx.query.written and rows >= MANY_ROWS:
         yield Problem(
             rule="SORT_OF_ALL",
-            table=names_of(seen.scanned),
+            table=names_of(ctx.scanned),
             what=f"ORDER BY without LIMIT: one task sorts about {rows:,} rows",
             remedy=(
                 "Add a LIMIT, or remove the ORDER BY. If an order within each group is enough, use DISTRIBUTE BY "
@@ -123,12 +123,12 @@ def _sort_of_all(seen: Explained) -> Iterator[Problem]:
         )
 
 
-def _windows(seen: Explained) -> Iterator[Problem]:
-    single = [flow for flow in seen.plan.flows if (flow.kind, flow.work) == ("one task", "window")]
-    if (single and all(flow.first_rows for flow in single)) or (seen.plan.joins and are_few(single)):
+def _windows(ctx: QueryContext) -> Iterator[Problem]:
+    single = [flow for flow in ctx.plan.flows if (flow.kind, flow.work) == ("one task", "window")]
+    if (single and all(flow.first_rows for flow in single)) or (ctx.plan.joins and are_few(single)):
         return
-    for scope in sql.scopes(seen.query):
-        if (large := _unfiltered_large_tables(seen, scope)) and (windows := _unpartitioned_windows(scope.expression)):
+    for scope in sql.scopes(ctx.query):
+        if (large := _unfiltered_large_tables(ctx, scope)) and (windows := _unpartitioned_windows(scope.expression)):
             remedies = dict.fromkeys(map(_instead, windows))
             yield Problem(
                 rule="WINDOW_OF_ALL",
@@ -140,10 +140,10 @@ def _windows(seen: Explained) -> Iterator[Problem]:
             )
 
 
-def _unfiltered_large_tables(seen: Explained, scope: Scope) -> list[Table]:
+def _unfiltered_large_tables(ctx: QueryContext, scope: Scope) -> list[Table]:
     """Return the large tables of a SELECT, unless a filter or a GROUP BY may leave only few rows."""
-    tables = (sql.table_named(seen.query, source, seen.tables) for source in scope.sources.values())
-    large = [table for table in tables if table and table in seen.scanned and is_large(table)]
+    tables = (sql.table_named(ctx.query, source, ctx.tables) for source in scope.sources.values())
+    large = [table for table in tables if table and table in ctx.scanned and is_large(table)]
     keys = {key for table in large for key in table.keys}
     where = scope.expression.args.get("where")
     is_filtered = where and {column.name for column in where.find_all(exp.Column)} - keys

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor import indexes, lineage
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Hazard
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, QueryContext
 from bdops.components.hive.tables.note import Note
 
 CBO = "hive.cbo.enable"
@@ -23,26 +23,26 @@ _CLAUSES = {
 """Each of these clauses disables the optimizer in Hive 3."""
 
 
-def passed_over(seen: Explained) -> str:
+def skipped_by_optimizer(ctx: QueryContext) -> str:
     """Return why the enabled optimizer skips this query, or "". Before Hive 4, EXPLAIN FORMATTED does not report it."""
-    if not any(table.before_4 for table in seen.tables.values()):
-        return seen.plan.without_cbo
-    for tree in lineage.trees(seen.query, seen.tables):
+    if not any(table.before_4 for table in ctx.tables.values()):
+        return ctx.plan.without_cbo
+    for tree in lineage.trees(ctx.query, ctx.tables):
         for node in tree.find_all(*_CLAUSES):
             if not isinstance(node.parent, exp.Window):
                 return f"the statement has {_CLAUSES[type(node)]}"
     return ""
 
 
-def risk(seen: Explained) -> str | None:
+def risk(ctx: QueryContext) -> str | None:
     """Describe what can go wrong with this query while the optimizer is off."""
-    by_indexes = (lost := _of_indexes(seen)) and f"{lost}, unless you also `SET {INDEX_FILTER}=false`"
-    return ", and ".join(filter(None, (risk_of_subqueries(seen), by_indexes))) or None
+    by_indexes = (lost := _of_indexes(ctx)) and f"{lost}, unless you also `SET {INDEX_FILTER}=false`"
+    return ", and ".join(filter(None, (risk_of_subqueries(ctx), by_indexes))) or None
 
 
-def risk_of_subqueries(seen: Explained) -> str | None:
+def risk_of_subqueries(ctx: QueryContext) -> str | None:
     """Return the part of `risk` that does not depend on column types."""
-    trees = lineage.trees(seen.query, seen.tables)
+    trees = lineage.trees(ctx.query, ctx.tables)
     if any(node.find(exp.Select) for tree in trees for node in tree.find_all(exp.All, exp.Any)):
         return "its ALL or ANY can give wrong rows"
     tests = (node.this.unnest() for tree in trees for node in tree.find_all(exp.Not))
@@ -51,45 +51,49 @@ def risk_of_subqueries(seen: Explained) -> str | None:
     return None
 
 
-def _of_indexes(seen: Explained) -> str | None:
-    origin = next(indexes.mistyped(seen.query, seen.tables), None) if seen.uses_indexes else None
+def _of_indexes(ctx: QueryContext) -> str | None:
+    origin = next(indexes.mistyped(ctx.query, ctx.tables), None) if ctx.uses_indexes else None
     if not origin:
         return None
     value = "a number" if origin.is_text else "a fraction"
     return f"the files' indexes can lose rows where the {origin.type} {origin.column} is compared with {value}"
 
 
-def avoided(seen: Explained, note: Note) -> Hazard | str:
+def avoided(ctx: QueryContext, note: Note) -> Hazard | str:
     """Add the workaround to a note on an optimizer bug. A risky workaround is no Hazard, so `--prove` skips it."""
-    return note.followed_by(f"To avoid this, first run {turned_off(seen)}.") if risk(seen) else Hazard(note, CBO)
+    return note.followed_by(f"To avoid this, first run {turned_off(ctx)}.") if risk(ctx) else Hazard(note, CBO)
 
 
-def turned_off(seen: Explained) -> str:
+def turned_off(ctx: QueryContext) -> str:
     """Return the SET that disables the optimizer, with its risk for this query."""
-    return f"`SET {CBO}=false`" + (f". But with the optimizer off, {lost}" if (lost := risk(seen)) else "")
+    return f"`SET {CBO}=false`" + (f". But with the optimizer off, {lost}" if (lost := risk(ctx)) else "")
 
 
-def wrong_rows(seen: Explained) -> Iterator[str]:
+def wrong_rows(ctx: QueryContext) -> Iterator[str]:
     """Check the subqueries of a query that is planned without the optimizer."""
-    if not seen.uses_cbo and (lost := risk_of_subqueries(seen)):
-        other = "with a form that the optimizer plans" if passed_over(seen) else f"with a run after `SET {CBO}=true`"
-        yield Note("subquery_without_optimizer", reason=_why_off(seen), risk=lost, other=other)
+    if not ctx.uses_cbo and (lost := risk_of_subqueries(ctx)):
+        other = (
+            "with a form that the optimizer plans"
+            if skipped_by_optimizer(ctx)
+            else f"with a run after `SET {CBO}=true`"
+        )
+        yield Note("subquery_without_optimizer", reason=_why_off(ctx), risk=lost, other=other)
 
 
-def missing_rows(seen: Explained) -> Iterator[Hazard]:
+def missing_rows(ctx: QueryContext) -> Iterator[Hazard]:
     """Like `wrong_rows`, but less certain: `code = 1` loses rows only if some string is, for example, '01'."""
-    if not seen.uses_cbo and (lost := _of_indexes(seen)):
-        yield Hazard(Note("index_without_optimizer", reason=_why_off(seen), risk=lost), INDEX_FILTER)
+    if not ctx.uses_cbo and (lost := _of_indexes(ctx)):
+        yield Hazard(Note("index_without_optimizer", reason=_why_off(ctx), risk=lost), INDEX_FILTER)
 
 
-def _why_off(seen: Explained) -> str:
-    return passed_over(seen) or f"{CBO} is false"
+def _why_off(ctx: QueryContext) -> str:
+    return skipped_by_optimizer(ctx) or f"{CBO} is false"
 
 
-def cautions(seen: Explained, suggested: Collection[str]) -> Iterator[str]:
+def cautions(ctx: QueryContext, suggested: Collection[str]) -> Iterator[str]:
     """Warn if bdops has suggested a clause that would disable the optimizer, and that is risky for this query."""
-    is_old = any(table.before_4 for table in seen.tables.values())
+    is_old = any(table.before_4 for table in ctx.tables.values())
     disabling = _CLAUSES.values() if is_old else ("DISTRIBUTE BY", "LATERAL VIEW OUTER")
     clauses = [clause for clause in disabling if clause in suggested]
-    if clauses and seen.uses_cbo and (lost := risk(seen)):
+    if clauses and ctx.uses_cbo and (lost := risk(ctx)):
         yield Note("clause_disables_optimizer", clauses=" or ".join(clauses), risk=lost)

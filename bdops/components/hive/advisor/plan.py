@@ -117,9 +117,9 @@ class Counters:
 
 def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
     """Parse EXPLAIN DEPENDENCY into each `database.table` and the partitions read from it. Raises ValueError."""
-    said = json.loads(dependency)
-    found: dict[str, list[str]] = {one["tablename"].replace("@", "."): [] for one in said["input_tables"]}
-    for entry in said["input_partitions"]:
+    text = json.loads(dependency)
+    found: dict[str, list[str]] = {one["tablename"].replace("@", "."): [] for one in text["input_tables"]}
+    for entry in text["input_partitions"]:
         database, table, partition = entry["partitionName"].split("@", 2)
         found.setdefault(f"{database}.{table}", []).append(partition)
     return {name: tuple(sorted(set(parts))) for name, parts in found.items() if not name.startswith("_dummy_")}
@@ -253,7 +253,7 @@ def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
             # Hive 2 does not name the target.
             target = sink.get("outputname:", min(targets) if len(targets) == 1 else "")
             edge = next((edges[parent, target] for parent in parents if (parent, target) in edges), None)
-            if not edge or not (said := _statistics(sink)):
+            if not edge or not (text := _statistics(sink)):
                 continue
             keys = _named(sink.get("Map-reduce partition columns:", ""), names)
             reducer = vertices.get(target, {})
@@ -265,8 +265,8 @@ def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
                 kind=_kind(edge, keys),
                 tables=tuple(dict.fromkeys(filter(None, map(_table, operators(vertex, "TableScan"))))),
                 keys="" if _INNER_NAME.search(keys) else keys,
-                rows=int(said[1]),
-                size_bytes=int(said[2]),
+                rows=int(text[1]),
+                size_bytes=int(text[2]),
                 counted=_counted(sink) or not grouped,
                 work=_work(reducer),
                 limit=next(limits, None),
@@ -312,7 +312,7 @@ def _named(text: str, names: Mapping[str, str]) -> str:
 
 
 def _counted(operator: Mapping[str, Any]) -> bool:
-    return (said := _statistics(operator)) is not None and said[3] == "COMPLETE"
+    return (text := _statistics(operator)) is not None and text[3] == "COMPLETE"
 
 
 def _stops_early(plan: Mapping[str, Any]) -> bool:
@@ -341,19 +341,19 @@ def _statistics(operator: Mapping[str, Any]) -> re.Match[str] | None:
 
 
 def _rows(operator: Mapping[str, Any]) -> int:
-    return int(said[1]) if (said := _statistics(operator)) else 0
+    return int(text[1]) if (text := _statistics(operator)) else 0
 
 
 def counters_in(log: Iterable[str], seconds: float) -> Counters:
     """Parse the log of a statement that ran with `hive.tez.exec.print.summary`."""
-    said: dict[str, int] = {}
+    text: dict[str, int] = {}
     for line in log:
         # The totals come first. The per-vertex counters have the same names.
         if counter := _COUNTER.search(line):
-            said.setdefault(counter[1], int(counter[2]))
+            text.setdefault(counter[1], int(counter[2]))
 
     def total(pattern: str) -> int | None:
-        found = [value for name, value in said.items() if re.fullmatch(pattern, name)]
+        found = [value for name, value in text.items() if re.fullmatch(pattern, name)]
         return sum(found) if found else None
 
     tasks = total("TOTAL_LAUNCHED_TASKS")

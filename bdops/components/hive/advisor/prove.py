@@ -17,7 +17,7 @@ from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, indexes, keys, lineage, lookups, reading, rules, sql
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.plan import Counters, counters_in
 from bdops.components.hive.advisor.sql import Edit, Origin, Query
 from bdops.components.hive.client.server import Answer, StatementFailed, runs_tez_itself
@@ -121,7 +121,7 @@ def by_table(tables: Mapping[str, Table]) -> Partitions:
     return {name: _names(table) for name, table in tables.items()}
 
 
-def only_these(table: Table) -> str:
+def restrict_to(table: Table) -> str:
     """Return a condition that selects exactly the table's `parts`."""
     each = (statements.condition(table, part) for part in table.parts)
     return " OR ".join(f"({item})" for item in each) if table.keys else "true"
@@ -135,15 +135,13 @@ def narrowing(query: Query, tables: Mapping[str, Table]) -> list[Edit]:
             start, end = source.parts[0].meta["start"], source.this.meta["end"] + 1
             alias = "" if source.alias else f" {statements.quoted(table.name)}"
             edits[start] = Edit(
-                start, end, f"(SELECT * FROM {statements.name_of(table)} WHERE {only_these(table)}){alias}"
+                start, end, f"(SELECT * FROM {statements.name_of(table)} WHERE {restrict_to(table)}){alias}"
             )
     return list(edits.values())
 
 
-def needs_a_run(seen: Explained, findings: Iterable[Flaw]) -> bool:
-    return (
-        any(finding.has_new_form for finding in findings) or any(lookups.conditions(seen)) or any(keys.shuffled(seen))
-    )
+def needs_a_run(ctx: QueryContext, findings: Iterable[Issue]) -> bool:
+    return any(finding.has_new_form for finding in findings) or any(lookups.conditions(ctx)) or any(keys.shuffled(ctx))
 
 
 def refuse_local_mode(hive: Hive) -> None:
@@ -161,15 +159,15 @@ def refuse_local_mode(hive: Hive) -> None:
         )
 
 
-def refuse_unbounded(seen: Explained) -> None:
+def refuse_unbounded(ctx: QueryContext) -> None:
     """Raise NotRun for a query whose work is not bounded by its input."""
-    if seen.query.unsure:
-        raise NotRun(seen.query.unsure)
-    if seen.plan.cross_rows >= rules.CROSS_ROWS:
+    if ctx.query.unsure:
+        raise NotRun(ctx.query.unsure)
+    if ctx.plan.cross_rows >= rules.CROSS_ROWS:
         raise NotRun("a join without a key has no bound on its work")
-    if seen.multiplied_rows >= rules.CROSS_ROWS:
+    if ctx.multiplied_rows >= rules.CROSS_ROWS:
         raise NotRun("a join that multiplies its rows has no bound on its work")
-    if any(makes_rows_unbounded(tree, seen.most_rows) for tree in lineage.trees(seen.query, seen.tables)):
+    if any(makes_rows_unbounded(tree, ctx.most_rows) for tree in lineage.trees(ctx.query, ctx.tables)):
         raise NotRun("it generates rows with `space` or `repeat`, and they may be too many")
 
 
@@ -193,12 +191,12 @@ class Prover:
     `like` is a prover for the same tables, whose subset of the data this one reuses.
     """
 
-    def __init__(self, hive: Hive, seen: Explained, most_bytes: int, like: Prover | None = None) -> None:
-        self._hive, self._seen = hive, seen
-        self._conf = {**examine.settings_of(seen.query), **MEASURING}
-        refuse_unbounded(seen)
+    def __init__(self, hive: Hive, ctx: QueryContext, most_bytes: int, like: Prover | None = None) -> None:
+        self._hive, self._seen = hive, ctx
+        self._conf = {**examine.settings_of(ctx.query), **MEASURING}
+        refuse_unbounded(ctx)
         self._tables: dict[str, Table] = like._tables if like else self._bounded(most_bytes)
-        self.cut = {name: t for name, t in self._tables.items() if len(t.parts) < len(seen.tables[name].parts)}
+        self.cut = {name: t for name, t in self._tables.items() if len(t.parts) < len(ctx.tables[name].parts)}
         """The tables of which only some partitions are read."""
 
     @cached_property
@@ -256,7 +254,7 @@ class Prover:
             raise NotRun("its plan has steps that are not known to only read")
         return self._hive.run(text, conf, log=True, most_rows=MOST_ROWS + 1)
 
-    def proof(self, finding: Flaw) -> Proof:
+    def proof(self, finding: Issue) -> Proof:
         """Run the query with and without the finding's rewrite, and compare."""
         query = self._seen.query
         if finding.problem.rule == "NEWEST_BY_SUBQUERY" and any(len(t.parts) <= GAIN for t in self.cut.values()):
@@ -349,24 +347,24 @@ class Prover:
         return f"SELECT count(*) n{values} {source} GROUP BY {', '.join(names)}"
 
 
-def by_chance(seen: Explained) -> str | None:
+def nondeterministic_part(ctx: QueryContext) -> str | None:
     """Name the part of a query or its views that can give a different result on each run."""
-    texts = (seen.query.text, *(table.view_text for table in seen.tables.values()))
+    texts = (ctx.query.text, *(table.view_text for table in ctx.tables.values()))
     words = (word.strip("`") for text in texts for word in sql.words_of(text) if word[0] not in "'\"")
     if found := _CHANCE.search(" ".join(words)):
         return found[0].split()[0]
-    trees = lineage.trees(seen.query, seen.tables)
+    trees = lineage.trees(ctx.query, ctx.tables)
     limited = (node for tree in trees for node in tree.find_all(exp.Query) if node.args.get("limit"))
     return "a LIMIT that has no ORDER BY" if any(not candidate.args.get("order") for candidate in limited) else None
 
 
 def _source(table: Table, origin: Origin) -> str:
-    return f"FROM {statements.name_of(table)} {statements.quoted(origin.alias)} WHERE ({only_these(table)})"
+    return f"FROM {statements.name_of(table)} {statements.quoted(origin.alias)} WHERE ({restrict_to(table)})"
 
 
-def repeated_keys(hive: Hive, seen: Explained, most_bytes: int) -> Iterator[str]:
+def repeated_keys(hive: Hive, ctx: QueryContext, most_bytes: int) -> Iterator[str]:
     """Yield notes on duplicate lookup keys. A table that exceeds `most_bytes` is skipped."""
-    for key in keys.looked_up(seen):
+    for key in keys.looked_up(ctx):
         with suppress(NotRun, StatementFailed):
-            prover = Prover(hive, replace(seen, tables={key.table.full_name: key.table}), most_bytes)
+            prover = Prover(hive, replace(ctx, tables={key.table.full_name: key.table}), most_bytes)
             yield from keys.repeated(key, *prover.counted(key))

@@ -89,38 +89,42 @@ def queries_of(statement: Statement) -> list[Query]:
         raise UsageError(
             "it is not UTF-8", where=statement.name, hint="Convert the file to UTF-8, for example with iconv."
         )
-    said = _words(text)
+    message = _words(text)
     if changes:
-        return [_changed(statement, said)]
-    if said.at("from") < min(said.at("select"), said.at("insert", "create", "delete"), said.at("map", "reduce")):
-        return list(_from_first(statement, said))
-    head = said.at("insert", "create", "alter")
+        return [_changed(statement, message)]
+    if message.at("from") < min(
+        message.at("select"), message.at("insert", "create", "delete"), message.at("map", "reduce")
+    ):
+        return list(_from_first(statement, message))
+    head = message.at("insert", "create", "alter")
     if head == len(text):
         return [_query(statement, text)]
-    body = said.at(*_BEGINS, after=head)
+    body = message.at(*_BEGINS, after=head)
     if body == len(text):
         return []
     return [_query(statement, text[:head] + " " * (body - head) + text[body:], head=text[head:body])]
 
 
-def _changed(statement: Statement, said: _Words) -> Query:
+def _changed(statement: Statement, message: _Words) -> Query:
     """Return a SELECT of the rows that an UPDATE, DELETE or MERGE reads."""
-    text, verb = said.text, said.words[0]
+    text, verb = message.text, message.words[0]
     if verb == "merge":
-        using, matched = said.at("using"), said.at("matched")
+        using, matched = message.at("using"), message.at("matched")
         # Take the last WHEN before the first MATCHED, because the condition may contain a CASE.
-        when = max((n for n, word in said.words.items() if word == "when" and n < matched), default=matched)
+        when = max((n for n, word in message.words.items() if word == "when" and n < matched), default=matched)
         join = "RIGHT JOIN" if re.search(r"when\s+not\s+matched", text, re.IGNORECASE) else "JOIN"
-        select = f"SELECT * FROM{text[said.past(said.at('into')) : using]}{join}{text[said.past(using) : when]}"
+        select = (
+            f"SELECT * FROM{text[message.past(message.at('into')) : using]}{join}{text[message.past(using) : when]}"
+        )
         # With only this clause, Hive runs a plain INSERT, whose condition prunes partitions.
-        clause = [n for n in said.words if n >= when]
-        words = [said.words[n] for n in clause]
+        clause = [n for n in message.words if n >= when]
+        words = [message.words[n] for n in clause]
         if words[:4] == ["when", "not", "matched", "and"] and words.count("matched") == 1 and "insert" in words:
-            select += f"\nWHERE{text[said.past(clause[3]) : clause[words.index('insert') - 1]]}"
+            select += f"\nWHERE{text[message.past(clause[3]) : clause[words.index('insert') - 1]]}"
     elif verb == "update":
-        select = f"SELECT * FROM{text[said.past(0) : said.at('set')]}{text[said.at('where') :]}"
+        select = f"SELECT * FROM{text[message.past(0) : message.at('set')]}{text[message.at('where') :]}"
     else:
-        select = f"SELECT 1 {text[said.at('from') :]}"
+        select = f"SELECT 1 {text[message.at('from') :]}"
     how = Note("analyzed_as_select", verb=verb.upper())
     return _query(statement, select.strip(), head=verb, stands_for=(how,))
 
@@ -129,29 +133,31 @@ def with_values(query: Query, text: str) -> str:
     """Change `text`, a form of the query, to select the values that an UPDATE or MERGE writes. Raises UsageError."""
     if query.head not in ("update", "merge"):
         return text
-    said, values = _words(query.statement.text), []
-    clauses = {n for n, then in pairwise(said.words) if said.words[n] == "when" and _MATCHED.match(said.text, then)}
-    ends = sorted({*clauses, said.at("where"), len(said.text)})
-    for start in (n for n, word in said.words.items() if word in ("set", "values")):
+    message, values = _words(query.statement.text), []
+    clauses = {
+        n for n, then in pairwise(message.words) if message.words[n] == "when" and _MATCHED.match(message.text, then)
+    }
+    ends = sorted({*clauses, message.at("where"), len(message.text)})
+    for start in (n for n, word in message.words.items() if word in ("set", "values")):
         end = next(n for n in ends if n > start)
-        if said.words[start] == "values":
-            values.append(f"struct{said.text[said.past(start) : end]}")
+        if message.words[start] == "values":
+            values.append(f"struct{message.text[message.past(start) : end]}")
             continue
-        commas = (n for n, word in said.words.items() if word == "," and start < n < end)
-        values += (said.text[said.at("=", after=a) + 1 : b] for a, b in pairwise((start, *commas, end)))
+        commas = (n for n, word in message.words.items() if word == "," and start < n < end)
+        values += (message.text[message.at("=", after=a) + 1 : b] for a, b in pairwise((start, *commas, end)))
     star = _words(text).at("*")
     return _query(query.statement, "\n".join((text[:star], "\n,".join(values) or "1", text[star + 1 :]))).text
 
 
-def _from_first(statement: Statement, said: _Words) -> Iterator[Query]:
+def _from_first(statement: Statement, message: _Words) -> Iterator[Query]:
     """Split `FROM source [INSERT ...] SELECT ... [INSERT ... SELECT ...]` into plain SELECTs."""
-    text, source = said.text, said.at("from")
-    starts = [n for n, word in said.words.items() if word == "insert"] or [said.at("select")]
+    text, source = message.text, message.at("from")
+    starts = [n for n, word in message.words.items() if word == "insert"] or [message.at("select")]
     how = (Note("inserts_analyzed_separately", count=len(starts)),)
     for start, end in pairwise([*starts, len(text)]):
-        select = min(said.at("select", "map", "reduce", after=start - 1), end)
-        rest = min(said.at(*_AFTER_COLUMNS, "lateral", after=select), end)
-        if said.words.get(select) == "select":
+        select = min(message.at("select", "map", "reduce", after=start - 1), end)
+        rest = min(message.at(*_AFTER_COLUMNS, "lateral", after=select), end)
+        if message.words.get(select) == "select":
             pieces = (text[:source], text[select:rest], text[source : starts[0]], text[rest:end])
         else:
             pieces = (text[: starts[0]], text[select:end], "", "")
@@ -162,9 +168,9 @@ def _from_first(statement: Statement, said: _Words) -> Iterator[Query]:
 
 def shared_source(statement: Statement) -> Query:
     """Return the FROM of a multi-table INSERT, without the INSERTs' conditions. Raises UsageError."""
-    text, said = statement.text, _words(statement.text)
-    source = said.at("from")
-    return _query(statement, f"{text[:source]}\nSELECT 1 {text[source : said.at('insert')]}".strip())
+    text, message = statement.text, _words(statement.text)
+    source = message.at("from")
+    return _query(statement, f"{text[:source]}\nSELECT 1 {text[source : message.at('insert')]}".strip())
 
 
 def _query(statement: Statement, text: str, *, head: str = "", stands_for: tuple[str, ...] = ()) -> Query:
@@ -244,11 +250,11 @@ def _with_table(query: Query, name: str) -> Iterator[str]:
 
 
 def _withs_apart(text: str) -> tuple[str, str]:
-    said = _words(text.strip())
-    if said.words.get(0) != "with":
-        return "", said.text
-    body = said.at("select", "from")
-    return said.text[said.past(0) : body], said.text[body:]
+    message = _words(text.strip())
+    if message.words.get(0) != "with":
+        return "", message.text
+    body = message.at("select", "from")
+    return message.text[message.past(0) : body], message.text[body:]
 
 
 def _with_function(text: str, name: str, form: str) -> str:

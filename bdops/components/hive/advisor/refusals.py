@@ -179,7 +179,7 @@ def _of_names(words: _Words) -> Iterator[str]:
 
 def _of_dialects(words: _Words) -> Iterator[str]:
     near = " ".join("''" if words[n].startswith(("'", '"', "`")) else words[n] for n in range(-2, 3))
-    yield from (said for pattern, said in _FOREIGN.items() if re.search(pattern, near))
+    yield from (text for pattern, text in _FOREIGN.items() if re.search(pattern, near))
     for n in (0, -1):
         if words[n - 1] == "as" and words[n + 1] in ("(", ")") and words[n] in _OTHER_TYPES and not words.clause:
             yield f"Hive has no type {words[n].upper()}. Use {_OTHER_TYPES[words[n]]}"

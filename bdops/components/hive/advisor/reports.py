@@ -7,8 +7,8 @@ from dataclasses import asdict
 from textwrap import shorten
 from typing import Any
 
-from bdops.components.hive.advisor.advise import Advice, Tip
-from bdops.components.hive.advisor.batch import Advised
+from bdops.components.hive.advisor.advise import Analysis, Suggestion
+from bdops.components.hive.advisor.batch import BatchResult
 from bdops.components.hive.advisor.growth import MORE, Growth, Pair, old_findings, total
 from bdops.components.hive.advisor.prove import GAIN, Proof
 from bdops.components.hive.advisor.versions import Change
@@ -27,7 +27,7 @@ _RESULTS = {True: "equal", False: "NOT equal", None: "too long to compare"}
 NOT_PROVED = "To compare the rows after a change, use --file NEW --against OLD --prove."
 
 
-def report(found: Advised) -> Report:
+def report(found: BatchResult) -> Report:
     """Summarize the analyses. A new finding, changed rows, a rejected statement or much more input is a warning."""
     advices, failed = found.advices, found.failed
     count = sum(tip.stands for advice in advices for tip in advice.tips)
@@ -52,7 +52,7 @@ def report(found: Advised) -> Report:
     )
 
 
-def _status(found: Advised, whole: Growth | None, *, has_findings: bool) -> Status:
+def _status(found: BatchResult, whole: Growth | None, *, has_findings: bool) -> Status:
     if found.failed or any(item.not_proved for item in (*found.advices, *found.changes)):
         return "unknown"
     has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
@@ -60,7 +60,7 @@ def _status(found: Advised, whole: Growth | None, *, has_findings: bool) -> Stat
     return "warning" if has_findings or has_grown or is_wrong else "ok"
 
 
-def _result_warnings(advices: Sequence[Advice]) -> Iterator[str]:
+def _result_warnings(advices: Sequence[Analysis]) -> Iterator[str]:
     if refused := [advice.statement.name for advice in advices if advice.is_refused]:
         yield f"Hive will refuse {format_list(refused, 3)}"
     if wrong := [advice.statement.name for advice in advices if advice.has_other_rows]:
@@ -76,7 +76,7 @@ def _change_warnings(changes: Sequence[Change]) -> Iterator[str]:
         yield f"the rows of {format_list(moved)} are written to another place, or in another way"
 
 
-def _comparison_facts(found: Advised, whole: Growth | None) -> dict[str, Any]:
+def _comparison_facts(found: BatchResult, whole: Growth | None) -> dict[str, Any]:
     return {
         "_times_as_much": whole and whole.times,
         "_pairs": [_pair(pair) for pair in found.pairs],
@@ -85,7 +85,7 @@ def _comparison_facts(found: Advised, whole: Growth | None) -> dict[str, Any]:
     }
 
 
-def _compared(found: Advised, whole: Growth | None) -> Iterator[str]:
+def _compared(found: BatchResult, whole: Growth | None) -> Iterator[str]:
     if whole is None:
         yield from () if found.old is None else ("the two versions were not compared",)
         return
@@ -113,14 +113,14 @@ def _as_data(proof: Proof | None) -> dict[str, Any] | None:
     return {**asdict(proof), "gain": proof.gain, "verdict": proof.verdict} if proof else None
 
 
-def _statements(tip: Tip) -> tuple[str, ...]:
+def _statements(tip: Suggestion) -> tuple[str, ...]:
     return tip.problem.statements if tip.stands else ()
 
 
-def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
+def tables(advices: Sequence[Analysis]) -> tuple[Table, ...]:
     """Return the tables `findings`, `withdrawn` (findings that a test run refuted) and `queries`."""
 
-    def row(one: Advice, tip: Tip) -> dict[str, Any]:
+    def row(one: Analysis, tip: Suggestion) -> dict[str, Any]:
         problem, proof = tip.problem, tip.proof
         return {
             "rule": problem.rule,
@@ -156,7 +156,7 @@ def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
     )
 
 
-def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
+def lines(*advices: Analysis) -> Iterator[tuple[str, bool]]:
     """Yield each line with whether it is SQL, which must not be wrapped. Repeated notes are abbreviated."""
     first: dict[str, str] = {}
     for advice in advices:
@@ -173,14 +173,14 @@ def change_lines(changes: Sequence[Change]) -> Iterator[tuple[str, bool]]:
     """Yield the lines for `--against --prove`, in the same form as `lines`."""
     for change in changes:
         yield f"{change.new} against {change.old or 'the old version'}:", False
-        told = [*(_proof(change.proof) if change.proof else ()), *change.notes]
-        told += [f"not proved: {change.not_proved}"] if change.not_proved else []
-        yield from ((f"  {line}", False) for line in told)
+        reported = [*(_proof(change.proof) if change.proof else ()), *change.notes]
+        reported += [f"not proved: {change.not_proved}"] if change.not_proved else []
+        yield from ((f"  {line}", False) for line in reported)
         if change.writes_otherwise:
             yield "  Only their SELECTs were compared. They differ in where or how the rows are written", False
 
 
-def _findings(one: Advice) -> Iterator[tuple[str, bool]]:
+def _findings(one: Analysis) -> Iterator[tuple[str, bool]]:
     partitions = (
         f" in {one.partitions:,} of {plural(max(one.all_partitions, one.partitions), 'partition')}"
         if one.partitions
@@ -201,8 +201,8 @@ def _findings(one: Advice) -> Iterator[tuple[str, bool]]:
         if sum(statement.startswith("SET ") for statement in _statements(tip)) > 1:
             yield "    Run these in a separate session, because their SETs last until it ends.", False
         yield from ((f"      {command}", True) for command in problem.commands)
-        told = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]
-        yield from ((f"    {line}", False) for line in told)
+        reported = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]
+        yield from ((f"    {line}", False) for line in reported)
     if one.not_proved:
         yield f"  not proved: {one.not_proved}", False
 

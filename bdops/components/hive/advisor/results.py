@@ -22,7 +22,7 @@ from bdops.components.hive.advisor import (
     sql,
     writing,
 )
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Hazard
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, QueryContext
 from bdops.components.hive.advisor.lineage import Select
 from bdops.components.hive.advisor.sql import Origin
 from bdops.components.hive.tables.definition import rows_lost_in_blocks
@@ -42,41 +42,41 @@ _SIZED = re.compile(r"(decimal|varchar|char)\((\d+)(?:,(\d+))?\)")
 _DAY = re.compile(r"(?:19|20)\d\d([-/]?)[01]\d\1[0-3]\d")
 
 
-def notes(seen: Explained) -> Iterator[Hazard | str]:
-    selects = dict(lineage.selects(seen.query, seen.tables, in_views=True))
+def notes(ctx: QueryContext) -> Iterator[Hazard | str]:
+    selects = dict(lineage.selects(ctx.query, ctx.tables, in_views=True))
     for scope, select in selects.items():
         yield from _join_types(select)
         yield from hazards.filled_totals(select)
         yield from frames.notes(select)
-        yield from islice(_added_columns(seen, select), 1)
-        if select.tree.root() is not seen.query.tree.root():
+        yield from islice(_added_columns(ctx, select), 1)
+        if select.tree.root() is not ctx.query.tree.root():
             continue  # A view's author may have intended the patterns below.
         yield from _lost_outer_rows(select)
         yield from islice(_unmatched_as_equal(select), 1)
         yield from _unmatched_in_full_joins(select)
-        yield from _kept_outer_rows(seen, scope)
+        yield from _kept_outer_rows(ctx, scope)
         yield from _ranges(select)
-        yield from _null_partitions(seen, scope)
-        yield from islice(_nulls_as_texts(seen, scope, select), 1)
+        yield from _null_partitions(ctx, scope)
+        yield from islice(_nulls_as_texts(ctx, scope, select), 1)
         yield from _casts(select)
         yield from islice(_null_texts(scope, select), 1)
         yield from decimals.notes(scope, select)
         yield from _unread_dates(scope, select)
         if scope.is_root:
-            yield from _columns(seen, select)
-    yield from _dropped_conditions(seen, list(selects.values()))
-    yield from hazards.lost_unmatched(seen, list(selects.values()))
-    yield from optimizer.wrong_rows(seen)
-    yield from islice(hidden_nulls.notes(seen), 1 if seen.uses_cbo else 0)
-    yield from plan_hazards.notes(seen)
-    yield from _unions(seen.query.tree)
-    yield from pitfalls.notes(seen.query)
-    yield from pitfalls.quoted_columns(seen.query, seen.tables)
-    yield from islice(_lost_by_indexes(seen), 1 if seen.uses_indexes else 0)
-    if seen.plan.without_tasks and not seen.query.written:
-        yield from (note for table in seen.scanned for note in rows_lost_in_blocks(table))
-    if seen.target and seen.target.skips_lines and seen.target.format == "text":
-        yield Note("target_skips_lines", table=seen.target.full_name).followed_by(NO_HEADER)
+            yield from _columns(ctx, select)
+    yield from _dropped_conditions(ctx, list(selects.values()))
+    yield from hazards.lost_unmatched(ctx, list(selects.values()))
+    yield from optimizer.wrong_rows(ctx)
+    yield from islice(hidden_nulls.notes(ctx), 1 if ctx.uses_cbo else 0)
+    yield from plan_hazards.notes(ctx)
+    yield from _unions(ctx.query.tree)
+    yield from pitfalls.notes(ctx.query)
+    yield from pitfalls.quoted_columns(ctx.query, ctx.tables)
+    yield from islice(_lost_by_indexes(ctx), 1 if ctx.uses_indexes else 0)
+    if ctx.plan.without_tasks and not ctx.query.written:
+        yield from (note for table in ctx.scanned for note in rows_lost_in_blocks(table))
+    if ctx.target and ctx.target.skips_lines and ctx.target.format == "text":
+        yield Note("target_skips_lines", table=ctx.target.full_name).followed_by(NO_HEADER)
 
 
 def _join_types(select: Select) -> Iterator[str]:
@@ -96,11 +96,11 @@ def _join_types(select: Select) -> Iterator[str]:
             yield Note("join_as_doubles", string=names[0], number=names[1], way=way)
 
 
-def _lost_by_indexes(seen: Explained) -> Iterator[Hazard]:
-    for name in () if seen.query.written else indexes.skipped_nulls(seen.plan.conditions, seen.tables.values()):
+def _lost_by_indexes(ctx: QueryContext) -> Iterator[Hazard]:
+    for name in () if ctx.query.written else indexes.skipped_nulls(ctx.plan.conditions, ctx.tables.values()):
         what = Note("null_safe_negation_loses_rows", name=name)
         yield Hazard(what, INDEX_FILTER)
-    for name in indexes.misplaced_columns(seen.plan.conditions, seen.tables.values()):
+    for name in indexes.misplaced_columns(ctx.plan.conditions, ctx.tables.values()):
         what = Note("index_by_name_column_by_position", name=name)
         yield Hazard(what, INDEX_FILTER)
 
@@ -177,17 +177,17 @@ def _needed(node: exp.Expr) -> Iterator[exp.Column]:
         yield from (column for expression in node.iter_expressions() for column in _needed(expression))
 
 
-def _dropped_conditions(seen: Explained, selects: Sequence[Select]) -> Iterator[Hazard | str]:
+def _dropped_conditions(ctx: QueryContext, selects: Sequence[Select]) -> Iterator[Hazard | str]:
     """Check for HIVE-29084, seen on 4.0.1. It needs the cost-based optimizer, which skips any LATERAL VIEW OUTER."""
     views = [view for select in selects for view in select.tree.args.get("laterals") or ()]
-    is_off = not seen.uses_cbo or seen.query.statement.settings.get(optimizer.CBO, "").lower() == "false"
-    if not views or is_off or any(v.args.get("outer") for v in views) or any(t.before_4 for t in seen.tables.values()):
+    is_off = not ctx.uses_cbo or ctx.query.statement.settings.get(optimizer.CBO, "").lower() == "false"
+    if not views or is_off or any(v.args.get("outer") for v in views) or any(t.before_4 for t in ctx.tables.values()):
         return
     for select in selects:
         for condition in _filters(select):
             if len(select.sides(condition)) > 1:
                 names = dict.fromkeys(column.name for column in condition.find_all(exp.Column))
-                yield optimizer.avoided(seen, Note("lateral_view_drops_condition", columns=format_list(names, 3)))
+                yield optimizer.avoided(ctx, Note("lateral_view_drops_condition", columns=format_list(names, 3)))
 
 
 def _filters(select: Select) -> Iterator[exp.Expr]:
@@ -198,16 +198,16 @@ def _filters(select: Select) -> Iterator[exp.Expr]:
         yield from sql.conditions(clause)
 
 
-def _kept_outer_rows(seen: Explained, scope: Scope) -> Iterator[str]:
+def _kept_outer_rows(ctx: QueryContext, scope: Scope) -> Iterator[str]:
     """Check single joins only: with several, such a condition often selects the table to search."""
     joins = scope.expression.args.get("joins") or []
     if len(joins) != 1 or not (kind := sql.kept_side(joins[0])):
         return
-    if seen.plan.anti_joins and any(side is joins[0] for side, _ in hazards.unmatched(scope.expression)):
+    if ctx.plan.anti_joins and any(side is joins[0] for side, _ in hazards.unmatched(scope.expression)):
         return  # Hive does drop them in this case, and `lost_unmatched` reports that.
     for condition in sql.conditions(joins[0].args.get("on")):
         by_value = isinstance(condition, exp.EQ) and isinstance(condition.expression, exp.Literal)
-        own = sql.origin(seen.query, scope, condition.this, seen.tables) if by_value else None
+        own = sql.origin(ctx.query, scope, condition.this, ctx.tables) if by_value else None
         if own and not own.is_key and kind in ("FULL", "RIGHT" if own.alias == joins[0].alias_or_name else "LEFT"):
             yield Note(
                 "on_keeps_outer_rows",
@@ -232,18 +232,18 @@ def _ranges(select: Select) -> Iterator[str]:
                 yield Note("partition_number_as_string", key=key.column, value=odd, bound=bound)
 
 
-def _null_partitions(seen: Explained, scope: Scope) -> Iterator[str]:
+def _null_partitions(ctx: QueryContext, scope: Scope) -> Iterator[str]:
     """Check IS NULL on a string partition key, as seen on Hive 4.0.1."""
     for condition in sql.conditions(scope.expression.args.get("where")):
         asks_for_null = isinstance(condition, exp.Is) and isinstance(condition.expression, exp.Null)
-        key = sql.origin(seen.query, scope, condition.this, seen.tables) if asks_for_null else None
+        key = sql.origin(ctx.query, scope, condition.this, ctx.tables) if asks_for_null else None
         if not key or not key.is_key or not key.is_text:
             continue
         if key.column in null_keys(key.table):
             yield Note("is_null_misses_default_partition", key=key.column)
 
 
-def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[str]:
+def _nulls_as_texts(ctx: QueryContext, scope: Scope, select: Select) -> Iterator[str]:
     """In Hive 4.0.1, a NULL string partition key has its directory's name, which sorts after all digits.
 
     A table that is read twice is skipped, because it is unknown which scan has that partition.
@@ -262,14 +262,14 @@ def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[s
     for key in filter(None, (select.origin(use.this) for use in uses)):
         nulls = f"{key.column}={NULL_PARTITION}"
         is_read = any(nulls in part.name.split("/") for part in key.table.parts)
-        if not key.is_text or not is_read or NULL_PARTITION in seen.query.text:
+        if not key.is_text or not is_read or NULL_PARTITION in ctx.query.text:
             continue
-        named = (node.name for tree in lineage.trees(seen.query, seen.tables) for node in tree.find_all(exp.Table))
+        named = (node.name for tree in lineage.trees(ctx.query, ctx.tables) for node in tree.find_all(exp.Table))
         if list(named).count(key.table.name) == 1:
             yield Note("default_partition_as_string", table=key.table.full_name, key=key.column)
 
 
-def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
+def _added_columns(ctx: QueryContext, select: Select) -> Iterator[str]:
     """Check for columns that old partitions lack. Hive reads ORC by the table's columns, and Avro has its own schema.
 
     A renamed column is not missing. A table that is read twice is skipped, because it is unknown which scan has the old
@@ -278,7 +278,7 @@ def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
     used = [select.origin(node) for node in find_all_in_scope(select.tree, exp.Column)]
     for own in filter(None, (*used, *(item.origin for _, item in select.result()))):
         table = own.table
-        is_read_once = sum(scan.table == table.full_name for scan in seen.plan.scans) == 1
+        is_read_once = sum(scan.table == table.full_name for scan in ctx.plan.scans) == 1
         if own.is_key or table.format in ("orc", "avro") or not is_read_once:
             continue
         for name in (part.name for part in table.parts if part.name in table.other_columns):
@@ -343,11 +343,11 @@ def _values(key: Origin) -> set[str]:
     return {values_of(name)[place] for name in key.table.partitions} - {NULL_PARTITION}
 
 
-def _columns(seen: Explained, select: Select) -> Iterator[str]:
+def _columns(ctx: QueryContext, select: Select) -> Iterator[str]:
     """Compare the selected columns of an INSERT with those of its target."""
-    if not (target := seen.target):
+    if not (target := ctx.target):
         return
-    wanted, order = writing.columns_to_fill(seen.query, target)
+    wanted, order = writing.columns_to_fill(ctx.query, target)
     given = [(name, item.origin.type if item.origin else "") for name, item in select.result()]
     if len(given) != len(wanted):
         return

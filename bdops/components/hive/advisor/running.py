@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from bdops.collect.parallel import read_all
-from bdops.components.hive.advisor.advise import Advice
+from bdops.components.hive.advisor.advise import Analysis
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.sessions import LOOK_S
 from bdops.components.hive.collect.web import PAGES, read_web
@@ -27,18 +27,18 @@ def running_statements(
     names: dict[str, str] = {}
     unread = {}
     for instance in with_role(deployment, SERVER):
-        told = _texts(instance, timeout_s)
-        names |= told.get("queries", {})
-        if "web_error" in told:
-            unread[instance.name] = told["web_error"]
+        reported = _texts(instance, timeout_s)
+        names |= reported.get("queries", {})
+        if "web_error" in reported:
+            unread[instance.name] = reported["web_error"]
     return [Statement(name=name, text=text, database=database) for text, name in names.items()], unread
 
 
 def slow_compiles(deployment: Deployment) -> dict[str, str]:
     """Map the `plain` text of each statement that has been compiling for long to the reason for skipping it."""
     readers = {instance.name: partial(_slow_compiles, instance) for instance in with_role(deployment, SERVER)}
-    told = read_all(readers, timeout_s=3 * LOOK_S)
-    return {text: why for each in told.values.values() for text, why in each.items()}
+    reported = read_all(readers, timeout_s=3 * LOOK_S)
+    return {text: why for each in reported.values.values() for text, why in each.items()}
 
 
 def _slow_compiles(instance: Instance) -> dict[str, str]:
@@ -65,7 +65,7 @@ def _texts(instance: Instance, timeout_s: float) -> dict[str, Any]:
     return read_web(instance, timeout_s, ("queries",), {"queries": (PAGES["queries"][0], texts_in)})
 
 
-def with_guess(advice: Advice) -> Advice:
+def with_guess(advice: Analysis) -> Analysis:
     """Add a note if bdops had to guess the database of a table."""
     database, text = advice.statement.database, advice.statement.text.lower().replace("`", "")
     if any(name.startswith(f"{database}.") and name not in text for name in advice.scanned_bytes):

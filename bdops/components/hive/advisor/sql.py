@@ -180,8 +180,8 @@ def placed(error: str, text: str, shift: int) -> str:
         starts.append(lines[line - 1][column : column + 40].strip())
         return f"{found[1]} {line}:{column}"
 
-    said = re.sub(r"\b([Ll]ine) (\d+):(\d+)", place, error)
-    return f"{said} [at: {starts[0]}]" if starts and starts[0] else said
+    message = re.sub(r"\b([Ll]ine) (\d+):(\d+)", place, error)
+    return f"{message} [at: {starts[0]}]" if starts and starts[0] else message
 
 
 def unplaced(error: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.components.hive.advisor.explained import Explained, Flaw
+from bdops.components.hive.advisor.explained import Issue, QueryContext
 from bdops.components.hive.advisor.rules import names_of
 from bdops.components.hive.tables.problems import Problem
 
@@ -19,25 +19,25 @@ SWITCHES = {
 """The cost of turning each setting off. All are on by default in Hive 4."""
 
 
-def switched_off(seen: Explained) -> list[str]:
+def switched_off(ctx: QueryContext) -> list[str]:
     # If other programs may write to a table, this setting keeps its counts correct.
-    is_needed = any(table.counts_by_statistics for table in seen.tables.values())
-    needed = [BY_STATISTICS] if is_needed or seen.query.fills_a_table else []
+    is_needed = any(table.counts_by_statistics for table in ctx.tables.values())
+    needed = [BY_STATISTICS] if is_needed or ctx.query.fills_a_table else []
     return [
-        key for key in SWITCHES if key not in needed and seen.query.statement.settings.get(key, "").lower() == "false"
+        key for key in SWITCHES if key not in needed and ctx.query.statement.settings.get(key, "").lower() == "false"
     ]
 
 
-def finding(seen: Explained, key: str) -> Flaw:
+def finding(ctx: QueryContext, key: str) -> Issue:
     """Return the finding for a disabled setting that would give a better plan."""
     problem = Problem(
         rule="SWITCHED_OFF",
-        table=names_of(seen.scanned),
+        table=names_of(ctx.scanned),
         what=f"with {key}=false, {SWITCHES[key]}",
         remedy=(
             "Take that SET out, because Hive's plan is better without it. First ask whether it was added to avoid "
             "a failure or wrong rows."
         ),
-        cost_bytes=seen.size_bytes // 2,
+        cost_bytes=ctx.size_bytes // 2,
     )
-    return Flaw(problem)
+    return Issue(problem)

@@ -69,12 +69,12 @@ def _fields(lines: Iterable[_Line]) -> dict[str, Any]:
     found: dict[str, Any] = {}
     children = []
     for line in lines:
-        if not (said := _FIELD.fullmatch(line.text)):
+        if not (text := _FIELD.fullmatch(line.text)):
             children.append(_named([line]))
-        elif said[1].endswith(" Tree:"):  # A merge join has one tree for each side.
-            found.setdefault(said[1], []).extend(_named([child]) for child in line.below)
+        elif text[1].endswith(" Tree:"):  # A merge join has one tree for each side.
+            found.setdefault(text[1], []).extend(_named([child]) for child in line.below)
         else:
-            found[said[1]] = _value(said[1], said[2], line.below)
+            found[text[1]] = _value(text[1], text[2], line.below)
     return found | ({"children": children if children[1:] else children[0]} if children else {})
 
 

@@ -203,7 +203,9 @@ def _longest_vertex(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     rows = filter(None, map(_VERTEX_TIMES.search, lines))
     # Before Hive 2.1 the time is in seconds, and follows the counts of tasks and attempts.
     per_s = 1 if any("DURATION_SECONDS" in line for line in lines) else 1000
-    timed = [(int(told[-1]) / per_s, row) for row in rows if (told := re.findall(r"\d+", row[2].replace(",", "")))]
+    timed = [
+        (int(reported[-1]) / per_s, row) for row in rows if (reported := re.findall(r"\d+", row[2].replace(",", "")))
+    ]
     seconds, row = max(timed, key=lambda pair: pair[0], default=(0, None))
     if row and seconds >= LONG_S:
         few = FEW_MAPPERS.format(setting="`tez.grouping.max-size`") if row[1].startswith("Map") else FEW_REDUCERS
@@ -292,8 +294,10 @@ def _moments(run: Sequence[str]) -> Iterator[Moment]:
         elif table and (elapsed := _ELAPSED.search(line)):
             yield Moment(int(elapsed[1]), _of_tez(table), line, f"table {starts['']}", _all_done(table))
             table = []
-        elif told := _IN_LINE.findall(line):
-            vertices = [Vertex(name, int(total or -1), *(int(n or 0) for n in counts)) for name, *counts, total in told]
+        elif reported := _IN_LINE.findall(line):
+            vertices = [
+                Vertex(name, int(total or -1), *(int(n or 0) for n in counts)) for name, *counts, total in reported
+            ]
             yield Moment(_time_of(line), _of_tez(vertices), line, f"line {starts['']}", _all_done(vertices))
 
 

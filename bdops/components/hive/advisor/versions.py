@@ -9,9 +9,9 @@ from itertools import chain
 from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, prove, reading, sql, unplanned
-from bdops.components.hive.advisor.comparison import compared
+from bdops.components.hive.advisor.comparison import compare
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.growth import only_in
 from bdops.components.hive.advisor.prove import NotRun, Proof
 from bdops.components.hive.advisor.sql import Query, Statement
@@ -48,7 +48,7 @@ def changes(hive: Hive, old: Sequence[Statement], new: Sequence[Statement], most
     for before, after in zip(gone, added, strict=False):
         try:
             was, now = _explained(hive, before), _explained(hive, after)
-            proof = compared(hive, was, now, most_bytes)
+            proof = compare(hive, was, now, most_bytes)
         except (NotRun, StatementFailed, CallFailed, UsageError) as e:
             yield Change(new=after.name, old=before.name, not_proved=e.message)
         else:
@@ -100,8 +100,8 @@ def _reads(statement: Statement) -> bool:
     return bool(unplanned.VIEW.match(statement.text) or reading.queries_of(statement))
 
 
-def _explained(hive: Hive, statement: Statement) -> Explained:
+def _explained(hive: Hive, statement: Statement) -> QueryContext:
     queries = reading.queries_of(statement)
     if len(queries) != 1 or queries[0].stands_for:
         raise NotRun("bdops compares only a SELECT, or the one SELECT of an INSERT or a CREATE")
-    return examine.explained(hive, queries[0])
+    return examine.build_context(hive, queries[0])

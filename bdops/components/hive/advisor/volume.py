@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.tables.facts import Table
 
 FEW_ROWS = 1000
 """A scan that stops after this many rows counts as reading nothing."""
 
 
-def scanned_bytes(each: Sequence[Explained]) -> Counter[str]:
+def scanned_bytes(each: Sequence[QueryContext]) -> Counter[str]:
     """Return the bytes per table for the SELECTs of one statement, which share their FROM. All columns count."""
     most: Counter[tuple[str, str | None]] = Counter()
     for seen in each:
@@ -25,21 +25,21 @@ def scanned_bytes(each: Sequence[Explained]) -> Counter[str]:
     return found
 
 
-def is_sized(seen: Explained) -> bool:
+def is_sized(ctx: QueryContext) -> bool:
     """Return whether the size of everything that the query scans is known."""
-    names = {scan.table for scan in seen.plan.scans}
+    names = {scan.table for scan in ctx.plan.scans}
     return all(
         table.is_countable
         and not table.doubted
         and all(part.on_disk or part.size_bytes is not None for part in table.parts)
-        for name, table in seen.tables.items()
+        for name, table in ctx.tables.items()
         if name in names
     )
 
 
-def _times(seen: Explained, table: Table) -> float:
+def _times(ctx: QueryContext, table: Table) -> float:
     """Estimate how often the partitions are read. Row estimates show if several scans read different partitions."""
-    plan = seen.plan
+    plan = ctx.plan
     scans = [scan for scan in plan.scans if scan.table == table.full_name]
     rows = table.rows if all(part.rows is not None for part in table.parts) else 0
     if not scans or (plan.stops_early and plan.limit <= FEW_ROWS):

@@ -9,7 +9,7 @@ from sqlglot import exp
 
 from bdops.components.hive.advisor import comparison, examine, lineage, prove
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import NotRun
 from bdops.components.hive.client.server import StatementFailed
 from bdops.core.units import plural
@@ -23,16 +23,16 @@ class Outcome:
     is_shown: bool = False
 
 
-def outcome(hive: Hive, seen: Explained, switch: str, most_bytes: int) -> Outcome:
+def outcome(hive: Hive, ctx: QueryContext, switch: str, most_bytes: int) -> Outcome:
     """Test whether turning the setting off changes the result, reading at most `most_bytes` per run."""
-    if why := prove.by_chance(seen):
+    if why := prove.nondeterministic_part(ctx):
         return Outcome(f"bdops did not try that, because {why} can change the rows too.")
-    statement = seen.query.statement
-    query = replace(seen.query, statement=replace(statement, settings={**statement.settings, switch: "false"}))
+    statement = ctx.query.statement
+    query = replace(ctx.query, statement=replace(statement, settings={**statement.settings, switch: "false"}))
     try:
         # The other plan may multiply rows although this one does not, so it is checked before it runs.
-        proof = comparison.compared(hive, seen, examine.explained(hive, query), most_bytes)
-        is_steady = proof.equal is False and comparison.compared(hive, seen, seen, most_bytes).equal
+        proof = comparison.compare(hive, ctx, examine.build_context(hive, query), most_bytes)
+        is_steady = proof.equal is False and comparison.compare(hive, ctx, ctx, most_bytes).equal
     except NotRun as e:
         return Outcome(f"bdops did not try that: {e.message}.")
     except StatementFailed as e:
@@ -44,6 +44,6 @@ def outcome(hive: Hive, seen: Explained, switch: str, most_bytes: int) -> Outcom
         return Outcome(f"On {proof.on}, that SET changed nothing ({rows}). Other data may differ.")
     if not is_steady:
         return Outcome("bdops tried that, but the rows differ from run to run anyway.")
-    if any(tree.find(exp.Window, exp.Limit) for tree in lineage.trees(seen.query, seen.tables)):
+    if any(tree.find(exp.Window, exp.Limit) for tree in lineage.trees(ctx.query, ctx.tables)):
         return Outcome(f"On {proof.on}, that SET gave other rows. Ties in a window or before a LIMIT can do that too.")
     return Outcome(f"On {proof.on}, that SET gave other rows, while two runs without it agreed.", is_shown=True)

@@ -9,7 +9,7 @@ from itertools import combinations
 from sqlglot import exp
 
 from bdops.components.hive.advisor import reading, sql
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list, plural
@@ -33,24 +33,24 @@ def _ends_in_union(node: exp.Expr | None) -> bool:
     return _ends_in_union(node.this) if isinstance(node, exp.From | exp.Subquery) else isinstance(node, exp.Union)
 
 
-def union_subfolders(seen: Explained) -> Iterator[str]:
+def union_subfolders(ctx: QueryContext) -> Iterator[str]:
     """Warn if the statement's own UNION ALL writes into subdirectories."""
-    if seen.query.written and _ends_in_union(seen.query.tree):
-        yield from subfolders(seen)
+    if ctx.query.written and _ends_in_union(ctx.query.tree):
+        yield from subfolders(ctx)
 
 
-def subfolders(seen: Explained) -> Iterator[str]:
+def subfolders(ctx: QueryContext) -> Iterator[str]:
     """Check a statement that has a UNION ALL, or for which bdops suggests one."""
-    if seen.query.writes_ungathered and (not seen.target or (seen.target.has_files and not seen.target.transactional)):
+    if ctx.query.writes_ungathered and (not ctx.target or (ctx.target.has_files and not ctx.target.transactional)):
         yield Note("union_writes_subdirectories")
 
 
-def kept_by_overwrite(seen: Explained) -> Iterator[str]:
+def kept_by_overwrite(ctx: QueryContext) -> Iterator[str]:
     """Check an INSERT OVERWRITE whose partition is dynamic although the SELECT has constants for it."""
-    head, tree = seen.query.head.lower(), seen.query.tree
-    if not seen.target or not re.search(r"\boverwrite\s+table\b", head) or not isinstance(tree, exp.Select):
+    head, tree = ctx.query.head.lower(), ctx.query.tree
+    if not ctx.target or not re.search(r"\boverwrite\s+table\b", head) or not isinstance(tree, exp.Select):
         return
-    dynamic = len(seen.target.keys.keys() - reading.static_keys(seen.query))
+    dynamic = len(ctx.target.keys.keys() - reading.static_keys(ctx.query))
     # A SELECT that cannot be parsed has no columns.
     if 0 < dynamic == sum(isinstance(select.unalias(), exp.Literal) for select in tree.selects[-dynamic:]):
         yield Note("dynamic_overwrite_keeps_rows")
@@ -67,32 +67,32 @@ def columns_to_fill(query: sql.Query, target: Table) -> tuple[dict[str, str], st
     return wanted, target.full_name + (", with its partition keys last" if target.keys.keys() - fixed else "")
 
 
-def refusals(seen: Explained) -> Iterator[str]:
+def refusals(ctx: QueryContext) -> Iterator[str]:
     """Yield at most one reason why Hive will reject a writing statement. bdops never sends it to EXPLAIN."""
-    if why := next(_of_head(seen), None) or _of_change(seen):
-        yield Note("statement_rejected", verb=seen.query.head.split()[0].upper(), why=why)
+    if why := next(_of_head(ctx), None) or _of_change(ctx):
+        yield Note("statement_rejected", verb=ctx.query.head.split()[0].upper(), why=why)
     else:
-        yield from _of_columns(seen)
+        yield from _of_columns(ctx)
 
 
-def _of_change(seen: Explained) -> str | None:
+def _of_change(ctx: QueryContext) -> str | None:
     """Check UPDATE, DELETE and MERGE. Tables with a storage handler have their own rules."""
-    statement = seen.query.statement
+    statement = ctx.query.statement
     words = " ".join(sql.words_of(statement.text))
-    if seen.query.head == "merge" and "when matched" not in words:  # This is only an INSERT.
+    if ctx.query.head == "merge" and "when matched" not in words:  # This is only an INSERT.
         return None
-    if seen.query.head == "delete" and not seen.query.tree.args.get("where"):  # Hive 4 turns this into a TRUNCATE.
+    if ctx.query.head == "delete" and not ctx.query.tree.args.get("where"):  # Hive 4 turns this into a TRUNCATE.
         return None
     named = _CHANGE.match(sql.without_comments(statement.text).lower().replace("`", ""))
-    table = seen.tables.get(f"{named[1] or statement.database}.{named[2]}") if named else None
+    table = ctx.tables.get(f"{named[1] or statement.database}.{named[2]}") if named else None
     if not table or not table.has_files or table.is_full_acid or table.name in statement.changed:
         return None
     kind = "is insert-only" if table.insert_only else "is not transactional"
     return f"{table.full_name} {kind}. Copy it into a managed ORC table with 'transactional'='true', and change that"
 
 
-def _of_head(seen: Explained) -> Iterator[str]:
-    query, target = seen.query, seen.target
+def _of_head(ctx: QueryContext) -> Iterator[str]:
+    query, target = ctx.query, ctx.target
     head = " ".join(sql.words_of(query.head))
     if re.match(r"insert overwrite (?!table |local |directory )", head):
         yield "OVERWRITE needs the word TABLE after it"
@@ -107,7 +107,7 @@ def _of_head(seen: Explained) -> Iterator[str]:
     if _CREATE.match(head):
         if not head.endswith(" as"):
             yield "AS is missing before its SELECT"
-        is_new = not any(table.before_4 for table in seen.tables.values())  # Older versions are untested.
+        is_new = not any(table.before_4 for table in ctx.tables.values())  # Older versions are untested.
         if is_new and " if not exists " not in head and (twice := next(_named_twice(query.tree), None)):
             yield f"two of its columns are called {twice}. List the columns, and give one an alias"
 
@@ -131,9 +131,9 @@ def _joined_columns(tree: exp.Select) -> Iterator[tuple[exp.Column, exp.Column]]
             yield test.left, test.right
 
 
-def _of_columns(seen: Explained) -> Iterator[str]:
+def _of_columns(ctx: QueryContext) -> Iterator[str]:
     """Check an INSERT against its target's columns, if the metastore certainly has them."""
-    query, target = seen.query, seen.target
+    query, target = ctx.query, ctx.target
     if not target or not target.has_files or target.may_lose_types or target.spark_format:
         return
     if target.name in query.statement.changed:

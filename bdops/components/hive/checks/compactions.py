@@ -193,7 +193,7 @@ def check_failed(state: HiveState, limits: Limits) -> Verdict:
     compactions, limit = state.compactions or (), limits[FAILED.name]
     failed = [compaction for compaction in compactions if _has_failed(compaction)]
     share = 100 * len(failed) / len(compactions) if compactions else 0
-    configured = (cluster.number(m, cluster.GIVES_UP) for m in cluster.servers(state, METASTORE))
+    configured = (cluster.int_setting(m, cluster.MAX_FAILED_COMPACTIONS) for m in cluster.servers(state, METASTORE))
     max_failures = next(filter(None, configured), DEFAULT_MAX_FAILURES)
     diagnoses = {_failure_finding(c, max_failures, limit.severity(share)): diagnose_failure(c) for c in failed}
     for compaction in _in_state(state, "refused"):

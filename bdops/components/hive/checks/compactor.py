@@ -20,7 +20,7 @@ def check_compactor(state: HiveState, limits: Limits) -> Verdict | None:
     if not state.transactions or not state.transactions.newest_id:
         return None
     metastores = cluster.servers(state, METASTORE)
-    initiators = [m for m in metastores if cluster.initiates(m)]
+    initiators = [m for m in metastores if cluster.runs_initiator(m)]
     if not initiators and (unreported := [m.short for m in metastores if cluster.INITIATOR not in m.conf]):
         return Verdict(f"no initiator found; {format_list(unreported)} reported no settings", severity=Severity.UNKNOWN)
     diagnoses = dict(_initiator_problems(metastores, initiators))

@@ -64,7 +64,7 @@ def _mean_gc_findings(server: Server, jvm: Metrics | Heap, limits: Limits) -> It
 def _hiveserver_heaps(state: HiveState, limits: Limits) -> tuple[Diagnoses, list[float]]:
     diagnoses: Diagnoses = {}
     shares = []
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         jvm = server.metrics
         if jvm.old_used_bytes is None or not jvm.old_max_bytes:
             diagnoses[metrics_missing(server)] = []
@@ -115,7 +115,7 @@ def _is_idle(server: Server) -> bool:
 
 
 def _hiveserver_notices(state: HiveState) -> Iterator[Advice]:
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         if (idle := long_idle_sessions(server)) >= MANY_SESSIONS:
             yield Advice("hive.heap.idle_sessions", server=server.short, idle=idle)
         session = max(server.sessions or (), key=lambda session: session.operations or 0, default=None)

@@ -48,10 +48,10 @@ def check_sessions(state: HiveState, limits: Limits) -> Verdict | None:
 def _hiveserver_threads(state: HiveState, limit: Threshold) -> tuple[Diagnoses, list[float]]:
     diagnoses: Diagnoses = {}
     shares = []
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         if server.conf.get(cluster.TRANSPORT, "").lower() == "http":
             continue
-        used, threads = cluster.connections(server), cluster.most_connections(server)
+        used, threads = cluster.connections(server), cluster.connection_limit(server)
         if used is None or not threads:
             diagnoses[metrics_missing(server)] = []
             continue
@@ -87,7 +87,7 @@ def _diagnose_threads(state: HiveState, server: Server, used: int) -> Advice | N
 def _diagnose_imbalance(state: HiveState) -> Advice | None:
     counts = {
         server.short: count
-        for server in cluster.with_a_process(state)
+        for server in cluster.running_servers(state)
         if not server.failure and (count := cluster.connections(server)) is not None
     }
     highest = max(counts.values(), default=0)
@@ -99,7 +99,7 @@ def _diagnose_imbalance(state: HiveState) -> Advice | None:
 
 def _short_timeouts(state: HiveState) -> Iterator[Advice]:
     for setting, unit in ((cluster.IDLE_SESSION, "ms"), (cluster.QUERY_TIMEOUT, "s")):
-        timeouts = (cluster.seconds_of(server, setting, unit) for server in cluster.with_a_process(state))
+        timeouts = (cluster.duration_setting(server, setting, unit) for server in cluster.running_servers(state))
         if (shortest_s := min(filter(None, timeouts), default=HOUR_S)) < HOUR_S:
             yield Advice("hive.sessions.short_timeout", setting=setting, timeout=shortest_s)
 
@@ -108,7 +108,7 @@ def _metastore_threads(state: HiveState, limit: Threshold) -> tuple[Diagnoses, l
     diagnoses: Diagnoses = {}
     shares = []
     for metastore, process in metastore_processes(state):
-        is_reported = bool(cluster.number(metastore, cluster.METASTORE_THREADS))
+        is_reported = bool(cluster.int_setting(metastore, cluster.METASTORE_THREADS))
         if process.connections is None or not (is_reported or metastore.failure in ("silent", "error")):
             continue
         threads = _max_threads(state, metastore)
@@ -121,8 +121,8 @@ def _metastore_threads(state: HiveState, limit: Threshold) -> tuple[Diagnoses, l
 
 def _max_threads(state: HiveState, metastore: Server) -> int:
     """Return a metastore's thread limit. A saturated metastore reports nothing, so the others' limit stands in."""
-    others = (cluster.number(m, cluster.METASTORE_THREADS) for m in cluster.servers(state, METASTORE))
-    own = cluster.number(metastore, cluster.METASTORE_THREADS)
+    others = (cluster.int_setting(m, cluster.METASTORE_THREADS) for m in cluster.servers(state, METASTORE))
+    own = cluster.int_setting(metastore, cluster.METASTORE_THREADS)
     return own or max(filter(None, others), default=cluster.USUAL_METASTORE_THREADS)
 
 
@@ -168,7 +168,7 @@ def _metastore_notices(state: HiveState) -> Iterator[Advice]:
 
 def check_open_files(state: HiveState, limits: Limits) -> Verdict | None:
     limit, findings, shares, leaks = limits[FILES.name], [], [], []
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         used, maximum = server.metrics.open_files, server.metrics.max_open_files
         if used is None or not maximum:
             continue

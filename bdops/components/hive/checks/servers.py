@@ -117,7 +117,7 @@ def _diagnose_hang(
         age = format_duration(query.elapsed_s or 0)
         detail = f"{finding.detail}; compiling {query.id} of {query.user} for {age}: {query.sql[:SQL_SHOWN]}"
         return replace(finding, detail=detail), [Advice("hive.server.hangs_compiling", query=query.id)]
-    if server.queries is not None and metastores and cluster.slow_ones(metastores) == metastores:
+    if server.queries is not None and metastores and cluster.slow_metastores(metastores) == metastores:
         slow = format_list((metastore.short for metastore in metastores), 2)
         detail = f"{finding.detail}; it may be waiting for a slow metastore ({slow})"
         return replace(finding, detail=detail, cause=WAITS_FOR_METASTORE), [Advice("hive.server.waits_for_metastore")]
@@ -128,7 +128,7 @@ def _unknown_metastores(state: HiveState, server: Server) -> list[str]:
     """Return the addresses in a HiveServer2's `hive.metastore.uris` that are not in the inventory."""
     known = cluster.servers(state, METASTORE)
     addresses = cluster.metastore_addresses(server)
-    return [address for address in addresses if not any(cluster.is_called(m, address) for m in known)]
+    return [address for address in addresses if not any(cluster.has_address(m, address) for m in known)]
 
 
 def _diagnose_unknown_metastore(state: HiveState, server: Server) -> Advice | None:

@@ -14,7 +14,7 @@ from bdops.core.units import format_list
 
 def _findings(state: HiveState) -> Iterator[Finding]:
     for server in state.servers or ():
-        is_certain = next_start.why_not(state, server)
+        is_certain = next_start.certain_failure(state, server)
         if (is_certain or next_start.may_serve(server)) and (warning := next_start.warning(state, server)):
             yield server_finding(server, Severity.WARNING if is_certain else Severity.UNKNOWN, warning)
 

@@ -60,7 +60,7 @@ Diagnoses = dict[Finding, list[AnyAdvice]]
 def check_compile_queue(state: HiveState, limits: Limits) -> Verdict | None:
     diagnoses: Diagnoses = {}
     notices = []
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         count = server.metrics.waiting_to_compile
         if server.queries is None and count is None:
             diagnoses[metrics_missing(server)] = []
@@ -90,7 +90,7 @@ def diagnose_compile_limit(server: Server) -> Advice:
 
 
 def check_query_age(state: HiveState, limits: Limits) -> Verdict | None:
-    servers = [server for server in cluster.with_a_process(state) if server.queries is not None]
+    servers = [server for server in cluster.running_servers(state) if server.queries is not None]
     if not servers:
         return None
     running = [
@@ -156,7 +156,7 @@ def _diagnose_tez_pool(server: Server) -> Advice | None:
     if server.conf.get(cluster.TEZ_POOL, "").lower() != "true":
         return None
     queues = [name for name in server.conf.get(cluster.TEZ_QUEUES, "").split(",") if name.strip()]
-    size = len(queues) * (cluster.number(server, cluster.TEZ_SESSIONS) or 0)
+    size = len(queues) * (cluster.int_setting(server, cluster.TEZ_SESSIONS) or 0)
     # A statement that waits for a lock or only fetches rows has started no task.
     running = sum(q.stage != "compiled" and not waits.has_no_job(q) for q in stages.by_stage(server)[stages.RUNNING])
     return (
@@ -210,7 +210,7 @@ def _slow_metadata(queries: Sequence[Query]) -> Iterator[Advice]:
 def check_failing(state: HiveState, limits: Limits) -> Verdict | None:
     diagnoses: Diagnoses = {}
     all_errors, all_total = [], 0
-    for server in cluster.with_a_process(state):
+    for server in cluster.running_servers(state):
         metrics, errors = server.metrics, []
         if server.history is not None:
             errors, total = _recent_errors(state, server)
@@ -264,7 +264,7 @@ def _error_breakdown(errors: Sequence[str]) -> str:
 
 
 def _failure_notices(state: HiveState, recent_errors: Sequence[str]) -> Iterator[AnyAdvice]:
-    servers = cluster.with_a_process(state)
+    servers = cluster.running_servers(state)
     queries = [query for server in servers for query in _all_queries(server)]
     if recent_errors:
         error, _ = _most_common_error(recent_errors)

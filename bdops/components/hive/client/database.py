@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from bdops.components.hive.client.programs import completed, kept
+from bdops.components.hive.client.programs import inherited_env, run_program
 from bdops.components.hive.settings import Database
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
 from bdops.transport.secrets import reveal
@@ -37,7 +37,7 @@ def program(name: str, bin_dir: str | None = None) -> str:
 
 def environment(database: Database, timeout_s: float) -> dict[str, str]:
     """Return the environment that connects PostgreSQL's programs, which keeps the password off the command line."""
-    told = {
+    reported = {
         "PGHOST": database.address,
         "PGPORT": str(database.tcp_port),
         "PGDATABASE": database.name,
@@ -49,25 +49,28 @@ def environment(database: Database, timeout_s: float) -> dict[str, str]:
     }
     if tls := database.tls:
         mode = "require" if not tls.verify else "verify-full" if tls.verify_name else "verify-ca"
-        told |= {"PGSSLMODE": mode, "PGSSLROOTCERT": (tls.ca or "system") if tls.verify else None}
-        told |= {"PGSSLCERT": tls.cert, "PGSSLKEY": tls.key if isinstance(tls.key, str) else None}
-    return kept("HOME", "PATH", "PGPASSFILE", "KRB5CCNAME") | {key: value for key, value in told.items() if value}
+        reported |= {"PGSSLMODE": mode, "PGSSLROOTCERT": (tls.ca or "system") if tls.verify else None}
+        reported |= {"PGSSLCERT": tls.cert, "PGSSLKEY": tls.key if isinstance(tls.key, str) else None}
+    return inherited_env("HOME", "PATH", "PGPASSFILE", "KRB5CCNAME") | {
+        key: value for key, value in reported.items() if value
+    }
 
 
-def failure(database: Database, name: str, said: str) -> BdopsError:
+def failure(database: Database, name: str, message: str) -> BdopsError:
     """Convert a program's error output to an exception."""
     where = database.where
-    lines = [line.strip() for line in said.splitlines() if line.strip()] or ["it said nothing"]
+    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["it said nothing"]
     text = next((line for line in lines if "error:" in line.lower()), lines[0]).rpartition(" failed: ")[2]
-    if name == "pg_dump" and (denied := re.search(r"permission denied for (schema|table|sequence) ", said)):
+    if name == "pg_dump" and (denied := re.search(r"permission denied for (schema|table|sequence) ", message)):
         right = "USAGE on that schema, and SELECT on all in it" if denied[1] == "schema" else "SELECT on it"
         hint = f"a dump takes the whole database: grant {database.user} {right}, or the role `pg_read_all_data`"
         return NotAuthorised(text, where=where, hint=hint)
     if any(
-        sign in said for sign in ("authentication failed", "no password", "pg_hba", "permission denied", "FATAL:  role")
+        sign in message
+        for sign in ("authentication failed", "no password", "pg_hba", "permission denied", "FATAL:  role")
     ):
         return NotAuthorised(text, where=where, hint="see `database` of Hive in the inventory")
-    if "connection to server" in said or "could not connect" in said or "server closed" in said:
+    if "connection to server" in message or "could not connect" in message or "server closed" in message:
         return Unreachable(text, where=where)
     return OperationFailed(f"{name} failed: {text}", where=where, code="HIVE_DATABASE_FAILED")
 
@@ -78,7 +81,7 @@ def run(database: Database, name: str, args: Sequence[str], *, timeout_s: float,
     Raises ConfigError, Unreachable, NotAuthorised or OperationFailed.
     """
     argv = [program(name, database.bin_dir), "--no-password", *args]
-    done = completed(database, argv, environment(database, timeout_s), timeout_s=timeout_s, given=given)
+    done = run_program(database, argv, environment(database, timeout_s), timeout_s=timeout_s, given=given)
     if done.returncode:
         raise failure(database, name, done.stderr)
     return done.stdout

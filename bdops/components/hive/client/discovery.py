@@ -91,7 +91,7 @@ def read_locks(settings: Settings, namespaces: Sequence[str], timeout_s: float) 
                 if (seen := seen + len(below)) > MOST_ZNODES:
                     raise StateUnknown(f"{root} has more than {MOST_ZNODES:,} znodes, and bdops reads no more")
                 locks = {path for path in below if _LOCK.fullmatch(path.rpartition("/")[2])}
-                found += [_lock(root, path, *told) for path, told in answers(client.get_async, sorted(locks))]
+                found += [_lock(root, path, *reported) for path, reported in answers(client.get_async, sorted(locks))]
                 level = [path for path in below if path not in locks]
     return tuple(found)
 

@@ -114,7 +114,7 @@ class FrontPage:
                 "userName": row["User Name"],
                 "elapsedTime": _ms(row["Opened (s)"]),
                 "runtime": _ms(row["Latency (s)"]),
-                "endTime": None if closed == "In Progress" else moment(closed, self._zone).timestamp() * 1000,
+                "endTime": None if closed == "In Progress" else parse_timestamp(closed, self._zone).timestamp() * 1000,
                 "queryDisplay": {
                     key: value
                     for key, value in (
@@ -178,7 +178,7 @@ def zone_named(name: str) -> tzinfo:
         raise ValueError(f"its time zone {name!r} is not known here") from None
 
 
-def moment(text: str, zone: tzinfo) -> datetime:
+def parse_timestamp(text: str, zone: tzinfo) -> datetime:
     """Parse `Tue Dec 29 16:31:15 CET 2026`. The abbreviation resolves the repeated hour at the end of summer time."""
     _, month, day, time, short, year = text.split()
     at = datetime.strptime(f"{year} {month} {day} {time}", "%Y %b %d %H:%M:%S").replace(tzinfo=zone)

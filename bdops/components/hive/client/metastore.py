@@ -28,7 +28,7 @@ class CallFailed(OperationFailed):
 
 
 @cache
-def shapes() -> Any:
+def thrift_types() -> Any:
     """Load the structs of metastore.thrift. Raises ConfigError if the `hive` extra is not installed."""
     require_extra()
     import thriftpy2
@@ -44,7 +44,7 @@ class Metastore:
     """
 
     def __init__(self, instance: Instance, *, timeout_s: float) -> None:
-        service = shapes().Metastore
+        service = thrift_types().Metastore
         from thriftpy2.protocol import TBinaryProtocolFactory
         from thriftpy2.thrift import TClient
         from thriftpy2.transport import TBufferedTransportFactory
@@ -67,9 +67,9 @@ class Metastore:
 
         where = self._wire.where
         try:
-            with self._wire.in_words(name):
+            with self._wire.calling(name):
                 return getattr(self._client, name)(*args)
-        except shapes().Said as e:
+        except thrift_types().Said as e:
             raise CallFailed(f"{name} failed: {e.message}", where=where) from None
         except TApplicationException as e:
             code = "HIVE_NO_SUCH_CALL" if e.type == e.UNKNOWN_METHOD else None
@@ -101,21 +101,21 @@ class Metastore:
 
     def tables(self, database: str, names: Sequence[str]) -> list[Any]:
         """Return the `Table` struct of each of these tables that exists."""
-        able = shapes().ClientCapabilities([INSERT_ONLY_TABLES])
-        request = shapes().GetTablesRequest(database, list(names), able)
+        able = thrift_types().ClientCapabilities([INSERT_ONLY_TABLES])
+        request = thrift_types().GetTablesRequest(database, list(names), able)
         return list(self.call("get_table_objects_by_name_req", request).tables)
 
     def last_write_id(self, table: str) -> int:
         """Return the highest write ID allocated for `database.table`, or 0. Hive 2 has none. Raises as `call`."""
-        answer = self.call("get_valid_write_ids", shapes().GetValidWriteIdsRequest([table], _ALL_COMMITTED))
+        answer = self.call("get_valid_write_ids", thrift_types().GetValidWriteIdsRequest([table], _ALL_COMMITTED))
         return int(answer.tblValidWriteIds[0].writeIdHighWaterMark)
 
     def aborted_write_ids(self, table: str) -> set[int]:
         """Return the aborted writes of `database.table` that are not cleaned yet. Needs Hive 4. Raises as `call`."""
-        (told,) = self.call("get_valid_write_ids", shapes().GetValidWriteIdsRequest([table])).tblValidWriteIds
-        bits = told.abortedBits or b""  # A Java BitSet. The Thrift library decodes it if it is valid UTF-8.
+        (reported,) = self.call("get_valid_write_ids", thrift_types().GetValidWriteIdsRequest([table])).tblValidWriteIds
+        bits = reported.abortedBits or b""  # A Java BitSet. The Thrift library decodes it if it is valid UTF-8.
         aborted = int.from_bytes(bits.encode() if isinstance(bits, str) else bits, "little")
-        return {id for n, id in enumerate(told.invalidWriteIds or ()) if aborted >> n & 1}
+        return {id for n, id in enumerate(reported.invalidWriteIds or ()) if aborted >> n & 1}
 
     def newest_transaction(self) -> int:
         """Return the newest transaction ID, or 0. Raises as `call`."""

@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from bdops.components.hive.client.programs import completed, kept
+from bdops.components.hive.client.programs import inherited_env, run_program
 from bdops.components.hive.settings import Database
 from bdops.core.model import Tls
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
@@ -82,13 +82,13 @@ def tls_options(tls: Tls | None, *, mariadb: bool) -> list[str]:
 
 def environment(database: Database) -> dict[str, str]:
     """Return an environment with the password, or else with HOME so that the user's option files are read."""
-    login = {"MYSQL_PWD": reveal(database.password)} if database.password else kept("HOME")
-    return {**kept("PATH"), **login, "LC_ALL": "C"}
+    login = {"MYSQL_PWD": reveal(database.password)} if database.password else inherited_env("HOME")
+    return {**inherited_env("PATH"), **login, "LC_ALL": "C"}
 
 
-def failure(database: Database, name: str, said: str) -> BdopsError:
+def failure(database: Database, name: str, message: str) -> BdopsError:
     """Convert a program's error output to an exception."""
-    lines = [line.strip() for line in said.splitlines() if line.strip()] or ["it said nothing"]
+    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["it said nothing"]
     found = next(filter(None, map(_ERROR.search, lines)), None)
     text, number = (found.string[:300], int(found[1] or found[2])) if found else (lines[-1][:300], 0)
     if number in DENIED:
@@ -104,7 +104,7 @@ def run(database: Database, given: str | Path, *, timeout_s: float, options: Seq
     Raises ConfigError, Unreachable, NotAuthorised or OperationFailed.
     """
     argv = [*command(database, "mysql"), "--batch", "--skip-force", *options, f"--database={database.name}"]
-    done = completed(database, argv, environment(database), timeout_s=timeout_s, given=given)
+    done = run_program(database, argv, environment(database), timeout_s=timeout_s, given=given)
     if done.returncode:
         raise failure(database, "mysql", done.stderr)
     return done.stdout

@@ -13,12 +13,12 @@ from bdops.core.units import format_duration
 from bdops.errors import Unreachable
 
 
-def kept(*names: str) -> dict[str, str]:
+def inherited_env(*names: str) -> dict[str, str]:
     """Return these variables from our own environment."""
     return {name: os.environ[name] for name in names if name in os.environ}
 
 
-def completed(
+def run_program(
     database: Database, argv: Sequence[str], env: Mapping[str, str], *, timeout_s: float, given: str | Path
 ) -> subprocess.CompletedProcess[str]:
     """Run a program with a string or a file as its input. Raises Unreachable on timeout."""

@@ -25,7 +25,7 @@ NO_SUCH_LOGIN = struct.pack(">BI", 1, 5) + b"BDOPS"
 TLS_ALERT = b"\x15\x03"
 REFUSALS = (b"\x03\0\0", b"\x04\0\0")
 """The first bytes of a SASL rejection."""
-SAID = {
+PROTOCOL_HINTS = {
     "tls": "it speaks TLS: set `tls`",
     "http": "it speaks HTTP: set `http_path` (most often cliservice), or is this its web port?",
     "nosasl": "it takes no login: set `auth: nosasl`",
@@ -48,24 +48,24 @@ def mismatch(instance: Instance, timeout_s: float, *, dropped: bool = False) -> 
 
     `dropped` means that the server closed the connection at our login. If it answers another login, it is not down.
     """
-    spoken = _spoken(instance, time.monotonic() + timeout_s)
+    spoken = _detect_protocol(instance, time.monotonic() + timeout_s)
     wanted = expected(instance)
     if spoken == "sasl" and wanted in ("plain", "kerberos"):
-        said = f"it answers, and closes the connection at our login (`auth: {wanted}`): its log says why"
-        return Unreachable(said, where=_where(instance), hint=HINT, code=CODE) if dropped else None
+        text = f"it answers, and closes the connection at our login (`auth: {wanted}`): its log says why"
+        return Unreachable(text, where=_where(instance), hint=HINT, code=CODE) if dropped else None
     if spoken is None or spoken == wanted:
         return None
     return other_than_expected(instance, "kerberos" if spoken == "sasl" and METASTORE in instance.roles else spoken)
 
 
 def other_than_expected(instance: Instance, spoken: str) -> Unreachable:
-    said = SAID[spoken]
+    text = PROTOCOL_HINTS[spoken]
     if spoken == "http" and METASTORE in instance.roles:
-        said = "it speaks HTTP, which bdops does not support for a metastore"
+        text = "it speaks HTTP, which bdops does not support for a metastore"
     elif expected(instance) == "http" and spoken != "tls":
-        said += ", and `http_path: null`"
+        text += ", and `http_path: null`"
     return Unreachable(
-        f"it answers, but not as the inventory says; {said}", where=_where(instance), hint=HINT, code=CODE
+        f"it answers, but not as the inventory says; {text}", where=_where(instance), hint=HINT, code=CODE
     )
 
 
@@ -73,7 +73,7 @@ def _where(instance: Instance) -> str:
     return f"{instance.host.address}:{instance.settings.port}"
 
 
-def _spoken(instance: Instance, until: float) -> str | None:
+def _detect_protocol(instance: Instance, until: float) -> str | None:
     # Send the call first: a server without SASL would read the start of a login as the size of a long message.
     answer = _answer(instance, NO_SUCH_CALL, until)
     for start, spoken in ((THRIFT, "nosasl"), (b"HTTP/", "http"), (TLS_ALERT, "tls")):

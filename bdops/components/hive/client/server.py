@@ -155,7 +155,7 @@ class Server:
         from thrift.Thrift import TException
 
         try:
-            with self._wire.in_words(name):
+            with self._wire.calling(name):
                 answer = getattr(self._client, name)(getattr(self._types, f"T{name}Req")(**fields))
         except TimedOut as e:
             if name == "ExecuteStatement":

@@ -50,7 +50,7 @@ OUR_LOGIN = "see `auth`, `user`, `password` and `kerberos` of Hive in the invent
 BUSY = "HIVE_SERVER_BUSY"
 """The error code for a server that answers, but would keep a statement waiting."""
 FIRST_TRY_S = 10.0
-LOOK_SHARE = 0.25
+PROBE_SHARE = 0.25
 """The share of the timeout for probing a port's protocol, and the silence at login after which that is done."""
 _FAILOVER = Failover()
 """Shared by the whole process, because a job connects several times for each partition."""
@@ -90,9 +90,9 @@ def first_that_answers(
             errors[instance.name] = e
             if seconds < timeout_s and time.monotonic() - began > seconds / 2:
                 tries.append((instance, timeout_s))
-    said = "; ".join(f"{name}: {e.message}" for name, e in errors.items())
+    text = "; ".join(f"{name}: {e.message}" for name, e in errors.items())
     does = "is free" if any(e.code == BUSY for e in errors.values()) else "answers"
-    raise Unreachable(f"no {what} {does}: {said}", hint=errors[instances[0].name].hint or "bdops hive check")
+    raise Unreachable(f"no {what} {does}: {text}", hint=errors[instances[0].name].hint or "bdops hive check")
 
 
 class AnswerTooLarge(Unreachable):
@@ -144,7 +144,7 @@ class Wire:
         return bytes(data)
 
     @contextmanager
-    def in_words(self, call: str) -> Iterator[None]:
+    def calling(self, call: str) -> Iterator[None]:
         """Time one call, and convert socket errors.
 
         These close the transport, because a late response would be misread.
@@ -173,10 +173,10 @@ class Wire:
         """Check whether a failed first exchange means that the port speaks another protocol."""
         if self._understood or isinstance(error, NoConnection | TimedOut | TlsFailed | NotAuthorised):
             return error
-        return protocol_probe.mismatch(self._instance, self.timeout_s * LOOK_SHARE, dropped=True) or error
+        return protocol_probe.mismatch(self._instance, self.timeout_s * PROBE_SHARE, dropped=True) or error
 
     def _mismatch(self) -> Unreachable | None:
-        return protocol_probe.mismatch(self._instance, self.timeout_s * LOOK_SHARE)
+        return protocol_probe.mismatch(self._instance, self.timeout_s * PROBE_SHARE)
 
     def close(self) -> None:
         raise NotImplementedError
@@ -188,7 +188,7 @@ class Wire:
         raise NotImplementedError
 
 
-class _Socket(Wire):
+class _SocketWire(Wire):
     def __init__(self, instance: Instance, timeout_s: float) -> None:
         super().__init__(instance, timeout_s)
         settings: Settings = instance.settings
@@ -201,7 +201,7 @@ class _Socket(Wire):
         except OSError as e:
             raise no_connection(e, where=self.where, timeout_s=timeout_s) from None
         try:
-            with self.in_words("the login"):
+            with self.calling("the login"):
                 if context:
                     self._socket = context.wrap_socket(self._socket, server_hostname=instance.host.address)
                 if login:
@@ -217,8 +217,8 @@ class _Socket(Wire):
         self._socket.sendall(struct.pack(">BI", START, len(name)) + name)
         status = OK
         while status != COMPLETE:
-            said = mechanism.auth_bytes()
-            self._socket.sendall(struct.pack(">BI", OK, len(said)) + said)
+            text = mechanism.auth_bytes()
+            self._socket.sendall(struct.pack(">BI", OK, len(text)) + text)
             start = b"" if self._understood else self._first_byte()
             status, size = struct.unpack(">BI", start + self._exactly(5 - len(start)))
             if not START < status <= COMPLETE or size > LARGEST_LOGIN_BYTES:
@@ -234,7 +234,7 @@ class _Socket(Wire):
     def _first_byte(self) -> bytes:
         """Read the first byte. A server without SASL mistakes a login for a long message, and stays silent."""
         with suppress(TimeoutError):
-            return self._some(1, at_most_s=self.timeout_s * LOOK_SHARE)
+            return self._some(1, at_most_s=self.timeout_s * PROBE_SHARE)
         if other := self._mismatch():
             raise other
         return self._some(1)
@@ -244,16 +244,16 @@ class _Socket(Wire):
             what, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE
         )
 
-    def _refusal(self, said: str) -> BdopsError:
-        if "Unsupported mechanism" in said:
+    def _refusal(self, text: str) -> BdopsError:
+        if "Unsupported mechanism" in text:
             return protocol_probe.other_than_expected(self._instance, "plain" if self._seal else "kerberos")
         if self._seal:
             hint = (
                 f"Check that `kerberos_service` and `server_name` match its principal. Otherwise {SERVER_REJECTED_HINT}"
             )
-            return NotAuthorised(f"it rejects our Kerberos ticket: {said}", where=self.where, hint=hint)
+            return NotAuthorised(f"it rejects our Kerberos ticket: {text}", where=self.where, hint=hint)
         user = self._instance.settings.user
-        return NotAuthorised(f"the login of {user} failed: {said}", where=self.where, hint=OUR_LOGIN)
+        return NotAuthorised(f"the login of {user} failed: {text}", where=self.where, hint=OUR_LOGIN)
 
     def _send(self, message: bytes) -> None:
         if self._seal:
@@ -288,7 +288,7 @@ class _Socket(Wire):
         return bytes(data)
 
 
-class _Posts(Wire):
+class _HttpWire(Wire):
     def __init__(self, instance: Instance, timeout_s: float) -> None:
         from base64 import b64encode
 
@@ -323,22 +323,22 @@ class _Posts(Wire):
         if not self._understood and (
             answer.status in (404, 405) or (answer.status < 400 and answer.body[:2] != protocol_probe.THRIFT)
         ):
-            said = f"it speaks HTTP, and has no Thrift at {self._path}: see `http_path`, or is this its web port?"
-            raise Unreachable(said, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE)
+            text = f"it speaks HTTP, and has no Thrift at {self._path}: see `http_path`, or is this its web port?"
+            raise Unreachable(text, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE)
         self._in, self._understood = BytesIO(answer.expect().body), True
         # Without its cookie, the server would query LDAP on every call.
         if cookies := [cookie.partition(";")[0] for cookie in answer.headers.getlist("Set-Cookie")]:
             self._cookie = {"Cookie": "; ".join(cookies)}
 
-    def _refusal(self, challenge: str, said: str) -> NotAuthorised:
+    def _refusal(self, challenge: str, text: str) -> NotAuthorised:
         settings: Settings = self._instance.settings
         if settings.auth == "kerberos":
             what = "it rejects our Kerberos ticket, or requires a password"
-        elif "Negotiate" in challenge or "Not a valid authentication method" in said:
+        elif "Negotiate" in challenge or "Not a valid authentication method" in text:
             what = "it takes no password: if it wants Kerberos, set `auth: kerberos`"
         else:
             what = f"the login of {settings.user} failed"
-        return NotAuthorised(f"{what} (HTTP 401{f': {said}' if said else ''})", where=self.where, hint=OUR_LOGIN)
+        return NotAuthorised(f"{what} (HTTP 401{f': {text}' if text else ''})", where=self.where, hint=OUR_LOGIN)
 
     def _more(self) -> bytes:
         raise EOFError
@@ -364,7 +364,7 @@ def wire_to(instance: Instance, timeout_s: float) -> Wire:
     """Connect and log in. `timeout_s` applies to each call. Raises Unreachable, NotAuthorised or ConfigError."""
     require_extra()
     by_http = instance.settings.http_path and METASTORE not in instance.roles
-    return _Posts(instance, timeout_s) if by_http else _Socket(instance, timeout_s)
+    return _HttpWire(instance, timeout_s) if by_http else _SocketWire(instance, timeout_s)
 
 
 def negotiation(instance: Instance, timeout_s: float) -> Negotiate | None:

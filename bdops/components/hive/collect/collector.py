@@ -15,10 +15,10 @@ from typing import TYPE_CHECKING, Any
 from bdops.collect.parallel import addresses_of, read_all
 from bdops.components.hive.client import database, mysql, protocol_probe
 from bdops.components.hive.client.discovery import read_discovery, read_locks
-from bdops.components.hive.client.metastore import CallFailed, Metastore, shapes
+from bdops.components.hive.client.metastore import CallFailed, Metastore, thrift_types
 from bdops.components.hive.client.server import Server as Connection
 from bdops.components.hive.collect import parse
-from bdops.components.hive.collect.ids import read_apart, read_counters, read_schema_versions
+from bdops.components.hive.collect.ids import read_counters, read_disagreements, read_schema_versions
 from bdops.components.hive.collect.metastore_load import read_database_load, read_processes
 from bdops.components.hive.collect.site_files import read_site_files
 from bdops.components.hive.collect.web import read_web
@@ -111,7 +111,7 @@ WHERE db = database() AND (state LIKE 'Waiting for %lock' OR state = 'Waiting fo
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> HiveState:
     """Implement `bdops.plugin.component.ReadState`. Raises ConfigError if the `hive` extra is not installed."""
-    shapes()
+    thrift_types()
     until = time.monotonic() + timeout_s
     with _pool(deployment, readings) as pool:
         return _state(deployment, max(until - time.monotonic(), timeout_s / 2), readings, pool)
@@ -142,7 +142,7 @@ def _state(
     pairs = zip(deployment.instances, state.servers or (), strict=True)
     serving = [instance for instance, server in pairs if server.role == METASTORE and not server.failure]
     if serving[1:]:
-        tasks["apart"] = partial(read_apart, serving, left_s)
+        tasks["apart"] = partial(read_disagreements, serving, left_s)
     unread = dict(state.unread)
     if serving:
         tasks |= {name: partial(read, serving[0], left_s) for name, read in ACID.items()}
@@ -195,7 +195,7 @@ def _probe_servers(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
         expected=tuple(ExpectedServer(name=i.name, host=i.host.name, rack=i.host.rack) for i in deployment.instances),
-        servers=doubting_do_as(tuple(map(server, deployment.instances))),
+        servers=attribute_impersonation_errors(tuple(map(server, deployment.instances))),
         unread={name: results.unread[name] for name in independent if name in results.unread},
         **{name: results.values[name] for name in independent if name in results.values},
     )
@@ -220,7 +220,7 @@ def _why_no_metastore(state: HiveState) -> str:
     return "no metastore serves" if metastores else "the inventory has no metastore"
 
 
-def doubting_do_as(servers: tuple[Server, ...]) -> tuple[Server, ...]:
+def attribute_impersonation_errors(servers: tuple[Server, ...]) -> tuple[Server, ...]:
     """Attribute an impersonation error to our login if the metastores are up. HiveServer2 words both cases alike."""
     metastores = [s for s in servers if s.role == METASTORE]
     if not metastores or any(s.failure not in (None, "ours") for s in metastores):
@@ -348,12 +348,12 @@ def _transactions(instance: Instance, timeout_s: float) -> Any:
 
 def _compactions(instance: Instance, timeout_s: float) -> Any:
     with Metastore(instance, timeout_s=timeout_s) as metastore:
-        return parse.compactions(metastore.call("show_compact", shapes().ShowCompactRequest()).compacts)
+        return parse.compactions(metastore.call("show_compact", thrift_types().ShowCompactRequest()).compacts)
 
 
 def _locks(instance: Instance, timeout_s: float) -> Any:
     with Metastore(instance, timeout_s=timeout_s) as metastore:
-        return parse.locks(metastore.call("show_locks", shapes().ShowLocksRequest()).locks)
+        return parse.locks(metastore.call("show_locks", thrift_types().ShowLocksRequest()).locks)
 
 
 ACID = {"transactions": _transactions, "locks": _locks, "compactions": _compactions}

@@ -33,10 +33,12 @@ def _shared(s: Settings) -> Iterator[Endpoint]:
 
 
 def _database(database: Database, timeout_s: float) -> str:
-    told = read_database(database, timeout_s)
-    if told.failure:
-        raise (NotAuthorised if told.failure == "ours" else Unreachable)(told.error or "it failed", where=told.where)
-    return f"{told.where}, {'with' if told.rows else 'without'} a metastore's tables"
+    reported = read_database(database, timeout_s)
+    if reported.failure:
+        raise (NotAuthorised if reported.failure == "ours" else Unreachable)(
+            reported.error or "it failed", where=reported.where
+        )
+    return f"{reported.where}, {'with' if reported.rows else 'without'} a metastore's tables"
 
 
 def _discovery(settings: Settings, timeout_s: float) -> str:
@@ -81,10 +83,10 @@ def _session(instance: Instance, timeout_s: float) -> str:
 
 
 def _web(instance: Instance, timeout_s: float) -> str:
-    told = read_web(instance, timeout_s, ("metrics",))
-    if "metrics" not in told:
-        raise Unreachable(told["web_error"], where=instance.name)
-    return "answers, without Hive's metrics" if told["metrics"].connections is None else "reports Hive's metrics"
+    reported = read_web(instance, timeout_s, ("metrics",))
+    if "metrics" not in reported:
+        raise Unreachable(reported["web_error"], where=instance.name)
+    return "answers, without Hive's metrics" if reported["metrics"].connections is None else "reports Hive's metrics"
 
 
-DOORS = Endpoints(of=ports)
+ENDPOINTS = Endpoints(of=ports)

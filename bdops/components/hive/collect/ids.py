@@ -12,7 +12,7 @@ from typing import Any
 from bdops.components.hive.client import database, mysql
 from bdops.components.hive.client.metastore import CallFailed, Metastore
 from bdops.components.hive.settings import Database
-from bdops.components.hive.state import Apart
+from bdops.components.hive.state import Disagreement
 from bdops.components.hive.state_database import SAMPLE, IdCounter
 from bdops.core.model import Instance
 from bdops.core.units import format_list
@@ -60,7 +60,7 @@ EXISTS = """EXISTS (SELECT 1 FROM "{}" t JOIN "{}" d USING ("DB_ID") WHERE d."NA
 LAG_S = 1.0
 """The replication lag that is tolerated between members of one database cluster."""
 
-Sight = tuple[frozenset[str], int | None]
+Reading = tuple[frozenset[str], int | None]
 """The databases that a metastore lists, and its newest transaction."""
 
 
@@ -70,8 +70,8 @@ def _rows(settings: Database, select: str, *, timeout_s: float) -> list[dict[str
 
 def read_schema_versions(settings: Database, timeout_s: float) -> tuple[str, ...]:
     """Read the VERSION table, which a metastore checks only at startup. Raises as `database.rows`."""
-    told = _rows(settings, 'SELECT "SCHEMA_VERSION" AS version FROM "VERSION"', timeout_s=timeout_s)
-    return tuple(str(row["version"]) for row in told)
+    reported = _rows(settings, 'SELECT "SCHEMA_VERSION" AS version FROM "VERSION"', timeout_s=timeout_s)
+    return tuple(str(row["version"]) for row in reported)
 
 
 def read_counters(settings: Database, timeout_s: float) -> tuple[IdCounter, ...]:
@@ -124,7 +124,7 @@ def _selects(names: Mapping[str, str], *, is_mysql: bool) -> Iterator[str]:
         yield select.format(exists=exists)
 
 
-def read_apart(metastores: Sequence[Instance], timeout_s: float) -> tuple[Apart, ...]:
+def read_disagreements(metastores: Sequence[Instance], timeout_s: float) -> tuple[Disagreement, ...]:
     """Find metastores that lack what another one has, since none reports its database URL. Raises as `Metastore`."""
     # Use separate connections: this blocks while TXNS is locked, and the canary would report the metastore as down.
     with ExitStack() as stack:
@@ -132,30 +132,30 @@ def read_apart(metastores: Sequence[Instance], timeout_s: float) -> tuple[Apart,
             metastore.name: stack.enter_context(Metastore(metastore, timeout_s=timeout_s)) for metastore in metastores
         }
 
-        def sights() -> dict[str, Sight]:
-            return {name: _sight(metastore) for name, metastore in opened.items()}
+        def sights() -> dict[str, Reading]:
+            return {name: _read(metastore) for name, metastore in opened.items()}
 
         first = sights()
-        if not apart(first, first) or not apart(first, sights()):
+        if not disagreements(first, first) or not disagreements(first, sights()):
             return ()
         time.sleep(LAG_S)
-        return apart(first, sights())
+        return disagreements(first, sights())
 
 
-def _sight(metastore: Metastore) -> Sight:
+def _read(metastore: Metastore) -> Reading:
     newest = None
     with suppress(CallFailed):  # Its database may have no tables for transactions.
         newest = metastore.newest_transaction()
     return frozenset(metastore.call("get_all_databases")), newest
 
 
-def apart(first: Mapping[str, Sight], later: Mapping[str, Sight]) -> tuple[Apart, ...]:
+def disagreements(first: Mapping[str, Reading], later: Mapping[str, Reading]) -> tuple[Disagreement, ...]:
     """Compare two readings of each metastore, so that changes between the requests do not count."""
     found = {}
     for name, other in permutations(first, 2):
         own, its = later[name][1], first[other][1]
         if lacks := sorted((first[other][0] & later[other][0]) - first[name][0] - later[name][0]):
-            found[name] = Apart(name=name, other=other, lacks=f"the database {format_list(lacks, 3)}")
+            found[name] = Disagreement(name=name, other=other, lacks=f"the database {format_list(lacks, 3)}")
         elif own is not None and its is not None and own < its:
-            found[name] = Apart(name=name, other=other, lacks=f"transaction {its}")
+            found[name] = Disagreement(name=name, other=other, lacks=f"transaction {its}")
     return tuple(found.values())

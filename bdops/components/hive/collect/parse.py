@@ -76,7 +76,7 @@ def _known_message(text: str, *, kept: str) -> str:
     return one_line(before + _FRAME.split(line[at:], maxsplit=1)[0])[:KNOWN_CHARS]
 
 
-def moment(ms: int | None) -> datetime | None:
+def from_millis(ms: int | None) -> datetime | None:
     return datetime.fromtimestamp(ms / 1000, UTC) if ms and ms > 0 else None
 
 
@@ -182,7 +182,7 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
             user=entry.get("userName"),
             sql=one_line(_with_closed_comments(shown.get("queryString") or "")),
             elapsed_s=None if entry.get("elapsedTime") is None else entry["elapsedTime"] / 1000,
-            ended_at=moment(entry.get("endTime")),
+            ended_at=from_millis(entry.get("endTime")),
             error=root_error(redact_as_in(shown.get("errorMessage") or "", shown.get("queryString") or "")),
             session=entry.get("sessionId"),
             runtime_s=_runtime_s(entry),
@@ -208,8 +208,8 @@ def transactions(answer: Any) -> Transactions:
                 id=entry.id,
                 user=entry.user,
                 host=entry.hostname,
-                started_at=moment(entry.startedTime),
-                heard_at=moment(entry.lastHeartbeatTime),
+                started_at=from_millis(entry.startedTime),
+                heard_at=from_millis(entry.lastHeartbeatTime),
             )
             for entry in still_open[:OLDEST_KEPT]
         ),
@@ -227,8 +227,8 @@ def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
             user=entry.user,
             host=entry.hostname,
             transaction=entry.txnid or None,
-            acquired_at=moment(entry.acquiredat),
-            heard_at=None if entry.txnid else moment(entry.lastheartbeat),
+            acquired_at=from_millis(entry.acquiredat),
+            heard_at=None if entry.txnid else from_millis(entry.lastheartbeat),
             blocked_by=entry.blockedByExtId or None,
             query=entry.agentInfo if re.fullmatch(r"[\w.@-]+_\d{14}_[\w-]+", entry.agentInfo or "") else None,
         )
@@ -249,7 +249,9 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
     for (table, partition), (newest, *earlier) in history.items():
         tried = [entry for entry in (newest, *earlier) if entry.state not in NOT_TRIED]
         failed = tried[: next((n for n, entry in enumerate(tried) if entry.state != "failed"), len(tried))]
-        uncleaned = (moment(entry.start) or moment(entry.enqueueTime) for entry in tried if entry.state == UNCLEANED)
+        uncleaned = (
+            from_millis(entry.start) or from_millis(entry.enqueueTime) for entry in tried if entry.state == UNCLEANED
+        )
         ends = (entry.nextTxnId for entry in tried if entry.state == UNCLEANED)
         found.append(
             Compaction(
@@ -257,8 +259,8 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
                 table=table,
                 partition=partition,
                 state=newest.state,
-                queued_at=moment(newest.enqueueTime),
-                started_at=moment(newest.start),
+                queued_at=from_millis(newest.enqueueTime),
+                started_at=from_millis(newest.start),
                 uncleaned_since=min(filter(None, uncleaned), default=None),
                 cleaned_after=min(filter(None, ends), default=None),
                 kind=_COMPACTION_KINDS.get((tried[0] if tried else newest).type),

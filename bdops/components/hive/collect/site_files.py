@@ -62,10 +62,10 @@ def _site_file(pool: SshPool, server: Instance, addresses: Mapping[str, str], ti
         with suppress(ConfigError):  # HIVE_DATABASE reports this.
             password = reveal(database.password)
     own = dict.fromkeys(("localhost", "127.0.0.1"), server.host.address.lower())
-    return parsed(SiteFile(name=server.name, path=path), text, database, password, {**addresses, **own})
+    return parse_site_file(SiteFile(name=server.name, path=path), text, database, password, {**addresses, **own})
 
 
-def parsed(
+def parse_site_file(
     file: SiteFile,
     text: str,
     database: Database | None,

@@ -62,8 +62,8 @@ def read_web(
                     found.setdefault("web_error", _web_refusal(settings, page, answer))
                 else:
                     text = answer.expect().body.decode(errors="replace")
-                    told: Any = text if field == "conf" else json.loads(text)
-                    found[field] = read(front_page.with_stages(told) if read is parse.queries else told)
+                    reported: Any = text if field == "conf" else json.loads(text)
+                    found[field] = read(front_page.with_stages(reported) if read is parse.queries else reported)
             except NotHttp as e:
                 found.setdefault(
                     "web_error", describe_error(e) + ("" if settings.web_tls else ": it may require `web_tls`")

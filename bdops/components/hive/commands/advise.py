@@ -16,8 +16,8 @@ from bdops.errors import ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.hive.advisor.asked import Asked, Script
-    from bdops.components.hive.advisor.batch import Advised
+    from bdops.components.hive.advisor.asked import Request, Script
+    from bdops.components.hive.advisor.batch import BatchResult
 
 Sql = Annotated[str | None, typer.Argument(metavar="[SQL]", help="One statement, or several with `;`.")]
 File = Annotated[
@@ -74,7 +74,7 @@ def advise(
 
     Example: bdops hive advise "SELECT * FROM shop.orders WHERE id + 1 = 7" --prove
     """
-    from bdops.components.hive.advisor.asked import Asked, Script
+    from bdops.components.hive.advisor.asked import Request, Script
 
     session = get_session(ctx)
     if (sql is not None) + (file is not None) + running != 1:
@@ -83,8 +83,10 @@ def advise(
         raise UsageError("--prove runs the query, and --dry-run forbids that", hint="leave one of them out")
     most_bytes = parse_option("--read-at-most", read_at_most, parse_size)
     script = _script(file) if sql is None else Script(sql)
-    asked = Asked(script, _script(against), database, most_bytes if prove else None, cancel_after, _variables(hivevar))
-    _show(session, _advised(session, asked), detailed_exitcode=detailed_exitcode)
+    request = Request(
+        script, _script(against), database, most_bytes if prove else None, cancel_after, _variables(hivevar)
+    )
+    _show(session, _advised(session, request), detailed_exitcode=detailed_exitcode)
 
 
 def _variables(pairs: list[str] | None) -> dict[str, str]:
@@ -106,17 +108,17 @@ def _script(path: Path | None) -> Script | None:
         raise UsageError(why, where=str(path), hint="name a file of SQL") from None
 
 
-def _advised(session: Session, asked: Asked) -> Advised:
+def _advised(session: Session, request: Request) -> BatchResult:
     from bdops.components.hive.client.wire import require_extra
 
     deployment = session.deployment("hive", None)
     require_extra()  # before sqlglot is imported
-    from bdops.components.hive.advisor.batch import advised
+    from bdops.components.hive.advisor.batch import analyze_batch
 
-    return advised(deployment, asked, session.doing, timeout_s=session.timeout_s)
+    return analyze_batch(deployment, request, session.doing, timeout_s=session.timeout_s)
 
 
-def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
+def _show(session: Session, found: BatchResult, *, detailed_exitcode: bool) -> None:
     """Print the findings as lines before the report. JSON and YAML have them as tables in it."""
     from dataclasses import replace
 

@@ -124,11 +124,11 @@ def compact(
 
     Example: bdops hive compact shop.orders --partition ds=2026-03-01
     """
-    from bdops.components.hive.operations.maintenance import compacting
+    from bdops.components.hive.operations.maintenance import plan_compaction
 
     session = get_session(ctx)
     options = {"accepted": accepted_risks(["hive"], accept_risk)}
-    targets = compacting(session.deployment("hive", cluster), table, partition or (), minor=minor)
+    targets = plan_compaction(session.deployment("hive", cluster), table, partition or (), minor=minor)
     plan_and_run(
         session, "hive", cluster, lambda driver, state, names: targets, command="hive compact", options=options
     )

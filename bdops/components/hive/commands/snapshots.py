@@ -33,7 +33,7 @@ def register(app: App) -> None:
         snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
         asked = snapshots.occasion()
         id = validate_name(name or asked.dated(snapshots.deployment.cluster))
-        snapshots.change("create", lambda vault: planning.creating(vault, id, asked))
+        snapshots.change("create", lambda repository: planning.plan_create(repository, id, asked))
 
     @verbs.command()
     def drill(
@@ -54,7 +54,10 @@ def register(app: App) -> None:
 
         snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
         server, now = partial(temp_server_factory, "hive"), datetime.now(UTC)
-        snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, now, server, Lab.unprivileged(())))
+        snapshots.change(
+            "drill",
+            lambda repository: planning.plan_restore_test(repository, snapshot, now, server, Lab.unprivileged(())),
+        )
 
     @verbs.command(reads=True)
     def verify(
@@ -69,6 +72,8 @@ def register(app: App) -> None:
 
         Example: bdops hive snapshot verify
         """
-        from bdops.components.hive.snapshots.planning import verified
+        from bdops.components.hive.snapshots.planning import verify_snapshots
 
-        Snapshots(get_session(ctx), "hive", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "hive", selector, destination).show(
+            lambda repository: verify_snapshots(repository, snapshot)
+        )

@@ -96,7 +96,7 @@ def tables(
         columns=column_statistics,
         timeout_s=session.timeout_s,
     )
-    _tell_notes(session, overview.note_lines(found, top), are_the_answer=problems and not fix)
+    _tell_notes(session, overview.note_lines(found, top), to_stdout=problems and not fix)
     if limits:
         _fix(session, found, top, exclude or (), limits, accepted, detailed_exitcode=detailed_exitcode)
     else:
@@ -123,7 +123,7 @@ def _require_table_patterns(patterns: Sequence[str]) -> None:
             )
 
 
-def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool) -> None:
+def _tell_notes(session: Session, lines: Sequence[str], *, to_stdout: bool) -> None:
     """Print notes to stdout if they are part of the answer, so that a redirected report has them."""
     from bdops.core.sanitize import sanitize
     from bdops.render.text import TextWriter
@@ -131,7 +131,7 @@ def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool)
     session.doing(None)
     page = TextWriter(sys.stdout)
     for line in lines:
-        if are_the_answer and session.output == "table":
+        if to_stdout and session.output == "table":
             page.line(sanitize(line, lines=True))
         else:
             session.say(line)
@@ -156,7 +156,7 @@ def _fix(
 ) -> None:
     from bdops.components.hive.tables import fix, overview
 
-    plan = fix.planned(session.deployment("hive", None), found.problems, top, exclude)
+    plan = fix.plan_fixes(session.deployment("hive", None), found.problems, top, exclude)
     session.show_first(overview.problems_report(found, top))
     for note in plan.notes:
         session.say(note)

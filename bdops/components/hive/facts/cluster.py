@@ -26,28 +26,28 @@ HOUSEKEEPING = "metastore.housekeeping.threads.on"
 BY_WRITE_IDS = "metastore.txn.use.minhistorywriteid"
 """This is on by default from Hive 4.2. The cleaner then waits only for transactions that use its table."""
 TXN_TIMEOUT = "hive.txn.timeout"
-GIVES_UP = "hive.compactor.initiator.failed.compacts.threshold"
+MAX_FAILED_COMPACTIONS = "hive.compactor.initiator.failed.compacts.threshold"
 ELECTION, LEADER = "metastore.housekeeping.leader.election", "metastore.housekeeping.leader.hostname"
 TEZ_POOL, TEZ_QUEUES = "hive.server2.tez.initialize.default.sessions", "hive.server2.tez.default.queues"
 TEZ_SESSIONS = "hive.server2.tez.sessions.per.default.queue"
 METASTORE_THREADS, USUAL_METASTORE_THREADS = "hive.metastore.server.max.threads", 1000
 """A metastore that is configured with `metastore.server.max.threads` also reports it under this name."""
 LOCKS_ON, TXN_MANAGER, LOCK_MANAGER = "hive.support.concurrency", "hive.txn.manager", "hive.lock.manager"
-LOCKS_AT = "hive.zookeeper.namespace"
+LOCK_NAMESPACE = "hive.zookeeper.namespace"
 SASL, TOKEN_STORE = "hive.metastore.sasl.enabled", "hive.cluster.delegation.token.store.class"
-VERIFIES = "hive.metastore.schema.verification"
+SCHEMA_VERIFICATION = "hive.metastore.schema.verification"
 ZONE = "hive.local.time.zone"
 COMPILES_IN_PARALLEL = "hive.driver.parallel.compilation"
 COMPILE_LIMIT = "hive.driver.parallel.compilation.global.limit"
 WAREHOUSES = ("hive.metastore.warehouse.dir", "hive.metastore.warehouse.external.dir")
 SERVER_CONF = (
     *(URIS, TRANSPORT, THREADS, HTTP_THREADS, GRACE, WORKERS, TEZ_POOL, TEZ_QUEUES, TEZ_SESSIONS),
-    *(LOCKS_ON, TXN_MANAGER, LOCK_MANAGER, LOCKS_AT, IDLE_SESSION, QUERY_TIMEOUT, ZONE),
+    *(LOCKS_ON, TXN_MANAGER, LOCK_MANAGER, LOCK_NAMESPACE, IDLE_SESSION, QUERY_TIMEOUT, ZONE),
     *(COMPILES_IN_PARALLEL, COMPILE_LIMIT),
 )
 METASTORE_CONF = (
-    *(INITIATOR, CLEANER, GIVES_UP, ELECTION, LEADER, WORKERS, WORKERS_IN, METASTORE_THREADS),
-    *(SASL, TOKEN_STORE, HOUSEKEEPING, TXN_TIMEOUT, VERIFIES, BY_WRITE_IDS, *WAREHOUSES),
+    *(INITIATOR, CLEANER, MAX_FAILED_COMPACTIONS, ELECTION, LEADER, WORKERS, WORKERS_IN, METASTORE_THREADS),
+    *(SASL, TOKEN_STORE, HOUSEKEEPING, TXN_TIMEOUT, SCHEMA_VERIFICATION, BY_WRITE_IDS, *WAREHOUSES),
 )
 
 
@@ -55,16 +55,16 @@ def servers(state: HiveState, role: str) -> list[Server]:
     return [server for server in state.servers or () if server.role == role]
 
 
-def slow_ones(metastores: Iterable[Server]) -> list[Server]:
+def slow_metastores(metastores: Iterable[Server]) -> list[Server]:
     """Return the metastores that are slow enough to make a HiveServer2, which calls them repeatedly, seem to hang."""
     return [metastore for metastore in metastores if (metastore.canary_ms or 0) >= SLOW_METASTORE_MS]
 
 
-def seconds_of(server: Server, setting: str, unit: str) -> float | None:
+def duration_setting(server: Server, setting: str, unit: str) -> float | None:
     """Return a duration setting in seconds, or None if it is not reported. `unit` applies to a bare number."""
     # Hive matches a unit by its prefix (HiveConf.unitFor).
-    told = re.fullmatch(r"(\d+) *(?:(ms|[smhd])[a-z]*|l)?", server.conf.get(setting, "").strip().lower())
-    return int(told[1]) * parse_duration(f"1{told[2] or unit}") if told else None
+    reported = re.fullmatch(r"(\d+) *(?:(ms|[smhd])[a-z]*|l)?", server.conf.get(setting, "").strip().lower())
+    return int(reported[1]) * parse_duration(f"1{reported[2] or unit}") if reported else None
 
 
 def serving(state: HiveState) -> Mapping[str, bool | None]:
@@ -81,7 +81,7 @@ def lock_namespaces(state: HiveState) -> list[str]:
     """Return the ZooKeeper paths under which HiveServer2 instances keep locks."""
     return sorted(
         {
-            "/" + s.conf.get(LOCKS_AT, "hive_zookeeper_namespace").strip("/")
+            "/" + s.conf.get(LOCK_NAMESPACE, "hive_zookeeper_namespace").strip("/")
             for s in servers(state, SERVER)
             if s.conf.get(LOCKS_ON, "").lower() == "true"
             and is_without_transactions(s)
@@ -90,7 +90,7 @@ def lock_namespaces(state: HiveState) -> list[str]:
     )
 
 
-def is_called(server: Server, address: str) -> bool:
+def has_address(server: Server, address: str) -> bool:
     """Return whether `host:port` refers to this server. The domain is optional, because host names often lack it."""
     wanted = address.lower()
     host, _, port = wanted.rpartition(":")
@@ -104,14 +104,14 @@ def address_in(znode: str) -> str:
 
 def znodes_of(server: Server, znodes: Iterable[str]) -> list[str]:
     """Return the znodes with one of the server's names, or else with a name plus a domain if its own is unknown."""
-    alike = [znode for znode in znodes if is_called(server, address_in(znode))]
+    alike = [znode for znode in znodes if has_address(server, address_in(znode))]
     hosts = (name.rpartition(":")[0] for name in server.names)
     with_domain = {host.partition(".")[0] for host in hosts if "." in host and not is_ip(host)}
     exact = [znode for znode in alike if address_in(znode).lower() in server.names]
     return exact or [znode for znode in alike if address_in(znode).lower().partition(".")[0] not in with_domain]
 
 
-def is_surely_its_own(server: Server, znode: str, addresses_of: Callable[[str], Iterable[str]]) -> bool:
+def owns_znode(server: Server, znode: str, addresses_of: Callable[[str], Iterable[str]]) -> bool:
     """Return whether a znode has one of the server's names, or resolves to its address. Only then may it be deleted.
 
     A short name proves nothing: once the server's own znode is gone, a namesake in another domain matches best.
@@ -135,21 +135,21 @@ def metastore_addresses(server: Server) -> list[str]:
 def metastores_of(state: HiveState, server: Server) -> list[Server] | None:
     """Return the metastores that a HiveServer2 uses, or None if they are unknown or one is not in the inventory."""
     addresses = metastore_addresses(server)
-    known = [next((m for m in servers(state, METASTORE) if is_called(m, address)), None) for address in addresses]
+    known = [next((m for m in servers(state, METASTORE) if has_address(m, address)), None) for address in addresses]
     return [m for m in known if m] if known and all(known) else None
 
 
-def number(server: Server, key: str) -> int | None:
+def int_setting(server: Server, key: str) -> int | None:
     text = server.conf.get(key, "").strip()
     return int(text) if text.isdigit() else None
 
 
-def most_connections(server: Server) -> int | None:
+def connection_limit(server: Server) -> int | None:
     """Return the worker thread limit.
 
     It is None over HTTP, where a request holds a thread and a connection does not.
     """
-    return None if server.conf.get(TRANSPORT, "").lower() == "http" else number(server, THREADS)
+    return None if server.conf.get(TRANSPORT, "").lower() == "http" else int_setting(server, THREADS)
 
 
 def connections(server: Server) -> int | None:
@@ -163,7 +163,7 @@ def compaction_workers(state: HiveState) -> int | None:
     """Count the compaction threads of serving servers. Before Hive 4 they run only in metastores."""
     places = {m.conf.get(WORKERS_IN, METASTORE) for m in servers(state, METASTORE) if m.conf}
     able = [s for s in state.servers or () if not s.failure and ("hs2" if s.role == SERVER else METASTORE) in places]
-    counts = [number(server, WORKERS) for server in able]
+    counts = [int_setting(server, WORKERS) for server in able]
     return sum(count or 0 for count in counts) or (None if None in counts or not able else 0)
 
 
@@ -173,10 +173,10 @@ def compacts_without_transactions(state: HiveState) -> bool:
     return bool(versions) and all(re.fullmatch(r"[123]\.\d\.\d\d?", version) for version in versions)
 
 
-def initiates(metastore: Server) -> bool:
+def runs_initiator(metastore: Server) -> bool:
     """Return whether a metastore runs the initiator. If a leader is named, the others run no housekeeping."""
     leader = metastore.conf.get(LEADER) if metastore.conf.get(ELECTION) != "lock" else None
-    leads = not leader or any(is_called(metastore, f"{leader}:{n.rpartition(':')[2]}") for n in metastore.names)
+    leads = not leader or any(has_address(metastore, f"{leader}:{n.rpartition(':')[2]}") for n in metastore.names)
     return leads and metastore.conf.get(INITIATOR, "").lower() == "true"
 
 
@@ -184,9 +184,9 @@ def hosts_of(server: Server) -> set[str]:
     return {name.rpartition(":")[0] for name in server.names}
 
 
-def initiators_beside_workers(state: HiveState) -> list[Server]:
+def initiators_on_worker_hosts(state: HiveState) -> list[Server]:
     """Return the serving metastores that run the initiator on the host of a HiveServer2 that may compact."""
-    working = [s for s in servers(state, SERVER) if s.failure != "refused" and number(s, WORKERS) != 0]
+    working = [s for s in servers(state, SERVER) if s.failure != "refused" and int_setting(s, WORKERS) != 0]
     return [
         m
         for m in servers(state, METASTORE)
@@ -195,7 +195,7 @@ def initiators_beside_workers(state: HiveState) -> list[Server]:
     ]
 
 
-def compactions_beside(state: HiveState, server: Server) -> list[Compaction]:
+def compactions_on_host(state: HiveState, server: Server) -> list[Compaction]:
     """Return the running compactions that may be on this server's host."""
     elsewhere = {host for s in state.servers or () if not hosts_of(s) & hosts_of(server) for host in hosts_of(s)}
 
@@ -206,7 +206,7 @@ def compactions_beside(state: HiveState, server: Server) -> list[Compaction]:
     return [c for c in state.compactions or () if c.state == "working" and not is_elsewhere(c.worker or "")]
 
 
-def with_a_process(state: HiveState) -> list[Server]:
+def running_servers(state: HiveState) -> list[Server]:
     """Return the HiveServer2 instances that have a process. A full or hung one may still answer on its web port."""
     return [
         s for s in servers(state, SERVER) if s.failure != "refused" and not (s.failure and not s.conf and s.web_error)

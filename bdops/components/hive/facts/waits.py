@@ -51,7 +51,7 @@ def silent_s(state: HiveState, holder: Lock | Transaction) -> float:
         holder = transaction_of(state, holder) or holder
     if (since_s := age_s(state, holder.heard_at)) <= USUAL_TXN_TIMEOUT_S:
         return 0
-    timeouts = (cluster.seconds_of(m, cluster.TXN_TIMEOUT, "s") for m in cluster.servers(state, METASTORE))
+    timeouts = (cluster.duration_setting(m, cluster.TXN_TIMEOUT, "s") for m in cluster.servers(state, METASTORE))
     return since_s if all(since_s > (limit or 0) for limit in timeouts) else 0
 
 
@@ -165,7 +165,7 @@ def _worker_on(state: HiveState, host: str) -> Server | None:
     candidates = [
         s
         for s in cluster.servers(state, SERVER if "hs2" in worker_roles else METASTORE)
-        if any(cluster.is_called(s, f"{host}:{name.rpartition(':')[2]}") for name in s.names)
+        if any(cluster.has_address(s, f"{host}:{name.rpartition(':')[2]}") for name in s.names)
     ]
     return candidates[0] if len(candidates) == 1 and worker_roles else None
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from bdops.components.hive.client.metastore import any_metastore, shapes
+from bdops.components.hive.client.metastore import any_metastore, thrift_types
 from bdops.components.hive.client.server import Server, StatementFailed, any_server, runs_tez_itself
 from bdops.components.hive.collect import parse
 from bdops.components.hive.gates.restart import (
@@ -55,7 +55,7 @@ def losses(deployment: Deployment, args: Compact, located: catalog.Locations) ->
     """Return what this compaction could lose, by gate rule. Raises OperationFailed, CallFailed or Unreachable."""
     table = table_to_compact(with_role(deployment, METASTORE), args)
     part = Part(name=args.partition or "")
-    found, unread = _told_by_server(deployment, table, part)
+    found, unread = _risks_from_server(deployment, table, part)
     see = f"See `{command('bdops hive tables', args.table, '--problems')}`"
     if located.unread:
         found[TABLES_UNKNOWN] = (
@@ -85,7 +85,7 @@ def losses(deployment: Deployment, args: Compact, located: catalog.Locations) ->
     return found
 
 
-def _told_by_server(deployment: Deployment, table: Table, part: Part) -> tuple[dict[str, str], list[str]]:
+def _risks_from_server(deployment: Deployment, table: Table, part: Part) -> tuple[dict[str, str], list[str]]:
     """Return losses by rule, and the `unread_writes` on Hive 3. A risk stands unless a HiveServer2 rules it out."""
     unread = list(compaction.unread_writes(table, part)) if table.before_4 and not table.before_3 else []
     local = {} if deployment.settings.compact_in_local_mode else {LOCAL_TEZ: f"Tez may run {_INSIDE}"}
@@ -191,7 +191,7 @@ def _is_cleaned(deployment: Deployment, table: Table) -> bool:
     """Return whether the cleaner has removed everything that earlier compactions of this partition replaced."""
     part = table.parts[-1]
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
-        compactions = parse.compactions(metastore.call("show_compact", shapes().ShowCompactRequest()).compacts)
+        compactions = parse.compactions(metastore.call("show_compact", thrift_types().ShowCompactRequest()).compacts)
     own = (c for c in compactions if (c.table, c.partition or "") == (table.full_name, part.name))
     is_pending = any(c.uncleaned_since or c.failures or c.state in ("working", parse.UNCLEANED) for c in own)
     return not (is_pending or table.no_cleanup or part.no_cleanup)

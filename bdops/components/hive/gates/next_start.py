@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from bdops.components.hive.facts.cluster import VERIFIES
+from bdops.components.hive.facts.cluster import SCHEMA_VERIFICATION
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server, SiteFile
 
@@ -28,7 +28,7 @@ def may_serve(server: Server) -> bool:
     return server.failure in (None, "ours")
 
 
-def why_not(state: HiveState, server: Server) -> str | None:
+def certain_failure(state: HiveState, server: Server) -> str | None:
     """Return why the server would certainly fail at its next start."""
     file, database = _file(state, server), state.database
     if file.broken:
@@ -51,7 +51,7 @@ def _other_schema(state: HiveState, file: SiteFile) -> bool:
 
 def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
     """Apply the test of Hive's `ObjectStore.checkSchema`."""
-    if state.schema_versions is None or metastore.conf.get(VERIFIES, "").lower() != "true":
+    if state.schema_versions is None or metastore.conf.get(SCHEMA_VERIFICATION, "").lower() != "true":
         return None
     if len(state.schema_versions) != 1:
         return f"the table VERSION of its database has {len(state.schema_versions)} rows, and needs one"
@@ -63,7 +63,7 @@ def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
     return None
 
 
-def doubt(state: HiveState, server: Server) -> str | None:
+def possible_failure(state: HiveState, server: Server) -> str | None:
     """Return a reason why the server might not start again."""
     file, database = _file(state, server), state.database
     if why := (file.error if file.path else state.unread.get("site_files")):
@@ -88,9 +88,9 @@ def doubt(state: HiveState, server: Server) -> str | None:
 
 def warning(state: HiveState, server: Server) -> str | None:
     """Return the certain or possible start failure as a sentence."""
-    if why := why_not(state, server):
+    if why := certain_failure(state, server):
         return f"it would not start again: {why}"
-    return (why := doubt(state, server)) and f"it may not start again: {why}"
+    return (why := possible_failure(state, server)) and f"it may not start again: {why}"
 
 
 def not_checked(state: HiveState, server: Server) -> Iterator[str]:

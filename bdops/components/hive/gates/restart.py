@@ -112,7 +112,7 @@ def _compiler_pool(servers: list[Server], available: set[str]) -> Iterator[Pool]
 
 
 def _connection_pool(servers: list[Server], available: set[str]) -> Iterator[Pool]:
-    room = {s.name: Member(cluster.most_connections(s) if s.name in available else 0, _load(s)) for s in servers}
+    room = {s.name: Member(cluster.connection_limit(s) if s.name in available else 0, _load(s)) for s in servers}
     if len(available) > 1 and all(None not in (m.capacity, m.load) for m in room.values()):
         yield Pool(rule=ROOM, name="HiveServer2", members=room, at_least=0, unit="connections", acceptable=True)
 
@@ -167,7 +167,7 @@ def side_effects(state: HiveState, server: Server) -> Iterator[str]:
 def _effects_on_compaction(state: HiveState, without: HiveState, server: Server) -> Iterator[str]:
     if compaction := _first_compactions(state).get(server.name):
         yield f"it compacts {compaction}, which must then start over"
-    if [m for m in cluster.servers(state, METASTORE) if not m.failure and cluster.initiates(m)] == [server]:
+    if [m for m in cluster.servers(state, METASTORE) if not m.failure and cluster.runs_initiator(m)] == [server]:
         yield "it alone runs the initiator: no compaction is queued while it is down"
     if without.servers and cluster.compaction_workers(state) and cluster.compaction_workers(without) == 0:
         yield "it alone has workers: nothing is compacted while it is down"
@@ -184,7 +184,7 @@ def _effects_on_peers(peers: list[Server]) -> Iterator[str]:
 def _no_start(state: HiveState) -> Iterator[Obstacle]:
     for server in filter(next_start.may_serve, state.servers or ()):
         if warning := next_start.warning(state, server):
-            is_sure = next_start.why_not(state, server)
+            is_sure = next_start.certain_failure(state, server)
             rule, verdict = (NO_START, Permission.REFUSE) if is_sure else (START_UNKNOWN, Permission.UNKNOWN)
             harm = f"{warning}. See `bdops docs HIVE_NEXT_START`"
             yield Obstacle(rule, server.short, harm, verdict, frozenset({server.name}), acceptable=True)
@@ -230,7 +230,7 @@ def _compacting(state: HiveState) -> Iterator[Obstacle]:
 
     If metastores elect a leader with a lock, stopping any of them can start the initiator of another.
     """
-    for metastore in cluster.initiators_beside_workers(state):
+    for metastore in cluster.initiators_on_worker_hosts(state):
         stops = initiator_starters(state, metastore)
         for name, harm, verdict in _compactions_at_risk(state, metastore):
             yield Obstacle(COMPACTING, name, harm, verdict, stops, acceptable=True)
@@ -247,7 +247,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
     if state.compactions is None:
         yield metastore.short, f"its host may run a compaction: they were not read. {_DOUBLES}", Permission.UNKNOWN
         return
-    for working in cluster.compactions_beside(state, metastore):
+    for working in cluster.compactions_on_host(state, metastore):
         # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 keeps compacting.
         harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
         gone = f". {lost.render()} If the worker is gone, accept the risk" if lost else ""
@@ -256,7 +256,7 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
         harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
         yield format_list(queued, 3), harm, Permission.WAIT
     peers = [m for m in cluster.servers(state, METASTORE) if m != metastore and not m.failure]
-    if state.compactions and (initiators := [peer.short for peer in peers if cluster.initiates(peer)]):
+    if state.compactions and (initiators := [peer.short for peer in peers if cluster.runs_initiator(peer)]):
         harm = f"{format_list(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
         yield metastore.short, harm, Permission.REFUSE
 
@@ -315,7 +315,7 @@ def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
     """Protect a silent HiveServer2 that may be healthy, because the probe's session picked a hung or slow metastore."""
     servers = cluster.servers(state, SERVER)
     metastores = cluster.servers(state, METASTORE)
-    hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *cluster.slow_ones(metastores))]
+    hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *cluster.slow_metastores(metastores))]
     for server in servers if hung and all(s.failure for s in servers) else ():
         if server.failure == "silent" and server.queries is not None:
             harm = (

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from bdops.components.hive.client import database
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
-from bdops.components.hive.client.metastore import Metastore, shapes
+from bdops.components.hive.client.metastore import Metastore, thrift_types
 from bdops.components.hive.collect.collector import read_database
 from bdops.components.hive.collect.web import read_web
 from bdops.components.hive.lab import servers as hive
@@ -144,14 +144,14 @@ def heal_transaction(lab: Lab, target: str | None) -> None:
     with _metastore(lab) as metastore:
         for txn in metastore.call("get_open_txns_info").open_txns:
             if txn.user == OWNER:
-                metastore.call("abort_txn", shapes().AbortTxnRequest(txn.id))
+                metastore.call("abort_txn", thrift_types().AbortTxnRequest(txn.id))
 
 
 @FAULTS.add("hive-transaction-open", shows=("HIVE_OPEN_TXN_AGE",), heal=heal_transaction)
 def break_transaction(lab: Lab, target: str | None) -> None:
     """A transaction that has been open for four days."""
     with _metastore(lab) as metastore:
-        (id,) = metastore.call("open_txns", shapes().OpenTxnRequest(1, OWNER, "etl1")).txn_ids
+        (id,) = metastore.call("open_txns", thrift_types().OpenTxnRequest(1, OWNER, "etl1")).txn_ids
     times = f'"TXN_STARTED" = "TXN_STARTED" - {FOUR_DAYS_MS}, "TXN_LAST_HEARTBEAT" = "TXN_STARTED" + {FOUR_DAYS_MS}'
     _txn_sql(lab, f'UPDATE "TXNS" SET {times} WHERE "TXN_ID" = {id}')
 

@@ -20,7 +20,7 @@ from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates import compaction
 from bdops.components.hive.gates.restart import LOCAL_TEZ, NO_WORKER, READINGS, UNKNOWN, gate_facts
 from bdops.components.hive.operations import kill, losses, maintenance, restart
-from bdops.components.hive.snapshots.repository import HiveVault
+from bdops.components.hive.snapshots.repository import HiveRepository
 from bdops.components.hive.state import HiveState, Server, SiteFile
 from bdops.components.hive.tables import fix, statements
 from bdops.core.gate import GateFacts, Permission, Reason
@@ -51,7 +51,7 @@ ARRIVING_S = 5.0
 """The time that a client may need between reading ZooKeeper and opening its session."""
 
 
-class HiveActor(BaseDriver):
+class HiveDriver(BaseDriver):
     """Implements `bdops.plugin.driver.Driver` for Hive."""
 
     component = "hive"
@@ -127,24 +127,27 @@ class HiveActor(BaseDriver):
     def outdated(self, state: HiveState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         return fix.outdated(self._deployment, steps)
 
-    def vault(self, destination: str | None) -> HiveVault:
-        return HiveVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
+    def vault(self, destination: str | None) -> HiveRepository:
+        return HiveRepository.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
     def actions(self, step: Step) -> ActionTable:
         return {
-            **{name: partial(self._vault_action, step, name) for name in SNAPSHOT_ACTIONS},
-            restart.DRAIN: lambda: Action(self._drain, abandon=self._how_it_stands, undone=self._is_registered),
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
+            restart.DRAIN: lambda: Action(
+                self._drain, abandon=self._describe_abandoned_drain, undone=self._is_registered
+            ),
             restart.VERIFY: lambda: Action(self._run_query),
             kill.KILL: lambda: Action(
                 self._kill, lambda state, s, _: kill.killed(state, step_arguments(s, kill.Kill)), once_per_run=True
             ),
             maintenance.COMPACT: lambda: Action(
-                self._mend, abandon=lambda s: f"Hive goes on with the compaction of {s.name}, unless it has ended"
+                self._run_maintenance,
+                abandon=lambda s: f"Hive goes on with the compaction of {s.name}, unless it has ended",
             ),
-            fix.ANALYZE: lambda: Action(self._mend),
+            fix.ANALYZE: lambda: Action(self._run_maintenance),
         }
 
-    def _vault_action(self, step: Step, name: str) -> Action:
+    def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
@@ -216,16 +219,16 @@ class HiveActor(BaseDriver):
         if own:
             _deregister(instance, own, context)
         elif alike and not is_refused(instance, request_timeout(ASK_S)):
-            _leave_alone(instance, alike, context)
+            _keep_znodes(instance, alike, context)
         timeout_s = instance.settings.drain_timeout_s
-        wait_until_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
+        wait_until_drained(context, instance.name, lambda: _remaining_work(instance), timeout_s=timeout_s, pauses=False)
 
     def _is_registered(self, step: Step) -> bool:
         """Return whether the drain was undone. A deregistered server exits, and its service manager may restart it."""
         own, _ = _znodes(self._instances[step.instance or ""])
         return bool(own)
 
-    def _how_it_stands(self, step: Step) -> str | None:
+    def _describe_abandoned_drain(self, step: Step) -> str | None:
         instance = self._instances[step.instance or ""]
         try:
             out = read_discovery(instance.settings, request_timeout(ASK_S)).removable and not self._is_registered(step)
@@ -262,10 +265,10 @@ class HiveActor(BaseDriver):
                 context.say(ended)
 
     def _ending(self, args: kill.Kill) -> str | None:
-        told = read_web(self._instances[args.server], request_timeout(ASK_S), ("queries", "history"))
-        return kill.ended_by_itself(args.query, told.get("queries"), told.get("history", ()))
+        reported = read_web(self._instances[args.server], request_timeout(ASK_S), ("queries", "history"))
+        return kill.ended_by_itself(args.query, reported.get("queries"), reported.get("history", ()))
 
-    def _mend(self, step: Step, context: ActionContext) -> None:
+    def _run_maintenance(self, step: Step, context: ActionContext) -> None:
         try:
             if maintenance.COMPACT in step.acts:
                 maintenance.compact(self._deployment, step_arguments(step, maintenance.Compact), context)
@@ -284,11 +287,11 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
     found = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
     fitting = cluster.znodes_of(server, found.znodes) if found.removable else []
-    own = [znode for znode in fitting if cluster.is_surely_its_own(server, znode, resolve_addresses)]
+    own = [znode for znode in fitting if cluster.owns_znode(server, znode, resolve_addresses)]
     return own, [znode for znode in fitting if znode not in own]
 
 
-def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
+def _keep_znodes(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
     """Raise StateUnknown, unless the user accepts the risk that new clients keep arriving."""
     names = format_list(map(cluster.address_in, znodes), 3)
     why = f"{names} in ZooKeeper may be {instance.name} or another server: that name does not resolve to its address"
@@ -315,14 +318,14 @@ def _deregister(instance: Instance, znodes: Sequence[str], context: ActionContex
             context.wait(ARRIVING_S)
 
 
-def _left(instance: Instance) -> RemainingWork:
+def _remaining_work(instance: Instance) -> RemainingWork:
     """Return the remaining sessions, read from the web port because a session of our own would count itself."""
     if is_refused(instance, request_timeout(ASK_S)):
         return RemainingWork(0)
-    told = read_web(instance, request_timeout(ASK_S), ("sessions",))
-    if "sessions" in told:
-        return restart.left(told["sessions"], instance.settings.idle_session_s)
+    reported = read_web(instance, request_timeout(ASK_S), ("sessions",))
+    if "sessions" in reported:
+        return restart.remaining_work(reported["sessions"], instance.settings.idle_session_s)
     metrics = read_web(instance, request_timeout(ASK_S), ("metrics",)).get("metrics")
     if metrics and metrics.open_sessions is not None:
         return RemainingWork(metrics.open_sessions, f"{metrics.open_sessions} sessions, of which some may be idle")
-    return RemainingWork(None, told["web_error"])
+    return RemainingWork(None, reported["web_error"])

@@ -107,10 +107,10 @@ def after_kill(sql: str) -> str:
         return ""
     if re.match(r"(?i)\s*(?:ANALYZE|ALTER|DROP|MSCK|TRUNCATE)\b", sql):
         return ". Its changes may stay, and it may still finish: check before you run it again"
-    said = ". If it writes to a non-transactional table, some or all new rows may stay: check before you run it again"
+    text = ". If it writes to a non-transactional table, some or all new rows may stay: check before you run it again"
     if re.match(r"(?i)\s*(?:INSERT\s+INTO|CREATE|UPDATE|DELETE|MERGE)\b", sql):
-        return said
-    return f"{said}. A killed OVERWRITE can leave partitions there empty. If it reads the same table, let it end"
+        return text
+    return f"{text}. A killed OVERWRITE can leave partitions there empty. If it reads the same table, let it end"
 
 
 def may_overwrite(sql: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator
 
-from bdops.components.hive.facts.cluster import hosts_of, initiators_beside_workers, servers
+from bdops.components.hive.facts.cluster import hosts_of, initiators_on_worker_hosts, servers
 from bdops.components.hive.facts.waits import lost_worker, worker_of
 from bdops.components.hive.gates.restart import (
     COMPACTING,
@@ -93,7 +93,7 @@ def started_metastore(state: HiveState, server: Server) -> Iterator[Loss]:
 def restarted_metastore(state: HiveState, server: Server) -> Iterator[Loss]:
     """Yield the risk that no safety check can rule out: `ALTER TABLE ... COMPACT` at another metastore meanwhile."""
     has_peer = any(peer != server and not peer.failure for peer in servers(state, METASTORE))
-    if has_peer and any(server.name in initiator_starters(state, m) for m in initiators_beside_workers(state)):
+    if has_peer and any(server.name in initiator_starters(state, m) for m in initiators_on_worker_hosts(state)):
         name = f"rows of a table compacted during the restart of {server.short} (stop the HiveServer2 there first)"
         yield Loss(object=name, kind="overwritten", amount=None, unit="rows", rule=MANUAL_COMPACTION)
 

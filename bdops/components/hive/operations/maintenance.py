@@ -11,7 +11,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from bdops.components.hive.checks.verdicts import diagnose_error
-from bdops.components.hive.client.metastore import Metastore, any_metastore, shapes
+from bdops.components.hive.client.metastore import Metastore, any_metastore, thrift_types
 from bdops.components.hive.client.server import any_server
 from bdops.components.hive.collect import parse
 from bdops.components.hive.collect.collector import read_state
@@ -43,7 +43,7 @@ HELD_BACK = (
 NEVER_CLEANED = "On PostgreSQL, Hive 4.0.1 never finishes cleaning an unpartitioned table. Resume after a write"
 RAW_FILES = "having raw format"
 DEFAULT_POOL = "default"
-LOOK_EVERY_S = 3.0
+POLL_INTERVAL_S = 3.0
 CLEANER_S = 30.0
 """How long a minor compaction may block a major one. The cleaner runs every 5 s by default."""
 UNTAKEN_S = 600.0
@@ -70,7 +70,7 @@ class TableGone(OperationFailed):
     """The table or partition of a step was dropped or renamed after the plan was made."""
 
 
-def compacting(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
+def plan_compaction(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
     """Call `compact_targets` on any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         return compact_targets(metastore, table, partitions, minor=minor)
@@ -81,7 +81,7 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
     database, _, name = table.lower().rpartition(".")
     database = database or "default"
     table = f"{database}.{name}"
-    if not (found := catalog.told_table(metastore, table)):
+    if not (found := catalog.fetch_table(metastore, table)):
         raise UsageError(f"there is no table {table}", hint="Name it as DATABASE.TABLE.")
     if (found.parameters or {}).get("transactional", "").lower() != "true":
         raise UsageError(f"{table} is not an ACID table: only those are compacted", hint="bdops hive tables --problems")
@@ -164,11 +164,11 @@ def _compact(deployment: Deployment, table: Table, args: Compact, context: Actio
         # For a converted table, Hive 3 would create an empty delta that is never deleted.
         context.say(f"{args.table} is left as it is: it has fewer than two deltas")
         return
-    ended = _ended(deployment, _ask(deployment, args, context), args, context)
+    ended = _wait_for_end(deployment, _request(deployment, args, context), args, context)
     if ended.kind == "minor" and not args.minor:
         _await_cleaner(deployment, ended, args, context)
         before = before and _listed(deployment, table)
-        ended = _ended(deployment, _ask(deployment, args, context), args, context)
+        ended = _wait_for_end(deployment, _request(deployment, args, context), args, context)
         if ended.kind == "minor":
             raise OperationFailed(
                 f"Hive has made no major compaction: the minor one {ended.id} came first, and is '{ended.state}'",
@@ -214,12 +214,12 @@ def _outcome(ended: Compaction, before: Folder | None, after: Folder | None, *, 
     if ended.state == "refused":
         unseen = "" if after else ", or an open write holds them back: its directory was not listed"
         return f"{ended.name} is left as it is: Hive finds too few files to merge{unseen}"
-    said = f"{ended.name} has nothing to merge now" if is_unchanged else f"{ended.name} is compacted"
+    text = f"{ended.name} has nothing to merge now" if is_unchanged else f"{ended.name} is compacted"
     if left:
-        said += f", except for {plural(left, 'delta')}: Hive merges none behind an open write"
+        text += f", except for {plural(left, 'delta')}: Hive merges none behind an open write"
     if ended.state == OLD_FILES_KEPT:
-        return f"{said}. Its old files stay, as it has the property `no_cleanup`"
-    return said + ". Hive deletes the old files once nobody reads them" * (ended.state == parse.UNCLEANED)
+        return f"{text}. Its old files stay, as it has the property `no_cleanup`"
+    return text + ". Hive deletes the old files once nobody reads them" * (ended.state == parse.UNCLEANED)
 
 
 def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, context: ActionContext) -> bool:
@@ -227,8 +227,8 @@ def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, con
     until = time.monotonic() + CLEANER_S
     while ended.state == parse.UNCLEANED and time.monotonic() < until:
         context.waiting(f"the cleaner, after the {ended.kind} compaction {ended.id}")
-        context.wait(LOOK_EVERY_S)
-        ended = _ended(deployment, ended.id, args, context)
+        context.wait(POLL_INTERVAL_S)
+        ended = _wait_for_end(deployment, ended.id, args, context)
     return ended.state != parse.UNCLEANED
 
 
@@ -271,7 +271,7 @@ def _recount(deployment: Deployment, table: Table, context: ActionContext) -> No
             context.say(f"the metastore still has the old number of its files: {e.message}")
 
 
-def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
+def _request(deployment: Deployment, args: Compact, context: ActionContext) -> int:
     """Request a compaction, and return its ID or that of the one that Hive already has."""
     if changed := identity.change(deployment, args.table, args.fingerprint):
         raise OperationFailed(
@@ -280,7 +280,7 @@ def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
             code="HIVE_TABLE_CHANGED",
         )
     database, _, name = args.table.partition(".")
-    request = shapes().CompactionRequest(database, name, args.partition, MINOR if args.minor else MAJOR)
+    request = thrift_types().CompactionRequest(database, name, args.partition, MINOR if args.minor else MAJOR)
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         answer = metastore.call("compact2", request)
     id: int = answer.id
@@ -292,7 +292,7 @@ def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
     return id
 
 
-def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContext) -> Compaction:
+def _wait_for_end(deployment: Deployment, id: int, args: Compact, context: ActionContext) -> Compaction:
     """Wait until the compaction is written or had nothing to do. Raises OperationFailed for any other result."""
     metastores = with_role(deployment, METASTORE)
     queue, worker, looked_at = Rate(UNTAKEN_S), Rate(GONE_S), time.monotonic()
@@ -319,7 +319,7 @@ def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContex
                 raise OperationFailed(why, where=now.name, hint=_failure_hint(now))
             context.waiting(f"compaction {now.id} of {now.name}: {now.state}")
         context.pause_if_due()
-        context.wait(LOOK_EVERY_S)
+        context.wait(POLL_INTERVAL_S)
 
 
 def _failure_hint(ended: Compaction) -> str:
@@ -342,7 +342,7 @@ def _failure_hint(ended: Compaction) -> str:
 def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate) -> None:
     """Raise StillRunning if the compaction's queue has not moved for UNTAKEN_S."""
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
-        entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
+        entries = metastore.call("show_compact", thrift_types().ShowCompactRequest()).compacts
     pool, taken, at_work = queue_of(entries, ours.id)
     if pace.is_stalled(taken, at_work=at_work):
         setting = f"hive.compactor.worker.{pool}.threads" if pool != DEFAULT_POOL else cluster.WORKERS
@@ -392,7 +392,7 @@ def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         # Before Hive 4 the response lists all compactions.
-        entries = metastore.call("show_compact", shapes().ShowCompactRequest(id)).compacts
+        entries = metastore.call("show_compact", thrift_types().ShowCompactRequest(id)).compacts
     for found in parse.compactions(entry for entry in entries if entry.id == id):
         # Hive 4's cleaner marks a written compaction 'refused' if it keeps the old files. A worker adds a reason.
         is_written = (

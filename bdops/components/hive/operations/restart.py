@@ -15,7 +15,7 @@ from bdops.jobs.drain import RemainingWork
 from bdops.plugin.driver import DONE, Progress, pending
 
 DRAIN, VERIFY = "drain", "run-query"
-LET_GO_S = 30
+IDLE_STOP_S = 30
 """The time that an idle HiveServer2 allows itself to stop (HiveServer2.graceful_stop)."""
 GRACE_S = 1800
 """The default of `hive.server2.graceful.stop.timeout`."""
@@ -23,8 +23,8 @@ GRACE_S = 1800
 
 def _grace_s(server: Server) -> float | None:
     """Return how long the server waits for its statements after SIGTERM. Before Hive 4 it does not wait."""
-    if (told := cluster.seconds_of(server, cluster.GRACE, "s")) is not None:
-        return told or None
+    if (reported := cluster.duration_setting(server, cluster.GRACE, "s")) is not None:
+        return reported or None
     return GRACE_S if (server.major or 0) >= 4 else None
 
 
@@ -58,7 +58,7 @@ def targets(state: HiveState, instances: Collection[str], verb: str) -> tuple[Ta
             drained = _is_drained(state, server)
             acts = [DRAIN, verb] if drained else acts
             if server.failure != "refused":
-                args = {STOP_TAKES_S: LET_GO_S if drained else _grace_s(server)}
+                args = {STOP_TAKES_S: IDLE_STOP_S if drained else _grace_s(server)}
         if server.role == SERVER and verb != "stop":
             acts.append(VERIFY)
         found.append(
@@ -108,7 +108,7 @@ def _effect_on_sessions(state: HiveState, server: Server, idle_s: float) -> str:
     return f"{server.short} has {sessions}. {how}. {idle}."
 
 
-def left(sessions: Sequence[Session], idle_s: float) -> RemainingWork:
+def remaining_work(sessions: Sequence[Session], idle_s: float) -> RemainingWork:
     """Count the sessions that a stop would disrupt: those with an open statement or recent activity."""
     busy = [s for s in sessions if s.operations != 0 or s.idle_s is None or s.idle_s < idle_s]
     users = format_list(sorted({s.user or "?" for s in busy}), 3)

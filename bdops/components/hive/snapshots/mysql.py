@@ -198,7 +198,7 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
     mysql.run(database, made, timeout_s=timeout_s)
     try:
         with gzip.open(file) as packed, script.open("wb") as plain:
-            plain.writelines(for_a_drill(packed))
+            plain.writelines(without_server_privileges(packed))
     except OSError as e:
         raise OperationFailed(f"the dump cannot be unpacked: {e.strerror or e}", where=str(folder)) from None
     owner = replace(database, user=OWNER)
@@ -207,11 +207,11 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
         mysql.run(owner, script, timeout_s=timeout_s, options=["--binary-mode"])
     except NotAuthorised as e:
         raise OperationFailed(f"the dump needs privileges that a drill does not grant: {e.message}") from None
-    _put_names_in_capitals(owner, timeout_s)
+    _uppercase_table_names(owner, timeout_s)
     return Restored(owner)
 
 
-def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
+def _uppercase_table_names(database: Database, timeout_s: float) -> None:
     """Restore upper-case names, which the dump of a server with `lower_case_table_names` has lost."""
     own = "table_schema = database() AND table_type = 'BASE TABLE'"
     rows = mysql.rows(
@@ -224,7 +224,7 @@ def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
         mysql.run(database, f"RENAME TABLE {renames};", timeout_s=timeout_s)
 
 
-def for_a_drill(script: Iterable[bytes]) -> Iterator[bytes]:
+def without_server_privileges(script: Iterable[bytes]) -> Iterator[bytes]:
     """Remove what needs server privileges: view queries, definers and table directories.
 
     Triggers are removed too, because they name their table in its original case.
@@ -245,9 +245,9 @@ def driver(database: Database, contents: Contents, folders: Sequence[Path]) -> D
 
 def _driver_in(folders: Sequence[Path]) -> tuple[Path, tuple[str, str, str]]:
     for folder in (*folders, SYSTEM_JARS):
-        for pattern, said in DRIVERS.items():
+        for pattern, text in DRIVERS.items():
             for jar in sorted(folder.glob(pattern)):
-                return jar, said
+                return jar, text
     raise ConfigError(
         "a drill starts a metastore, but there is no JDBC driver jar for MySQL or MariaDB",
         hint="Add its directory to Hive's `class_path` in the inventory, or run `apt-get install libmariadb-java`.",

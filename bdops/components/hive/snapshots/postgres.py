@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 from bdops.components.hive.client import database as postgres
 from bdops.components.hive.client.database import rows as rows
-from bdops.components.hive.client.programs import completed
+from bdops.components.hive.client.programs import run_program
 from bdops.components.hive.settings import SETTINGS, Database
 from bdops.components.hive.snapshots.dump import (
     NOT_RESTORED,
@@ -71,13 +71,13 @@ def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes
         )
     options = ["--no-password", "--format=custom", "--lock-wait-timeout=60s"]
     argv, env = [postgres.program("pg_dump", database.bin_dir), *options], postgres.environment(database, CONNECT_S)
-    return dump_output(argv, env, lambda said: postgres.failure(database, "pg_dump", said), waiting)
+    return dump_output(argv, env, lambda text: postgres.failure(database, "pg_dump", text), waiting)
 
 
 def read_contents(file: Path, database: Database) -> Contents | None:
-    def failed(said: str) -> BdopsError:
+    def failed(text: str) -> BdopsError:
         hint = "a dump needs a pg_restore that is as new as its pg_dump"
-        return OperationFailed(f"it cannot be read: {said.strip()[-300:]}", where=str(file), hint=hint)
+        return OperationFailed(f"it cannot be read: {text.strip()[-300:]}", where=str(file), hint=hint)
 
     argv = [postgres.program("pg_restore", database.bin_dir), _TO_STDOUT, str(file)]
     own = ""
@@ -202,7 +202,7 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
     owner = replace(database, user=OWNER, name=RESTORED)
     argv = [postgres.program("pg_restore", database.bin_dir), "--no-password", "--no-owner", "--no-privileges"]
     argv += ["--verbose", "--no-tablespaces", f"--dbname={RESTORED}", f"--use-list={wanted}", str(file)]
-    done = completed(owner, argv, postgres.environment(owner, CONNECT_S), timeout_s=timeout_s, given="")
+    done = run_program(owner, argv, postgres.environment(owner, CONNECT_S), timeout_s=timeout_s, given="")
     return Restored(owner, failures(done.stderr, entries, schema) if done.returncode else [])
 
 
@@ -218,20 +218,20 @@ def encoding_of(script: str) -> str:
     return found[1] if found and found[1] not in _ONLY_OF_CLIENTS else "UTF8"
 
 
-def failures(said: str, entries: Mapping[str, str], schema: str) -> list[str]:
+def failures(text: str, entries: Mapping[str, str], schema: str) -> list[str]:
     """Return the entries that pg_restore skipped, from its --verbose errors.
 
     Raises OperationFailed if it gave up, if one of Hive's tables in this schema failed, or if rows were rejected.
     """
     plain = schema[1:-1].replace('""', '"') if schema.startswith('"') else schema
     needed = re.compile(f"(?:{_OF_TABLES}) {re.escape(plain)} (?:{_OF_HIVE})|BLOB|LARGE OBJECT")
-    _, *parts = _FAILED.split(said)
+    _, *parts = _FAILED.split(text)
     failed = {entries.get(number, number): error for number, error in zip(parts[::2], parts[1::2], strict=True)}
     # The name and schema of an index or partition do not show which table it belongs to.
     damaged = {what for what, why in failed.items() if re.match(_OF_TABLES, what) and _DAMAGED.search(why)}
     errors = [why for what, why in failed.items() if needed.match(what) or what in damaged]
-    if errors or not failed or "errors ignored on restore" not in said:
-        lines = [line for line in (errors or [said])[0].splitlines() if "error:" in line.lower()] or [said]
+    if errors or not failed or "errors ignored on restore" not in text:
+        lines = [line for line in (errors or [text])[0].splitlines() if "error:" in line.lower()] or [text]
         raise OperationFailed(f"the dump cannot be restored: {lines[0 if errors else -1][:300]}", hint=NOT_RESTORED)
     return [what for what, why in failed.items() if not (what.startswith("SCHEMA ") and "already exists" in why)]
 

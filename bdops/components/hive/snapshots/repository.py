@@ -38,7 +38,7 @@ SHOWN = ("database", "schema_version", "notification_id")
 
 
 @dataclass(frozen=True, slots=True)
-class HiveVault(FileRepository):
+class HiveRepository(FileRepository):
     """The snapshots of a deployment, in a local or mounted directory."""
 
     def database(self) -> Database:
@@ -130,10 +130,12 @@ class HiveVault(FileRepository):
         return {DATABASES: {str(row["name"]): [str(row["id"]), int(row["tables"])] for row in found}}
 
     def _drill(self, step: Step, context: ActionContext) -> None:
-        args = step_arguments(step, restore_test.HiveDrill)
+        args = step_arguments(step, restore_test.RestoreTestArgs)
         record = self.files.existing(args.id)
         self.verify(record)
-        restore_test.prove(args, KINDS[kind_of(record)], self.files.file_of(record), _contents(record), context)
+        restore_test.run_restore_test(
+            args, KINDS[kind_of(record)], self.files.file_of(record), _contents(record), context
+        )
 
 
 def _contents(record: SnapshotRecord) -> Contents:

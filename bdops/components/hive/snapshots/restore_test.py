@@ -32,7 +32,7 @@ DATABASES_READ, TABLES_READ = 20, 5
 BEFORE_3 = ("0.", "1.", "2.")
 ANOTHER_ADDRESS = "127.0.0.2"
 HARMLESS = "org.apache.hadoop.hive.metastore.RuntimeStatsCleanerTask"
-NO_CHORES = {
+NO_HOUSEKEEPING = {
     "metastore.compactor.initiator.on": False,
     "metastore.compactor.cleaner.on": False,
     "metastore.compactor.worker.threads": 0,
@@ -44,7 +44,7 @@ NO_CHORES = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HiveDrill(TempServerArgs):
+class RestoreTestArgs(TempServerArgs):
     """The arguments of a restore test. `run_as` prefixes the database programs, which refuse to run as root."""
 
     run_as: tuple[str, ...] = ()
@@ -70,7 +70,7 @@ def javac_for(java_program: str, schema_version: str) -> Path | None:
     return javac
 
 
-def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: ActionContext) -> None:
+def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Contents, context: ActionContext) -> None:
     """Restore the dump, start a metastore and compare, after removing any earlier attempt. Raises OperationFailed."""
     folder = Path(args.folder)
     if not re.fullmatch(SCHEMA, expected.schema):
@@ -181,7 +181,7 @@ def _prepare(folder: Path, argv: Sequence[str], hint: str, run_as: Sequence[str]
 
 
 def start_metastore(
-    args: HiveDrill, kind: Kind, database: Database, expected: Contents, context: ActionContext
+    args: RestoreTestArgs, kind: Kind, database: Database, expected: Contents, context: ActionContext
 ) -> Instance:
     """Start a metastore without housekeeping on the restored database. Raises OperationFailed or ConfigError."""
     folder, port = Path(args.folder), temp_server.free_port()
@@ -198,7 +198,7 @@ def start_metastore(
         # Hive 2 knows only these names. Its housekeeping is off by default.
         "hive.metastore.port": port,
         "hive.metastore.warehouse.dir": (folder / "warehouse").as_uri(),
-        **NO_CHORES,
+        **NO_HOUSEKEEPING,
     }
     for name in ("hive-site.xml", "metastore-site.xml"):
         (folder / name).write_text(metastore_process.site_xml(site))

@@ -12,7 +12,7 @@ from itertools import cycle
 from threading import Thread
 from typing import Any
 
-from bdops.components.hive.client.metastore import CallFailed, Metastore, shapes
+from bdops.components.hive.client.metastore import CallFailed, Metastore, thrift_types
 from bdops.components.hive.tables.duplicate_partitions import twins
 from bdops.components.hive.tables.facts import COPY, Part, Table, free_suffix, part_of, storage_of, table_of, values_of
 from bdops.components.hive.tables.paths import is_same, sharing
@@ -40,7 +40,7 @@ def table_names(metastore: Metastore, pattern: str) -> dict[str, list[str]]:
     }
 
 
-def told_table(metastore: Metastore, table: str) -> Any:
+def fetch_table(metastore: Metastore, table: str) -> Any:
     """Return the metastore's Thrift `Table` for `db.table`, or None if it does not exist."""
     database, _, name = table.partition(".")
     if database not in metastore.call("get_all_databases"):
@@ -56,11 +56,11 @@ def tables(metastore: Metastore, database: str, names: Sequence[str]) -> Iterato
     with suppress(CallFailed):
         taken = set(metastore.call("get_tables", database, f"*{COPY}*"))
     for start in range(0, len(names), TABLES_AT_ONCE):
-        for told in metastore.tables(database, names[start : start + TABLES_AT_ONCE]):
+        for reported in metastore.tables(database, names[start : start + TABLES_AT_ONCE]):
             yield replace(
-                table_of(told),
+                table_of(reported),
                 database_location=home.rstrip("/"),
-                copy_suffix=free_suffix(told.tableName, taken),
+                copy_suffix=free_suffix(reported.tableName, taken),
                 before_3=metastore.before_3,
                 before_4=metastore.before_4,
             )
@@ -178,10 +178,10 @@ def _descriptors(metastore: Metastore, table: Table, parts: Sequence[Part], most
     spread = (parts[n * (len(parts) - 1) // (most - 1)] for n in range(most))
     sample = {part.values: part.name for part in spread}
     try:
-        told = metastore.call("get_partitions_by_names", table.database, table.name, list(sample.values()))
+        reported = metastore.call("get_partitions_by_names", table.database, table.name, list(sample.values()))
     except CallFailed:
         return {}
-    own = {tuple(item.values): item.sd for item in told}
+    own = {tuple(item.values): item.sd for item in reported}
     return {name: own[values] for values, name in sample.items() if own.get(values)}
 
 
@@ -223,14 +223,14 @@ def _located_parts(metastore: Metastore, table: Table, names: Sequence[str]) -> 
     """Yield each partition with its location, or "" if the metastore does not report it."""
     for start in range(0, len(names), PARTITIONS_AT_ONCE):
         some = list(names[start : start + PARTITIONS_AT_ONCE])
-        told = {tuple(item.values): (item.parameters, at) for item, at in _partitions(metastore, table, some)}
+        reported = {tuple(item.values): (item.parameters, at) for item, at in _partitions(metastore, table, some)}
         for name in some:
-            parameters, location = told.get(values_of(name), (None, None))
+            parameters, location = reported.get(values_of(name), (None, None))
             yield part_of(name, parameters or {}), location or ""
 
 
 def _partitions(metastore: Metastore, table: Table, names: list[str]) -> Iterator[tuple[Any, str | None]]:
-    thrift = shapes()
+    thrift = thrift_types()
     request = thrift.GetPartitionsRequest(
         table.database,
         table.name,

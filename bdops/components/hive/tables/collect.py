@@ -178,10 +178,10 @@ def unknown_writes(metastore: Metastore, table: Table, folder: Folder) -> str | 
     try:
         # Hive 2 names its deltas by transaction ID.
         last_id = metastore.newest_transaction() if table.before_3 else metastore.last_write_id(table.full_name)
-        said = deltas.unknown_writes(table, folder, last_id)
-        if not said and (last := folder.last_compacted) and not metastore.has_had_transaction(last[0]):
+        text = deltas.unknown_writes(table, folder, last_id)
+        if not text and (last := folder.last_compacted) and not metastore.has_had_transaction(last[0]):
             return deltas.unknown_compaction(table, folder, last[1])
-        return said
+        return text
     except CallFailed as e:
         return Note("copied_deltas_not_checked", table=table.full_name, error=e.message)
 
@@ -311,7 +311,7 @@ def _misplaced(server: Server, table: Table, part: Part) -> list[str]:
         rows = server.execute(statement, conf=_NO_JOB, deadline_s=SAMPLE_S).rows
     except StatementFailed:
         return [Note("buckets_not_checked", table=table.full_name, statement=statement)]
-    return [sample.note(table, part, len(rows), said) for said in buckets.misplaced(table, rows)]
+    return [sample.note(table, part, len(rows), text) for text in buckets.misplaced(table, rows)]
 
 
 def _losses(server: Server, table: Table, part: Part) -> list[str]:
@@ -323,7 +323,7 @@ def _losses(server: Server, table: Table, part: Part) -> list[str]:
         rows = server.execute(statement, conf=_NO_JOB, deadline_s=SAMPLE_S).rows
     except StatementFailed:
         return [Note("dropped_fields_not_checked", table=table.full_name, statement=statement)]
-    return [sample.note(table, part, len(rows), said) for said in lines.losses(table, part, rows)]
+    return [sample.note(table, part, len(rows), text) for text in lines.losses(table, part, rows)]
 
 
 def stray_files(server: Server, table: Table) -> tuple[Folder, list[str]] | None:
@@ -370,10 +370,10 @@ def _with_files(server: Server, table: Table) -> tuple[Table, str]:
     return replace(table, parts=(*older, counted)), location
 
 
-def _with_subfolders(server: Server, table: Table, location: str, told: tuple[int, int]) -> tuple[int, int] | None:
+def _with_subfolders(server: Server, table: Table, location: str, reported: tuple[int, int]) -> tuple[int, int] | None:
     """Hive 2 reports only top-level files, and none in a delta or a UNION ALL subdirectory."""
     if not (folder := _folder(server, location)):
-        return told if told[1] and not table.transactional else None
+        return reported if reported[1] and not table.transactional else None
     return _counted(server, folder)
 
 

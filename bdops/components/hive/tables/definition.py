@@ -63,11 +63,11 @@ def notes(table: Table) -> Iterator[str]:
 
 def declare_anew(table: Table, how: str = "") -> str:
     """Return the advice to read the files through another table, with its pitfalls. `how` starts with a space."""
-    said = f"declare a new external table{how} on its directory{', and add its partitions' * bool(table.keys)}"
+    text = f"declare a new external table{how} on its directory{', and add its partitions' * bool(table.keys)}"
     if not table.deletes:
-        return said
+        return text
     way = "first set its `external.table.purge` to false" if table.external else "keep it"
-    return f"{said}. A DROP of the old one can delete the files, so {way}"
+    return f"{text}. A DROP of the old one can delete the files, so {way}"
 
 
 def _misfits(storage: Storage) -> bool:

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 
 def on_disk_in(rows: Iterable[Sequence[str | None]], table: str) -> tuple[int, int] | None:
     """Return the table's file count and size, or None if they are `unknown`."""
-    said = _said_of(rows, table)
-    files, size = said.get("totalNumberFiles", ""), said.get("totalFileSize", "")
+    text = _said_of(rows, table)
+    files, size = text.get("totalNumberFiles", ""), text.get("totalFileSize", "")
     return (int(files), int(size)) if files.isdecimal() and size.isdecimal() else None
 
 
@@ -24,9 +24,9 @@ def location_in(rows: Iterable[Sequence[str | None]], table: str) -> str:
 
 def _said_of(rows: Iterable[Sequence[str | None]], table: str) -> dict[str, str]:
     """Return the table's fields. The output may include other tables, because `_` is a wildcard in LIKE."""
-    said, about = {}, ""
+    text, about = {}, ""
     for key, _, value in ((row[0] or "").partition(":") for row in rows):
         about = value.strip() if key == "tableName" else about
         if about == table:
-            said[key] = value if key == "location" else value.strip()  # A CHAR key pads its directory's name.
-    return said
+            text[key] = value if key == "location" else value.strip()  # A CHAR key pads its directory's name.
+    return text

@@ -323,9 +323,9 @@ def values_of(partition: str) -> tuple[str, ...]:
     return tuple(unquote(pair.partition("=")[2]) for pair in partition.split("/")) if partition else ()
 
 
-def table_of(told: Any) -> Table:
+def table_of(reported: Any) -> Table:
     """Convert the metastore's Thrift `Table`. A partitioned table has no `parts` yet."""
-    parameters, storage = told.parameters or {}, told.sd
+    parameters, storage = reported.parameters or {}, reported.sd
     table_options = serde_options.among(parameters)
     stored = storage_of(storage, table_options)
     is_handled = "storage_handler" in parameters or "table_type" in parameters
@@ -333,10 +333,10 @@ def table_of(told: Any) -> Table:
     spark_format = "" if is_handled else parameters.get("spark.sql.sources.provider", "").lower()
     spark_buckets = parameters.get("spark.sql.sources.schema.numBuckets", "") if spark_format else ""
     # Storage handlers and Spark keep their files or statistics where Hive does not look.
-    kind = "view" if told.tableType == "VIRTUAL_VIEW" else "other" if is_handled or spark_format else stored.format
+    kind = "view" if reported.tableType == "VIRTUAL_VIEW" else "other" if is_handled or spark_format else stored.format
     table = Table(
-        database=told.dbName,
-        name=told.tableName,
+        database=reported.dbName,
+        name=reported.tableName,
         format=kind,
         transactional=parameters.get("transactional", "").lower() == "true",
         insert_only=parameters.get("transactional_properties", "").lower() == "insert_only",
@@ -344,7 +344,7 @@ def table_of(told: Any) -> Table:
         no_cleanup=_is_on(parameters, "no_cleanup"),
         compression=parameters.get(COMPRESSION.get(kind, ""), "").upper(),
         buckets=int(spark_buckets) if spark_buckets.isdecimal() else stored.buckets,
-        external=told.tableType == "EXTERNAL_TABLE",
+        external=reported.tableType == "EXTERNAL_TABLE",
         serde=stored.serde,
         delimiter=stored.delimiter,
         options=stored.options,
@@ -354,14 +354,14 @@ def table_of(told: Any) -> Table:
         spark_format=spark_format,
         is_iceberg=is_iceberg,
         iceberg=totals_of(parameters) if is_iceberg else None,
-        deletes=told.tableType == "MANAGED_TABLE" or parameters.get("external.table.purge", "").lower() == "true",
+        deletes=reported.tableType == "MANAGED_TABLE" or parameters.get("external.table.purge", "").lower() == "true",
         old_hash=parameters.get("bucketing_version") != "2",
-        view_text=told.viewExpandedText or "",
-        parts=() if told.partitionKeys else (part_of("", parameters),),
+        view_text=reported.viewExpandedText or "",
+        parts=() if reported.partitionKeys else (part_of("", parameters),),
         skips_lines=any(parameters.get(key, "0") != "0" for key in _SKIPS),
         odd_skips={key: parameters[key] for key in _SKIPS if not parameters.get(key, "0").lstrip("+-").isdecimal()},
     )
-    return _with_layout(table, storage, told.partitionKeys or (), parameters.get("comment"))
+    return _with_layout(table, storage, reported.partitionKeys or (), parameters.get("comment"))
 
 
 def _with_layout(table: Table, storage: Any, keys: Sequence[Any], comment: str | None) -> Table:
@@ -380,17 +380,17 @@ def _with_layout(table: Table, storage: Any, keys: Sequence[Any], comment: str |
     )
 
 
-def storage_of(told: Any, table_options: Mapping[str, str], home: str = "") -> Storage:
+def storage_of(reported: Any, table_options: Mapping[str, str], home: str = "") -> Storage:
     """Convert a Thrift `StorageDescriptor`, which may be None. For a partition, `home` is its table's directory."""
-    serde, location = told and told.serdeInfo, (told and told.location) or ""
+    serde, location = reported and reported.serdeInfo, (reported and reported.location) or ""
     options = {**table_options, **((serde and serde.parameters) or {})}
     return Storage(
-        format=_FORMATS.get(((told and told.inputFormat) or "").rpartition(".")[2], "other"),
+        format=_FORMATS.get(((reported and reported.inputFormat) or "").rpartition(".")[2], "other"),
         serde=(serde and serde.serializationLib) or "",
         delimiter=serde_options.delimiter(options, (serde and serde.serializationLib) or ""),
         options={key: value for key, value in options.items() if key not in ("path", "serialization.format")},
         location=location if home and not is_within(location, home) else "",
-        buckets=max((told and told.numBuckets) or 1, 1),
+        buckets=max((reported and reported.numBuckets) or 1, 1),
     )
 
 
@@ -419,8 +419,8 @@ def _is_on(parameters: Mapping[str, str], name: str) -> bool:
     return any((key.lower(), value.lower()) == (name, "true") for key, value in parameters.items())
 
 
-def _marks(said: str) -> object:
+def _marks(text: str) -> object:
     try:
-        return json.loads(said.lower())
+        return json.loads(text.lower())
     except ValueError:
         return None

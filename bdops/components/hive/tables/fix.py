@@ -46,7 +46,7 @@ NOT_MERGED = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Analyzing:
+class AnalyzeArgs:
     """The stored arguments of an ANALYZE step."""
 
     statement: str
@@ -56,22 +56,22 @@ class Analyzing:
 
 
 @dataclass(frozen=True, slots=True)
-class Mending:
+class FixPlan:
     """The job's targets, and the notes to show before the plan."""
 
     targets: Sequence[Target]
     notes: Sequence[str]
 
 
-def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> Mending:
+def plan_fixes(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> FixPlan:
     """Plan fixes for the first `top` FIXABLE problems. Raises what `targets` raises, and Unreachable."""
     out = {problem.table for problem in problems if any(fnmatchcase(problem.table, name.lower()) for name in exclude)}
-    said = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
+    text = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
     problems = [problem for problem in problems if problem.table not in out]
     fixable = [problem for problem in problems if problem.rule in FIXABLE and problem.parts and not problem.by_hand]
     chosen, passed_over = _chosen(deployment, fixable, top)
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
-        return Mending(targets(metastore, chosen), [*said, *passed_over, *left_alone(problems, top)])
+        return FixPlan(targets(metastore, chosen), [*text, *passed_over, *left_alone(problems, top)])
 
 
 def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tuple[list[Problem], list[str]]:
@@ -178,7 +178,7 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
             partitions = [part for part in problem.parts if part]
             found += maintenance.compact_targets(metastore, problem.table, partitions, minor=problem.is_minor)
             continue
-        fingerprint = identity.fingerprint(catalog.told_table(metastore, problem.table))
+        fingerprint = identity.fingerprint(catalog.fetch_table(metastore, problem.table))
         found += (
             Target(
                 name=f"statistics of {problem.table}/{part}".removesuffix("/"),
@@ -186,7 +186,7 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
                 role="table",
                 note="all of its rows are read once",
                 args=as_json(
-                    Analyzing(statement=statement, table=problem.table, fingerprint=fingerprint, partition=part)
+                    AnalyzeArgs(statement=statement, table=problem.table, fingerprint=fingerprint, partition=part)
                 )
                 | {PAUSES: True, INDEPENDENT: f"statistics of {problem.table}"},
             )
@@ -198,7 +198,7 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
 def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """Implement `Driver.outdated`. One step per table reports its change. An ANALYZE step checks when it runs."""
     found: dict[str, list[str]] = {
-        s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, Analyzing).fingerprint
+        s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, AnalyzeArgs).fingerprint
     }
     compactions = ((s.id, step_arguments(s, maintenance.Compact)) for s in steps if maintenance.COMPACT in s.acts)
     for (table, planned), id in {(args.table, args.fingerprint): id for id, args in compactions}.items():
@@ -209,7 +209,7 @@ def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[st
 
 def analyze(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Run an ANALYZE step. A pause or the end of the window cancels it. Raises OperationFailed and Unreachable."""
-    args = step_arguments(step, Analyzing)
+    args = step_arguments(step, AnalyzeArgs)
     if changed := identity.change(deployment, args.table, args.fingerprint):
         # Many tables are recreated every night, and must not block the others.
         context.say(f"{changed}, so it is not analyzed")

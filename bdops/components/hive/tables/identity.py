@@ -13,15 +13,17 @@ from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
 
 
-def fingerprint(told: Any) -> str | None:
+def fingerprint(reported: Any) -> str | None:
     """Hash a Thrift table's creation time, location, format and columns. None if the table is gone.
 
     Writes do not change the hash. Hive 2 and 3 report no table ID that could be used instead.
     """
-    if not told:
+    if not reported:
         return None
-    columns = [(column.name, column.type) for column in (*(told.sd.cols or ()), *(told.partitionKeys or ()))]
-    return sha256(repr((told.createTime, told.sd.location, told.sd.inputFormat, columns)).encode()).hexdigest()[:16]
+    columns = [(column.name, column.type) for column in (*(reported.sd.cols or ()), *(reported.partitionKeys or ()))]
+    return sha256(
+        repr((reported.createTime, reported.sd.location, reported.sd.inputFormat, columns)).encode()
+    ).hexdigest()[:16]
 
 
 def change(deployment: Deployment, table: str, planned: str | None) -> str | None:
@@ -29,6 +31,6 @@ def change(deployment: Deployment, table: str, planned: str | None) -> str | Non
     if planned is None:
         return None
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
-        now = fingerprint(catalog.told_table(metastore, table))
+        now = fingerprint(catalog.fetch_table(metastore, table))
     how = "altered or replaced" if now else "dropped or renamed"
     return None if now == planned else f"{table} was {how} after the plan was made"

@@ -285,8 +285,8 @@ def no_statistics(table: Table) -> Iterator[Problem]:
         for p in analyzable(table)
         if table.uncounted(p) and (p.known_bytes or (p.size_bytes, p.on_disk) == (None, None))
     ]:
-        told = "" if any(part.known_bytes for part in parts) else ", nor its size"
-        yield to_analyze(table, parts, "NO_STATISTICS", f"Hive does not know the number of its rows{told}")
+        reported = "" if any(part.known_bytes for part in parts) else ", nor its size"
+        yield to_analyze(table, parts, "NO_STATISTICS", f"Hive does not know the number of its rows{reported}")
 
 
 def stale_statistics(table: Table) -> Iterator[Problem]:

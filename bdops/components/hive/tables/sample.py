@@ -82,10 +82,10 @@ def notes(table: Table, part: Part, names: Sequence[str], rows: Sequence[Sequenc
         *_of_writers(columns, storage),
         *_of_times(columns, table.columns),
     )
-    for said in found:
-        options = [key for key in table.table_options if key in said.suggests]
+    for text in found:
+        options = [key for key in table.table_options if key in text.suggests]
         reminders = (f"TBLPROPERTIES has `{key}`: change it there too." for key in options)
-        yield note(table, part, len(rows), said.followed_by(*reminders))
+        yield note(table, part, len(rows), text.followed_by(*reminders))
 
 
 def is_misread(table: Table, part: Part, names: Sequence[str], rows: Sequence[Sequence[Any]]) -> bool:

@@ -35,14 +35,14 @@ def homes_of(table: Table) -> Iterator[Home]:
 
 def shared_folders(homes: Iterable[Home]) -> Iterator[str]:
     """Yield a note per shared directory. If two tables share many partitions' directories, only the first gets one."""
-    told: set[tuple[str, str, str]] = set()
+    reported: set[tuple[str, str, str]] = set()
     for host, guests in _hosts(homes):
         by_condition: dict[str, list[Home]] = defaultdict(list)
         for guest in guests:
             condition = if_one_hdfs(host.location, guest.location)
-            if (pair := (host.table, guest.table, condition)) not in told or host.name == host.table:
+            if (pair := (host.table, guest.table, condition)) not in reported or host.name == host.table:
                 by_condition[condition].append(guest)
-                told.update([pair] * (host.name != host.table))
+                reported.update([pair] * (host.name != host.table))
         for condition, some in by_condition.items():
             deleting = dict.fromkeys(location.table for location in (host, *some) if location.deletes)
             more = " So can that of one partition, and more partitions may be shared."

@@ -328,8 +328,8 @@ def _stored(table: Table, properties: dict[str, str], *, external: bool, in_two:
     parquet = table.format == "parquet" and not properties
     if parquet:
         # Hive does not compress Parquet by default.
-        told = table.compression not in ("", "UNCOMPRESSED")
-        properties[COMPRESSION["parquet"]] = table.compression if told else "SNAPPY"
+        reported = table.compression not in ("", "UNCOMPRESSED")
+        properties[COMPRESSION["parquet"]] = table.compression if reported else "SNAPPY"
     if table.before_4 and not table.transactional:
         # Hive 3 rejects the keyword EXTERNAL in CREATE ... AS (error 10070), but accepts the property.
         properties |= {"transactional": "false", **({"EXTERNAL": "TRUE"} if external and not in_two else {})}

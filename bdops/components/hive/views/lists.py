@@ -62,14 +62,14 @@ def status(state: HiveState) -> Report:
         if (every := cluster.servers(state, role))
     ]
     waiting = None if state.compactions is None else sum(c.state in ("initiated", "working") for c in state.compactions)
-    told = set(serving.values())
+    reported = set(serving.values())
     shut_out = sum(value is None for value in serving.values())
     summary = f"{' and '.join(counts)} serve"
     if shut_out:
         summary = "" if shut_out == len(serving) else f"at least {summary}; "
         summary += f"bdops could not log in to {plural(shut_out, 'server')}"
     return Report(
-        status="critical" if False in told else "unknown" if None in told else "ok",
+        status="critical" if False in reported else "unknown" if None in reported else "ok",
         summary=f"{state.cluster}/hive: {summary}",
         facts={"open_transactions": state.transactions and state.transactions.open, "compactions_to_do": waiting},
         tables=(Table(name="servers", columns=columns, rows=rows),),

@@ -21,10 +21,10 @@ LISTS: tuple[Listing[HiveState], ...] = (
 )
 
 
-def _traits(state: HiveState) -> Iterator[Attributes]:
+def _attributes(state: HiveState) -> Iterator[Attributes]:
     return (Attributes("setting", server.short, dict(server.conf)) for server in state.servers or () if server.conf)
 
 
-TRACES: ChangeTracking[HiveState] = ChangeTracking(
-    traits=_traits, blind="bdops compares no tables, and few of Hive's settings"
+CHANGE_TRACKING: ChangeTracking[HiveState] = ChangeTracking(
+    traits=_attributes, blind="bdops compares no tables, and few of Hive's settings"
 )

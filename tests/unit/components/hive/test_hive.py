@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.checks.engine import run_checks
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT
 from bdops.components.hive.facts import cluster
@@ -185,7 +185,7 @@ def test_a_server_is_drained_by_bdops_or_by_its_own_sigterm() -> None:
 
 def test_a_drain_waits_for_open_statements_and_recent_sessions_alone() -> None:
     sessions = [Session(id="s", operations=n, idle_s=s) for n, s in ((0, 3600), (1, 3600), (0, 2), (None, None))]
-    assert restart.left(sessions, 60).count == 3
+    assert restart.remaining_work(sessions, 60).count == 3
 
 
 def test_queries_are_read_as_hive_4_tells_them() -> None:
@@ -357,6 +357,6 @@ def test_unlock_is_not_suggested_for_a_lock_that_may_be_in_use(query: str, cause
     ],
 )
 def test_only_the_workers_of_its_pool_move_a_queue(pool: str | None, state: str, queue: tuple[int, bool]) -> None:
-    entry = shapes().ShowCompactResponseElement
+    entry = thrift_types().ShowCompactResponseElement
     entries = [entry(id=1, state=state, poolName=pool, start=7), entry(id=2, state="initiated")]
     assert maintenance.queue_of(entries, 2) == ("default", *queue)

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import examine, facts, growth, lookups, reading, reports, rules
-from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.advise import Analysis, analyze
 from bdops.components.hive.advisor.sql import Statement
 from tests.support.hive import recorded
 from tests.support.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN
@@ -17,9 +17,9 @@ KEPT = recorded.load()
 BY_A_RUN = ("NOT_SORTED", "NO_BLOOM_FILTER", "SKEWED_KEY")
 
 
-def advised(text: str, within_bytes: int | None = None) -> Advice:
+def advised(text: str, within_bytes: int | None = None) -> Analysis:
     hive = Recorded(KEPT)
-    found = advice(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
+    found = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
     assert found
     assert within_bytes or not hive.ran
     return found
@@ -83,7 +83,7 @@ def test_a_query_with_totals_gets_its_finding_without_a_rewrite() -> None:
         reading.queries_of(Statement(name="q", text=one, database="shop"))[0]
         for one in (text, f"{text} GROUP BY id, code, amount WITH ROLLUP")
     )
-    seen = examine.explained(hive, plain)
+    seen = examine.build_context(hive, plain)
     found = [
         finding.problem for query in (plain, totals) for finding in examine.findings(hive, replace(seen, query=query))
     ]
@@ -94,7 +94,7 @@ def test_a_query_with_totals_gets_its_finding_without_a_rewrite() -> None:
 @pytest.mark.parametrize("kind", ["int", "double"])
 def test_old_indexes_are_advised_only_if_all_conditions_are_safe(rule: str, kind: str) -> None:
     (query,) = reading.queries_of(Statement(name="q", text=(BAD | MORE_BAD)[rule], database="shop"))
-    seen = examine.explained(Recorded(KEPT), query)
+    seen = examine.build_context(Recorded(KEPT), query)
     tables = {name: replace(t, before_4=True, columns={**t.columns, "v": kind}) for name, t in seen.tables.items()}
     on = replace(seen, tables=tables, plan=replace(seen.plan, conditions=("(v < 9)",)))
     off = replace(on, uses_indexes=False)

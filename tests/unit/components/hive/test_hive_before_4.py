@@ -47,7 +47,7 @@ def test_a_page_that_is_cut_short_is_no_shorter_list() -> None:
     ],
 )
 def test_a_time_is_of_the_zone_of_the_server(text: str, zone: str, hour: int) -> None:
-    assert html_status.moment(text, html_status.zone_named(zone)).astimezone(UTC).hour == hour
+    assert html_status.parse_timestamp(text, html_status.zone_named(zone)).astimezone(UTC).hour == hour
 
 
 def test_only_a_transactional_table_gets_statistics_of_columns() -> None:

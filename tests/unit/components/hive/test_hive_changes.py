@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.advisor import comparison, reports, versions
-from bdops.components.hive.advisor.batch import Advised
+from bdops.components.hive.advisor.batch import BatchResult
 from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.prove import ALL_DATA, Proof
 from bdops.components.hive.tables.facts import Part
@@ -35,7 +35,7 @@ def test_only_a_checked_change_passes(old: str, new: str, seen: dict[str, Any], 
     counters = counters_in((), 0)
     proof = Proof(**{"old": counters, "new": counters, "equal": True, "result_rows": 1, "on": ALL_DATA, **seen})
     change = versions.change(explained(old).query, explained(new).query, proof)
-    assert reports.report(Advised(advices=[], old=[], failed={}, changes=[change])).status == status
+    assert reports.report(BatchResult(advices=[], old=[], failed={}, changes=[change])).status == status
     assert words in " ".join(line for line, _ in reports.change_lines([change]))
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import hazards, plan_hazards, reading
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.tables import (
@@ -34,7 +34,7 @@ def test_a_decimal_key_is_read_row_by_row(size: str, is_misread: bool) -> None:
     assert statements.ROW_BY_ROW in statements.copy(table)
     assert any("decimal key k" in note for note in definition.notes(table)) == is_misread
     (query,) = reading.queries_of(Statement(name="q", text="SELECT * FROM t", database="d"))
-    seen = Explained(query=query, plan=Plan(), tables={"d.t": table})
+    seen = QueryContext(query=query, plan=Plan(), tables={"d.t": table})
     assert plan_hazards.are_possible(seen) == is_misread
     scans = [Scan(table="d.t", column_statistics=None, pruned_late=False, row_by_row=one) for one in (False, True)]
     assert not any(plan_hazards.of_other(seen, Plan(scans=(scans[0],), without_tasks=True)))
@@ -80,7 +80,7 @@ def test_nulls_in_nested_parquet(text: str, kind: str, is_misread: bool) -> None
     plan = Plan(scans=(Scan(table="d.t", column_statistics=None, pruned_late=False),), without_tasks=True)
     for settings in ({}, {statements.VECTORIZED: "false"}):
         (query,) = reading.queries_of(Statement(name="q", text=text, database="d", settings=settings))
-        assert any(plan_hazards.notes(Explained(query=query, plan=plan, tables=tables))) == (
+        assert any(plan_hazards.notes(QueryContext(query=query, plan=plan, tables=tables))) == (
             is_misread and not settings
         )
 
@@ -88,7 +88,7 @@ def test_nulls_in_nested_parquet(text: str, kind: str, is_misread: bool) -> None
 def test_parquet_partitions_of_another_kind_of_table_count_too() -> None:
     table = replace(TABLE, columns={"v": "array<int>"}, other_storage={"p=1": Storage(format="parquet")})
     (query,) = reading.queries_of(Statement(name="q", text="SELECT v FROM t", database="d"))
-    assert plan_hazards.are_possible(Explained(query=query, plan=Plan(), tables={"d.t": table}))
+    assert plan_hazards.are_possible(QueryContext(query=query, plan=Plan(), tables={"d.t": table}))
 
 
 def test_a_copy_that_a_note_advises_gets_its_warning() -> None:
@@ -116,7 +116,7 @@ def test_hive_3_misreads_more_nested_types(stored: str, kind: str) -> None:
     (query,) = reading.queries_of(Statement(name="q", text="SELECT v FROM t", database="d"))
     for is_old in (True, False):
         table = replace(TABLE, format=stored, columns={"v": kind}, before_4=is_old)
-        assert plan_hazards.are_possible(Explained(query=query, plan=Plan(), tables={"d.t": table})) == is_old
+        assert plan_hazards.are_possible(QueryContext(query=query, plan=Plan(), tables={"d.t": table})) == is_old
 
 
 def test_the_fields_of_a_struct_are_quoted_whole() -> None:
@@ -147,7 +147,7 @@ def test_shared_partitions_get_no_compaction_and_no_rewrite() -> None:
     table = replace(TABLE, transactional=True, keys={"m": "int"}, parts=parts, sharing=("m=1", "m=2"))
     assert [one.parts for one in problems.not_compacted(table)] == [("m=3",)]
     (query,) = reading.queries_of(Statement(name="q", text="SELECT * FROM t", database="d"))
-    (why,) = hazards.of_query(Explained(query=query, plan=Plan(), tables={"d.t": table}))
+    (why,) = hazards.of_query(QueryContext(query=query, plan=Plan(), tables={"d.t": table}))
     assert "hive tables d.t --problems" in why, "only that knows the safe way for a transactional table"
 
 

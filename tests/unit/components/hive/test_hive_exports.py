@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor import reading, rules
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.tables.facts import Part, Table
@@ -30,4 +30,4 @@ def test_only_all_rows_and_columns_of_a_table_are_an_export(text: str, is_export
         "d.v": Table(database="d", name="v", format="view", view_text="SELECT id FROM d.t WHERE id = 1"),
     }
     plan = Plan(scans=(Scan(table="d.t", column_statistics=None, pruned_late=False),), without_tasks=True)
-    assert rules.is_export(Explained(query=query, plan=plan, tables=tables)) is is_export
+    assert rules.is_export(QueryContext(query=query, plan=plan, tables=tables)) is is_export

@@ -7,8 +7,8 @@ from collections import Counter
 import pytest
 
 from bdops.components.hive.advisor import growth, reading, reports, script
-from bdops.components.hive.advisor.advise import Advice
-from bdops.components.hive.advisor.batch import Advised
+from bdops.components.hive.advisor.advise import Analysis
+from bdops.components.hive.advisor.batch import BatchResult
 from bdops.components.hive.advisor.running import with_guess
 from bdops.components.hive.advisor.sql import Statement
 from bdops.errors import UsageError
@@ -36,12 +36,12 @@ def statements(text: str) -> list[Statement]:
 def test_a_large_statement_does_not_hide_one_that_grew(new: list[str], grown: str) -> None:
     before, after = (
         [
-            Advice(statement=statement, scanned_bytes=Counter({statement.text: BYTES[statement.text]}))
+            Analysis(statement=statement, scanned_bytes=Counter({statement.text: BYTES[statement.text]}))
             for statement in statements(";\n".join(texts))
         ]
         for texts in ([LARGE, DAY], new)
     )
-    told = reports.report(Advised(advices=after, old=before, failed={}, pairs=growth.pairs(before, after)))
+    told = reports.report(BatchResult(advices=after, old=before, failed={}, pairs=growth.pairs(before, after)))
     assert (told.status, grown in str(told.summary)) == ("warning" if grown else "ok", True)
 
 
@@ -80,12 +80,12 @@ def test_the_reader_of_a_changed_view_is_named() -> None:
 
 @pytest.mark.parametrize(("name", "notes"), [("t", 1), ("`D`.t", 0)])
 def test_the_database_of_a_running_query_is_a_guess(name: str, notes: int) -> None:
-    found = Advice(statement=statements(f"SELECT a FROM {name}")[0], scanned_bytes=Counter({"d.t": 1}))
+    found = Analysis(statement=statements(f"SELECT a FROM {name}")[0], scanned_bytes=Counter({"d.t": 1}))
     assert len(with_guess(found).notes) == notes
 
 
 @pytest.mark.parametrize("is_refused", [True, False])
 def test_an_insert_that_hive_will_refuse_is_a_warning(is_refused: bool) -> None:
-    one = Advice(statement=Statement(name="q", text="", database="d"), is_refused=is_refused)
-    told = reports.report(Advised(advices=[one], old=None, failed={}))
+    one = Analysis(statement=Statement(name="q", text="", database="d"), is_refused=is_refused)
+    told = reports.report(BatchResult(advices=[one], old=None, failed={}))
     assert (told.status == "warning", str(told.summary).startswith("Hive will refuse q")) == (is_refused, is_refused)

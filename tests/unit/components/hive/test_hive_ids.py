@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.hive.collect.ids import Sight, apart
+from bdops.components.hive.collect.ids import Reading, disagreements
 from bdops.components.hive.collect.metastore_load import in_use
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state_database import DatabaseLoad, IdCounter
@@ -16,7 +16,7 @@ from bdops.render.logs import log_report
 from tests.support.hive.states import HEALTHY, result
 
 
-def sights(text: str) -> dict[str, Sight]:
+def sights(text: str) -> dict[str, Reading]:
     """Of two metastores: a letter for each database, and the newest transaction."""
     return {name: (frozenset(one[:-1]), int(one[-1])) for name, one in zip("AB", text.split(), strict=True)}
 
@@ -26,7 +26,7 @@ def sights(text: str) -> dict[str, Sight]:
     [("a1 ab2", "ab3 ab4", ""), ("ab1 a1", "a1 a1", ""), ("a5 a1", "a6 a2", "B"), ("a1 ab1", "a1 ab1", "A")],
 )
 def test_work_between_the_questions_sets_no_metastore_apart(first: str, later: str, behind: str) -> None:
-    assert "".join(one.name for one in apart(sights(first), sights(later))) == behind
+    assert "".join(one.name for one in disagreements(sights(first), sights(later))) == behind
 
 
 @pytest.mark.parametrize(

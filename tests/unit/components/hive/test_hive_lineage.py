@@ -17,7 +17,7 @@ from bdops.components.hive.advisor import (
     sql,
     writing,
 )
-from bdops.components.hive.advisor.explained import Explained, Flaw
+from bdops.components.hive.advisor.explained import Issue, QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
@@ -28,13 +28,13 @@ ORPHANS = "SELECT t.id FROM t LEFT JOIN (SELECT * FROM v WHERE x = 'a') b ON b.x
 EXPLODED = "SELECT id, x FROM d.t LATERAL VIEW explode(array(1, 2)) e AS x"
 
 
-def explained(text: str, view: str = "SELECT id, code x FROM d.t") -> Explained:
+def explained(text: str, view: str = "SELECT id, code x FROM d.t") -> QueryContext:
     (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
     tables = {
         "d.t": Table(database="d", name="t", format="orc", columns={"id": "bigint", "code": "string"}),
         "d.v": Table(database="d", name="v", format="view", columns={"id": "bigint", "x": "string"}, view_text=view),
     }
-    return Explained(query=query, plan=Plan(anti_joins="IS NULL" in text or "NOT EXISTS" in text), tables=tables)
+    return QueryContext(query=query, plan=Plan(anti_joins="IS NULL" in text or "NOT EXISTS" in text), tables=tables)
 
 
 @pytest.mark.parametrize(
@@ -163,7 +163,7 @@ def test_a_condition_above_a_view_is_rewritten_only_if_it_reaches_the_files() ->
     ],
 )
 def test_no_rewrite_is_given_where_hive_could_change_the_rows(text: str, unsafe: str, safe: str) -> None:
-    flaw = Flaw(Problem(rule="HIDDEN_FILTER", table="d.t", what="", remedy="", cost_bytes=1), (sql.Edit(0, 0, ""),))
+    flaw = Issue(Problem(rule="HIDDEN_FILTER", table="d.t", what="", remedy="", cost_bytes=1), (sql.Edit(0, 0, ""),))
     left = [hazards.guarded(explained(text.format(one)), [flaw])[0] for one in (unsafe, safe)]
     assert [one.has_new_form for one in left] == [False, True]
 

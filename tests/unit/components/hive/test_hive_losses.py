@@ -11,7 +11,7 @@ from bdops.components.hive.checks.load import _diagnose_metastore_threads
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import losses, maintenance
-from bdops.components.hive.operations.driver import HiveActor
+from bdops.components.hive.operations.driver import HiveDriver
 from bdops.components.hive.operations.kill import Kill
 from bdops.components.hive.state import Compaction, HiveState, Process, Query, Server
 from bdops.components.hive.tables import copied_deltas
@@ -150,9 +150,9 @@ def test_a_restart_needs_consent_while_somebody_can_request_a_compaction(
     ]
 
 
-def actor_of(state: HiveState, monkeypatch: pytest.MonkeyPatch) -> HiveActor:
-    monkeypatch.setattr(HiveActor, "read", lambda self, timeout_s: state)
-    return HiveActor(deployment_of("hive", {"roles": {"metastore": {"hosts": ["node1"]}}}), SshPool())
+def actor_of(state: HiveState, monkeypatch: pytest.MonkeyPatch) -> HiveDriver:
+    monkeypatch.setattr(HiveDriver, "read", lambda self, timeout_s: state)
+    return HiveDriver(deployment_of("hive", {"roles": {"metastore": {"hosts": ["node1"]}}}), SshPool())
 
 
 @pytest.mark.parametrize(("aborted", "amounts"), [(set(), []), ({2}, [None]), (None, [None])])
@@ -160,7 +160,7 @@ def test_a_compaction_lists_the_deltas_of_aborted_writes(
     aborted: set[int] | None, amounts: list[None], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(maintenance, "aborted_writes", lambda deployment, table: aborted, raising=False)
-    monkeypatch.setattr(HiveActor, "_compaction_risks", lambda self, step: {})
+    monkeypatch.setattr(HiveDriver, "_compaction_risks", lambda self, step: {})
     step = Step(id="1", component="hive", name="shop.t", acts=(maintenance.COMPACT,), args={"table": "shop.t"})
     found = [planned.loss for planned in measure_plan({"hive": actor_of(HEALTHY, monkeypatch)}, [step], ())]
     assert [loss.amount for loss in found] == amounts

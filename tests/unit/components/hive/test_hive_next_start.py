@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.collect import parse
-from bdops.components.hive.collect.site_files import CREDENTIAL_STORE, PASSWORD, URL, USER, parsed
-from bdops.components.hive.facts.cluster import VERIFIES
+from bdops.components.hive.collect.site_files import CREDENTIAL_STORE, PASSWORD, URL, USER, parse_site_file
+from bdops.components.hive.facts.cluster import SCHEMA_VERIFICATION
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations.restart import consequences
 from bdops.components.hive.settings import Database
@@ -38,20 +38,20 @@ WRONG = 'FATAL:  password authentication failed for user "hive"'
     ],
 )
 def test_only_a_plain_login_is_compared(values: dict[str, str], login: str | None) -> None:
-    assert parsed(FILE, site_xml({USER: "hive", **values}), Database(), "a&b").login == login
+    assert parse_site_file(FILE, site_xml({USER: "hive", **values}), Database(), "a&b").login == login
 
 
 def test_only_a_real_include_ends_the_comparison() -> None:
     text, include = site_xml({USER: "hms"}), '<xi:include xmlns:xi="http://www.w3.org/2001/XInclude" href="a"/>'
     texts = (text.replace("<configuration>", f"<configuration>{one}") for one in (include, f"<!-- {include} -->"))
-    assert [parsed(FILE, text, Database(), None).login for text in texts] == [None, "other user"]
+    assert [parse_site_file(FILE, text, Database(), None).login for text in texts] == [None, "other user"]
 
 
 def test_a_final_value_wins_over_a_later_one() -> None:
     old = f"<configuration><property><name>{PASSWORD}</name><value>old</value><final>true</final></property>"
     text = site_xml({USER: "hive", PASSWORD: "new"}).replace("<configuration>", old)
-    assert parsed(FILE, text, Database(), "new").login == "other password"
-    assert parsed(FILE, text.replace("true", "false"), Database(), "new").login == "same"
+    assert parse_site_file(FILE, text, Database(), "new").login == "other password"
+    assert parse_site_file(FILE, text.replace("true", "false"), Database(), "new").login == "same"
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_a_final_value_wins_over_a_later_one() -> None:
     ],
 )
 def test_the_url_is_compared_with_the_inventory(url: str, verdict: str, noted: bool) -> None:
-    file = parsed(FILE, site_xml({URL: url}), Database(address="db"), None, {"node1": "db"})
+    file = parse_site_file(FILE, site_xml({URL: url}), Database(address="db"), None, {"node1": "db"})
     facts = gate_facts(replace(HEALTHY, site_files=(file, replace(file, name=S4))))
     assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
     assert ("ConnectionURL" in facts.notes[M2], "secret" in repr(file)) == (noted, False)
@@ -95,7 +95,7 @@ def test_the_url_is_compared_with_the_inventory(url: str, verdict: str, noted: b
     ],
 )
 def test_what_only_java_can_parse_is_not_called_broken(text: str, broken: bool) -> None:
-    file = parsed(FILE, text, None, None)
+    file = parse_site_file(FILE, text, None, None)
     assert (bool(file.broken), bool(file.error), "secret" in repr(file)) == (broken, not broken, False)
 
 
@@ -117,7 +117,7 @@ def test_a_login_of_bdops_that_fails_may_be_that_of_the_metastore(error: str, lo
     database = DatabaseState(where="db", failure="ours", error=error)
     facts = gate_facts(replace(HEALTHY, database=database, site_files=(replace(FILE, login=login),)))
     assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
-    assert "its database (bdops does not get in)" in facts.notes[M2]
+    assert "its database (bdops cannot connect)" in facts.notes[M2]
 
 
 def test_a_broken_file_holds_only_a_server_that_serves() -> None:
@@ -141,7 +141,7 @@ def test_what_was_not_read_is_not_ok() -> None:
 
 
 def verdict_with(database: DatabaseState, file: SiteFile = FILE, versions: tuple[str, ...] | None = None) -> str:
-    state = changed(HEALTHY, M2, settings={VERIFIES: "true"})
+    state = changed(HEALTHY, M2, settings={SCHEMA_VERIFICATION: "true"})
     state = replace(state, database=database, site_files=(file,), schema_versions=versions)
     return evaluate(gate_facts(state), [M2]).verdict.value
 
@@ -160,7 +160,9 @@ def test_a_refusal_in_another_language_is_no_yes(error: str, verdict: str) -> No
 
 
 def test_a_schema_that_the_metastore_does_not_use_says_nothing_of_its_start() -> None:
-    file = parsed(FILE, site_xml({URL: "jdbc:postgresql://localhost/metastore?currentSchema=hms"}), Database(), None)
+    file = parse_site_file(
+        FILE, site_xml({URL: "jdbc:postgresql://localhost/metastore?currentSchema=hms"}), Database(), None
+    )
     read = [DatabaseState(where="db", schemas={"hms": is_own, "public": not is_own}) for is_own in (True, False)]
     assert [verdict_with(one, file, ("1.2.0",)) for one in read] == ["refuse", "unknown"]
 

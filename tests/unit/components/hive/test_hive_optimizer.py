@@ -50,7 +50,7 @@ def test_the_indexes_need_the_optimizer_for_a_constant_of_another_type(text: str
 def test_hive_3_does_not_tell_why_so_the_text_does(text: str, why: str) -> None:
     seen = explained(f"SELECT {text}")
     old = replace(seen, tables={name: replace(table, before_4=True) for name, table in seen.tables.items()})
-    assert (optimizer.passed_over(old), optimizer.passed_over(seen)) == (why, "")
+    assert (optimizer.skipped_by_optimizer(old), optimizer.skipped_by_optimizer(seen)) == (why, "")
 
 
 def test_no_set_is_advised_where_a_clause_keeps_the_optimizer_off() -> None:

@@ -15,7 +15,7 @@ from thriftpy2.protocol import TBinaryProtocolFactory
 from thriftpy2.thrift import TApplicationException, TProcessor
 from thriftpy2.transport import TBufferedTransportFactory, TSocket, TTransportException
 
-from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.tables.catalog import CONNECTIONS
 from tests.support.cli import Ran, bdops
 
@@ -38,7 +38,7 @@ class Warehouse:
         return NAMES
 
     def get_table_objects_by_name_req(self, request: Any) -> Any:
-        thrift = shapes()
+        thrift = thrift_types()
         told = {
             "dbName": "shop",
             "tableType": "EXTERNAL_TABLE",
@@ -52,11 +52,11 @@ class Warehouse:
         return [f"ds={n}" for n in range(int(table[1:]) + 1)]
 
     def get_partitions_by_names(self, database: str, table: str, names: list[str]) -> list[Any]:
-        thrift = shapes()
+        thrift = thrift_types()
         return [thrift.Partition([name[3:]], thrift.StorageDescriptor(inputFormat="OrcInputFormat")) for name in names]
 
     def get_partitions_with_specs(self, request: Any) -> Any:
-        thrift = shapes()
+        thrift = thrift_types()
         numbers = {
             "numFiles": "200" if request.tblName == "t03" else "1",
             "totalSize": "1000",
@@ -81,7 +81,7 @@ def tables(warehouse: Warehouse, tmp_path: Path) -> Iterator[Callable[..., Ran]]
             protocol = TBinaryProtocolFactory().get_protocol(transport)
             with suppress(TTransportException, OSError):
                 while True:
-                    TProcessor(shapes().Metastore, warehouse).process(protocol, protocol)
+                    TProcessor(thrift_types().Metastore, warehouse).process(protocol, protocol)
 
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Connection) as server:
         server.daemon_threads = True
@@ -103,7 +103,7 @@ def test_several_tables_are_read_at_once_and_each_gets_its_own_numbers(warehouse
 def test_a_table_that_cannot_be_read_is_named_and_the_others_are_read(warehouse: Warehouse, tables) -> None:
     def refuse(table: str) -> None:
         if table == "t05":
-            raise shapes().Said("it was dropped")
+            raise thrift_types().Said("it was dropped")
 
     warehouse.asked = refuse
     done = tables("-o", "json")

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor import hazards, indexes, plan_hazards, reading
-from bdops.components.hive.advisor.advise import advice
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.advise import analyze
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.plan import Plan, plan_of
 from bdops.components.hive.advisor.plan_hazards import BUCKET_JOIN, SCRATCH
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
@@ -56,7 +56,7 @@ def hive() -> Recorded:
 
 
 def problems(hive: Recorded, text: str, settings: dict[str, str]) -> dict[str, Problem]:
-    found = advice(hive, Statement(name="q", text=text, database="plans", settings=settings))
+    found = analyze(hive, Statement(name="q", text=text, database="plans", settings=settings))
     assert found
     return {tip.problem.rule: tip.problem for tip in found.tips}
 
@@ -108,11 +108,11 @@ def test_the_values_of_each_clause_of_a_merge_are_selected() -> None:
     )
 
 
-def on_hive_3(plan: Plan, kind: str, text: str = "SELECT v FROM t") -> Explained:
+def on_hive_3(plan: Plan, kind: str, text: str = "SELECT v FROM t") -> QueryContext:
     """tests/lab/hive/test_hive_3.py has the following on a server."""
     query, *_ = reading.queries_of(Statement(name="q", text=text, database="d"))
     table = Table(database="d", name="t", format="orc", columns={"v": kind}, before_4=True)
-    return Explained(query=query, plan=plan, tables={"d.t": table}, uses_indexes=False)
+    return QueryContext(query=query, plan=plan, tables={"d.t": table}, uses_indexes=False)
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from bdops.components.hive.advisor.advise import Advice, Tip, advice
+from bdops.components.hive.advisor.advise import Analysis, Suggestion, analyze
 from bdops.components.hive.advisor.plan import Counters
 from bdops.components.hive.advisor.prove import NotRun, Proof, hidden_gain, refuse_local_mode
 from bdops.components.hive.advisor.sql import Statement
@@ -52,8 +52,8 @@ class Warehouse:
         return Answer(columns=(), rows=tuple((line,) for line in lines or ()), log=(), seconds=0)
 
 
-def advised(hive: Warehouse, text: str, within_bytes: int | None = 10 * MIB) -> Advice:
-    found = advice(hive, Statement(name="q", text=text, database="d"), prove_within_bytes=within_bytes)
+def advised(hive: Warehouse, text: str, within_bytes: int | None = 10 * MIB) -> Analysis:
+    found = analyze(hive, Statement(name="q", text=text, database="d"), prove_within_bytes=within_bytes)
     assert found
     return found
 
@@ -101,7 +101,7 @@ def test_what_is_large_or_could_write_is_not_run(hive: Warehouse, text: str, why
 def test_advice_must_halve_the_work(rows: int | None, equal: bool | None, verdict: str, stands: bool) -> None:
     proof = Proof(old=Counters(rows=100), new=Counters(rows=rows), equal=equal, result_rows=1, on="")
     problem = Problem(rule="", table="", what="", remedy="", cost_bytes=0)
-    assert (proof.verdict, Tip(problem, proof).stands) == (verdict, stands)
+    assert (proof.verdict, Suggestion(problem, proof).stands) == (verdict, stands)
 
 
 def test_no_proof_where_hive_does_not_tell_where_its_tasks_run() -> None:

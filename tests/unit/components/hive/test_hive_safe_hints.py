@@ -10,7 +10,7 @@ import pytest
 from bdops.components.hive.checks.acid import diagnose_transaction
 from bdops.components.hive.checks.compactions import diagnose_cleaner
 from bdops.components.hive.facts import cluster
-from bdops.components.hive.state import Apart, Compaction, Lock, Query
+from bdops.components.hive.state import Compaction, Disagreement, Lock, Query
 from bdops.components.hive.state_database import IdCounter
 from tests.support.hive.states import HEALTHY, M1, M2, NOW, OLD, S3, S4, advice_ids, changed, found, result
 
@@ -74,7 +74,7 @@ def test_the_transaction_of_a_compaction_is_not_to_be_aborted() -> None:
             "hive.database.counter_rows",
         ),
         (
-            {"apart": (Apart(name=M1, other=M2, lacks="transaction 9"),)},
+            {"apart": (Disagreement(name=M1, other=M2, lacks="transaction 9"),)},
             "HIVE_SERVERS_DIFFER",
             "hive.agreement.different_databases",
         ),

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import keys, partitions, reading, results, rules
-from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.plan import Flow, Plan, Scan
 from bdops.components.hive.advisor.sql import Origin, Statement
 from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
@@ -27,10 +27,10 @@ FLOW = Flow(
 )
 
 
-def shuffled(text: str) -> Explained:
+def shuffled(text: str) -> QueryContext:
     (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
     scan = Scan(table="d.r", column_statistics=False, pruned_late=False)
-    return Explained(
+    return QueryContext(
         query=query, plan=Plan(scans=(scan,), flows=(FLOW,), joins=1, shuffle_joins=1), tables={"d.r": TABLE}
     )
 
@@ -66,7 +66,7 @@ def test_a_key_is_counted_if_all_its_rows_are_shuffled(condition: str, is_counte
     table = Table(database="d", name="", format="orc", columns={"id": "int", "n": "int"}, parts=large)
     tables = {f"d.{name}": replace(table, name=name) for name in "ab"}
     scans = tuple(Scan(table=name, column_statistics=False, pruned_late=False) for name in tables)
-    seen = Explained(query=query, plan=Plan(scans=scans, joins=1, shuffle_joins=1), tables=tables)
+    seen = QueryContext(query=query, plan=Plan(scans=scans, joins=1, shuffle_joins=1), tables=tables)
     assert any(key.table.name == "a" for key in keys.shuffled(seen)) is is_counted
 
 

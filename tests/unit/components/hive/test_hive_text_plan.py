@@ -32,7 +32,7 @@ def test_the_notes_are_those_of_the_plan_that_runs(text: str, words: str, is_sai
 @pytest.mark.parametrize("text", NEED_THE_OPTIMIZER)
 def test_the_flows_of_a_text_plan_name_their_tables(text: str) -> None:
     (query,) = reading.queries_of(Statement(name="q", text=text, database="shop"))
-    plan = examine.explained(Recorded(recorded.load(FILE)), query).plan
+    plan = examine.build_context(Recorded(recorded.load(FILE)), query).plan
     assert ("shop.uncounted",) in {flow.tables for flow in plan.flows}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advisor.advise import Advice
+from bdops.components.hive.advisor.advise import Analysis
 from bdops.components.hive.advisor.batch import with_withheld
 from bdops.components.hive.advisor.script import statements
 
@@ -12,7 +12,7 @@ FORMAT = "SET hive.input.format=org.apache.hadoop.hive.ql.io.HiveInputFormat;"
 
 
 def notes(script: str) -> list[str]:
-    advices = [Advice(statement=statement) for statement in statements(script, database="shop", name="q")]
+    advices = [Analysis(statement=statement) for statement in statements(script, database="shop", name="q")]
     return [" ".join(one.notes) for one in with_withheld(advices)]
 
 

@@ -20,7 +20,7 @@ from tests.support.hive.states import HEALTHY, M1, NOW, S3, S4, changed, result
 )
 def test_a_time_in_any_spelling(text: str, seconds: float | None) -> None:
     server = replace((HEALTHY.servers or ())[0], conf={cluster.GRACE: text})
-    assert cluster.seconds_of(server, cluster.GRACE, "s") == seconds
+    assert cluster.duration_setting(server, cluster.GRACE, "s") == seconds
 
 
 def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
