@@ -17,7 +17,7 @@ from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import HiveState
-from bdops.components.hive.state_database import DatabaseState
+from bdops.components.hive.state import DatabaseState
 from bdops.logs.matcher import entries_since_start, explain, most_severe
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import ms_ago, reported, result, with_backend

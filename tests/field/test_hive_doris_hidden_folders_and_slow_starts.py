@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.advisor.tables import overview
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.notes import notes
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.components.hive.tables import overview
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.notes import notes
 from bdops.logs.matcher import LogRules
 from tests.field.test_hive_doris_old_addresses_and_large_images import read, told
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said

@@ -12,8 +12,8 @@ from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
+from bdops.components.hive.advisor.tables.problems import problems
 from bdops.components.hive.state import Compaction, HiveState, Process
-from bdops.components.hive.tables.problems import problems
 from tests.field.test_hive_doris_before_an_alarm import HOUR, ago
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result

@@ -9,11 +9,11 @@ import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates.stop_notes import stop_notes
+from bdops.components.hive.advisor.tables.catalog import with_parts
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.notes import notes
 from bdops.components.hive.client.metastore import CallFailed, thrift_types
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.tables.catalog import with_parts
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.notes import notes
 from tests.field.test_hive_doris_before_an_alarm import looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result

@@ -13,7 +13,7 @@ import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession, TableWaits
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession, TableWaits
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows

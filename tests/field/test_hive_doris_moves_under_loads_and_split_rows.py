@@ -12,9 +12,9 @@ from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Database, DorisState, Loads, Repair
 from bdops.components.doris.views.lists import remains
 from bdops.components.hive.advisor import reading, script, writing
+from bdops.components.hive.advisor.tables.facts import Table
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Lock
-from bdops.components.hive.tables.facts import Table
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result

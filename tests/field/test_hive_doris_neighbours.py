@@ -16,7 +16,7 @@ from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Compaction
-from bdops.components.hive.state_database import DatabaseState, TableWaits
+from bdops.components.hive.state import DatabaseState, TableWaits
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result

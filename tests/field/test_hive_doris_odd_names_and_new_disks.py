@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.notes import notes
 from bdops.components.hive.state import Transaction, Transactions
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.notes import notes
 from tests.field.test_hive_doris_mutual_waits_and_lost_reasons import hint, read
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result

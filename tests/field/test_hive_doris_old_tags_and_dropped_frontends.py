@@ -10,7 +10,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Process
-from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_scripts_and_plans import said as advised

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
+from bdops.components.hive.advisor.tables import folders
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Query
-from bdops.components.hive.tables import folders
 from tests.field.test_hive_doris_before_an_alarm import HOUR
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said

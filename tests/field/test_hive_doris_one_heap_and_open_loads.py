@@ -10,14 +10,14 @@ import pytest
 from bdops.components.doris import state as doris
 from bdops.components.hive.advisor import reading, reports
 from bdops.components.hive.advisor.advise import Analysis, Suggestion
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.plan import plan_of
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.advisor.writing import kept_by_overwrite
 from bdops.components.hive.checks.statements import IF_NO_JOB
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import Problem
 from bdops.render.logs import NO_START, log_report
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, running
 

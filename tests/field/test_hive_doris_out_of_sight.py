@@ -14,7 +14,7 @@ from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Commit
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Compaction
-from bdops.components.hive.state_database import Blocker, DatabaseState
+from bdops.components.hive.state import Blocker, DatabaseState
 from bdops.diagnosis.causes import unseen_notes
 from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import OLAP, result

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 
 from bdops.checks.common_cause import Place, common_cause
+from bdops.components.hive.advisor.tables import deltas, folders, listing
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.notes import called_empty, notes
+from bdops.components.hive.advisor.tables.problems import text_format
 from bdops.components.hive.state import Heap, Process
-from bdops.components.hive.tables import deltas, folders, listing
-from bdops.components.hive.tables.definition import PLAIN_SERDE
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.notes import called_empty, notes
-from bdops.components.hive.tables.problems import text_format
 from tests.field.test_doris_families import routine, seen
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_reports_hive_doris import result

@@ -14,9 +14,9 @@ import pytest
 from bdops.components.hive.advisor import reports, script, versions
 from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.tables import definition, folders
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables import definition, folders
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from tests.support.hive import recorded
 from tests.unit.components.hive.test_hive_definition import TEXT
 from tests.unit.components.hive.test_hive_timeline import told

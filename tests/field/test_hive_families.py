@@ -12,6 +12,7 @@ from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import Severity
 from bdops.components.hive.advisor.advise import Analysis, analyze
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.facts import Table
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.collect import parse
 from bdops.components.hive.collect.collector import _table_waits
@@ -29,7 +30,6 @@ from bdops.components.hive.state import (
     Transaction,
     Transactions,
 )
-from bdops.components.hive.tables.facts import Table
 from bdops.core.model import SecretRef
 from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import result

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.tables import files
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables import files
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 
 KILLED, AGAIN = "1b6f0c3e-52aa-4d0e-8a41-6f1f3c9d7e01", "9c2d7a44-0e3b-4f6a-b7d2-51aa0c8e4f22"
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.tables import files
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables import files
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 
 
 @pytest.mark.parametrize(

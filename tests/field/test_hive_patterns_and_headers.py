@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import reports
-from bdops.components.hive.tables.definition import rows_lost_in_blocks
-from bdops.components.hive.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.definition import rows_lost_in_blocks
+from bdops.components.hive.advisor.tables.facts import Part, Table
 from tests.support.hive.queries import BAD
 from tests.unit.components.hive.test_hive_advice import advised
 

@@ -14,9 +14,9 @@ import pytest
 from bdops.components.hive.advisor import reports
 from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.script import statements
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import MIB
-from bdops.components.hive.tables.statements import copy
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import MIB
+from bdops.components.hive.advisor.tables.statements import copy
 from tests.field.test_hive_slow_queries_and_tables import notes
 from tests.support.hive.recorded import Recorded, load
 from tests.unit.components.hive.test_hive_tables import table

@@ -12,8 +12,8 @@ import pytest
 
 from bdops.components.hive.advisor import reports, script
 from bdops.components.hive.advisor.advise import Analysis, analyze
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import MIB, problems
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import MIB, problems
 from bdops.errors import OperationFailed, UsageError
 from tests.field.test_hive_slow_queries_and_tables import notes, seen
 from tests.support.hive import recorded

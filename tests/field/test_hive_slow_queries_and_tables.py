@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.tables import overview
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.problems import MIB
+from bdops.components.hive.advisor.tables import overview
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.problems import MIB
 from tests.support.hive.recorded import Recorded, load, printed
 from tests.unit.components.hive.test_hive_tables import table
 

@@ -17,7 +17,7 @@ from kazoo.client import KazooClient
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.metastore import any_metastore
 from bdops.components.hive.client.server import Server, StatementFailed
-from bdops.components.hive.client.wire import FIRST_TRY_S
+from bdops.components.hive.client.transport import FIRST_TRY_S
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -235,7 +235,7 @@ def test_a_server_that_hangs_is_passed_over(optional_lab: Lab, optional_bdops: B
 @pytest.fixture
 def none_silent(monkeypatch: pytest.MonkeyPatch) -> None:
     """As in a new process."""
-    monkeypatch.setattr("bdops.components.hive.client.wire._FAILOVER", Failover())
+    monkeypatch.setattr("bdops.components.hive.client.transport._FAILOVER", Failover())
 
 
 @pytest.mark.thorough

@@ -20,10 +20,10 @@ from bdops.components.hive.advisor.examine import Hive, open_hive
 from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.prove import MEASURING, MOST_ROWS, Proof, same_rows
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.client.server import Answer, Server, StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import SERVER
-from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support.hive import recorded

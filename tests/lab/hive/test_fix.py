@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
+from bdops.components.hive.advisor.tables.fix import analyze, plan_fixes
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.lab import warehouse
-from bdops.components.hive.tables.fix import analyze, plan_fixes
-from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner

@@ -7,11 +7,11 @@ import shutil
 
 import pytest
 
+from bdops.components.hive.advisor.tables.extended import location_in
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.statements import copy
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import warehouse
-from bdops.components.hive.tables.extended import location_in
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.statements import copy
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner
 

@@ -11,9 +11,9 @@ import pytest
 
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.prove import restrict_to
+from bdops.components.hive.advisor.tables import catalog, statements
 from bdops.components.hive.lab import warehouse
 from bdops.components.hive.lab.servers import WAREHOUSE_URI
-from bdops.components.hive.tables import catalog, statements
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner, real
 from tests.support.hive.recorded import printed

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from bdops.components.hive.advisor import advise, comparison, examine, prove, reading, way_round
+from bdops.components.hive.advisor import advise, comparison, examine, prove, reading, workarounds
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.hazards import ANTI_JOIN
 from bdops.components.hive.advisor.sql import Statement
@@ -137,7 +137,9 @@ def test_a_proof_tries_the_way_round(optional_bdops: Bdops, text: str, outcome: 
 
 def test_a_set_that_hive_refuses_shows_nothing(real: Hive) -> None:
     (query,) = reading.queries_of(Statement(name="q", text="SELECT id FROM tiny", database="shop"))
-    found = way_round.outcome(real, examine.build_context(real, query), "hive.security.authorization.manager", 1 << 30)
+    found = workarounds.outcome(
+        real, examine.build_context(real, query), "hive.security.authorization.manager", 1 << 30
+    )
     assert (found.said.startswith("bdops could not test that"), found.is_shown) == (True, False), found
 
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from bdops.components.hive.advisor.context import INDEX_FILTER
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import INDEX_FILTER
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import warehouse
 from bdops.lab.lab import Lab

@@ -9,17 +9,17 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor.advise import analyze
+from bdops.components.hive.advisor.context import INDEX_FILTER
 from bdops.components.hive.advisor.examine import CACHE, Hive
-from bdops.components.hive.advisor.explained import INDEX_FILTER
 from bdops.components.hive.advisor.plan_hazards import VECTORIZED
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables import catalog, statements
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import METASTORE, SERVER
-from bdops.components.hive.tables import catalog, statements
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.lab.hive.test_acts import (

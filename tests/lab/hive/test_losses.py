@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.tables.catalog import locations
+from bdops.components.hive.advisor.tables.statements import copy
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import SERVER
-from bdops.components.hive.tables.catalog import locations
-from bdops.components.hive.tables.statements import copy
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner, problem_of, real
 from tests.lab.hive.test_followed import fetched

@@ -22,7 +22,7 @@ from bdops.components.hive.lab.releases import RELEASES
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots import mysql
 from bdops.components.hive.snapshots.restore_test import start_database
-from bdops.components.hive.state_database import TableWaits
+from bdops.components.hive.state import TableWaits
 from bdops.core.model import SecretRef, Tls
 from bdops.errors import BdopsError, ConfigError, NotAuthorised
 from bdops.lab import jars

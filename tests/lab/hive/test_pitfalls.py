@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.hive.advisor import decimals, lineage, reading
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner
 

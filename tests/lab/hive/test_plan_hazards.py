@@ -12,7 +12,7 @@ import pytest
 
 from bdops.components.hive.advisor.examine import CACHE, Hive
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
-from bdops.components.hive.tables.statements import VECTORIZED
+from bdops.components.hive.advisor.tables.statements import VECTORIZED
 from tests.lab.hive.test_advice import real
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded

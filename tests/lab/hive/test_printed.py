@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.tables.problems import with_reason
+from bdops.components.hive.advisor.tables.statements import copy
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables.problems import with_reason
-from bdops.components.hive.tables.statements import copy
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.lab.hive.test_definitions import notes

@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import servers, warehouse
-from bdops.components.hive.tables.facts import NULL_PARTITION
 from tests.conftest import Bdops
 from tests.field.test_hive_doris_saved_reports import FOLDER
 from tests.lab.hive.test_advice import Owner, advised, owner, real

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from bdops.components.hive.advisor.tables import fix
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
 from bdops.components.hive.collect.collector import read_state
@@ -20,7 +21,6 @@ from bdops.components.hive.lab import servers
 from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
-from bdops.components.hive.tables import fix
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, StillRunning
 from tests.conftest import Bdops

@@ -16,8 +16,8 @@ from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.examine import ENGINE, Hive
 from bdops.components.hive.advisor.multi_insert import SHARED_GROUPS
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.facts import Table
 from bdops.components.hive.client.server import Answer, StatementFailed
-from bdops.components.hive.tables.facts import Table
 from bdops.core.step_arguments import as_json, from_json
 
 FILE = Path(__file__).with_name("data") / "advice-4.0.1.json.gz"

@@ -22,17 +22,17 @@ from bdops.components.hive.advisor import (
     rules,
     unplanned,
     volume,
-    way_round,
+    workarounds,
     writing,
 )
+from bdops.components.hive.advisor.context import Hazard, Issue, QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import Hazard, Issue, QueryContext
 from bdops.components.hive.advisor.prove import NotRun, Proof, Prover
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note, suggestions
+from bdops.components.hive.advisor.tables.problems import Problem, copy_notes, is_outgrown
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note, suggestions
-from bdops.components.hive.tables.problems import Problem, copy_notes, is_outgrown
 
 MAY_BE_WRONG, MAY_BE_MISSING = "its rows may be wrong:", "rows may be missing:"
 
@@ -230,7 +230,7 @@ def _check_result(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None)
         trials = conversions.trials(hive, ctx, prove_within_bytes)
         wrong += trials.unread
         switches = dict.fromkeys(note.switch for note in (*wrong, *missing) if isinstance(note, Hazard))
-        outcomes = {switch: way_round.outcome(hive, ctx, switch, prove_within_bytes) for switch in switches}
+        outcomes = {switch: workarounds.outcome(hive, ctx, switch, prove_within_bytes) for switch in switches}
 
     def with_outcome(note: Hazard | str) -> str:
         return f"{note} {outcomes[note.switch].said}" if outcomes and isinstance(note, Hazard) else str(note)

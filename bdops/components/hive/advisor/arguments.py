@@ -12,7 +12,7 @@ from itertools import combinations, pairwise
 from zoneinfo import available_timezones
 
 from bdops.components.hive.advisor import sql
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 
 _UNITS = ("MONTH", "MON", "MM", "QUARTER", "Q", "YEAR", "YYYY", "YY")
 _URL_PARTS = ("HOST", "PATH", "QUERY", "REF", "PROTOCOL", "FILE", "AUTHORITY", "USERINFO")

@@ -7,16 +7,16 @@ from dataclasses import dataclass, replace
 
 from bdops.components.hive.advisor import growth, reading, refusals, volume
 from bdops.components.hive.advisor.advise import Analysis, analyze
-from bdops.components.hive.advisor.asked import Request, Script
 from bdops.components.hive.advisor.examine import Hive, NeedsScriptTable, SubstituteFailed, build_context, open_hive
 from bdops.components.hive.advisor.prove import refuse_local_mode
+from bdops.components.hive.advisor.request import Request, Script
 from bdops.components.hive.advisor.running import plain, running_statements, slow_compiles, with_guess
 from bdops.components.hive.advisor.script import statements
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.advisor.versions import Change, changes
 from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables.note import Note
 from bdops.core.model import Deployment
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, UsageError

@@ -9,10 +9,10 @@ from itertools import chain
 from sqlglot import exp
 
 from bdops.components.hive.advisor import hazards, prove, sql
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import MOST_PARTITIONS, NotRun, Proof, Prover
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 
 
 def compare(hive: Hive, old: QueryContext, new: QueryContext, most_bytes: int) -> Proof:

@@ -17,13 +17,13 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import find_all_in_scope
 
 from bdops.components.hive.advisor import lineage, sql
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import NotRun, Prover
 from bdops.components.hive.advisor.sql import Origin, Query
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.note import Note
 from bdops.core.units import plural
 
 ROWS, MOST_CALLS, SHOWN_CHARACTERS = 100, 6, 40

@@ -11,7 +11,7 @@ from sqlglot.optimizer.scope import Scope, find_all_in_scope
 
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.lineage import Select
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 
 _MOST_DIGITS, _LEAST_PLACES = 38, 6
 _DIGITS = {"tinyint": 3, "smallint": 5, "int": 10, "bigint": 19}

@@ -22,20 +22,20 @@ from bdops.components.hive.advisor import (
     switches,
     text_plan,
 )
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
+from bdops.components.hive.advisor.context import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.optimizer import CBO, skipped_by_optimizer
 from bdops.components.hive.advisor.plan import Plan, inputs_in, plan_of, without_cbo
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT, has_guessed_sizes
 from bdops.components.hive.advisor.sql import Origin, Query, edited, only_limits, placed, unplaced
+from bdops.components.hive.advisor.tables import catalog, collect, statements
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import MIB, is_outgrown
+from bdops.components.hive.advisor.tables.serde_options import BY_POSITION
 from bdops.components.hive.advisor.text_plan import AS_TEXT
 from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore
 from bdops.components.hive.client.server import Answer, Server, StatementFailed
 from bdops.components.hive.client.sessions import free_server
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, collect, statements
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import MIB, is_outgrown
-from bdops.components.hive.tables.serde_options import BY_POSITION
 from bdops.core.model import Deployment
 from bdops.errors import Unreachable, UsageError
 

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor import partitions, rules
-from bdops.components.hive.advisor.explained import QueryContext
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.notes import notes as notes_on
-from bdops.components.hive.tables.notes import of_foreign
+from bdops.components.hive.advisor.context import QueryContext
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.notes import notes as notes_on
+from bdops.components.hive.advisor.tables.notes import of_foreign
 from bdops.core.units import format_list
 
 

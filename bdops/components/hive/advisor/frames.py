@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor.lineage import Select
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 
 
 def notes(select: Select) -> Iterator[str]:

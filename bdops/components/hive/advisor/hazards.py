@@ -11,11 +11,11 @@ from textwrap import shorten
 from sqlglot import exp
 
 from bdops.components.hive.advisor import hidden_nulls, indexes, lineage, optimizer, sql
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, Issue, QueryContext
+from bdops.components.hive.advisor.context import INDEX_FILTER, Hazard, Issue, QueryContext
 from bdops.components.hive.advisor.lineage import Select
 from bdops.components.hive.advisor.optimizer import CBO
 from bdops.components.hive.advisor.plan import Plan
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.shell import command
 
 ANTI_JOIN = "hive.auto.convert.anti.join"

@@ -11,9 +11,9 @@ from textwrap import shorten
 from sqlglot import exp
 
 from bdops.components.hive.advisor import lineage, sql
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.lineage import Selects
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 
 _ARITHMETIC = (exp.Add, exp.Sub, exp.Mul, exp.Div, exp.Neg, exp.Floor, exp.Ceil)
 _COMPARISONS = (exp.EQ, exp.NEQ, exp.GT, exp.GTE, exp.LT, exp.LTE, exp.Not)

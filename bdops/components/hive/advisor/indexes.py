@@ -14,8 +14,8 @@ from sqlglot.optimizer.scope import find_all_in_scope
 
 from bdops.components.hive.advisor import lineage, sql
 from bdops.components.hive.advisor.sql import Origin, Query
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.serde_options import BY_POSITION
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.serde_options import BY_POSITION
 
 ONLY_HERE = (
     "Before Hive 4, turn the setting off again afterwards, because some conditions lose rows with it. Leave "

@@ -14,11 +14,11 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import rules, sql
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.sql import Origin
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.core.units import format_list, plural
 
 SKEWED_SHARE, FEWEST_VALUES = 0.3, 10

@@ -15,7 +15,7 @@ from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.sql import Origin, Query
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 
 _NUMBERING = (exp.Count, exp.RowNumber, exp.Rank, exp.DenseRank)
 

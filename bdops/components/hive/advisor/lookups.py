@@ -8,11 +8,11 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import rules, sql
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
+from bdops.components.hive.advisor.context import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.sql import Origin
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.note import MANUAL_COPY
-from bdops.components.hive.tables.problems import Problem, with_reason
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.note import MANUAL_COPY
+from bdops.components.hive.advisor.tables.problems import Problem, with_reason
 
 NARROW_RANGE = 0.01
 """Sorting keeps matching rows together, so it helps a wider range than a bloom filter does."""

@@ -17,14 +17,14 @@ from dataclasses import dataclass
 from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, reading, rules, sql
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.sql import Query
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.problems import Problem
 from bdops.core.units import format_list, format_size
 from bdops.errors import UsageError
 

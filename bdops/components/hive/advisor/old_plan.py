@@ -13,7 +13,7 @@ from sqlglot import exp
 from bdops.components.hive.advisor import lineage
 from bdops.components.hive.advisor.plan import TYPE, Plan, Scan, operators, plan_of
 from bdops.components.hive.advisor.sql import Query
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 
 _USES = (
     ("Filter Operator", "predicate:"),

@@ -8,10 +8,10 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope
 
 from bdops.components.hive.advisor import sql
-from bdops.components.hive.advisor.explained import Issue, QueryContext
+from bdops.components.hive.advisor.context import Issue, QueryContext
 from bdops.components.hive.advisor.rules import MANY_ROWS, ROW_BYTES, are_few, is_large, names_of
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.core.units import format_list
 
 _RANKING = (exp.RowNumber, exp.Rank, exp.DenseRank)

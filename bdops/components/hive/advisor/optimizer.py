@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterator
 from sqlglot import exp
 
 from bdops.components.hive.advisor import indexes, lineage
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, QueryContext
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.context import INDEX_FILTER, Hazard, QueryContext
+from bdops.components.hive.advisor.tables.note import Note
 
 CBO = "hive.cbo.enable"
 _CLAUSES = {

@@ -12,9 +12,9 @@ from sqlglot.optimizer.scope import Scope
 from bdops.components.hive.advisor import lineage, sql
 from bdops.components.hive.advisor.plan import Scan
 from bdops.components.hive.advisor.sql import Query
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.note import Note
 
 _TIME_WORDS = ("time", "date", "_at", "_ts")
 

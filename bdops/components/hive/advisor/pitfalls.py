@@ -11,10 +11,10 @@ from sqlglot import exp
 from sqlglot.optimizer.scope import Scope, find_all_in_scope
 
 from bdops.components.hive.advisor import arguments, lineage, sql
-from bdops.components.hive.advisor.explained import Hazard
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.statements import VECTORIZED
+from bdops.components.hive.advisor.context import Hazard
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.statements import VECTORIZED
 
 _LARGEST_INT = 2**31 - 1
 _TIME_FORMAT = re.compile(

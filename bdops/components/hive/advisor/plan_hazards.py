@@ -9,11 +9,11 @@ from dataclasses import replace
 from sqlglot import exp
 
 from bdops.components.hive.advisor import lineage, sql
-from bdops.components.hive.advisor.explained import Hazard, QueryContext
+from bdops.components.hive.advisor.context import Hazard, QueryContext
 from bdops.components.hive.advisor.plan import SCALE, Plan
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.statements import VECTORIZED, scaled_keys
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.statements import VECTORIZED, scaled_keys
 
 BUCKET_JOIN = "hive.convert.join.bucket.mapjoin.tez"
 SCRATCH = "hive.vectorized.reuse.scratch.columns"

@@ -16,15 +16,15 @@ from typing import Any, Literal
 from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, indexes, keys, lineage, lookups, reading, rules, sql
+from bdops.components.hive.advisor.context import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.plan import Counters, counters_in
 from bdops.components.hive.advisor.sql import Edit, Origin, Query
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.extended import on_disk_in
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.client.server import Answer, StatementFailed, runs_tez_itself
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.extended import on_disk_in
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.problems import Problem
 from bdops.core.units import format_size
 from bdops.errors import Refused
 

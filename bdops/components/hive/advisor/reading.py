@@ -17,7 +17,7 @@ from sqlglot.tokens import TokenType
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS
 from bdops.components.hive.advisor.sql import Query, Statement
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.errors import UsageError
 
 _BEGINS = ("select", "with", "from", "(")

@@ -22,14 +22,14 @@ from bdops.components.hive.advisor import (
     sql,
     writing,
 )
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Hazard, QueryContext
+from bdops.components.hive.advisor.context import INDEX_FILTER, Hazard, QueryContext
 from bdops.components.hive.advisor.lineage import Select
 from bdops.components.hive.advisor.sql import Origin
-from bdops.components.hive.tables.definition import rows_lost_in_blocks
-from bdops.components.hive.tables.facts import NULL_PARTITION, values_of
-from bdops.components.hive.tables.files import NO_HEADER
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.statements import null_keys
+from bdops.components.hive.advisor.tables.definition import rows_lost_in_blocks
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, values_of
+from bdops.components.hive.advisor.tables.files import NO_HEADER
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.statements import null_keys
 from bdops.core.units import format_list
 
 _RANGES = (exp.LT, exp.LTE, exp.GT, exp.GTE, exp.Between)

@@ -17,8 +17,8 @@ from sqlglot.optimizer.scope import Scope
 from bdops.components.hive.advisor import indexes, lineage, sql
 from bdops.components.hive.advisor.plan import Scan
 from bdops.components.hive.advisor.sql import Edit, Origin, Query
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Table, values_of
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import BITS, NULL_PARTITION, Table, values_of
 
 _SAFE_BELOW = {"tinyint": 2**30, "smallint": 2**30, "int": 2**30, "bigint": 2**62}
 """The sum of two numbers below this limit does not overflow the type in which Hive computes it."""

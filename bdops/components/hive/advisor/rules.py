@@ -9,13 +9,13 @@ from dataclasses import replace
 from sqlglot import exp
 
 from bdops.components.hive.advisor import indexes, partitions, rewrites, sql
-from bdops.components.hive.advisor.explained import INDEX_FILTER, Issue, QueryContext
+from bdops.components.hive.advisor.context import INDEX_FILTER, Issue, QueryContext
 from bdops.components.hive.advisor.plan import Flow
 from bdops.components.hive.advisor.rewrites import Newest
 from bdops.components.hive.advisor.sql import Edit, Query
-from bdops.components.hive.tables import problems, statements
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import MIB, Problem, is_outgrown
+from bdops.components.hive.advisor.tables import problems, statements
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import MIB, Problem, is_outgrown
 from bdops.core.units import format_size
 
 BUCKETS_MAY_DIFFER = (

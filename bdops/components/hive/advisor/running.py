@@ -10,10 +10,10 @@ from typing import Any
 from bdops.collect.parallel import read_all
 from bdops.components.hive.advisor.advise import Analysis
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.client.sessions import LOOK_S
 from bdops.components.hive.collect.web import PAGES, read_web
 from bdops.components.hive.settings import SERVER, with_role
-from bdops.components.hive.tables.note import Note
 from bdops.core.model import Deployment, Instance
 from bdops.core.units import format_duration
 

@@ -21,7 +21,7 @@ from sqlglot.optimizer.normalize_identifiers import normalize_identifiers
 from sqlglot.optimizer.scope import Scope, traverse_scope
 from sqlglot.tokens import Token, TokenType
 
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 from bdops.errors import UsageError
 
 logging.getLogger("sqlglot").setLevel(logging.CRITICAL)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bdops.components.hive.advisor.explained import Issue, QueryContext
+from bdops.components.hive.advisor.context import Issue, QueryContext
 from bdops.components.hive.advisor.rules import names_of
-from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.advisor.tables.problems import Problem
 
 BY_STATISTICS = "hive.compute.query.using.stats"
 SWITCHES = {

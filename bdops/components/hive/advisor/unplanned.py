@@ -6,7 +6,7 @@ import re
 
 from bdops.components.hive.advisor import sql
 from bdops.components.hive.advisor.script import INCLUDE
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 
 VIEW = re.compile(r"(?:create\s+(?:or\s+replace\s+)?|alter\s+)view\s.*\bselect\b", re.IGNORECASE | re.DOTALL)
 _NOTES = {

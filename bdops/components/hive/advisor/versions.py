@@ -10,14 +10,14 @@ from sqlglot import exp
 
 from bdops.components.hive.advisor import examine, prove, reading, sql, unplanned
 from bdops.components.hive.advisor.comparison import compare
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.growth import only_in
 from bdops.components.hive.advisor.prove import NotRun, Proof
 from bdops.components.hive.advisor.sql import Query, Statement
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list
 from bdops.errors import UsageError
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.components.hive.advisor.explained import QueryContext
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.context import QueryContext
+from bdops.components.hive.advisor.tables.facts import Table
 
 FEW_ROWS = 1000
 """A scan that stops after this many rows counts as reading nothing."""

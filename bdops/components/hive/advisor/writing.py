@@ -9,9 +9,9 @@ from itertools import combinations
 from sqlglot import exp
 
 from bdops.components.hive.advisor import reading, sql
-from bdops.components.hive.advisor.explained import QueryContext
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.context import QueryContext
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.units import format_list, plural
 
 _CREATE = re.compile(r"create (?:(?:or replace|temporary|external|transactional) )*table ")

@@ -11,8 +11,7 @@ from bdops.components.hive.checks import writes
 from bdops.components.hive.checks.verdicts import SQL_SHOWN, diagnose_connection_error, diagnosed_verdict, verdict
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE
-from bdops.components.hive.state import HiveState
-from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession, DatabaseState, TableWaits
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession, DatabaseState, HiveState, TableWaits
 from bdops.core.units import format_duration, plural
 
 LOCK_WAIT = Threshold("lock_wait", "s", 10, 60)

@@ -8,8 +8,7 @@ from bdops.checks.advice import Advice
 from bdops.checks.model import Finding, Severity
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.settings import METASTORE
-from bdops.components.hive.state import HiveState
-from bdops.components.hive.state_database import SAMPLE, IdCounter
+from bdops.components.hive.state import SAMPLE, HiveState, IdCounter
 from bdops.core.units import format_list, plural
 
 MIN_POOL_SESSIONS = 5

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from bdops.components.hive.client import protocol_probe
-from bdops.components.hive.client.wire import first_that_answers, require_extra, wire_to
+from bdops.components.hive.client.transport import first_that_answers, require_extra, wire_to
 from bdops.core.model import Instance
 from bdops.errors import OperationFailed, Unreachable
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any, Self
 
 from bdops.components.hive.client import protocol_probe
-from bdops.components.hive.client.wire import LARGEST_BYTES, AnswerTooLarge, first_that_answers, wire_to
+from bdops.components.hive.client.transport import LARGEST_BYTES, AnswerTooLarge, first_that_answers, wire_to
 from bdops.core.model import Instance
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable

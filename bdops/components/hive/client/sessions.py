@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bdops.components.hive import state
 from bdops.components.hive.client.server import Server, any_server
-from bdops.components.hive.client.wire import BUSY
+from bdops.components.hive.client.transport import BUSY
 from bdops.components.hive.collect.web import read_web
 from bdops.components.hive.facts import stages
 from bdops.core.model import Instance

@@ -24,8 +24,7 @@ from bdops.components.hive.collect.site_files import read_site_files
 from bdops.components.hive.collect.web import read_web
 from bdops.components.hive.facts.cluster import METASTORE_CONF, lock_namespaces
 from bdops.components.hive.settings import METASTORE, SERVER, Database, with_role
-from bdops.components.hive.state import ExpectedServer, HiveState, Server
-from bdops.components.hive.state_database import Blocker, DatabaseState, Failure, TableWaits
+from bdops.components.hive.state import Blocker, DatabaseState, ExpectedServer, Failure, HiveState, Server, TableWaits
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised

@@ -12,8 +12,7 @@ from typing import Any
 from bdops.components.hive.client import database, mysql
 from bdops.components.hive.client.metastore import CallFailed, Metastore
 from bdops.components.hive.settings import Database
-from bdops.components.hive.state import Disagreement
-from bdops.components.hive.state_database import SAMPLE, IdCounter
+from bdops.components.hive.state import SAMPLE, Disagreement, IdCounter
 from bdops.core.model import Instance
 from bdops.core.units import format_list
 from bdops.errors import StateUnknown

@@ -15,8 +15,7 @@ from bdops.collect.parallel import addresses_of, read_all
 from bdops.components.hive.client import database, mysql
 from bdops.components.hive.collect import parse
 from bdops.components.hive.settings import METASTORE, Database, with_role
-from bdops.components.hive.state import Heap, Process
-from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession, Heap, Process
 from bdops.core.model import Deployment, Instance
 from bdops.core.timeouts import request_timeout
 

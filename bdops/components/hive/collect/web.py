@@ -11,7 +11,7 @@ from typing import Any
 
 from bdops.collect.parallel import describe_error
 from bdops.components.hive.client.html_status import FrontPage
-from bdops.components.hive.client.wire import negotiation
+from bdops.components.hive.client.transport import negotiation
 from bdops.components.hive.collect import parse
 from bdops.components.hive.facts.cluster import SERVER_CONF
 from bdops.components.hive.settings import Settings

@@ -16,8 +16,8 @@ from bdops.errors import ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.hive.advisor.asked import Request, Script
     from bdops.components.hive.advisor.batch import BatchResult
+    from bdops.components.hive.advisor.request import Request, Script
 
 Sql = Annotated[str | None, typer.Argument(metavar="[SQL]", help="One statement, or several with `;`.")]
 File = Annotated[
@@ -74,7 +74,7 @@ def advise(
 
     Example: bdops hive advise "SELECT * FROM shop.orders WHERE id + 1 = 7" --prove
     """
-    from bdops.components.hive.advisor.asked import Request, Script
+    from bdops.components.hive.advisor.request import Request, Script
 
     session = get_session(ctx)
     if (sql is not None) + (file is not None) + running != 1:
@@ -96,7 +96,7 @@ def _variables(pairs: list[str] | None) -> dict[str, str]:
 
 
 def _script(path: Path | None) -> Script | None:
-    from bdops.components.hive.advisor.asked import Script
+    from bdops.components.hive.advisor.request import Script
     from bdops.user_files.reading import read_utf_8
 
     if path is None:
@@ -109,7 +109,7 @@ def _script(path: Path | None) -> Script | None:
 
 
 def _advised(session: Session, request: Request) -> BatchResult:
-    from bdops.components.hive.client.wire import require_extra
+    from bdops.components.hive.client.transport import require_extra
 
     deployment = session.deployment("hive", None)
     require_extra()  # before sqlglot is imported

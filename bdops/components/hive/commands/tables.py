@@ -15,7 +15,7 @@ from bdops.errors import ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.hive.tables.overview import Overview
+    from bdops.components.hive.advisor.tables.overview import Overview
     from bdops.jobs.executor import Limits
 
 Pattern = Annotated[str, typer.Argument(metavar="[NAME]", help="DATABASE or DATABASE.TABLE; both may have `*`.")]
@@ -74,7 +74,7 @@ def tables(
 
     Example: bdops hive tables shop --problems
     """
-    from bdops.components.hive.tables import overview
+    from bdops.components.hive.advisor.tables import overview
 
     session = get_session(ctx)
     _require_valid_options(
@@ -154,7 +154,7 @@ def _fix(
     *,
     detailed_exitcode: bool,
 ) -> None:
-    from bdops.components.hive.tables import fix, overview
+    from bdops.components.hive.advisor.tables import fix, overview
 
     plan = fix.plan_fixes(session.deployment("hive", None), found.problems, top, exclude)
     session.show_first(overview.problems_report(found, top))

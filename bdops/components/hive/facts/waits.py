@@ -8,10 +8,10 @@ from datetime import datetime
 from functools import cache, partial
 
 from bdops.checks.advice import Advice
+from bdops.components.hive.advisor.tables.statements import quoted
 from bdops.components.hive.facts import cluster, stages
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Server, Transaction, ZooKeeperLock
-from bdops.components.hive.tables.statements import quoted
 from bdops.core.indexes import per_state
 from bdops.core.units import format_duration
 

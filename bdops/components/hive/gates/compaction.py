@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 
+from bdops.components.hive.advisor.tables import catalog, collect, compaction, copied_deltas, deltas, statements
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Folder
+from bdops.components.hive.advisor.tables.paths import address_of
 from bdops.components.hive.client.metastore import any_metastore, thrift_types
 from bdops.components.hive.client.server import Server, StatementFailed, any_server, runs_tez_itself
 from bdops.components.hive.collect import parse
@@ -21,10 +25,6 @@ from bdops.components.hive.gates.restart import (
 )
 from bdops.components.hive.operations.maintenance import ASK_S, Compact, table_to_compact
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, collect, compaction, copied_deltas, deltas, statements
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Folder
-from bdops.components.hive.tables.paths import address_of
 from bdops.core.model import Deployment
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout

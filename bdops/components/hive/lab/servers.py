@@ -19,7 +19,7 @@ from typing import Any
 from bdops.components.hive.client import database
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
-from bdops.components.hive.client.wire import require_extra
+from bdops.components.hive.client.transport import require_extra
 from bdops.components.hive.lab import logins
 from bdops.components.hive.lab.releases import RELEASES, release_of
 from bdops.components.hive.settings import METASTORE, SERVER, Database

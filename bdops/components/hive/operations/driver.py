@@ -10,6 +10,7 @@ from functools import cache, lru_cache, partial
 from types import MappingProxyType
 from typing import Any
 
+from bdops.components.hive.advisor.tables import fix, statements
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.server import Server as Connection
 from bdops.components.hive.client.server import StatementFailed, runs_tez_itself
@@ -22,7 +23,6 @@ from bdops.components.hive.gates.restart import LOCAL_TEZ, NO_WORKER, READINGS, 
 from bdops.components.hive.operations import kill, losses, maintenance, restart
 from bdops.components.hive.snapshots.repository import HiveRepository
 from bdops.components.hive.state import HiveState, Server, SiteFile
-from bdops.components.hive.tables import fix, statements
 from bdops.core.gate import GateFacts, Permission, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance

@@ -10,6 +10,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import unquote
 
+from bdops.components.hive.advisor.tables import catalog, collect, compaction, identity, statements
+from bdops.components.hive.advisor.tables.facts import Table, table_of
+from bdops.components.hive.advisor.tables.listing import Folder
 from bdops.components.hive.checks.verdicts import diagnose_error
 from bdops.components.hive.client.metastore import Metastore, any_metastore, thrift_types
 from bdops.components.hive.client.server import any_server
@@ -18,9 +21,6 @@ from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.facts import cluster, waits
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
 from bdops.components.hive.state import Compaction
-from bdops.components.hive.tables import catalog, collect, compaction, identity, statements
-from bdops.components.hive.tables.facts import Table, table_of
-from bdops.components.hive.tables.listing import Folder
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Target
 from bdops.core.rate import Rate

@@ -21,7 +21,9 @@ from bdops.components.hive.operations import kill, maintenance, restart
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots.postgres import contents, driver, encoding_of, entries_in, failures
 from bdops.components.hive.state import (
+    Blocker,
     Compaction,
+    DatabaseState,
     Discovery,
     HiveState,
     Metrics,
@@ -30,7 +32,6 @@ from bdops.components.hive.state import (
     Transactions,
     ZooKeeperLock,
 )
-from bdops.components.hive.state_database import Blocker, DatabaseState
 from bdops.components.hive.views import lists
 from bdops.core.gate import evaluate
 from bdops.core.plan import STOP_TAKES_S

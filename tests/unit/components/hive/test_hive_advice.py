@@ -104,5 +104,5 @@ def test_old_indexes_are_advised_only_if_all_conditions_are_safe(rule: str, kind
 
 def test_a_table_of_unknown_size_does_not_count_as_empty(monkeypatch: pytest.MonkeyPatch) -> None:
     assert growth.unmeasured([], [], [advised(GOOD[0])]) == []
-    monkeypatch.setattr("bdops.components.hive.tables.facts.Table.is_countable", False)
+    monkeypatch.setattr("bdops.components.hive.advisor.tables.facts.Table.is_countable", False)
     assert growth.unmeasured([], [], [advised(GOOD[0])]) == ["q"]

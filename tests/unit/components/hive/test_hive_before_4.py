@@ -10,12 +10,12 @@ import pytest
 
 from bdops.components.hive.advisor import old_plan, reading
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables import compaction, deltas, fix, listing, problems, statements
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from bdops.components.hive.client import html_status
 from bdops.components.hive.collect import parse
 from bdops.components.hive.snapshots.restore_test import javac_for
-from bdops.components.hive.tables import compaction, deltas, fix, listing, problems, statements
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.errors import ConfigError
 
 OPEN = b"""<section><h2>Open Queries</h2><table><tr><th>Query</th><th>Execution Engine</th><th>Drilldown Link</th></tr>

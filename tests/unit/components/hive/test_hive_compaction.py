@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor.script import statements
-from bdops.components.hive.tables import compaction, deltas, folders, listing
-from bdops.components.hive.tables.compaction import cut_columns, sharers
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.notes import notes
-from bdops.components.hive.tables.problems import no_statistics, not_compacted
+from bdops.components.hive.advisor.tables import compaction, deltas, folders, listing
+from bdops.components.hive.advisor.tables.compaction import cut_columns, sharers
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.notes import notes
+from bdops.components.hive.advisor.tables.problems import no_statistics, not_compacted
 
 
 def behind(kind: str, value: str) -> Table:

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import hazards, plan_hazards, reading
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables import (
+from bdops.components.hive.advisor.tables import (
     compaction,
     definition,
     folders,
@@ -20,10 +20,10 @@ from bdops.components.hive.tables import (
     shared_locations,
     statements,
 )
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Storage, Table, free_suffix
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import sharing
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Storage, Table, free_suffix
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import sharing
 
 TABLE = Table(database="d", name="t", format="orc", columns={"id": "int"})
 

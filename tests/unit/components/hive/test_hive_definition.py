@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.tables.definition import PLAIN_SERDE, SERDES, notes
-from bdops.components.hive.tables.facts import Storage, Table
-from bdops.components.hive.tables.shared_locations import Home, shared_folders
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE, SERDES, notes
+from bdops.components.hive.advisor.tables.facts import Storage, Table
+from bdops.components.hive.advisor.tables.shared_locations import Home, shared_folders
 
 TEXT = Table(database="d", name="t", format="text", serde=PLAIN_SERDE, location="hdfs://new/t")
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor import reading, rules
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.facts import Part, Table
 
 
 @pytest.mark.parametrize(

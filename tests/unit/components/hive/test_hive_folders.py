@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.tables import deltas, folders, listing, statements
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.notes import notes
+from bdops.components.hive.advisor.tables import deltas, folders, listing, statements
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.notes import notes
 
 AT = "hdfs://ns1/wh/t"
 FLAT = Table(database="shop", name="t", format="text")

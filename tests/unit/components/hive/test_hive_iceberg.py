@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from bdops.components.hive.tables.iceberg import notes, totals_of
+from bdops.components.hive.advisor.tables.iceberg import notes, totals_of
 
 LARGE = 1 << 40
 

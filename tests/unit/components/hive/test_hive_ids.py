@@ -10,7 +10,7 @@ from bdops.checks.model import Severity
 from bdops.components.hive.collect.ids import Reading, disagreements
 from bdops.components.hive.collect.metastore_load import in_use
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.components.hive.state_database import DatabaseLoad, IdCounter
+from bdops.components.hive.state import DatabaseLoad, IdCounter
 from bdops.logs.evidence import LogTail, running_server_evidence
 from bdops.render.logs import log_report
 from tests.support.hive.states import HEALTHY, result

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor import indexes
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 
 COLUMNS = {"id": "int", "cc": "varchar(2)", "st": "string", "d": "date", "price": "double"}
 TABLES = [Table(database="db", name="t", format="orc", columns=COLUMNS, keys={"p": "string"})]

@@ -17,11 +17,11 @@ from bdops.components.hive.advisor import (
     sql,
     writing,
 )
-from bdops.components.hive.advisor.explained import Issue, QueryContext
+from bdops.components.hive.advisor.context import Issue, QueryContext
 from bdops.components.hive.advisor.plan import Plan, Scan
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.problems import Problem
 
 FULL_JOINS = "SELECT 1 FROM t FULL JOIN v ON t.id = v.id FULL JOIN v w ON w.id = coalesce(t.id, v.id)"
 ORPHANS = "SELECT t.id FROM t LEFT JOIN (SELECT * FROM v WHERE x = 'a') b ON b.x = t.code WHERE b.id IS NULL {}"

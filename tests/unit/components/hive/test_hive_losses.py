@@ -7,6 +7,8 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.components.hive.advisor.tables import copied_deltas
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from bdops.components.hive.checks.load import _diagnose_metastore_threads
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
@@ -14,8 +16,6 @@ from bdops.components.hive.operations import losses, maintenance
 from bdops.components.hive.operations.driver import HiveDriver
 from bdops.components.hive.operations.kill import Kill
 from bdops.components.hive.state import Compaction, HiveState, Process, Query, Server
-from bdops.components.hive.tables import copied_deltas
-from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.core.gate import Permission
 from bdops.core.plan import Step
 from bdops.jobs.losses import judge_plan, measure_plan, unrequested

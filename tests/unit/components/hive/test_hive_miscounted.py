@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.tables import files, notes, problems
-from bdops.components.hive.tables.facts import Part, Storage, Table
-from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables import files, notes, problems
+from bdops.components.hive.advisor.tables.facts import Part, Storage, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
 
 
 @pytest.mark.parametrize(("kind", "printed"), [("text", False), ("parquet", True)])

@@ -14,8 +14,7 @@ from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations.restart import consequences
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots.metastore_process import site_xml
-from bdops.components.hive.state import Discovery, SiteFile
-from bdops.components.hive.state_database import DatabaseState
+from bdops.components.hive.state import DatabaseState, Discovery, SiteFile
 from bdops.core.gate import evaluate
 from tests.support.hive.states import GONE, HEALTHY, M1, M2, S3, S4, changed, found
 

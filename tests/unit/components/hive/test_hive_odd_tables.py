@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.tables import fix, notes, problems
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables import fix, notes, problems
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
 
 
 def keyed(kind: str, *values: str, **facts: Any) -> Table:

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import hazards, optimizer
-from bdops.components.hive.advisor.explained import INDEX_FILTER
+from bdops.components.hive.advisor.context import INDEX_FILTER
 from bdops.components.hive.advisor.plan import Plan, without_cbo
 from tests.unit.components.hive.test_hive_lineage import explained
 

@@ -15,8 +15,8 @@ from thriftpy2.protocol import TBinaryProtocolFactory
 from thriftpy2.thrift import TApplicationException, TProcessor
 from thriftpy2.transport import TBufferedTransportFactory, TSocket, TTransportException
 
+from bdops.components.hive.advisor.tables.catalog import CONNECTIONS
 from bdops.components.hive.client.metastore import thrift_types
-from bdops.components.hive.tables.catalog import CONNECTIONS
 from tests.support.cli import Ran, bdops
 
 NAMES = [f"t{n:02}" for n in range(3 * CONNECTIONS)]

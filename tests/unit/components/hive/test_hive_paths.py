@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.tables import compaction, folders, problems
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.shared_locations import Home, homes_of, shared_folders
+from bdops.components.hive.advisor.tables import compaction, folders, problems
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.shared_locations import Home, homes_of, shared_folders
 
 PART = Part(name="p=1")
 

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.hive.advisor import pitfalls, prove, reading
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.advisor.tables.facts import Table
 
 
 def noted(text: str) -> list[str]:

@@ -6,14 +6,14 @@ import pytest
 
 from bdops.components.hive.advisor import hazards, indexes, plan_hazards, reading
 from bdops.components.hive.advisor.advise import analyze
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.plan import Plan, plan_of
 from bdops.components.hive.advisor.plan_hazards import BUCKET_JOIN, SCRATCH
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import Problem
-from bdops.components.hive.tables.statements import VECTORIZED
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import Problem
+from bdops.components.hive.advisor.tables.statements import VECTORIZED
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded, printed
 

@@ -12,9 +12,9 @@ from bdops.components.hive.advisor.advise import Analysis, Suggestion, analyze
 from bdops.components.hive.advisor.plan import Counters
 from bdops.components.hive.advisor.prove import NotRun, Proof, hidden_gain, refuse_local_mode
 from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.problems import MIB, Problem
 from bdops.components.hive.client.server import Answer
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.problems import MIB, Problem
 from tests.support.hive.recorded import Recorded
 
 PART = Part(files=1, size_bytes=MIB, rows=1_000_000, accurate=True)

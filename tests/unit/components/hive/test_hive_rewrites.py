@@ -10,8 +10,8 @@ import pytest
 
 from bdops.components.hive.advisor import prove, reading, rewrites, rules, script, sql
 from bdops.components.hive.advisor.sql import Origin, Query, Statement
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
 from bdops.errors import UsageError
 
 T = Table(

@@ -10,8 +10,7 @@ import pytest
 from bdops.components.hive.checks.acid import diagnose_transaction
 from bdops.components.hive.checks.compactions import diagnose_cleaner
 from bdops.components.hive.facts import cluster
-from bdops.components.hive.state import Compaction, Disagreement, Lock, Query
-from bdops.components.hive.state_database import IdCounter
+from bdops.components.hive.state import Compaction, Disagreement, IdCounter, Lock, Query
 from tests.support.hive.states import HEALTHY, M1, M2, NOW, OLD, S3, S4, advice_ids, changed, found, result
 
 EARLIER = NOW - timedelta(hours=2)

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor import keys, partitions, reading, results, rules
-from bdops.components.hive.advisor.explained import QueryContext
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.plan import Flow, Plan, Scan
 from bdops.components.hive.advisor.sql import Origin, Statement
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
 
 TABLE = Table(database="d", name="r", format="orc", columns={"id": "int"}, keys={"p": "string"}, partitions=("p=1",))
 FLOW = Flow(

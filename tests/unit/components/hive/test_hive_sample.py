@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.tables import lines, sample
-from bdops.components.hive.tables.definition import PLAIN_SERDE
+from bdops.components.hive.advisor.tables import lines, sample
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
 from tests.unit.components.hive.test_hive_tables import table
 
 TEXT = replace(table(3, format="text"), serde=PLAIN_SERDE, delimiter=",")

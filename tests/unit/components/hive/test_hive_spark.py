@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.overview import _row
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.overview import _row
 
 
 def test_without_registered_partitions_its_size_is_not_known() -> None:

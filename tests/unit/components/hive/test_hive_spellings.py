@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.tables.duplicate_partitions import twins
+from bdops.components.hive.advisor.tables.duplicate_partitions import twins
 
 
 @pytest.mark.parametrize(

@@ -7,10 +7,16 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.tables.extended import on_disk_in
-from bdops.components.hive.tables.facts import Part, Table, part_of
-from bdops.components.hive.tables.notes import notes
-from bdops.components.hive.tables.problems import MIB, MOST_STATEMENTS, copy_notes, no_column_statistics, problems
+from bdops.components.hive.advisor.tables.extended import on_disk_in
+from bdops.components.hive.advisor.tables.facts import Part, Table, part_of
+from bdops.components.hive.advisor.tables.notes import notes
+from bdops.components.hive.advisor.tables.problems import (
+    MIB,
+    MOST_STATEMENTS,
+    copy_notes,
+    no_column_statistics,
+    problems,
+)
 
 
 def table(count: int = 1, *, format: str = "orc", transactional: bool = False, buckets: int = 1, **told: Any) -> Table:

@@ -11,10 +11,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import Any
 
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
 

@@ -12,10 +12,19 @@ from itertools import cycle
 from threading import Thread
 from typing import Any
 
+from bdops.components.hive.advisor.tables.duplicate_partitions import twins
+from bdops.components.hive.advisor.tables.facts import (
+    COPY,
+    Part,
+    Table,
+    free_suffix,
+    part_of,
+    storage_of,
+    table_of,
+    values_of,
+)
+from bdops.components.hive.advisor.tables.paths import is_same, sharing
 from bdops.components.hive.client.metastore import CallFailed, Metastore, thrift_types
-from bdops.components.hive.tables.duplicate_partitions import twins
-from bdops.components.hive.tables.facts import COPY, Part, Table, free_suffix, part_of, storage_of, table_of, values_of
-from bdops.components.hive.tables.paths import is_same, sharing
 
 TABLES_AT_ONCE, PARTITIONS_AT_ONCE = 100, 1000
 """A single call for 100,000 partitions can exhaust a metastore's heap."""

@@ -9,16 +9,16 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from itertools import compress
 
+from bdops.components.hive.advisor.tables import catalog, collect, identity
+from bdops.components.hive.advisor.tables.collect import ANSWER_S
+from bdops.components.hive.advisor.tables.facts import COMPRESSION
+from bdops.components.hive.advisor.tables.problems import MISCOUNTS, OLD_COUNTS, Problem, analyzable, has_many_files
+from bdops.components.hive.advisor.tables.statements import analyze as analyze_statement
 from bdops.components.hive.client.metastore import Metastore, any_metastore
 from bdops.components.hive.client.server import StatementFailed, any_server
 from bdops.components.hive.collect.parse import root_error
 from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, collect, identity
-from bdops.components.hive.tables.collect import ANSWER_S
-from bdops.components.hive.tables.facts import COMPRESSION
-from bdops.components.hive.tables.problems import MISCOUNTS, OLD_COUNTS, Problem, analyzable, has_many_files
-from bdops.components.hive.tables.statements import analyze as analyze_statement
 from bdops.core.model import Deployment
 from bdops.core.plan import INDEPENDENT, PAUSES, Step, Target
 from bdops.core.step_arguments import as_json, step_arguments

@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import PurePosixPath
 
-from bdops.components.hive.tables.facts import Part
-from bdops.components.hive.tables.paths import path_of
+from bdops.components.hive.advisor.tables.facts import Part
+from bdops.components.hive.advisor.tables.paths import path_of
 
 _LINE = re.compile(r"([-d])\S{9,10} +\S+ +.+? +(\d+) ((\d{4}-\d\d-\d\d) \d\d:\d\d) (.+)")
 _WRITES = re.compile(r"(?:base|(?:delete_)?delta_(\d+))_(-?\d+)(_\d+)?")

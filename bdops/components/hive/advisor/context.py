@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from bdops.components.hive.advisor import indexes
 from bdops.components.hive.advisor.plan import Plan
 from bdops.components.hive.advisor.sql import Edit, Query
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.problems import Problem
 
 INDEX_FILTER = "hive.optimize.index.filter"
 

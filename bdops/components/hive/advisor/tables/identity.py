@@ -5,10 +5,10 @@ from __future__ import annotations
 from hashlib import sha256
 from typing import Any
 
+from bdops.components.hive.advisor.tables import catalog
+from bdops.components.hive.advisor.tables.collect import ANSWER_S
 from bdops.components.hive.client.metastore import any_metastore
 from bdops.components.hive.settings import METASTORE, with_role
-from bdops.components.hive.tables import catalog
-from bdops.components.hive.tables.collect import ANSWER_S
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
 

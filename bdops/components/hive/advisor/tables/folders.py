@@ -6,12 +6,12 @@ import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 
-from bdops.components.hive.tables import deltas, files, statements
-from bdops.components.hive.tables.definition import declare_anew
-from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Part, Table, values_of
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import if_one_hdfs, is_within, on_any_hdfs, path_of
+from bdops.components.hive.advisor.tables import deltas, files, statements
+from bdops.components.hive.advisor.tables.definition import declare_anew
+from bdops.components.hive.advisor.tables.facts import BITS, NULL_PARTITION, Part, Table, values_of
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import if_one_hdfs, is_within, on_any_hdfs, path_of
 from bdops.core.units import format_list, format_size, plural
 
 _UNESCAPED = r"""[^"#'*:=?\\{\[\]^]+"""

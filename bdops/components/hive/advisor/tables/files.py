@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from bdops.components.hive.tables import buckets, problems, statements
-from bdops.components.hive.tables.definition import PLAIN_SERDE
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables import buckets, problems, statements
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.units import format_list, format_size, plural
 
 NO_HEADER = (

@@ -9,10 +9,10 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from statistics import median
 
-from bdops.components.hive.tables import compaction, statements
-from bdops.components.hive.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.note import MANUAL_COPY, Note, suggestions
-from bdops.components.hive.tables.paths import is_snapshot
+from bdops.components.hive.advisor.tables import compaction, statements
+from bdops.components.hive.advisor.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.note import MANUAL_COPY, Note, suggestions
+from bdops.components.hive.advisor.tables.paths import is_snapshot
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
 

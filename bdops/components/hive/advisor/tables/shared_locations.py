@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import address_of, if_one_hdfs, is_within, on_any_hdfs
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import address_of, if_one_hdfs, is_within, on_any_hdfs
 from bdops.core.units import format_list
 
 

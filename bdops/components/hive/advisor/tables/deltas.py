@@ -8,10 +8,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from pathlib import PurePosixPath
 
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.units import format_list, plural
 
 HOW_BACK = (

@@ -7,10 +7,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from statistics import mean
 
-from bdops.components.hive.tables import compaction, definition, deltas, iceberg, problems, statements, storage_overhead
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import is_hdfs
+from bdops.components.hive.advisor.tables import (
+    compaction,
+    definition,
+    deltas,
+    iceberg,
+    problems,
+    statements,
+    storage_overhead,
+)
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import is_hdfs
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.hive.tables.facts import COMPRESSION, Part, Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.problems import MIB
+from bdops.components.hive.advisor.tables.facts import COMPRESSION, Part, Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.problems import MIB
 from bdops.core.units import format_size, plural
 
 WORTH_BYTES, ENOUGH_ROWS = 10 * MIB, 100_000

@@ -12,9 +12,9 @@ from dataclasses import replace
 from itertools import chain, repeat
 
 from bdops.components.hive.advisor.keywords import RESERVED
-from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.listing import Folder
-from bdops.components.hive.tables.paths import if_one_hdfs, on_any_hdfs
+from bdops.components.hive.advisor.tables.facts import BITS, NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.listing import Folder
+from bdops.components.hive.advisor.tables.paths import if_one_hdfs, on_any_hdfs
 
 DIRECT_INSERT = "hive.acid.direct.insert.enabled"
 """Added by HIVE-21164 in Apache Hive 4, and by some vendors in Hive 3."""

@@ -11,10 +11,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.paths import path_of
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.paths import path_of
 
 
 def covered_deltas(folder: Folder, *, cleaned: bool) -> list[str]:

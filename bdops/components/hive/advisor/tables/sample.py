@@ -10,11 +10,11 @@ from dataclasses import dataclass
 from itertools import dropwhile, pairwise
 from typing import Any
 
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE, declare_anew
+from bdops.components.hive.advisor.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.checks.verdicts import diagnose_error
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.definition import PLAIN_SERDE, declare_anew
-from bdops.components.hive.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
-from bdops.components.hive.tables.note import Note
 from bdops.core.units import format_list, plural
 from bdops.logs.text import shorten_line
 

@@ -7,12 +7,12 @@ from collections import Counter
 from collections.abc import Iterator
 from decimal import Decimal
 
-from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.buckets import NO_DELETES
-from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Storage, Table, values_of
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import address_of, is_same
-from bdops.components.hive.tables.problems import GOOD_FILE_BYTES, MIB
+from bdops.components.hive.advisor.tables import statements
+from bdops.components.hive.advisor.tables.buckets import NO_DELETES
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Storage, Table, values_of
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import address_of, is_same
+from bdops.components.hive.advisor.tables.problems import GOOD_FILE_BYTES, MIB
 from bdops.core.units import format_list, format_size, plural
 
 _HIVE = "org.apache.hadoop.hive"

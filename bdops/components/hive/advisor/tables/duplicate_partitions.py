@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from ctypes import c_float
 
-from bdops.components.hive.tables.facts import NULL_PARTITION, values_of
+from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, values_of
 
 _FALSE = ("false", "off", "no", "0", "")
 """Hive casts every other string to true."""

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.units import format_size
 
 MANY_FILES, MANY_SNAPSHOTS = 100, 1000

@@ -8,8 +8,8 @@ from textwrap import shorten
 from sqlglot import exp
 
 from bdops.components.hive.advisor import comparison, examine, lineage, prove
+from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.examine import Hive
-from bdops.components.hive.advisor.explained import QueryContext
 from bdops.components.hive.advisor.prove import NotRun
 from bdops.components.hive.client.server import StatementFailed
 from bdops.core.units import plural

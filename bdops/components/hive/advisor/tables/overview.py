@@ -9,17 +9,13 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import Any
 
-from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore
-from bdops.components.hive.client.server import Server
-from bdops.components.hive.client.sessions import free_server
-from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, collect
-from bdops.components.hive.tables.definition import rows_lost_in_blocks
-from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.notes import called_empty, notes, of_lost_comments, of_uncounted_columns
-from bdops.components.hive.tables.paths import address_of
-from bdops.components.hive.tables.problems import (
+from bdops.components.hive.advisor.tables import catalog, collect
+from bdops.components.hive.advisor.tables.definition import rows_lost_in_blocks
+from bdops.components.hive.advisor.tables.facts import Table
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.notes import called_empty, notes, of_lost_comments, of_uncounted_columns
+from bdops.components.hive.advisor.tables.paths import address_of
+from bdops.components.hive.advisor.tables.problems import (
     FILE_COST_BYTES,
     Problem,
     copy_notes,
@@ -28,8 +24,12 @@ from bdops.components.hive.tables.problems import (
     problems,
     ranked,
 )
-from bdops.components.hive.tables.sample import Sampled
-from bdops.components.hive.tables.shared_locations import Home, homes_of, shared_folders
+from bdops.components.hive.advisor.tables.sample import Sampled
+from bdops.components.hive.advisor.tables.shared_locations import Home, homes_of, shared_folders
+from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore
+from bdops.components.hive.client.server import Server
+from bdops.components.hive.client.sessions import free_server
+from bdops.components.hive.settings import METASTORE, SERVER, with_role
 from bdops.core import report as result
 from bdops.core.model import Deployment
 from bdops.core.report import Column, Report

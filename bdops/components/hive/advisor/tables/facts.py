@@ -10,9 +10,9 @@ from itertools import count
 from typing import Any
 from urllib.parse import unquote
 
-from bdops.components.hive.tables import serde_options
-from bdops.components.hive.tables.iceberg import Totals, totals_of
-from bdops.components.hive.tables.paths import address_of, is_within
+from bdops.components.hive.advisor.tables import serde_options
+from bdops.components.hive.advisor.tables.iceberg import Totals, totals_of
+from bdops.components.hive.advisor.tables.paths import address_of, is_within
 
 BITS = {"tinyint": 7, "smallint": 15, "int": 31, "bigint": 63}
 """The bits of each integer type, without the sign."""

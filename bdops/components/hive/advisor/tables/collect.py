@@ -7,17 +7,14 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
+from bdops.components.hive.advisor.tables import buckets, deltas, files, folders, lines, listing, sample, statements
+from bdops.components.hive.advisor.tables.extended import is_unreadable_in, location_in, on_disk_in
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.listing import Entry, Folder
+from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.paths import is_hdfs
 from bdops.components.hive.client.metastore import CallFailed, Metastore
 from bdops.components.hive.client.server import Server, StatementFailed
-from bdops.components.hive.tables import buckets, deltas, files, folders, lines, listing, sample, statements
-from bdops.components.hive.tables.extended import is_unreadable_in, location_in, on_disk_in
-from bdops.components.hive.tables.facts import (
-    Part,
-    Table,
-)
-from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.components.hive.tables.note import Note
-from bdops.components.hive.tables.paths import is_hdfs
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 from bdops.logs.text import shorten_line

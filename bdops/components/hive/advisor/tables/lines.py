@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from itertools import pairwise, takewhile
 from typing import Any
 
-from bdops.components.hive.tables.definition import PLAIN_SERDE
-from bdops.components.hive.tables.facts import Part, Table
-from bdops.components.hive.tables.note import Note
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
+from bdops.components.hive.advisor.tables.facts import Part, Table
+from bdops.components.hive.advisor.tables.note import Note
 from bdops.core.units import format_list, plural
 
 _PADDING = 4

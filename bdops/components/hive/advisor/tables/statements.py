@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from bdops.components.hive.tables.facts import BITS, COMPRESSION, NULL_PARTITION, Part, Table, values_of
+from bdops.components.hive.advisor.tables.facts import BITS, COMPRESSION, NULL_PARTITION, Part, Table, values_of
 
 _PLAIN_PATH = re.compile(r"""\w+:/[^'"\\*?\[\]{}^\x00-\x1f\x7f]*""")
 """Matches a path without quotes or glob characters. Hive escapes all of these in a partition name, except `}`."""
