@@ -16,15 +16,14 @@ from bdops.components.hive.advisor import reports
 from bdops.components.hive.client.metastore import thrift_types
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state import HiveState
-from bdops.components.hive.state import DatabaseState
+from bdops.components.hive.state import DatabaseState, HiveState
 from bdops.logs.matcher import entries_since_start, explain, most_severe
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import ms_ago, reported, result, with_backend
 from tests.support.hive.queries import BAD, MORE_BAD
 from tests.support.hive.states import HEALTHY, M1, M2, S4, changed, failing
 from tests.unit.components.doris.test_doris_gates import against
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 DAY = 24 * 60
 NO_PROXY = "AuthorizationException: User: hive is not allowed to impersonate ann"

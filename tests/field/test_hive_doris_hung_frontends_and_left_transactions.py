@@ -16,7 +16,7 @@ from tests.field.test_hive_doris_sound_disks_and_other_clients import said, time
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.queries import BAD
 from tests.support.hive.states import HEALTHY
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 
 def first_fe(error: str, **fields: Any) -> DorisState:

@@ -20,7 +20,7 @@ from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
 from tests.support.doris.stand_in import served
 from tests.support.hive.states import HEALTHY, M1
-from tests.unit.components.hive.test_hive_tables import MIB, table
+from tests.unit.components.hive.advisor.tables.test_problems import MIB, table
 
 NOTHING_THERE = "get nothing from remote path: s3://copies/copies/__palo_repository_r/__ss_b1/__ss_content/__db_1"
 

@@ -15,14 +15,13 @@ from bdops.components.hive.advisor.advise import analyze
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state import Compaction
-from bdops.components.hive.state import DatabaseState, TableWaits
+from bdops.components.hive.state import Compaction, DatabaseState, TableWaits
 from bdops.logs.matcher import explain
 from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.recorded import Recorded
 from tests.support.hive.states import HEALTHY, failing, measured
-from tests.unit.components.hive.test_hive_advice import KEPT
+from tests.unit.components.hive.advisor.test_rules import KEPT
 
 STANDBY = "RemoteException(StandbyException): Operation category READ is not supported in state standby"
 

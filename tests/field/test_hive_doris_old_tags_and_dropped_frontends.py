@@ -9,14 +9,13 @@ import pytest
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state import Process
-from bdops.components.hive.state import DatabaseLoad, DatabaseSession
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession, Process
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.support.hive.queries import BAD
 from tests.support.hive.states import HEALTHY, M1
-from tests.unit.components.hive import test_hive_advice
+from tests.unit.components.hive.advisor import test_rules
 
 GIB = 1 << 30
 NO_ROLE = "2025-01-06 10:00:00,000 ERROR (stateListener|29) [Env.transferToMaster():17] failed to transfer to master.\n"
@@ -35,7 +34,7 @@ def test_the_folders_of_an_external_table_were_never_added() -> None:
 
 def test_a_join_without_a_key_pairs_all_rows() -> None:
     # https://blog.csdn.net/weixin_39574140/article/details/111555307
-    assert "CROSS_PRODUCT" in repr(test_hive_advice.advised(BAD["CROSS_PRODUCT"]))
+    assert "CROSS_PRODUCT" in repr(test_rules.advised(BAD["CROSS_PRODUCT"]))
 
 
 def test_filters_on_partitions_are_slow_in_the_database() -> None:

@@ -17,7 +17,7 @@ from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
 from tests.support.hive.states import HEALTHY, S4, changed, failing
-from tests.unit.components.hive.test_hive_folders import BY_DAY, FLAT, folder
+from tests.unit.components.hive.advisor.tables.test_directories import BY_DAY, FLAT, folder
 
 NO_CLIENT = "RuntimeException Unable to instantiate org.apache.hadoop.hive.ql.metadata.SessionHiveMetaStoreClient"
 

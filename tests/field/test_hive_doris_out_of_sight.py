@@ -13,14 +13,13 @@ from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Commit
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state import Compaction
-from bdops.components.hive.state import Blocker, DatabaseState
+from bdops.components.hive.state import Blocker, Compaction, DatabaseState
 from bdops.diagnosis.causes import unseen_notes
 from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.queries import BAD
 from tests.support.hive.states import HEALTHY, NOW, failing
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 
 def test_rows_that_are_missing_after_the_database_was_restored() -> None:

@@ -18,7 +18,7 @@ from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Cluster
 from tests.support.hive.states import HEALTHY, S4, changed
-from tests.unit.components.hive.test_hive_folders import BY_DAY, folder
+from tests.unit.components.hive.advisor.tables.test_directories import BY_DAY, folder
 
 SLOW_BE = "failed to send brpc batch, error=RPC call is timed out, error_text=[E1008]Reached timeout=9ms @10.0.0.7:8060"
 

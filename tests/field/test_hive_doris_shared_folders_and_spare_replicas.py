@@ -20,7 +20,7 @@ from tests.field.test_reports_hive_doris import result
 from tests.support.doris.answers import Be, Cluster
 from tests.support.doris.stand_in import served
 from tests.support.hive.states import HEALTHY
-from tests.unit.components.hive.test_hive_tables import table
+from tests.unit.components.hive.advisor.tables.test_problems import table
 
 
 def refused(path: str) -> str:

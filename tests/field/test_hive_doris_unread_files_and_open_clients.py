@@ -17,7 +17,7 @@ from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
 from tests.support.hive.queries import BAD
 from tests.support.hive.states import HEALTHY, M1
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 GIB = 1 << 30
 YESTERDAY = WELL.taken_at - timedelta(days=1)

@@ -20,7 +20,7 @@ from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.queries import BAD
 from tests.support.hive.states import HEALTHY, M1, M2, S3, changed, failing
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 NO_ROOM_FOR_LOCKS = "java.sql.SQLException: The total number of locks exceeds the lock table size"
 TABLES_EXIST = 'Error: ERROR: relation "BUCKETING_COLS" already exists (state=42P07,code=0)'

@@ -8,7 +8,7 @@ from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.logs.matcher import LogRules, entries_since_start, explain, most_severe
 from tests.support.hive.queries import MORE_BAD
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 NO_CALL = "thrift.Thrift.TApplicationException: Invalid method name: "
 SYNTAX = "java.sql.SQLSyntaxErrorException: You have an error in your SQL syntax; the right syntax to use near "

@@ -18,8 +18,8 @@ from bdops.components.hive.advisor.tables import definition, folders
 from bdops.components.hive.advisor.tables.facts import Part, Table
 from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from tests.support.hive import recorded
-from tests.unit.components.hive.test_hive_definition import TEXT
-from tests.unit.components.hive.test_hive_timeline import told
+from tests.unit.components.hive.advisor.tables.test_definition import TEXT
+from tests.unit.components.hive.advisor.test_timeline import told
 
 FILE = Path(__file__).parent / "data" / "hive-everyday-queries.json.gz"
 SAID = [

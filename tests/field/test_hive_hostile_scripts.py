@@ -14,7 +14,7 @@ from bdops.components.hive.advisor.prove import Proof
 from bdops.components.hive.advisor.sql import Statement
 from bdops.errors import UsageError
 from tests.support.hive.recorded import Recorded, load
-from tests.unit.components.hive.test_hive_proof import QUERY, Warehouse
+from tests.unit.components.hive.advisor.test_proof import QUERY, Warehouse
 
 FILE = Path(__file__).with_name("data") / "hive-hostile-scripts.json.gz"
 GOOD = (

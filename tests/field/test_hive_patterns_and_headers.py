@@ -10,7 +10,7 @@ from bdops.components.hive.advisor import reports
 from bdops.components.hive.advisor.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.advisor.tables.facts import Part, Table
 from tests.support.hive.queries import BAD
-from tests.unit.components.hive.test_hive_advice import advised
+from tests.unit.components.hive.advisor.test_rules import advised
 
 
 def test_a_gain_below_two_is_not_rounded_up_to_two() -> None:

@@ -19,7 +19,7 @@ from bdops.components.hive.advisor.tables.problems import MIB
 from bdops.components.hive.advisor.tables.statements import copy
 from tests.field.test_hive_slow_queries_and_tables import notes
 from tests.support.hive.recorded import Recorded, load
-from tests.unit.components.hive.test_hive_tables import table
+from tests.unit.components.hive.advisor.tables.test_problems import table
 
 FILE = Path(__file__).with_name("data") / "hive-room-and-keys.json.gz"
 TEXT_KEY = "SELECT t1.id, t2.sname, t3.uname FROM t1 LEFT JOIN t2 ON t1.sid = t2.sid LEFT JOIN t3 ON t1.uid = t3.uid"

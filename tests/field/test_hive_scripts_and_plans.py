@@ -19,7 +19,7 @@ from tests.field.test_hive_slow_queries_and_tables import notes, seen
 from tests.support.hive import recorded
 from tests.support.hive.queries import GOOD
 from tests.support.hive.recorded import Recorded, load
-from tests.unit.components.hive.test_hive_tables import table
+from tests.unit.components.hive.advisor.tables.test_problems import table
 
 FILE = Path(__file__).with_name("data") / "hive-scripts-and-plans.json.gz"
 DAY = "dt = '2026-01-07'"

@@ -15,7 +15,7 @@ from bdops.components.hive.advisor.tables import overview
 from bdops.components.hive.advisor.tables.facts import Part, Table
 from bdops.components.hive.advisor.tables.problems import MIB
 from tests.support.hive.recorded import Recorded, load, printed
-from tests.unit.components.hive.test_hive_tables import table
+from tests.unit.components.hive.advisor.tables.test_problems import table
 
 FILE = Path(__file__).with_name("data") / "hive-slow-queries.json.gz"
 BY_USER = "SELECT o.order_id, c.total FROM dd o {} JOIN cc c ON o.user_id = c.user_id AND "

@@ -29,7 +29,7 @@ from tests.conftest import Bdops
 from tests.support.hive import recorded
 from tests.support.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN
 from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.test_hive_bloat import nested
+from tests.unit.components.hive.advisor.test_bloat import nested
 
 UNCACHED = {**MEASURING, "hive.query.results.cache.enabled": "false", "hive.optimize.index.filter": "true"}
 STATEMENT_S = 900

@@ -10,7 +10,7 @@ from bdops.components.hive.advisor.examine import Hive
 from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.test_hive_warehouse_sql import CASES, FILE
+from tests.unit.components.hive.advisor.test_warehouse_sql import CASES, FILE
 
 __all__ = ["owner", "real"]
 

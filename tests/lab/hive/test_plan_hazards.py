@@ -1,6 +1,6 @@
 """Some plans of Hive 4.0.1 give wrong rows. bdops names such a plan, and leads to none.
 
-With BDOPS_RECORD set, Hive's answers are kept for tests/unit/components/hive/test_hive_plan_hazards.py.
+With BDOPS_RECORD set, Hive's answers are kept for tests/unit/components/hive/advisor/test_plan_hazards.py.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from bdops.components.hive.advisor.tables.statements import VECTORIZED
 from tests.lab.hive.test_advice import real
 from tests.support.hive import recorded
 from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.test_hive_plan_hazards import (
+from tests.unit.components.hive.advisor.test_plan_hazards import (
     BROADCASTS,
     FILE,
     QUERIES,

@@ -12,7 +12,7 @@ from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS, RESERVED
 from bdops.components.hive.client.server import StatementFailed
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.unit.components.hive.test_hive_refusals import CASES, WRITES
+from tests.unit.components.hive.advisor.test_refusals import CASES, WRITES
 
 __all__ = ["owner", "real"]
 

@@ -16,7 +16,7 @@ from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.support.hive import recorded
 from tests.support.hive.queries import BAD, GOOD, MORE_BAD
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.test_hive_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
+from tests.unit.components.hive.advisor.test_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
 
 __all__ = ["owner", "real"]
 

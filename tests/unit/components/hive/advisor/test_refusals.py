@@ -11,7 +11,7 @@ import yaml
 from bdops.components.hive.advisor import reading, refusals, script, sql, writing
 from bdops.components.hive.checks.verdicts import diagnose_error
 from tests.support.hive.states import DATA
-from tests.unit.components.hive.test_hive_lineage import explained
+from tests.unit.components.hive.advisor.test_lineage import explained
 
 CASES = yaml.safe_load((DATA / "refusals.yaml").read_text(encoding="utf-8"))
 
