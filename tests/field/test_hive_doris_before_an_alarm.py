@@ -16,8 +16,7 @@ from bdops.components.doris.gates.rules import gate_facts as doris_facts
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.gates.restart import gate_facts
-from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Transaction, Transactions
-from bdops.components.hive.state import DatabaseState
+from bdops.components.hive.state import Compaction, DatabaseState, HiveState, Lock, Query, Transaction, Transactions
 from bdops.render.why import worth_a_look
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.support.hive.states import HEALTHY, M1, M2, NOW, S3, S4, changed, measured

@@ -15,8 +15,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.collect.collector import COUNTED
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.state import Lock
-from bdops.components.hive.state import DatabaseLoad
+from bdops.components.hive.state import DatabaseLoad, Lock
 from bdops.logs.matcher import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows
 from tests.field.test_hive_doris_last_replicas_and_long_listings import LISTING, busy_with

@@ -17,8 +17,7 @@ from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.facts import cluster
-from bdops.components.hive.state import HiveState, Metrics, Query, Session
-from bdops.components.hive.state import DatabaseLoad, DatabaseSession, DatabaseState
+from bdops.components.hive.state import DatabaseLoad, DatabaseSession, DatabaseState, HiveState, Metrics, Query, Session
 from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result

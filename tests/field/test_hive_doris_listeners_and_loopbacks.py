@@ -11,8 +11,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.components.hive.state import HiveState, Lock, Query
-from bdops.components.hive.state import Blocker, DatabaseState
+from bdops.components.hive.state import Blocker, DatabaseState, HiveState, Lock, Query
 from bdops.logs.matcher import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be, looks
 from tests.field.test_reports_hive_doris import result

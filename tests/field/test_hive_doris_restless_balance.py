@@ -11,8 +11,7 @@ from bdops.checks.model import Severity
 from bdops.components.doris.collect import parse
 from bdops.components.doris.state import Commit, DorisState, Job, Loads, OpenLoad, Repair
 from bdops.components.hive.checks.causation import CAUSATION
-from bdops.components.hive.state import HiveState, Lock
-from bdops.components.hive.state import Blocker, DatabaseState
+from bdops.components.hive.state import Blocker, DatabaseState, HiveState, Lock
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_gaps_and_single_disks import told
 from tests.field.test_hive_doris_waits_and_leftovers import said

@@ -12,8 +12,7 @@ from bdops.checks.model import Severity
 from bdops.components.hive.collect.metastore_load import load_of
 from bdops.components.hive.component import COMPONENT
 from bdops.components.hive.facts import cluster
-from bdops.components.hive.state import Heap, HiveState, Process
-from bdops.components.hive.state import DatabaseLoad
+from bdops.components.hive.state import DatabaseLoad, Heap, HiveState, Process
 from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.errors import StateUnknown
 from bdops.transport.listeners import collections_of, parse_listener

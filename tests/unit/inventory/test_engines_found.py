@@ -48,7 +48,7 @@ def test_a_resourcemanager_alone_is_where_it_was_asked_and_nodes_that_are_not_to
     alone = {"hostname": "0.0.0.0", "admin.address": "${yarn.resourcemanager.hostname}:8141"}
     section, text = found("yarn", {"info": {}, "conf": conf(alone)})
     manager = section["roles"]["resourcemanager"]
-    assert (manager["hosts"], manager["admin_port"], "has told its nodes" in text) == (HERE, 8141, True)
+    assert (manager["hosts"], manager["admin_port"], "listed the nodes" in text) == (HERE, 8141, True)
 
 
 def test_flink_tells_its_taskmanagers_and_not_its_standbys() -> None:
