@@ -8,17 +8,19 @@ from itertools import pairwise
 from statistics import median
 
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
-from bdops.components.flink.state import Checkpoint, Failure, FlinkState, Job, Setup, TaskManager
+from bdops.components.flink.state import NO_LEADER, Checkpoint, Failure, FlinkState, Job, Setup, TaskManager
 from bdops.core.indexes import group_by, per_state
 from bdops.core.units import format_duration
 
+HIGH_BACKPRESSURE_PERCENT = 50
+"""Flink itself calls backpressure high from this value."""
 MISSED_BEATS = 3
 """A TaskManager that has missed so many heartbeats takes no work. Flink itself waits for five by default."""
 RECURRING_TIMES, RECURRING_SPAN_S, DAY_S = 3, 3600, 86400
 """An error recurs when it has come so often within a day, over so long a time at least."""
 
 
-def short(name: str) -> str:
+def short_name(name: str) -> str:
     """`node1/jobmanager` of `prod/flink/node1/jobmanager`."""
     return name.partition("/flink/")[2] or name
 
@@ -45,16 +47,16 @@ def is_silent(state: FlinkState, taskmanager: TaskManager) -> bool:
     return (taskmanager.silent_s or 0) > MISSED_BEATS * (setup(state) or Setup()).heartbeat_s
 
 
-def working(state: FlinkState) -> list[TaskManager]:
+def working_taskmanagers(state: FlinkState) -> list[TaskManager]:
     """The TaskManagers that are registered and heard of."""
     return [taskmanager for taskmanager in state.taskmanagers or () if not is_silent(state, taskmanager)]
 
 
-def lost(state: FlinkState) -> dict[str, str]:
+def lost_taskmanagers(state: FlinkState) -> dict[str, str]:
     """The TaskManagers of the inventory that take no work, each with why. None are where the list was not read."""
     if state.taskmanagers is None:
         return {}
-    there = {one.instance for one in working(state)}
+    there = {one.instance for one in working_taskmanagers(state)}
     silent = {taskmanager.instance: taskmanager.silent_s or 0 for taskmanager in state.taskmanagers}
     return {
         name: f"has sent no heartbeat for {format_duration(silent[name])}" if name in silent else "is not registered"
@@ -66,14 +68,14 @@ def lost(state: FlinkState) -> dict[str, str]:
 def serving(state: FlinkState) -> Mapping[str, bool | None]:
     """Whether each server serves: a JobManager by its own answer, a TaskManager by the leader's. None: not known."""
     answers = {jobmanager.name: jobmanager.answers for jobmanager in state.jobmanagers or ()}
-    gone = lost(state)
+    gone = lost_taskmanagers(state)
     return {
         **{name: answers.get(name) for name in expected(state, JOBMANAGER)},
         **{name: None if state.taskmanagers is None else name not in gone for name in expected(state, TASKMANAGER)},
     }
 
 
-def live(state: FlinkState, name: str | None = None) -> list[Job]:
+def live_jobs(state: FlinkState, name: str | None = None) -> list[Job]:
     """The jobs that have not ended, or those of one name; the oldest first. Drills are not among them."""
     return list(_live_by_name(state).get(name, ()))
 
@@ -84,9 +86,9 @@ def _live_by_name(state: FlinkState) -> dict[str | None, list[Job]]:
     return {None: jobs, **group_by(jobs, lambda job: job.name)}
 
 
-def streaming(state: FlinkState) -> list[Job]:
+def streaming_jobs(state: FlinkState) -> list[Job]:
     """The live jobs that are to run for ever. The tasks of a batch job take turns, and it has no checkpoints."""
-    return [job for job in live(state) if not job.batch]
+    return [job for job in live_jobs(state) if not job.batch]
 
 
 def last_runs(jobs: Iterable[Job]) -> dict[str, Job]:
@@ -102,13 +104,13 @@ def newest_state(job: Job) -> Checkpoint | None:
     return (found.completed or found.restored) if found else None
 
 
-def unsaved_s(job: Job) -> float:
+def checkpoint_age_s(job: Job) -> float:
     """For how long no checkpoint has completed. A new leader knows of none before its time: then it is at least so."""
     completed = job.checkpoints and job.checkpoints.completed
     return completed.age_s if completed else job.age_s
 
 
-def rhythm_s(job: Job) -> float | None:
+def checkpoint_period_s(job: Job) -> float | None:
     """How long it is from one checkpoint to the next when all is well; None for a job that writes none."""
     found = job.checkpoints
     if found is None or found.interval_s is None:
@@ -117,7 +119,7 @@ def rhythm_s(job: Job) -> float | None:
     return max(found.interval_s, found.min_pause_s + took_s)
 
 
-def recurring(job: Job) -> tuple[Failure, float] | None:
+def recurring_failure(job: Job) -> tuple[Failure, float] | None:
     """The last error of a job and the usual seconds between its times, if it comes again and again; else None.
 
     It is over when it has stayed away for twice that time, so a burst of restarts does not count for long.
@@ -131,15 +133,64 @@ def recurring(job: Job) -> tuple[Failure, float] | None:
     return (failures[0], every_s) if ages_s[0] <= 2 * every_s else None
 
 
-def doing(job: Job) -> str:
+def describe_activity(job: Job) -> str:
     """`is RESTARTING`, `runs 3 of 4 tasks`."""
     if job.state == "RUNNING":
         starting = {"deploying": job.tasks_deploying, "initializing": job.tasks_initializing}
         others = "".join(f" ({count} {how})" for how, count in starting.items() if count)
-        return f"runs {job.tasks_running} of {job.tasks} tasks{finished(job)}{others}"
+        return f"runs {job.tasks_running} of {job.tasks} tasks{finished_suffix(job)}{others}"
     return f"is {job.state}"
 
 
-def finished(job: Job) -> str:
+def finished_suffix(job: Job) -> str:
     """What follows a count of running tasks: ` (1 finished)`, or nothing."""
     return f" ({job.tasks_finished} finished)" if job.tasks_finished else ""
+
+
+def has_high_backpressure(job: Job) -> bool:
+    return job.pressure is not None and job.pressure.percent >= HIGH_BACKPRESSURE_PERCENT
+
+
+def describe_checkpoint_failure(checkpoint: Checkpoint) -> str:
+    return f"{checkpoint.error} It waited for {checkpoint.late}" if checkpoint.late else checkpoint.error or ""
+
+
+def lacks_leader(state: FlinkState) -> bool:
+    return NO_LEADER in state.unread.get("jobs", "")
+
+
+def is_elastic(state: FlinkState) -> bool:
+    """Whether the cluster starts its own TaskManagers, or scales to all that register."""
+    return (setup(state) or Setup()).elastic
+
+
+def ha_identity(configuration: Setup) -> tuple[str, str]:
+    """Return what the JobManagers of one cluster share. Different server lists may name the same ensemble."""
+    return configuration.ha, (configuration.ha_place or "").partition("/")[2]
+
+
+def count_slots(state: FlinkState) -> tuple[int, int]:
+    """Return the total and the free slots of the working TaskManagers."""
+    working = working_taskmanagers(state)
+    return sum(one.slots or 0 for one in working), sum(one.free_slots or 0 for one in working)
+
+
+def hanging_taskmanagers(state: FlinkState) -> tuple[str, ...]:
+    """Return the TaskManagers that have tasks but send no heartbeats. Checkpoints and records wait for them."""
+    return tuple(
+        taskmanager.instance
+        for taskmanager in state.taskmanagers or ()
+        if taskmanager.instance and is_silent(state, taskmanager) and taskmanager.free_slots != taskmanager.slots
+    )
+
+
+def unread_applications(state: FlinkState) -> dict[str, str]:
+    """Return the YARN applications whose jobs could not be read, each with the error."""
+    return {key.removeprefix("jobs/"): error for key, error in state.unread.items() if key.startswith("jobs/")}
+
+
+def result_file(state: FlinkState, job_id: str) -> str:
+    """Return the default path of the result that Flink keeps until it has cleaned up after a job."""
+    configuration = setup_of(state, next((job for job in state.jobs or () if job.id == job_id), None)) or Setup()
+    storage, cluster = configuration.ha_storage or "STORAGE_DIR", configuration.cluster_id or "CLUSTER_ID"
+    return f"{storage.rstrip('/')}/job-result-store/{cluster}/{job_id}_DIRTY.json"

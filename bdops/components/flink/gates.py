@@ -11,11 +11,10 @@ from pathlib import PurePosixPath
 from urllib.parse import urlsplit
 
 from bdops.components.flink import facts
-from bdops.components.flink.checks.causes import ENDS
-from bdops.components.flink.checks.jobs import AGE, ENDING, STUCK, age_limit
-from bdops.components.flink.checks.servers import result_file
+from bdops.components.flink.checks.checkpoints import AGE, age_limit
+from bdops.components.flink.checks.jobs import ENDING, STUCK
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
-from bdops.components.flink.state import FlinkState, Job, TaskManager
+from bdops.components.flink.state import ENDING_STATES, FlinkState, Job, TaskManager
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
@@ -71,9 +70,9 @@ def may_lead(state: FlinkState) -> frozenset[str]:
 
 def holders(state: FlinkState) -> dict[str, set[str]]:
     """By job id, the TaskManagers of the inventory on which it has slots, or may have."""
-    live = {job.id: job for job in facts.live(state)}
+    live = {job.id: job for job in facts.live_jobs(state)}
     found: dict[str, set[str]] = defaultdict(set)
-    for one in facts.working(state):
+    for one in facts.working_taskmanagers(state):
         for job in _held_by(one, live):
             found[job.id] |= {one.instance} if one.instance else set()
     return found
@@ -89,12 +88,12 @@ def _held_by(one: TaskManager, jobs: Mapping[str, Job]) -> list[Job]:
 def hit_by(state: FlinkState, instances: Collection[str]) -> list[Job]:
     """The jobs that restart when these servers stop."""
     leads, on = bool(may_lead(state).intersection(instances)), holders(state)
-    return [job for job in facts.live(state) if leads or on[job.id].intersection(instances)]
+    return [job for job in facts.live_jobs(state) if leads or on[job.id].intersection(instances)]
 
 
 def old_checkpoint(job: Job) -> str | None:
     """That a job's last checkpoint is too old, in words; None where it is not, or the job writes none."""
-    rhythm_s, age_s = facts.rhythm_s(job), facts.unsaved_s(job)
+    rhythm_s, age_s = facts.checkpoint_period_s(job), facts.checkpoint_age_s(job)
     if rhythm_s is None or age_s < (age_limit(AGE, rhythm_s).warning or 0):
         return None
     return f"it has completed no checkpoint for {format_duration(age_s)}"
@@ -134,12 +133,12 @@ def gate_facts(state: FlinkState, wounded: Collection[str] = ()) -> GateFacts:
         verdict = Permission.WAIT if state.jobs is None and facts.setup(state) else Permission.UNKNOWN
         obstacles.append(Obstacle(UNKNOWN, missing[0], why, verdict, jobmanagers | taskmanagers, acceptable=True))
         return GateFacts(names=names, obstacles=tuple(obstacles))
-    unsteady = [job for job in facts.streaming(state) if not job.whole and job.id not in wounded]
+    unsteady = [job for job in facts.streaming_jobs(state) if not job.all_tasks_running and job.id not in wounded]
     obstacles += [
         Obstacle(
             UNSTEADY,
             job.name,
-            f"it {facts.doing(job)}{_stuck(job)}",
+            f"it {facts.describe_activity(job)}{_stuck(job)}",
             Permission.WAIT,
             jobmanagers | taskmanagers,
             acceptable=True,
@@ -160,7 +159,7 @@ def gate_facts(state: FlinkState, wounded: Collection[str] = ()) -> GateFacts:
 def _stuck(job: Job) -> str:
     """Where waiting will hardly help."""
     since = f", for {format_duration(job.in_state_s)} now"
-    if job.state in ENDS and job.in_state_s >= (ENDING.warning or 0):
+    if job.state in ENDING_STATES and job.in_state_s >= (ENDING.warning or 0):
         step = "a restart of that task's TaskManager ends it, and restarts the other jobs there"
         return f"{since}: a task hangs. Take a thread dump; {step}"
     return f"{since}: see `{command('bdops why', job.id)}`" if job.in_state_s >= (STUCK.warning or 0) else ""
@@ -170,7 +169,7 @@ def _restarts(state: FlinkState) -> dict[str, str]:
     """By server, the jobs that notice its stop."""
     on, leaders = holders(state), may_lead(state)
     hit: dict[str, list[Job]] = defaultdict(list)
-    for job in facts.live(state):
+    for job in facts.live_jobs(state):
         for name in leaders | on[job.id]:
             hit[name].append(job)
     again = "a sink that is not exactly-once writes again what came after it"
@@ -183,13 +182,13 @@ def _restarts(state: FlinkState) -> dict[str, str]:
 
 def _back(jobs: Collection[Job]) -> str:
     """How far, where a long interval makes that far and no rule is broken."""
-    age_s = max((facts.unsaved_s(job) for job in jobs if facts.rhythm_s(job)), default=0.0)
+    age_s = max((facts.checkpoint_age_s(job) for job in jobs if facts.checkpoint_period_s(job)), default=0.0)
     return f" (up to {format_duration(age_s)} back)" if age_s >= (AGE.warning or 0) else ""
 
 
 def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]:
     setup = facts.setup(state)
-    if facts.live(state) and setup and setup.ha != "none":
+    if facts.live_jobs(state) and setup and setup.ha != "none":
         path = (setup.ha_place or "").partition("/")[2]
         told = (
             jobmanager.setup for jobmanager in state.jobmanagers or () if jobmanager.setup and not jobmanager.cut_off
@@ -202,7 +201,7 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
 
 
 def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
-    jobs = format_list((job.name for job in facts.live(state)), 4)
+    jobs = format_list((job.name for job in facts.live_jobs(state)), 4)
     without_ha = frozenset(
         jobmanager.name for jobmanager in state.jobmanagers or () if jobmanager.setup and jobmanager.setup.ha == "none"
     )
@@ -215,14 +214,18 @@ def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
         harm = f"another JobManager finds them only if all hosts share {folder}. If they do, add it to shared_dirs"
         yield Obstacle(LOCAL_STATE, jobs, harm, Permission.UNKNOWN, may_lead(state), acceptable=True)
     for id in state.stuck_results or ():
-        harm = f"its result would end each new leader: first remove {result_file(state, id)}"
+        harm = f"its result would end each new leader: first remove {facts.result_file(state, id)}"
         yield Obstacle(NO_TAKEOVER, f"failed job {id}", harm, Permission.REFUSE, may_lead(state), acceptable=True)
 
 
 def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
     """One that seems to be down may work under an address that the inventory does not have, as in a second network."""
-    busy = [o.id for o in facts.working(state) if not o.instance and (o.slots is None or o.free_slots != o.slots)]
-    missing = facts.lost(state).keys() - {taskmanager.instance for taskmanager in state.taskmanagers or ()}
+    busy = [
+        o.id
+        for o in facts.working_taskmanagers(state)
+        if not o.instance and (o.slots is None or o.free_slots != o.slots)
+    ]
+    missing = facts.lost_taskmanagers(state).keys() - {taskmanager.instance for taskmanager in state.taskmanagers or ()}
     if busy and missing:
         harm = "bdops cannot tell on which host of the inventory these tasks run: it may be this one"
         yield Obstacle(UNKNOWN, format_list(busy, 3), harm, Permission.UNKNOWN, frozenset(missing), acceptable=True)
@@ -230,7 +233,7 @@ def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
 
 def _silent(state: FlinkState) -> Iterator[Obstacle]:
     """Until Flink drops it, a silent TaskManager may wake, as from a long collection, and its jobs go on."""
-    frail = {job.id: job for job in facts.live(state) if not _comes_back(state, job)}
+    frail = {job.id: job for job in facts.live_jobs(state) if not _comes_back(state, job)}
     for taskmanager in state.taskmanagers or ():
         held = [job.name for job in _held_by(taskmanager, frail)]
         if taskmanager.instance and held and facts.is_silent(state, taskmanager):
@@ -250,7 +253,7 @@ def _comes_back(state: FlinkState, job: Job) -> bool:
 
 def _of_jobs(state: FlinkState) -> Iterator[Obstacle]:
     on, leaders = holders(state), may_lead(state)
-    for job in facts.live(state):
+    for job in facts.live_jobs(state):
         hit = leaders | on[job.id]
         if job.checkpoints is None:
             harm = f"its checkpoints are not told: {job.unread or 'not read'}"
@@ -273,8 +276,8 @@ def _of_jobs(state: FlinkState) -> Iterator[Obstacle]:
 
 def _slots(state: FlinkState, verdict: Permission) -> Pool:
     """A host may run several TaskManagers as one service: they go together."""
-    members = dict.fromkeys(facts.lost(state), Member(capacity=0))
-    for one in facts.working(state):
+    members = dict.fromkeys(facts.lost_taskmanagers(state), Member(capacity=0))
+    for one in facts.working_taskmanagers(state):
         name = one.instance or one.id
         before = members.get(name, Member(capacity=0))
         if one.slots is None or one.free_slots is None or before.capacity is None or before.load is None:

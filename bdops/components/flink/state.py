@@ -16,8 +16,8 @@ from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
 
 FORBID = {"extra": "forbid"}
-WITHOUT_HA = "without HA"
 NO_LEADER = "no JobManager leads"
+ENDING_STATES = ("CANCELLING", "FAILING")
 ENDED = frozenset({"FINISHED", "CANCELED", "FAILED"})
 """The states from which a job does not come back. SUSPENDED is none: the next leader recovers it."""
 DRILL_MARK = "bd0d0111"
@@ -97,6 +97,10 @@ class TaskManager:
     free_slots: int | None = None
     silent_s: float | None = None
     jobs: tuple[str, ...] | None = None
+
+    @property
+    def used_slots(self) -> int:
+        return (self.slots or 0) - (self.free_slots or 0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -267,7 +271,7 @@ class Job:
         return self.id.startswith(DRILL_MARK)
 
     @property
-    def whole(self) -> bool:
+    def all_tasks_running(self) -> bool:
         """Whether all of its tasks run or have finished. Flink calls a job RUNNING that has no slot at all."""
         return self.state == "RUNNING" and self.tasks_running + self.tasks_finished >= self.tasks > 0
 
@@ -281,7 +285,6 @@ class FlinkState:
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
-    NO_LEADER: ClassVar = NO_LEADER
 
     component: Literal["flink"] = "flink"
     version: Literal[1] = 1

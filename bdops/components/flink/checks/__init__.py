@@ -1,7 +1,16 @@
-"""The checks of Flink: pure functions on its state. What each means is in checks.md."""
+"""The Flink checks: pure functions of the state. Their pages are in data/checks.md."""
 
 from __future__ import annotations
 
-from bdops.components.flink.checks import jobs, savepoints, servers
+from bdops.components.flink.checks import backpressure, checkpoints, jobs, restarts, savepoints, servers
 
-CHECKS = (*servers.CHECKS, *jobs.CHECKS, *savepoints.CHECKS)
+CHECKS = (
+    *servers.CHECKS,
+    jobs.MISSING,
+    jobs.FAILED,
+    restarts.RESTARTING,
+    jobs.NOT_RESTORED,
+    *checkpoints.CHECKS,
+    backpressure.BACKPRESSURE,
+    *savepoints.CHECKS,
+)

@@ -1,11 +1,12 @@
-"""What the checks of Flink can explain, and what explains them."""
+"""Which Flink checks explain which, and which checks of other components explain them."""
 
 from __future__ import annotations
 
-from bdops.components.flink.state import NO_LEADER, WITHOUT_HA
+from bdops.components.flink.checks.jobs import JOB_FORGOTTEN
+from bdops.components.flink.checks.servers import LEADER_MISSING, SINGLE_JOBMANAGER
 from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
 
-OF_A_JOB = (
+JOB_DEPENDENCIES = (
     ExternalDependency(("KAFKA_OFFLINE_PARTITIONS", "KAFKA_UNDER_MIN_ISR"), named=True),
     ExternalDependency(("KAFKA_UNDER_MIN_ISR",), sign="NotEnoughReplicas"),
     ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
@@ -14,7 +15,7 @@ OF_A_JOB = (
     ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException"),
     ExternalDependency(("ES_READ_ONLY_BLOCK",), sign="cluster_block_exception"),
 )
-"""By what a job's error says: its source, its sink, or where its checkpoints go."""
+"""A job's source, sink or checkpoint storage, recognized by the job's error."""
 
 CAUSATION = Causation(
     tiers={
@@ -37,22 +38,21 @@ CAUSATION = Causation(
         "FLINK_JOB_MISSING": ("FLINK_JOB_FAILED", "FLINK_JOB_RESTARTING", "FLINK_SLOTS"),
         "FLINK_CHECKPOINT_AGE": ("FLINK_CHECKPOINT_SLOW", "FLINK_BACKPRESSURE", "FLINK_JOB_RESTARTING", "FLINK_SLOTS"),
     },
-    # The job must run again first, and the hint of FLINK_JOB_MISSING says how.
-    repeats={"FLINK_HA_OFF": "gone when it stops"},
+    # The job must run again first, and the advice of FLINK_JOB_MISSING says how.
+    repeats={"FLINK_HA_OFF": SINGLE_JOBMANAGER},
     only_critical=frozenset({"FLINK_CHECKPOINT_FOLDER"}),
     used={
-        "FLINK_JOBMANAGER": (ExternalDependency(("ZK_QUORUM", "ZK_LEADER"), sign=NO_LEADER),),
-        "FLINK_JOB_MISSING": (ExternalDependency(("FLINK_HA_OFF",), sign=WITHOUT_HA),),
-        "FLINK_JOB_RESTARTING": OF_A_JOB,
-        "FLINK_JOB_FAILED": OF_A_JOB,
+        "FLINK_JOBMANAGER": (ExternalDependency(("ZK_QUORUM", "ZK_LEADER"), sign=LEADER_MISSING),),
+        "FLINK_JOB_MISSING": (ExternalDependency(("FLINK_HA_OFF",), sign=JOB_FORGOTTEN),),
+        "FLINK_JOB_RESTARTING": JOB_DEPENDENCIES,
+        "FLINK_JOB_FAILED": JOB_DEPENDENCIES,
         "FLINK_CHECKPOINT_AGE": (
             ExternalDependency(("HDFS_SAFE_MODE", "HDFS_ACTIVE_NAMENODE")),
             ExternalDependency(("ZK_QUORUM",), sign="Failure to finalize"),
         ),
     },
     unseen={
-        "flink": "not looked at in Flink: whether records flow right now (a source's lag: `bdops kafka lag`), what "
-        "a sink has written, most watermarks and late records (the job's page), and jobs that were refused at their "
-        "submission or that Flink has forgotten. `bdops flink log FILE` explains a client's error or an older log"
+        "flink": "Not checked in Flink: source lag (`bdops kafka lag`), sink output, most watermarks and late records, "
+        "and jobs that Flink rejected or forgot. `bdops flink log FILE` explains a client's error or an older log."
     },
 )

@@ -1,223 +1,277 @@
-"""Checks of the cluster itself: JobManagers, their HA, TaskManagers and slots."""
+"""Checks of the cluster itself: JobManagers, high availability, TaskManagers and slots."""
 
 from __future__ import annotations
 
-from bdops.checks.engine import WORTH_A_LOOK, with_step
+from collections.abc import Iterator, Sequence
+
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.flink import facts
-from bdops.components.flink.checks import causes, notices
-from bdops.components.flink.facts import short
+from bdops.components.flink.checks.common import MINUTE_S
+from bdops.components.flink.facts import short_name
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
-from bdops.components.flink.state import NO_LEADER, FlinkState, JobManager
+from bdops.components.flink.state import (
+    NO_LEADER,
+    FlinkState,
+    Job,
+    JobManager,
+)
 from bdops.core.units import format_duration, format_list, plural
-from bdops.logs.check import advice_from_logs, hint_from_logs, log_check
+from bdops.logs.check import exit_hint, log_check, log_hints
 from bdops.logs.matcher import find_exit_cause, find_rule, split_runs
 from bdops.logs.rules import LogRule
 
 LOST = Threshold("lost", "%", 0, 50)
 FREE = Threshold("free", "", 0, None, bad="below")
 SLOT_WAIT_S = 10.0
-"""Slots that are there are given within a second or two."""
-PILED_SLOTS = 4
-"""So many more slots in use on one TaskManager than on another, and at least twice as many, are worth a look."""
-SPREAD = (
-    "Flink fills one TaskManager first. If it is short of CPU, set `taskmanager.load-balance.mode: SLOTS` (before "
-    "1.19 `cluster.evenly-spread-out-slots: true`). That needs a restart of the JobManagers, which without HA "
-    "forget their jobs: stop those first with `bdops flink job stop`. Busy subtasks beside idle "
-    "ones are another matter: too few partitions, or a hot key"
-)
-SILENT = (
-    "it was there a moment ago: it stands still in garbage collection, was killed (`dmesg`), or its host is cut off. "
-    "Its log and its process show which.\nFlink gives it up at `heartbeat.timeout`, and its jobs restart. If it has "
-    "ended: `bdops flink start HOST`"
-)
-TOO_FEW = (
-    "no TaskManager is lost: the jobs need more slots than there are. Add one, stop a job, or lower the job's "
-    "parallelism. Each slot sharing group needs its own slots"
-)
-ALL_IN_USE = "no TaskManager is lost, and all slots are in use (`bdops flink status`): add one, or stop a job"
-NONE_REGISTERED = (
-    "no TaskManager is registered. If one runs, its log says why it does not reach the JobManager: compare "
-    "`jobmanager.rpc.address` and the settings of HA. Else start one"
-)
-LEADER = "the leader"
-WAITS_IN_YARN = (
-    "`bdops yarn check` says what an application waits for: its queue, or room for its master. If it ran before, "
-    "`yarn logs -applicationId ID` has why its JobManager ended"
-)
+"""Available slots are assigned within a second or two."""
+UNEVEN_SLOTS = 4
+METASPACE_PERCENT, GC_PERCENT = 90, 25
+LEADER_MISSING, SINGLE_JOBMANAGER = "no_leader", "single_jobmanager"
 
 
-def _blames(state: FlinkState, one: JobManager) -> tuple[str, ...]:
-    return () if state.on_yarn else (one.name,)
+def _blames(state: FlinkState, jobmanager: JobManager) -> tuple[str, ...]:
+    return () if state.on_yarn else (jobmanager.name,)
 
 
-def judge_jobmanagers(state: FlinkState, limits: Limits) -> Verdict:
-    assert state.jobmanagers is not None
-    every = state.jobmanagers
-    up = [one for one in every if one.answers]
-    covered = not state.on_yarn and (state.jobs is not None or any(one.answers is None for one in every))
-    findings = [
-        Finding(
-            short(one.name),
-            Severity.UNKNOWN if one.answers is None else Severity.WARNING if covered else Severity.CRITICAL,
-            one.error or "it does not answer",
-            _blames(state, one),
-        )
-        for one in every
-        if not one.answers
-    ]
-    findings += (
-        Finding(short(one.name), Severity.WARNING, f"it may be cut off from the leader: {one.cut_off}", (one.name,))
-        for one in every
-        if one.cut_off
-    )
-    summary = f"{len(up)} of {plural(len(every), 'JobManager')} up"
+def check_jobmanagers(state: FlinkState, limits: Limits) -> Verdict:
+    jobmanagers = state.jobmanagers or ()
+    up = [jobmanager for jobmanager in jobmanagers if jobmanager.answers]
+    findings = _unreachable_jobmanagers(state)
+    summary = f"{len(up)} of {plural(len(jobmanagers), 'JobManager')} up"
     if state.on_yarn:
-        findings += [Finding(one.name, Severity.CRITICAL, one.error) for one in up if one.error]
-        summary = summary if every else "no Flink application runs on YARN"
-    elif up and state.jobs is None and (why := state.unread.get("jobs")):
-        text = NO_LEADER if NO_LEADER in why else f"the leader does not tell its jobs: {why}"
-        findings.insert(0, Finding(LEADER, Severity.CRITICAL, text))
-        summary = f"{text}; {summary}"
-    summary += "" if findings else notices.at_versions(state)
-    hint = hint_from_logs(state.logs, LOG_RULES, [one.name for one in every if one.answers is False])
-    if state.on_yarn and any(one.answers is False for one in every):
-        hint = WAITS_IN_YARN
-    return Verdict(summary, tuple(findings), (Metric("jobmanagers_up", len(up)),), hint=hint)
-
-
-def judge_ha(state: FlinkState, limits: Limits) -> Verdict | None:
-    assert state.jobmanagers is not None
-    told = [(jobmanager, jobmanager.setup) for jobmanager in state.jobmanagers if jobmanager.setup]
-    if not told:
-        why = state.unread.get("jobs", "no JobManager tells its configuration")
-        return Verdict(f"not known: {why}", severity=Severity.UNKNOWN) if state.jobmanagers else None
-    several = len(facts.expected(state, JOBMANAGER)) > 1
-    harm = "it is a cluster of its own, and no standby" if several else "all its jobs are gone when it stops"
-    findings = [
-        Finding(
-            short(one.name),
-            Severity.CRITICAL if several else Severity.WARNING,
-            f"HA is off: {harm}",
-            _blames(state, one),
-        )
-        for one, setup in told
-        if setup.ha == "none"
-    ]
-    if findings:
-        return Verdict(f"HA is off on {plural(len(findings), 'JobManager')}", tuple(findings))
-    # Two lists of servers may name one ensemble; two paths are two clusters.
-    if several and len({(setup.ha, (setup.ha_place or "").partition("/")[2]) for _, setup in told}) > 1:
-        apart = (Finding(short(o.name), Severity.CRITICAL, f"its HA is at {s.ha_place}", (o.name,)) for o, s in told)
-        return Verdict("the JobManagers are not one cluster: each has its HA in another place", tuple(apart))
-    return Verdict(f"HA is on, by {format_list(sorted({setup.ha for _, setup in told}))}")
-
-
-def result_file(state: FlinkState, id: str) -> str:
-    """Where Flink keeps the result of a job that it has not cleaned up after, unless `job-result-store.*` says else."""
-    setup = facts.setup_of(state, next((job for job in state.jobs or () if job.id == id), None))
-    storage, cluster = (setup and setup.ha_storage) or "STORAGE_DIR", (setup and setup.cluster_id) or "CLUSTER_ID"
-    return f"{storage.rstrip('/')}/job-result-store/{cluster}/{id}_DIRTY.json"
-
-
-def judge_failover(state: FlinkState, limits: Limits) -> Verdict:
-    findings = tuple(
-        Finding(
-            id,
-            Severity.CRITICAL,
-            f"it failed before it ran, and its result ends each new leader: {result_file(state, id)}",
-        )
-        for id in state.stuck_results or ()
+        findings += [
+            Finding(jobmanager.name, Severity.CRITICAL, jobmanager.error) for jobmanager in up if jobmanager.error
+        ]
+        summary = summary if jobmanagers else "no Flink application is running on YARN"
+    elif up and state.jobs is None and "jobs" in state.unread:
+        findings.insert(0, _leader_finding(state))
+        summary = f"{findings[0].detail}; {summary}"
+    return Verdict(
+        summary,
+        tuple(findings),
+        (Metric("jobmanagers_up", len(up)),),
+        advice=[_diagnose_jobmanagers(state)] if findings else [],
+        notices=[_version_notice(state)],
     )
-    if findings:
-        return Verdict(f"no JobManager can take over, because of {plural(len(findings), 'failed job')}", findings)
-    return Verdict("no result of a failed job is in the way of a new leader")
 
 
-def why_left_out(state: FlinkState) -> dict[str, tuple[LogRule, str]]:
-    """Of the TaskManagers whose logs tell of no end, why they do not register."""
-    told = {}
+def _unreachable_jobmanagers(state: FlinkState) -> list[Finding]:
+    jobmanagers = state.jobmanagers or ()
+    may_have_leader = state.jobs is not None or any(jobmanager.answers is None for jobmanager in jobmanagers)
+    down_severity = Severity.WARNING if may_have_leader and not state.on_yarn else Severity.CRITICAL
+    down = [
+        Finding(
+            short_name(jobmanager.name),
+            Severity.UNKNOWN if jobmanager.answers is None else down_severity,
+            jobmanager.error or "not responding",
+            _blames(state, jobmanager),
+        )
+        for jobmanager in jobmanagers
+        if not jobmanager.answers
+    ]
+    cut_off = [
+        Finding(short_name(one.name), Severity.WARNING, f"may be cut off from the leader: {one.cut_off}", (one.name,))
+        for one in jobmanagers
+        if one.cut_off
+    ]
+    return down + cut_off
+
+
+def _leader_finding(state: FlinkState) -> Finding:
+    if facts.lacks_leader(state):
+        return Finding("the leader", Severity.CRITICAL, NO_LEADER, cause=LEADER_MISSING)
+    return Finding("the leader", Severity.CRITICAL, f"the leader does not report its jobs: {state.unread['jobs']}")
+
+
+def _diagnose_jobmanagers(state: FlinkState) -> Advice | Hint:
+    jobmanagers = state.jobmanagers or ()
+    down = [jobmanager.name for jobmanager in jobmanagers if jobmanager.answers is False]
+    if down and state.on_yarn:
+        return Advice("flink.jobmanager.waits_in_yarn")
+    if down:
+        return exit_hint(state.logs, LOG_RULES, down) or Advice("flink.jobmanager.down", server=down[0])
+    if facts.lacks_leader(state):
+        return Advice("flink.jobmanager.no_leader")
+    if any(jobmanager.cut_off for jobmanager in jobmanagers):
+        return Advice("flink.jobmanager.cut_off")
+    if any(jobmanager.answers is None for jobmanager in jobmanagers):
+        return Advice("check.query_failed", target=f"{state.cluster}/flink")
+    return Advice("flink.jobmanager.not_reporting")
+
+
+def _version_notice(state: FlinkState) -> Advice | None:
+    """Report mixed minor versions. On YARN, each application brings its own version."""
+    versions = sorted({jobmanager.version for jobmanager in state.jobmanagers or () if jobmanager.version})
+    mixed = len({tuple(version.split(".")[:2]) for version in versions}) > 1
+    return Advice("flink.jobmanager.mixed_versions", versions=versions) if mixed and not state.on_yarn else None
+
+
+def check_ha(state: FlinkState, limits: Limits) -> Verdict | None:
+    setups = {jobmanager: jobmanager.setup for jobmanager in state.jobmanagers or () if jobmanager.setup}
+    if not setups:
+        reason = state.unread.get("jobs", "no JobManager reports its configuration")
+        advice = [Advice("flink.ha.unknown")]
+        return Verdict(f"unknown: {reason}", severity=Severity.UNKNOWN, advice=advice) if state.jobmanagers else None
+    several = len(facts.expected(state, JOBMANAGER)) > 1
+    if off := [
+        _ha_off(state, jobmanager, several=several) for jobmanager, setup in setups.items() if setup.ha == "none"
+    ]:
+        return Verdict(f"HA is off on {plural(len(off), 'JobManager')}", tuple(off), advice=[Advice("flink.ha.off")])
+    if several and len({facts.ha_identity(setup) for setup in setups.values()}) > 1:
+        findings = tuple(
+            Finding(
+                short_name(jobmanager.name), Severity.CRITICAL, f"its HA is at {setup.ha_place}", (jobmanager.name,)
+            )
+            for jobmanager, setup in setups.items()
+        )
+        summary = "the JobManagers are separate clusters, because their HA settings differ"
+        return Verdict(summary, findings, advice=[Advice("flink.ha.differs")])
+    return Verdict(f"HA is on, using {format_list(sorted({setup.ha for setup in setups.values()}))}")
+
+
+def _ha_off(state: FlinkState, jobmanager: JobManager, *, several: bool) -> Finding:
+    name, blames = short_name(jobmanager.name), _blames(state, jobmanager)
+    if several:
+        return Finding(name, Severity.CRITICAL, "HA is off, so it is a separate cluster and not a standby", blames)
+    detail = "HA is off, so all its jobs are lost when it stops"
+    return Finding(name, Severity.WARNING, detail, blames, cause=SINGLE_JOBMANAGER)
+
+
+def check_failover(state: FlinkState, limits: Limits) -> Verdict:
+    files = {job_id: facts.result_file(state, job_id) for job_id in state.stuck_results or ()}
+    if not files:
+        return Verdict("no result of a failed job blocks a failover")
+    findings = tuple(
+        Finding(job_id, Severity.CRITICAL, f"failed before it ran, and its result crashes each new leader: {file}")
+        for job_id, file in files.items()
+    )
+    summary = f"no JobManager can take over, because of {plural(len(findings), 'failed job')}"
+    return Verdict(summary, findings, advice=[Advice("flink.failover.dirty_result")])
+
+
+def registration_errors(state: FlinkState) -> dict[str, tuple[LogRule, str]]:
+    """Return the log rule and line that show why each running TaskManager does not register."""
+    errors = {}
     for log in state.logs or ():
-        run = split_runs(log.lines or (), LOG_RULES)[-1]
-        ended = find_exit_cause(run, LOG_RULES) or any(LOG_RULES.stopped in line for line in run)
-        if not ended and (found := find_rule(run, LOG_RULES.group("not_serving"))):
-            told[log.name] = found
-    return told
+        last_run = split_runs(log.lines or (), LOG_RULES)[-1]
+        exited = find_exit_cause(last_run, LOG_RULES) or any(LOG_RULES.stopped in line for line in last_run)
+        if not exited and (match := find_rule(last_run, LOG_RULES.group("not_serving"))):
+            errors[log.name] = match
+    return errors
 
 
-def judge_taskmanagers(state: FlinkState, limits: Limits) -> Verdict | None:
-    assert state.taskmanagers is not None
-    expected, lost = facts.expected(state, TASKMANAGER), facts.lost(state)
-    working = facts.working(state)
-    count = Metric("taskmanagers", len(working))
+def check_taskmanagers(state: FlinkState, limits: Limits) -> Verdict:
+    expected, lost = facts.expected(state, TASKMANAGER), facts.lost_taskmanagers(state)
+    working = facts.working_taskmanagers(state)
+    count, notices = Metric("taskmanagers", len(working)), list(_taskmanager_notices(state))
     if not expected:
-        summary = f"{plural(len(working), 'TaskManager')} registered; the inventory names none"
-        return Verdict(summary + notices.at_taskmanagers(state), metrics=(count,))
-    share = 100 * len(lost) / len(expected)
-    severity = limits[LOST.name].severity(share)
-    findings = [Finding(short(name), severity, f"it {why}", (name,)) for name, why in lost.items()]
-    strangers = [one.host or one.id for one in working if one.instance is None]
+        summary = f"{plural(len(working), 'TaskManager')} registered; the inventory lists none"
+        return Verdict(summary, metrics=(count,), notices=notices)
+    percent = 100 * len(lost) / len(expected)
+    severity = limits[LOST.name].severity(percent)
+    findings = tuple(Finding(short_name(name), severity, f"it {reason}", (name,)) for name, reason in lost.items())
+    unlisted = [taskmanager.host or taskmanager.id for taskmanager in working if taskmanager.instance is None]
     summary = f"{len(expected) - len(lost)} of {plural(len(expected), 'TaskManager')} working"
-    summary += f"; not in the inventory: {format_list(strangers, 4)}" if strangers else ""
-    summary += "" if lost else notices.at_taskmanagers(state)
-    hint = hint_from_logs(state.logs, LOG_RULES, lost) or advice_from_logs(why_left_out(state))
-    if lost and strangers and not hint:
-        hint = "Is one of those that the inventory does not have the same host by another name? Then set `server_name`"
-    if lost and not hint and lost.keys() <= {taskmanager.instance for taskmanager in state.taskmanagers}:
-        hint = SILENT
-    metrics = (count, limits[LOST.name].metric(round(share, 1), "taskmanagers_lost"))
-    return Verdict(summary, tuple(findings) if severity is not Severity.OK else (), metrics, hint=hint)
+    if unlisted:
+        summary += f"; not in the inventory: {format_list(unlisted, 4)}"
+    return Verdict(
+        summary,
+        () if severity is Severity.OK else findings,
+        (count, limits[LOST.name].metric(round(percent, 1), "taskmanagers_lost")),
+        advice=[_diagnose_lost(state, list(lost), unlisted)] if lost else [],
+        notices=notices,
+    )
 
 
-def judge_slots(state: FlinkState, limits: Limits) -> Verdict:
-    working, lost = facts.working(state), tuple(facts.lost(state))
-    if any(one.slots is None or one.free_slots is None for one in working):
-        return Verdict("not known: a TaskManager's slots are not told", severity=Severity.UNKNOWN)
-    total, free = sum(one.slots or 0 for one in working), sum(one.free_slots or 0 for one in working)
+def _diagnose_lost(state: FlinkState, lost: Sequence[str], unlisted: Sequence[str]) -> Advice | Hint:
+    if logged := exit_hint(state.logs, LOG_RULES, lost) or next(iter(log_hints(registration_errors(state))), None):
+        return logged
+    if unlisted:
+        return Advice("flink.taskmanager.other_name")
+    if set(lost) <= {taskmanager.instance for taskmanager in state.taskmanagers or ()}:
+        return Advice("flink.taskmanager.no_heartbeat", servers=[short_name(name) for name in lost])
+    return Advice("flink.taskmanager.down", server=lost[0])
+
+
+def _taskmanager_notices(state: FlinkState) -> Iterator[Advice]:
+    silent = [taskmanager.id for taskmanager in state.taskmanagers or () if facts.is_silent(state, taskmanager)]
+    if silent and not facts.lost_taskmanagers(state):
+        yield Advice("flink.taskmanager.no_heartbeat", servers=silent)
+    if leaked := _hosts_with_leaked_slots(state):
+        yield Advice("flink.taskmanager.leaked_slots", hosts=leaked)
+    if state.jvms and (state.jvms.metaspace_percent or 0) >= METASPACE_PERCENT:
+        yield Advice("flink.taskmanager.metaspace", percent=state.jvms.metaspace_percent)
+    if state.jvms and (state.jvms.gc_percent or 0) >= GC_PERCENT:
+        yield Advice("flink.taskmanager.garbage_collection", percent=state.jvms.gc_percent)
+
+
+def _hosts_with_leaked_slots(state: FlinkState) -> list[str]:
+    working = facts.working_taskmanagers(state)
+    idle = state.jobs is not None and all(job.ended and job.in_state_s >= MINUTE_S for job in state.jobs)
+    if not idle or any(taskmanager.free_slots is None for taskmanager in working):
+        return []
+    return [taskmanager.host or taskmanager.id for taskmanager in working if taskmanager.used_slots > 0]
+
+
+def check_slots(state: FlinkState, limits: Limits) -> Verdict:
+    working, lost = facts.working_taskmanagers(state), tuple(facts.lost_taskmanagers(state))
+    if any(taskmanager.slots is None or taskmanager.free_slots is None for taskmanager in working):
+        advice = Advice("check.not_reported", code="FLINK_SLOTS", subject=f"{state.cluster}/flink")
+        return Verdict("unknown: a TaskManager does not report its slots", severity=Severity.UNKNOWN, advice=[advice])
+    total, free = facts.count_slots(state)
+    waiting = [] if free else [job for job in facts.streaming_jobs(state) if _waits_for_slots(job)]
     findings = [
         Finding(
             job.name,
             Severity.CRITICAL,
-            f"{job.tasks_waiting or 'its'} tasks wait for slots, for {format_duration(job.in_state_s)} now",
+            f"{job.tasks_waiting or 'its'} tasks wait for slots, for {format_duration(job.in_state_s)}",
             lost,
         )
-        for job in facts.streaming(state)
-        # The adaptive scheduler has no tasks before it has slots.
-        if not free and (job.tasks_waiting or job.state == "CREATED") and job.in_state_s >= SLOT_WAIT_S
+        for job in waiting
     ]
-    setup = facts.setup(state)
-    hint = None
-    if findings and not lost:
-        hint = causes.NONE_COMES if setup and setup.elastic else TOO_FEW if facts.expected(state, TASKMANAGER) else None
-    severity = Severity.OK if setup and setup.elastic else limits[FREE.name].severity(free)
+    severity = Severity.OK if facts.is_elastic(state) else limits[FREE.name].severity(free)
     if severity is not Severity.OK and not findings:
         findings.append(Finding("slots", severity, "no job could move if a TaskManager failed", lost))
-        if not lost and facts.expected(state, TASKMANAGER):
-            hint = ALL_IN_USE
-    if findings and not working and not facts.expected(state, TASKMANAGER):
-        hint = hint or NONE_REGISTERED
-    metrics = (limits[FREE.name].metric(free, "slots_free"), Metric("slots", total))
-    summary = f"{free} of {plural(total, 'slot')} free" + ("" if findings else _piled(state))
-    return Verdict(summary, tuple(findings), metrics, hint=hint)
+    return Verdict(
+        f"{free} of {plural(total, 'slot')} free",
+        tuple(findings),
+        (limits[FREE.name].metric(free, "slots_free"), Metric("slots", total)),
+        advice=[_diagnose_slots(state, waiting)],
+        notices=[_uneven_slots_notice(state)],
+    )
 
 
-def _piled(state: FlinkState) -> str:
-    used = {one: (one.slots or 0) - (one.free_slots or 0) for one in facts.working(state)}
-    most = max(used, key=used.__getitem__, default=None)
-    least = min((one for one in used if one.free_slots), key=used.__getitem__, default=None)
-    if not most or not least or used[most] < max(used[least] + PILED_SLOTS, 2 * used[least]):
-        return ""
-    said = f"{used[most]} slots are in use on {most.host or most.id}, and {used[least]} on {least.host or least.id}"
-    jobs = format_list((job.name for job in facts.live(state)), 8)
-    return with_step(WORTH_A_LOOK + said + f"; the cluster runs {jobs}" * bool(jobs), SPREAD)
+def _waits_for_slots(job: Job) -> bool:
+    # With the adaptive scheduler, a job has no tasks until it has slots.
+    return bool(job.tasks_waiting or job.state == "CREATED") and job.in_state_s >= SLOT_WAIT_S
+
+
+def _diagnose_slots(state: FlinkState, waiting: Sequence[Job]) -> Advice:
+    if lost := facts.lost_taskmanagers(state):
+        return Advice("flink.taskmanager.down", server=next(iter(lost)))
+    if waiting and facts.is_elastic(state):
+        return Advice("flink.slots.not_provisioned", job=waiting[0].name)
+    if not facts.working_taskmanagers(state):
+        return Advice("flink.slots.no_taskmanager")
+    return Advice("flink.slots.none_free", job=waiting[0].name) if waiting else Advice("flink.slots.no_spare")
+
+
+def _uneven_slots_notice(state: FlinkState) -> Advice | None:
+    working = facts.working_taskmanagers(state)
+    most = max((taskmanager.used_slots for taskmanager in working), default=0)
+    least = min((taskmanager.used_slots for taskmanager in working if taskmanager.free_slots), default=None)
+    if least is None or most < max(least + UNEVEN_SLOTS, 2 * least):
+        return None
+    return Advice("flink.slots.uneven", most=most, least=least)
 
 
 CHECKS = (
-    Check("FLINK_JOBMANAGER", judge_jobmanagers, needs=("jobmanagers",), uses=("jobs", "logs")),
-    log_check("FLINK_SERVER_LOG", LOG_RULES, Severity.WARNING, running=why_left_out),
-    Check("FLINK_HA_OFF", judge_ha, needs=("jobmanagers",)),
-    Check("FLINK_FAILOVER", judge_failover, needs=("stuck_results",)),
-    Check("FLINK_TASKMANAGERS", judge_taskmanagers, needs=("taskmanagers",), uses=("logs",), thresholds=(LOST,)),
-    Check("FLINK_SLOTS", judge_slots, needs=("taskmanagers", "jobs"), thresholds=(FREE,)),
+    Check("FLINK_JOBMANAGER", check_jobmanagers, needs=("jobmanagers",), uses=("jobs", "logs")),
+    log_check("FLINK_SERVER_LOG", LOG_RULES, Severity.WARNING, running=registration_errors),
+    Check("FLINK_HA_OFF", check_ha, needs=("jobmanagers",)),
+    Check("FLINK_FAILOVER", check_failover, needs=("stuck_results",)),
+    Check("FLINK_TASKMANAGERS", check_taskmanagers, needs=("taskmanagers",), uses=("logs",), thresholds=(LOST,)),
+    Check("FLINK_SLOTS", check_slots, needs=("taskmanagers", "jobs"), thresholds=(FREE,)),
 )

@@ -57,4 +57,4 @@ def _enter_yarn(instance: Instance, timeout_s: float) -> str:
         return f"a ResourceManager, {rest.get('/ws/v1/cluster/info').get('clusterInfo', {}).get('haState')}"
 
 
-DOORS = Endpoints(of=ports, signatures=SIGNS)
+ENDPOINTS = Endpoints(of=ports, signatures=SIGNS)

@@ -56,7 +56,7 @@ def with_details(
         job = replace(job, batch=job.batch or parse.takes_turns(job))
         if restarts is not None:
             job = parse.with_config(job, rest.get(f"/jobs/{job.id}/config"), restarts_by_default=restarts)
-        if pressure and job.whole and not job.batch:
+        if pressure and job.all_tasks_running and not job.batch:
             wait_until = min(began + METRICS_WAIT_S, (began + until) / 2)
             if told := _with_metrics(rest, job.id, wait_until):
                 pages[job.id] = told

@@ -16,7 +16,7 @@ from bdops.cli.snapshots import Destination, Snapshots, snapshots_app
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
-    from bdops.components.flink.snapshots.repository import FlinkVault
+    from bdops.components.flink.snapshots.repository import SavepointRepository
     from bdops.components.flink.state import FlinkState
     from bdops.core.plan import Target
     from bdops.snapshots.planning import RequestInfo
@@ -46,7 +46,7 @@ def _change(
     ctx: typer.Context,
     command: str,
     selector: str | None,
-    plan: Callable[[FlinkVault, FlinkState, RequestInfo], Sequence[Target]],
+    plan: Callable[[SavepointRepository, FlinkState, RequestInfo], Sequence[Target]],
     risks: list[str] | None = None,
     destination: str | None = None,
 ) -> None:
@@ -143,7 +143,7 @@ def create(
     """
     from bdops.components.flink.snapshots.planning import creations, failed_jobs
 
-    def plan(vault: FlinkVault, state: FlinkState, asked: RequestInfo) -> Sequence[Target]:
+    def plan(vault: SavepointRepository, state: FlinkState, asked: RequestInfo) -> Sequence[Target]:
         get_session(ctx).leave_out({} if job else failed_jobs(state))
         return creations(vault, state, job or (), name, asked)
 

@@ -19,7 +19,7 @@ from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.snapshots import planning, restore
 from bdops.components.flink.snapshots.arguments import START, STOP, TRY_JAR, OfList, Saving, Starting
 from bdops.components.flink.snapshots.create import failure_of
-from bdops.components.flink.snapshots.repository import FlinkVault
+from bdops.components.flink.snapshots.repository import SavepointRepository
 from bdops.components.flink.state import FlinkState
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
@@ -50,7 +50,7 @@ WAY_BACK = {
 }
 
 
-class FlinkActor(BaseDriver):
+class FlinkDriver(BaseDriver):
     """See core.actor.Actor. A cluster has no id of its own: it is known by its name in the inventory."""
 
     component = "flink"
@@ -65,8 +65,8 @@ class FlinkActor(BaseDriver):
         self._seen: object = None
         self._changed_at = -math.inf
 
-    def vault(self, destination: str | None = None) -> FlinkVault:
-        return FlinkVault.of(destination, self.cluster, self.neighbours)
+    def vault(self, destination: str | None = None) -> SavepointRepository:
+        return SavepointRepository.of(destination, self.cluster, self.neighbours)
 
     def read(self, *, timeout_s: float) -> FlinkState:
         state = read_state(self.deployment, timeout_s=timeout_s, readings=gates.READINGS)
@@ -98,7 +98,7 @@ class FlinkActor(BaseDriver):
             return silent
         if state.taskmanagers is None and self._changed_at == -math.inf:
             return silent | dict.fromkeys(gates.up(state, TASKMANAGER), "no leader tells whether it is registered")
-        return silent | {name: f"it {why}" for name, why in facts.lost(state).items()}
+        return silent | {name: f"it {why}" for name, why in facts.lost_taskmanagers(state).items()}
 
     def leads(self, state: FlinkState, instance: str) -> bool | None:
         return state.leader == instance if state.leader else None
@@ -198,7 +198,7 @@ class FlinkActor(BaseDriver):
             return None if open_pages else True
 
         try:
-            for job in (job for job in hit if job.whole and facts.rhythm_s(job)):
+            for job in (job for job in hit if job.all_tasks_running and facts.checkpoint_period_s(job)):
                 if page := restore.ask_for_checkpoint(self.cluster, job.id):
                     open_pages[page] = job.name
             self.cluster.until(context, "new checkpoints", look, context.timeout_s)

@@ -56,7 +56,7 @@ def consequences(state: FlinkState, instances: Collection[str], verb: str) -> tu
     if verb == "start":
         return ()
     said = []
-    jobs = facts.live(state)
+    jobs = facts.live_jobs(state)
     if moving := gates.hit_by(state, gates.up(state, TASKMANAGER).intersection(instances)):
         said.append(
             f"{plural(len(moving), 'job')} ({format_list((job.name for job in moving), 4)}) will restart from a new "
@@ -76,16 +76,16 @@ def baseline(state: FlinkState) -> dict[str, Any]:
     the number of their newest checkpoint."""
 
     def is_steady(job: Job) -> bool:
-        return job.whole and not any(f.age_s < TROUBLED_S and not f.planned for f in job.failures or ())
+        return job.all_tasks_running and not any(f.age_s < TROUBLED_S and not f.planned for f in job.failures or ())
 
-    jobs, setup = facts.streaming(state), facts.setup(state)
+    jobs, setup = facts.streaming_jobs(state), facts.setup(state)
     return {
         "wounded": [job.id for job in jobs if not is_steady(job)],
         "ha": bool(setup and setup.ha != "none"),
         "jobs": {
             job.id: {"name": job.name, "checkpoint": newest.id if (newest := facts.newest_state(job)) else 0}
             for job in jobs
-            if is_steady(job) and facts.rhythm_s(job) and job.restarts is not False
+            if is_steady(job) and facts.checkpoint_period_s(job) and job.restarts is not False
         },
     }
 
@@ -106,12 +106,12 @@ def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[s
     for id, then in before.get("jobs", {}).items():
         job = now.get(id)
         # Somebody may have ended it meanwhile, or started it anew.
-        if (job and job.state in ("FINISHED", "CANCELED")) or (job is None and facts.live(state, then["name"])):
+        if (job and job.state in ("FINISHED", "CANCELED")) or (job is None and facts.live_jobs(state, then["name"])):
             continue
         if job is None:
             return pending(f"job {then['name']}: Flink does not know it any more")
-        if not job.whole and not (job.ended and facts.live(state, job.name)):
-            return pending(f"job {job.name}: it {facts.doing(job)}")
+        if not job.all_tasks_running and not (job.ended and facts.live_jobs(state, job.name)):
+            return pending(f"job {job.name}: it {facts.describe_activity(job)}")
         newest = facts.newest_state(job)
         if not job.ended and (newest.id if newest else 0) < then["checkpoint"]:
             return pending(

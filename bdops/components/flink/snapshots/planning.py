@@ -19,7 +19,7 @@ from bdops.components.flink.settings import JobSettings
 from bdops.components.flink.snapshots import sessions
 from bdops.components.flink.snapshots.arguments import START, STOP, TRY_JAR, Launch, Saving, Starting
 from bdops.components.flink.snapshots.catalog import JOB, JOB_ID, PARALLELISM, PATH, of_job
-from bdops.components.flink.snapshots.repository import FlinkVault
+from bdops.components.flink.snapshots.repository import SavepointRepository
 from bdops.components.flink.snapshots.restore import program_args, same_place, sha256_of
 from bdops.components.flink.snapshots.selection import Newest, newest_state, rivals, run_ids
 from bdops.components.flink.state import DRILL_MARK, FlinkState, Job, Setup
@@ -69,7 +69,7 @@ def _require_reach(state: FlinkState, application: str | None) -> None:
 
 def find_job(state: FlinkState, word: str) -> Job:
     """The live job of this name or id, or with an id that begins so. Raises UsageError."""
-    jobs = facts.live(state)
+    jobs = facts.live_jobs(state)
     found = [job for job in jobs if job.name == word] or [j for j in jobs if len(word) >= 6 and j.id.startswith(word)]
     if len(found) == 1:
         return found[0]
@@ -84,13 +84,15 @@ def find_job(state: FlinkState, word: str) -> Job:
     raise UsageError(f"no job {word!r} runs", hint=hint, code="FLINK_NO_JOB")
 
 
-def _saving(vault: FlinkVault, state: FlinkState, job: Job, asked: RequestInfo, name: str | None = None) -> Saving:
+def _saving(
+    vault: SavepointRepository, state: FlinkState, job: Job, asked: RequestInfo, name: str | None = None
+) -> Saving:
     _require_reach(state, job.jobmanager)
     folder = vault.cluster.settings.savepoint_dir or (facts.setup_of(state, job) or Setup()).savepoint_dir
     if not folder:
         hint = "set `savepoint_dir` of flink in the inventory"
         raise ConfigError("the cluster has no folder for savepoints", hint=hint, code="FLINK_NO_SAVEPOINT_DIR")
-    beside = tuple(other.id for other in facts.live(state, job.name) if other.id != job.id)
+    beside = tuple(other.id for other in facts.live_jobs(state, job.name) if other.id != job.id)
     alone = not beside
     plain = re.sub(r"[^A-Za-z0-9_]+", "-", job.name).strip("-")[:100] or "job"
     # Two names may be one when they are made plain.
@@ -121,7 +123,7 @@ def _require_jars(state: FlinkState) -> None:
         )
 
 
-def _launch(vault: FlinkVault, state: FlinkState, job: str, wishes: Wishes, *, drill: bool = False) -> Launch:
+def _launch(vault: SavepointRepository, state: FlinkState, job: str, wishes: Wishes, *, drill: bool = False) -> Launch:
     declared = vault.cluster.settings.jobs
     if job not in declared:
         near = get_close_matches(job, declared, n=1)
@@ -147,7 +149,7 @@ def _launch(vault: FlinkVault, state: FlinkState, job: str, wishes: Wishes, *, d
     )
 
 
-def _placed(vault: FlinkVault, state: FlinkState, launch: Launch, path: str | None) -> Launch:
+def _placed(vault: SavepointRepository, state: FlinkState, launch: Launch, path: str | None) -> Launch:
     """On YARN with its session."""
     settings = vault.cluster.settings
     session = sessions.session_for(state, launch, settings.jobs[launch.job].application, path, settings.applications)
@@ -156,11 +158,11 @@ def _placed(vault: FlinkVault, state: FlinkState, launch: Launch, path: str | No
 
 
 def creations(
-    vault: FlinkVault, state: FlinkState, words: Sequence[str], name: str | None, asked: RequestInfo
+    vault: SavepointRepository, state: FlinkState, words: Sequence[str], name: str | None, asked: RequestInfo
 ) -> list[Target]:
     """A savepoint of each job that is named; by default of the inventory's that run, or without any of all."""
     require_acts(state)
-    every = [job for job in facts.streaming(state) if job.name in state.declared or not state.declared]
+    every = [job for job in facts.streaming_jobs(state) if job.name in state.declared or not state.declared]
     if not words and (not state.declared or set(state.declared) - {job.name for job in every}):
         sessions.require_told(state)
     jobs = list(dict.fromkeys(find_job(state, word) for word in words)) or every
@@ -169,7 +171,9 @@ def creations(
     if name and len(jobs) > 1:
         raise UsageError(f"--name is for one savepoint, and these are {len(jobs)} jobs", hint="name one job")
     # The gate may wait long for a job that is not steady.
-    savings = [_saving(vault, state, job, asked, name) for job in sorted(jobs, key=lambda job: not job.whole)]
+    savings = [
+        _saving(vault, state, job, asked, name) for job in sorted(jobs, key=lambda job: not job.all_tasks_running)
+    ]
     return [
         Target(
             name=s.id,
@@ -210,13 +214,15 @@ def _start_target(starting: Starting, source: str) -> Target:
     return Target(name=f"start {launch.job}", acts=(GATE, START), rank=1, role="job", note=note, args=as_json(starting))
 
 
-def stopping(vault: FlinkVault, state: FlinkState, word: str, asked: RequestInfo) -> list[Target]:
+def stopping(vault: SavepointRepository, state: FlinkState, word: str, asked: RequestInfo) -> list[Target]:
     require_acts(state)
     _require_jars(state)
     return [_stop_target(state, _saving(vault, state, find_job(state, word), asked))]
 
 
-def upgrading(vault: FlinkVault, state: FlinkState, word: str, wishes: Wishes, asked: RequestInfo) -> list[Target]:
+def upgrading(
+    vault: SavepointRepository, state: FlinkState, word: str, wishes: Wishes, asked: RequestInfo
+) -> list[Target]:
     """Try the jar, stop with a savepoint, start from that."""
     require_acts(state)
     sessions.require_told(state)
@@ -231,27 +237,27 @@ def upgrading(vault: FlinkVault, state: FlinkState, word: str, wishes: Wishes, a
 
 
 def starting(
-    vault: FlinkVault, state: FlinkState, job: str, wishes: Wishes, source: str | None, *, fresh: bool
+    vault: SavepointRepository, state: FlinkState, job: str, wishes: Wishes, source: str | None, *, fresh: bool
 ) -> list[Target]:
     """Start a job from its newest state, from the savepoint or path `source`, or `fresh`. Nothing for one that runs."""
     require_acts(state)
     sessions.require_told(state)
-    if ending := next((one for one in facts.live(state, job) if one.state in ("CANCELLING", "FAILING")), None):
+    if ending := next((one for one in facts.live_jobs(state, job) if one.state in ("CANCELLING", "FAILING")), None):
         hint = "try again when it has ended: `bdops flink jobs` shows that"
         raise Refused(f"{job} is {ending.state}", where=ending.id, hint=hint, code="FLINK_JOB_UNSTEADY")
     launch = _launch(vault, state, job, wishes)
-    if facts.live(state, job) and not (source or fresh or wishes != Wishes()):
+    if facts.live_jobs(state, job) and not (source or fresh or wishes != Wishes()):
         return []
     records, named = of_job(vault.files.records(), job), source is not None
     runs = vault.ended_runs(job)
     newest, several = newest_state(records, runs), rivals(records, runs)
     if state.on_yarn and (unseen := _unseen_run(vault, state, job, records, runs)):
         newest, several = unseen, {}
-    if several and not (fresh or facts.live(state, job) or any(record.id == source for record in records)):
+    if several and not (fresh or facts.live_jobs(state, job) or any(record.id == source for record in records)):
         newest, source = _chosen(job, several, source, newest)
     if fresh or source:
         path = None if fresh else source if "/" in (source or "") else find_good(records, source).state[PATH]
-    elif facts.live(state, job):
+    elif facts.live_jobs(state, job):
         path = None  # the gate refuses
     elif newest and newest.path:
         path = newest.path
@@ -266,7 +272,7 @@ def starting(
     if newest and not any(same_place(one.path, path) for one in (newest, *several.values())):
         older = f"its newest state is {newest.words}" if newest.path else newest.words
     launch = replace(launch, parallelism=launch.parallelism or _last_parallelism(vault, record, records, runs, newest))
-    live = facts.live(state, job)
+    live = facts.live_jobs(state, job)
     found = Starting(
         launch=replace(launch, application=live[0].jobmanager) if live else _placed(vault, state, launch, path),
         destination=vault.destination,
@@ -283,7 +289,7 @@ def starting(
 
 
 def _last_parallelism(
-    vault: FlinkVault,
+    vault: SavepointRepository,
     source: SnapshotRecord | None,
     records: Sequence[SnapshotRecord],
     runs: Sequence[Job],
@@ -301,7 +307,7 @@ def _last_parallelism(
 
 
 def _unseen_run(
-    vault: FlinkVault, state: FlinkState, job: str, records: Sequence[SnapshotRecord], runs: Sequence[Job]
+    vault: SavepointRepository, state: FlinkState, job: str, records: Sequence[SnapshotRecord], runs: Sequence[Job]
 ) -> Newest | None:
     """In application mode a job is started by hand, and forgotten when it ends. Only the application's name tells."""
     known = [record.taken_at for record in records if record.good]
@@ -333,7 +339,7 @@ def _chosen(
 
 
 def drilling(
-    vault: FlinkVault, state: FlinkState, savepoint: str | None, wishes: Wishes, asked: RequestInfo
+    vault: SavepointRepository, state: FlinkState, savepoint: str | None, wishes: Wishes, asked: RequestInfo
 ) -> list[Target]:
     """Start a job of its own from a savepoint, see all tasks run, and end it. By default the newest of each job that
     has `drill_args`."""
@@ -375,7 +381,7 @@ def has_ended_on_purpose(state: FlinkState, saving: Saving) -> bool:
 
 
 def _before_savepoint(state: FlinkState, saving: Saving, *, stops: bool) -> Iterator[Reason]:
-    job = next((j for j in facts.live(state) if (j.id, j.jobmanager) == (saving.job_id, saving.application)), None)
+    job = next((j for j in facts.live_jobs(state) if (j.id, j.jobmanager) == (saving.job_id, saving.application)), None)
     if not stops and has_ended_on_purpose(state, saving):
         return
     if job is None:
@@ -387,8 +393,8 @@ def _before_savepoint(state: FlinkState, saving: Saving, *, stops: bool) -> Iter
         yield Reason(
             rule=gates.LOCAL_STATE, verdict=Permission.UNKNOWN, objects=(job.name,), harm=harm, acceptable=True
         )
-    if not job.whole:
-        harm = f"it {facts.doing(job)}, and Flink writes a savepoint only while all run"
+    if not job.all_tasks_running:
+        harm = f"it {facts.describe_activity(job)}, and Flink writes a savepoint only while all run"
         yield Reason(rule=gates.UNSTEADY, verdict=Permission.WAIT, objects=(job.name,), harm=harm)
     if stops and (old := gates.old_checkpoint(job)):
         harm = f"{old}: the savepoint may fail too, and the job go back so far"
@@ -431,14 +437,14 @@ def _untold(state: FlinkState, only: str | None = None) -> Iterator[Reason]:
 
 def _twice(state: FlinkState, name: str, own: str) -> Iterator[Reason]:
     yield from _untold(state)
-    if others := [job.id for job in facts.live(state, name) if job.id != own]:
+    if others := [job.id for job in facts.live_jobs(state, name) if job.id != own]:
         harm = f"it runs as {format_list(others, 3)}: there would be two. `bdops flink job upgrade` replaces a job"
         yield Reason(rule=gates.TWICE, verdict=Permission.REFUSE, objects=(name,), harm=harm)
 
 
 def _room(state: FlinkState, launch: Launch, freed: str | None = None) -> Iterator[Reason]:
     """Whether the job finds a slot for each of its parallel tasks. `freed`: the job that makes room for it."""
-    setup, working = facts.setup(state), facts.working(state)
+    setup, working = facts.setup(state), facts.working_taskmanagers(state)
     elastic = state.on_yarn or (setup and setup.elastic)
     if elastic or any(one.free_slots is None or (freed and one.jobs is None) for one in working):
         return

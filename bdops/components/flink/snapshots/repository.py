@@ -59,7 +59,7 @@ REMEMBERED_S = 600.0
 
 
 @dataclass(frozen=True, slots=True)
-class FlinkVault:
+class SavepointRepository:
     """See snapshots.record.Vault. `files` is the list; the savepoints themselves are where Flink has written them."""
 
     files: SnapshotDirectory
@@ -67,7 +67,9 @@ class FlinkVault:
     neighbours: Sequence[Deployment] = ()
 
     @classmethod
-    def of(cls, folder: str | None, cluster: FlinkCluster, neighbours: Sequence[Deployment] = ()) -> FlinkVault:
+    def of(
+        cls, folder: str | None, cluster: FlinkCluster, neighbours: Sequence[Deployment] = ()
+    ) -> SavepointRepository:
         name, given = cluster.deployment.cluster, folder or cluster.settings.snapshot_dir
         where = Path(given).expanduser().absolute() if given else default_directory(name, "flink")
         return cls(SnapshotDirectory(where, "flink", name), cluster, neighbours)

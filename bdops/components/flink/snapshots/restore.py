@@ -9,11 +9,11 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
-from bdops.components.flink.checks.failures import reason
+from bdops.components.flink.checks.failures import describe_failure
 from bdops.components.flink.client.cluster import ASK_S, ApplicationEnded, FlinkCluster
 from bdops.components.flink.client.rest import Rejected, Rest, unreadable_jar
 from bdops.components.flink.collect.parse import Json, root_cause
-from bdops.components.flink.facts import doing
+from bdops.components.flink.facts import describe_activity
 from bdops.components.flink.gates import DRILL_COMMITS, MAX_PARALLELISM
 from bdops.components.flink.settings import JobSettings
 from bdops.components.flink.snapshots.arguments import Launch
@@ -223,7 +223,7 @@ def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, cont
 
     def look() -> bool | None:
         job = _alive(cluster, launch)
-        if job is None or not (job.whole or job.ended):
+        if job is None or not (job.all_tasks_running or job.ended):
             return None
         found = cluster.checkpoints(job.id)
         restored = found.restored
@@ -281,12 +281,12 @@ def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
     if job is None or job.state in ("FINISHED", "INITIALIZING"):
         return job
     failures = [failure for failure in cluster.failures(job.id) if not failure.planned]
-    why = f": {reason(failures[0])}" if failures else ""
+    why = f": {describe_failure(failures[0])}" if failures else ""
     if job.ended and not has_worked(cluster.checkpoints(job.id)):
         raise _not_started(launch, f"{launch.job} is {job.state}{why}")
     if job.ended or (len(failures) >= MOST_FAILURES and not cluster.checkpoints(job.id).completed):
         raise OperationFailed(
-            f"{launch.job} {doing(job)}" + ("" if job.ended else f", and has failed {len(failures)} times") + why,
+            f"{launch.job} {describe_activity(job)}" + ("" if job.ended else f", and has failed {len(failures)} times") + why,
             where=launch.job_id,
             hint="if the cause is outside, mend it and `bdops jobs resume`. Else cancel it (`flink cancel ID`), "
             f"`bdops jobs abort`, and `{command('bdops flink job start', launch.job, '--jar', 'OLD_JAR')}`",

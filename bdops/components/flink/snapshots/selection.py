@@ -105,7 +105,7 @@ def why_needed(record: SnapshotRecord, records: Sequence[SnapshotRecord], live: 
         restored = job.checkpoints and job.checkpoints.restored
         if job.id == record.state.get(STARTED_AS) or (restored and same_place(restored.path, record.state.get(PATH))):
             return f"job {job.id} was started from it"
-        if job.name == name and not (job.whole or facts.newest_state(job)):
+        if job.name == name and not (job.all_tasks_running or facts.newest_state(job)):
             return f"job {job.id} is starting, and does not tell yet from what"
     runs = any(job.name == name and not job.is_drill for job in live)
     return (

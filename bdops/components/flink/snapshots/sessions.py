@@ -73,7 +73,7 @@ def session_for(
     if not state.on_yarn:
         return None
     every = [jobmanager.name for jobmanager in state.jobmanagers or () if is_session(jobmanager)]
-    found = [job.jobmanager for job in facts.live(state, launch.job) if job.jobmanager in every][:1]
+    found = [job.jobmanager for job in facts.live_jobs(state, launch.job) if job.jobmanager in every][:1]
     found = found or [name for name in every if any(fnmatchcase(w, pattern or "*") for w in name_and_id(name))]
     if not found:
         run = run_command(launch, path, own_name(launch.job, pattern, among))

@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from bdops.components.flink import facts as standing
-from bdops.components.flink.checks.failures import reason
-from bdops.components.flink.facts import short
+from bdops.components.flink import facts
+from bdops.components.flink.checks.failures import describe_failure
+from bdops.components.flink.facts import short_name
 from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.state import FlinkState, Job
 from bdops.core.report import Column, Report, Status, Table
@@ -30,10 +30,10 @@ _JOB_COLUMNS = (
 
 def status(state: FlinkState) -> Report:
     """One row a server; who leads, how many slots are free, and how the jobs are."""
-    setup, working = standing.setup(state), standing.working(state)
+    setup, working = facts.setup(state), facts.working_taskmanagers(state)
     told = state.taskmanagers is not None
-    facts = {
-        "leader": short(state.leader) if state.leader else None,
+    values = {
+        "leader": short_name(state.leader) if state.leader else None,
         "leader not known": None if state.leader or state.on_yarn else state.unread.get("leader"),
         "ha": setup.ha if setup and not state.on_yarn else None,
         "slots": sum(one.slots or 0 for one in working) if told else None,
@@ -52,7 +52,7 @@ def status(state: FlinkState) -> Report:
     return Report(
         status=found,
         summary=f"{well} of {plural(len(rows), 'server')} serving{why}",
-        facts={name: value for name, value in facts.items() if value is not None or name == "leader"},
+        facts={name: value for name, value in values.items() if value is not None or name == "leader"},
         tables=(Table(name="servers", columns=_SERVER_COLUMNS, rows=rows),),
     )
 
@@ -62,9 +62,9 @@ def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
         role = "up" if not state.leader else "leader" if jobmanager.name == state.leader else "standby"
         how = role if jobmanager.answers else "unknown" if jobmanager.answers is None else "down"
         proxy = jobmanager.port_shut and f"read through YARN's proxy: {jobmanager.port_shut}"
-        own = (job.name for job in standing.live(state) if job.jobmanager == jobmanager.name)
+        own = (job.name for job in facts.live_jobs(state) if job.jobmanager == jobmanager.name)
         row = {
-            "server": short(jobmanager.name),
+            "server": short_name(jobmanager.name),
             "state": how,
             "version": jobmanager.version,
             "problem": jobmanager.error or proxy,
@@ -73,8 +73,8 @@ def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
     names = {job.id: job.name for job in state.jobs or ()}
     for task in sorted(state.taskmanagers or (), key=lambda task: task.instance or task.id):
         yield {
-            "server": short(task.instance) if task.instance else task.host or task.id,
-            "state": "silent" if standing.is_silent(state, task) else "working",
+            "server": short_name(task.instance) if task.instance else task.host or task.id,
+            "state": "silent" if facts.is_silent(state, task) else "working",
             "slots": task.slots,
             "free": task.free_slots,
             "jobs": format_list(dict.fromkeys(names.get(id, id) for id in task.jobs or ()), 3) or None,
@@ -82,10 +82,10 @@ def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
             "id": task.id,
         }
     registered = {task.instance for task in state.taskmanagers or ()}
-    for name in standing.expected(state, TASKMANAGER):
+    for name in facts.expected(state, TASKMANAGER):
         if name not in registered:
             unknown = state.taskmanagers is None
-            yield {"server": short(name), "state": "unknown" if unknown else "lost"}
+            yield {"server": short_name(name), "state": "unknown" if unknown else "lost"}
 
 
 def jobs(state: FlinkState, *, ended: bool = False) -> Report:
@@ -95,18 +95,18 @@ def jobs(state: FlinkState, *, ended: bool = False) -> Report:
         raise StateUnknown(
             f"the jobs are not known: {why}", hint=command("bdops flink status", f"{state.cluster}/flink")
         )
-    last = standing.last_runs(state.jobs)
+    last = facts.last_runs(state.jobs)
     notable = {job.id for job in last.values() if job.name in state.declared or job.state == "FAILED"}
     shown = [job for job in state.jobs if ended or not job.ended or job.id in notable]
     rows = [_job(state, job) for job in sorted(shown, key=lambda job: (job.ended, job.name, job.age_s))]
     known = {job.name for job in shown if not job.is_drill}
     rows += [{"job": name, "problem": "Flink does not know it"} for name in state.declared if name not in known]
-    live = standing.live(state)
+    live = facts.live_jobs(state)
     untold = [name.removeprefix("jobs/") for name in state.unread if name.startswith("jobs/")]
     return Report(
         status="unknown" if untold else "ok",
-        summary=f"{sum(job.whole for job in live)} of {plural(len(live), 'job')} with all tasks running"
-        + (" or finished" if any(job.whole and job.tasks_finished for job in live) else "")
+        summary=f"{sum(job.all_tasks_running for job in live)} of {plural(len(live), 'job')} with all tasks running"
+        + (" or finished" if any(job.all_tasks_running and job.tasks_finished for job in live) else "")
         + (f"; not known of {format_list(untold, 4)}" if untold else ""),
         tables=(Table(name="jobs", columns=_JOB_COLUMNS, rows=rows, empty="no jobs"),),
     )
@@ -115,18 +115,18 @@ def jobs(state: FlinkState, *, ended: bool = False) -> Report:
 def _job(state: FlinkState, job: Job) -> dict[str, Any]:
     completed, restored = (job.checkpoints.completed, job.checkpoints.restored) if job.checkpoints else (None, None)
     failures = [f for f in job.failures or () if not f.planned and (job.ended or f.age_s <= state.restart_window_s)]
-    again = standing.recurring(job)
+    again = facts.recurring_failure(job)
     return {
         "job": f"{job.name} (drill)" if job.is_drill else job.name,
         "state": job.state,
-        "tasks": None if job.ended else f"{job.tasks_running}/{job.tasks}{standing.finished(job)}",
+        "tasks": None if job.ended else f"{job.tasks_running}/{job.tasks}{facts.finished_suffix(job)}",
         "in_state_s": round(job.in_state_s),
         "restarts": None if job.ended or job.failures is None else len(failures),
         "checkpoint_age_s": round(completed.age_s) if completed else None,
         "state_bytes": completed.size_bytes if completed else None,
         "backpressure_percent": job.pressure.percent if job.pressure else None,
         "id": job.id,
-        "problem": reason(failures[0]) if failures else reason(again[0]) if again else job.unread,
+        "problem": describe_failure(failures[0]) if failures else describe_failure(again[0]) if again else job.unread,
         "application": job.jobmanager,
         "restored_from": restored.path if restored else None,
     }

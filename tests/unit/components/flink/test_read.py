@@ -217,7 +217,7 @@ def test_on_yarn_an_application_that_has_not_submitted_its_job_is_not_empty(page
 
 def test_a_job_without_a_slot_is_running_and_not_whole() -> None:
     job = parse.job(ANSWERS["overview without slots"]["jobs"][0], 0)
-    assert (job.state, job.whole, job.tasks_waiting) == ("RUNNING", False, 4)
+    assert (job.state, job.all_tasks_running, job.tasks_waiting) == ("RUNNING", False, 4)
 
 
 def test_older_keys_of_the_configuration_are_known() -> None:
