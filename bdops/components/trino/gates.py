@@ -6,8 +6,8 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bdops.components.trino.checks.memory import left_over_bytes
-from bdops.components.trino.checks.notices import cpu_is_full
+from bdops.components.trino.facts.memory import left_over_bytes
+from bdops.components.trino.checks.load import cpu_is_full
 from bdops.components.trino.facts.queries import SETTLED_S, described, oldest_on, running_s
 from bdops.components.trino.facts.servers import SAME_ID, Member, Standing, members, wanted_workers, workers
 from bdops.components.trino.state import WAITING, TrinoState

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from bdops.checks.engine import WORTH_A_LOOK, with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.trino.checks.failures import INSIDE, NOT_ONLY_USERS, OF_USERS, known_failure, next_step
-from bdops.components.trino.checks.notices import BUSY_PERCENT, CALM_PERCENT
+from bdops.components.trino.checks.load import BUSY_PERCENT, CALM_PERCENT
 from bdops.components.trino.checks.resource_groups import holders, limit_reached, overdrawn, running_below
 from bdops.components.trino.facts.queries import (
     COMMITS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from itertools import accumulate
 
-from bdops.components.trino.checks.notices import cpu_is_full
+from bdops.components.trino.checks.load import cpu_is_full
 from bdops.components.trino.facts.queries import SETTLED_S, running_s
 from bdops.components.trino.state import WAITING, Group, Query, TrinoState
 from bdops.core.indexes import per_state

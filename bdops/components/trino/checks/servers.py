@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK, with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.trino.checks.memory import is_skewed, leaked, left_over_bytes, of_ended
-from bdops.components.trino.checks.notices import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
+from bdops.components.trino.facts.memory import is_skewed, leaked, left_over_bytes, of_ended
+from bdops.components.trino.checks.load import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
 from bdops.components.trino.facts.queries import SPILLS, running_s
 from bdops.components.trino.facts.servers import (
     CLOCK,

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from bdops.components.trino.checks.memory import query_positions
-from bdops.components.trino.checks.notices import SHARE_THE_CPU, cpu_is_full
+from bdops.components.trino.facts.memory import query_positions
+from bdops.components.trino.checks.load import SHARE_THE_CPU, cpu_is_full
 from bdops.components.trino.state import READS, WAITING, Failure, Query, Server, TrinoState
 from bdops.core.units import format_duration, format_size, plural
 
