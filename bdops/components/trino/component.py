@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING
 from bdops.checks.pages import with_texts
 from bdops.components.trino.checks import CHECKS
 from bdops.components.trino.checks.causation import CAUSATION
+from bdops.components.trino.checks.common import advise_unknown
 from bdops.components.trino.collect.collector import read_state
-from bdops.components.trino.collect.endpoints import DOORS
+from bdops.components.trino.collect.endpoints import ENDPOINTS
 from bdops.components.trino.facts.servers import serving
 from bdops.components.trino.gates import READINGS, RULES, gate_facts
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import TrinoState
-from bdops.components.trino.views.watch import LISTS, TRACES, work
+from bdops.components.trino.views.watch import CHANGES, LISTS, work
 from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
@@ -25,9 +26,9 @@ if TYPE_CHECKING:
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[TrinoState]:
     """The cluster's side of a job."""
-    from bdops.components.trino.operations.driver import TrinoActor
+    from bdops.components.trino.operations.driver import TrinoDriver
 
-    return TrinoActor(deployment)
+    return TrinoDriver(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
@@ -42,6 +43,7 @@ COMPONENT = Component(
     title="Trino",
     state=TrinoState,
     checks=with_texts(CHECKS),
+    advise_unknown=advise_unknown,
     causation=CAUSATION,
     depends_on=("hive", "hdfs", "kafka", "es"),
     read_state=read_state,
@@ -52,8 +54,8 @@ COMPONENT = Component(
     driver=driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="port", role="coordinator"),
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
+    changes=CHANGES,
     work=work,
 )

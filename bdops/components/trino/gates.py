@@ -6,10 +6,18 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bdops.components.trino.facts.memory import left_over_bytes
-from bdops.components.trino.checks.load import cpu_is_full
-from bdops.components.trino.facts.queries import SETTLED_S, described, oldest_on, running_s
-from bdops.components.trino.facts.servers import SAME_ID, Member, Standing, members, wanted_workers, workers
+from bdops.components.trino.facts.memory import leaked_bytes
+from bdops.components.trino.facts.queries import SETTLED_S, describe_query, oldest_on, running_s
+from bdops.components.trino.facts.servers import (
+    Member,
+    Rejection,
+    ServerStatus,
+    cpu_is_full,
+    members,
+    query_error,
+    wanted_workers,
+    workers,
+)
 from bdops.components.trino.state import WAITING, TrinoState
 from bdops.core import gate
 from bdops.core.gate import SERVER_RUNS_RULE, GateFacts, Obstacle, Permission, Pool
@@ -42,22 +50,22 @@ _MIB = 1 << 20
 
 def gate_facts(state: TrinoState) -> GateFacts:
     """What may go down in this state. A server that is down and gets no work may always be restarted."""
-    everybody = members(state)
-    names = frozenset(m.name for m in everybody if m.expected)
-    coordinators = [m for m in everybody if m.coordinator]
-    if coordinators and all(m.standing is Standing.DOWN for m in coordinators):
+    all_members = members(state)
+    names = frozenset(m.name for m in all_members if m.expected)
+    coordinators = [m for m in all_members if m.coordinator]
+    if coordinators and all(m.status is ServerStatus.DOWN for m in coordinators):
         # Their own word counts: the coordinator will be back, and need them.
-        everybody = tuple(
-            replace(m, standing=Standing.ACTIVE) if m.standing is Standing.UNKNOWN and m.serves else m
-            for m in everybody
+        all_members = tuple(
+            replace(m, status=ServerStatus.ACTIVE) if m.status is ServerStatus.UNKNOWN and m.serves else m
+            for m in all_members
         )
     obstacles = (
         *(found for m in coordinators for found in _of_coordinator(state, m)),
-        *(found for m in workers(everybody) if m.expected for found in _of_worker(m)),
+        *(found for m in workers(all_members) if m.expected for found in _of_worker(m)),
     )
     needed = why_needed(state)
-    notes = {m.name: note for m in workers(everybody) if m.expected and (note := _note(state, m, needed))}
-    return GateFacts(names=names, obstacles=obstacles, pools=_pools(state, everybody), notes=notes)
+    notes = {m.name: note for m in workers(all_members) if m.expected and (note := _note(state, m, needed))}
+    return GateFacts(names=names, obstacles=obstacles, pools=_pools(state, all_members), notes=notes)
 
 
 def waits_for(state: TrinoState, going: Iterable[Member]) -> str | None:
@@ -65,19 +73,19 @@ def waits_for(state: TrinoState, going: Iterable[Member]) -> str | None:
     query = oldest_on(state, (m.server for m in going))
     if query is None or (running_s(query) or 0) < 2 * state.grace_period_s:
         return None
-    return f"the shutdown waits for the tasks of {query.id} {described(query)}"
+    return f"the shutdown waits for the tasks of {query.id} {describe_query(query)}"
 
 
 def _may_work(m: Member) -> bool:
     """Of two with one `node.id`, the coordinator may have given work to either."""
-    return m.standing is Standing.ACTIVE or m.why.startswith(SAME_ID)
+    return m.status is ServerStatus.ACTIVE or m.rejection is Rejection.DUPLICATE_ID
 
 
 def _note(state: TrinoState, m: Member, needed: str | None) -> str | None:
     if _may_work(m):
         return "; ".join(filter(None, (TELL_IT, waits_for(state, [m]), needed)))
-    if m.standing is Standing.DRAINING and (query := oldest_on(state, [m.server])):
-        return f"let it finish: a plain stop of its service now fails {query.id} {described(query)}"
+    if m.status is ServerStatus.DRAINING and (query := oldest_on(state, [m.server])):
+        return f"let it finish: a plain stop of its service now fails {query.id} {describe_query(query)}"
     return None
 
 
@@ -94,14 +102,14 @@ def must_stay(wanted: int, keep_percent: float) -> int:
     return max(1, min(math.ceil(wanted * keep_percent / 100), wanted - 1))
 
 
-def _pools(state: TrinoState, everybody: Sequence[Member]) -> tuple[Pool, ...]:
+def _pools(state: TrinoState, all_members: Sequence[Member]) -> tuple[Pool, ...]:
     # One that may be a row of the coordinator under another name must not count twice.
-    known = [m for m in workers(everybody) if m.standing is not Standing.UNKNOWN]
+    known = [m for m in workers(all_members) if m.status is not ServerStatus.UNKNOWN]
     # A coordinator that works too is in the pool under another name: its own stop has other rules.
-    helping = {f"{m.name} as a worker": m for m in everybody if m.coordinator and m.expected and m.expected.worker}
+    helping = {f"{m.name} as a worker": m for m in all_members if m.coordinator and m.expected and m.expected.worker}
     pool = {m.name: m for m in known} | helping
     at_least = must_stay(wanted_workers(state, known) + len(helping), state.keep_percent)
-    counted = {name: gate.Member(capacity=int(m.standing is Standing.ACTIVE)) for name, m in pool.items()}
+    counted = {name: gate.Member(capacity=int(m.status is ServerStatus.ACTIVE)) for name, m in pool.items()}
     memory = {name: _room(state, m) for name, m in pool.items()}
     return (
         Pool(rule=STAY, name="workers", members=counted, at_least=at_least, acceptable=True),
@@ -119,13 +127,13 @@ def _pools(state: TrinoState, everybody: Sequence[Member]) -> tuple[Pool, ...]:
 
 
 def _room(state: TrinoState, m: Member) -> gate.Member:
-    if m.standing is Standing.ACTIVE and m.memory:
+    if m.status is ServerStatus.ACTIVE and m.memory:
         # What has leaked is no room for others, and needs no other place.
-        lost = left_over_bytes(state, m.memory)
+        lost = leaked_bytes(state, m.memory)
         return gate.Member(
             capacity=max(0, m.memory.max_bytes - lost) / _MIB, load=max(0, m.memory.reserved_bytes - lost) / _MIB
         )
-    if m.standing is Standing.ACTIVE:
+    if m.status is ServerStatus.ACTIVE:
         return gate.Member(capacity=None, load=None)
     # What a worker that drains has, it finishes itself; it must not be held up by the others' memory.
     return gate.Member(capacity=0, load=0)
@@ -133,33 +141,35 @@ def _room(state: TrinoState, m: Member) -> gate.Member:
 
 def _of_worker(m: Member) -> Iterator[Obstacle]:
     def obstacle(rule: str, harm: str, verdict: Permission) -> Obstacle:
-        return Obstacle(rule, m.short, harm, verdict, frozenset({m.name}), acceptable=True, about=m.name)
+        return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True, about=m.name)
 
-    if m.standing is Standing.DOWN:
+    if m.status is ServerStatus.DOWN:
         if m.gets_work:  # It has just ended, or runs at another port than the inventory says.
-            yield obstacle(NO_DRAIN, m.why, Permission.WAIT)
+            yield obstacle(NO_DRAIN, m.reason, Permission.WAIT)
     elif m.server is None or m.server.failure:
-        yield obstacle(NO_DRAIN, (m.server and m.server.error) or "it was not asked", Permission.REFUSE)
+        yield obstacle(NO_DRAIN, query_error(m.server), Permission.REFUSE)
     elif _may_work(m) and (m.version or "").partition("-")[0] in BROKEN_SHUTDOWN:
         harm = f"in Trino {m.version} a shutdown fails the worker's queries (476 mends that): choose a time without any"
         yield obstacle(NO_DRAIN, harm, Permission.REFUSE)
-    if m.standing is Standing.UNKNOWN:
-        yield obstacle(UNREAD, m.why, Permission.UNKNOWN)
+    if m.status is ServerStatus.UNKNOWN:
+        yield obstacle(UNREAD, m.reason, Permission.UNKNOWN)
 
 
 def _of_coordinator(state: TrinoState, m: Member) -> Iterator[Obstacle]:
-    if m.standing in (Standing.DOWN, Standing.STARTING):
+    if m.status in (ServerStatus.DOWN, ServerStatus.STARTING):
         return
 
     def obstacle(rule: str, harm: str, verdict: Permission) -> Obstacle:
-        return Obstacle(rule, m.short, harm, verdict, frozenset({m.name}), acceptable=True)
+        return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True)
 
     alone = "take the cluster out of its gateway first, or choose `@worker` to leave the coordinator out"
     yield obstacle(OUTAGE, f"it is the coordinator: no query can start until it is back; {alone}", Permission.REFUSE)
     if state.queries:
         oldest = max(state.queries, key=lambda q: q.elapsed_s or 0)
         count = plural(len(state.queries), "query", "queries")
-        yield obstacle(RUNNING, f"{count} would fail; the oldest is {oldest.id} {described(oldest)}", Permission.WAIT)
+        yield obstacle(
+            RUNNING, f"{count} would fail; the oldest is {oldest.id} {describe_query(oldest)}", Permission.WAIT
+        )
     elif state.queries is None or state.hidden:
-        why = state.hidden or m.why or state.unread.get("queries", "not read")
+        why = state.hidden or m.reason or state.unread.get("queries", "not read")
         yield obstacle(RUNNING, f"it is not known whether queries run: {why}", Permission.UNKNOWN)

@@ -22,7 +22,8 @@ READS = ("SELECT", "DESCRIBE", "EXPLAIN")
 FULL_HEAP = 0.95
 """G1 keeps a tenth of the heap in reserve (`G1ReservePercent`), and collects before it needs that."""
 NO_WORKERS = "the coordinator has too few workers to run a query"
-"""Why a reading is missing that takes a query."""
+NO_COORDINATOR = "no coordinator answers"
+"""The two reasons in `unread` that checks act on. Saved states contain them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -245,9 +246,7 @@ class TrinoState:
     grace_period_s: float = GRACE_PERIOD_S
     keep_percent: float = KEEP_PERCENT
 
-    NO_LEADER: ClassVar[str] = "no coordinator answers"
-
     @property
-    def mend_first(self) -> str | None:
-        """The trouble of the cluster that keeps bdops from reading it."""
-        return NO_WORKERS if NO_WORKERS in self.unread.values() else None
+    def lacks_workers(self) -> bool:
+        """Whether the coordinator has too few workers to run the queries that bdops reads its state with."""
+        return NO_WORKERS in self.unread.values()

@@ -9,7 +9,16 @@ from typing import Any
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult
 from bdops.components.trino.component import COMPONENT
-from bdops.components.trino.state import Catalog, Ended, ExpectedServer, Memory, Node, Server, TrinoState
+from bdops.components.trino.state import (
+    NO_COORDINATOR,
+    Catalog,
+    Ended,
+    ExpectedServer,
+    Memory,
+    Node,
+    Server,
+    TrinoState,
+)
 
 GIB = 1 << 30
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
@@ -57,7 +66,7 @@ def state_of(*workers: str, coordinator: str = "active", used_gib: float = 1, **
         )
     told: dict[str, Any] = {"nodes": tuple(nodes), "queries": (), "ended": Ended(total=0), "catalogs": (LAKE,)}
     if coordinator != "active":
-        told = {"unread": dict.fromkeys(told, TrinoState.NO_LEADER)}
+        told = {"unread": dict.fromkeys(told, NO_COORDINATOR)}
     return TrinoState(cluster="prod", taken_at=NOW, expected=tuple(expected), servers=tuple(servers), **told | more)
 
 

@@ -1,7 +1,8 @@
-"""What the checks of Trino can explain, and what explains them."""
+"""Which Trino checks explain which, and which checks of other components explain them."""
 
 from __future__ import annotations
 
+from bdops.components.trino.checks.catalogs import SLOW_METASTORE
 from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
 
 _METASTORE = ("HIVE_METASTORE_DOWN", "HIVE_METASTORE_SLOW", "HIVE_DATABASE")
@@ -35,15 +36,11 @@ CAUSATION = Causation(
             ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
             ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby|hdfs://"),
             ExternalDependency(_METASTORE, sign="HIVE_METASTORE_ERROR|Hive metastore|MetaException"),
-            # A probe asks for the schemas, and of these connectors a metastore has them.
-            ExternalDependency(_METASTORE, sign="^(hive|iceberg|delta_lake|hudi)(?=: (it took|no answer))"),
+            ExternalDependency(_METASTORE, sign=SLOW_METASTORE),
         ),
     ),
     unseen={
-        "trino": "not looked at in Trino: single queries that failed (`bdops trino failures`) or are slow (`bdops why "
-        "QUERY`), logins and proxies of clients, disks, the network, the CPU of workers outside the inventory, and "
-        "collections in a heap that is not full. "
-        "`bdops trino log FILE` explains a client's error or an older log. If all queries are slow: "
-        "`bdops docs TRINO_QUERY_RUNAWAY`"
+        "trino": "Not checked in Trino: single queries (`bdops trino failures`, `bdops why QUERY`), client logins, "
+        "proxies, disks and the network. If all queries are slow, see `bdops docs TRINO_QUERY_RUNAWAY`."
     },
 )

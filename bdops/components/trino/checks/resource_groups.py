@@ -1,81 +1,168 @@
-"""Which limit of a resource group keeps its queries in the queue. Pure."""
+"""TRINO_QUEUED: queries that wait, and the resource group limit that holds them."""
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate
 
-from bdops.components.trino.checks.load import cpu_is_full
-from bdops.components.trino.facts.queries import SETTLED_S, running_s
-from bdops.components.trino.state import WAITING, Group, Query, TrinoState
-from bdops.core.indexes import per_state
-from bdops.core.shell import command
-from bdops.core.units import format_size
-
-BY_NUMBER = (
-    "`bdops trino queries` shows what runs in that group. End what holds it up with `bdops trino kill QUERY`, or raise "
-    "its `hardConcurrencyLimit`"
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.components.trino.checks.common import Diagnosis, unless_hidden, with_subject
+from bdops.components.trino.facts.queries import SETTLED_S, catalogs_of, describe_query, running_s
+from bdops.components.trino.facts.servers import (
+    ServerStatus,
+    cpu_is_full,
+    members,
+    workers,
 )
-NO_CPU_LEFT = (
-    "the workers' CPU is full, so a higher limit would only slow each query. End or mend the first of `bdops trino "
-    "queries --heavy`, or add workers"
+from bdops.components.trino.state import (
+    READS,
+    WAITING,
+    Group,
+    Query,
+    TrinoState,
 )
-BY_MEMORY = (
-    "`bdops trino queries --heavy` shows who has the group's memory: wait, `bdops trino kill QUERY`, or raise its "
-    "`softMemoryLimit`. A limit in percent shrinks when workers leave"
-)
-BY_QUOTA = (
-    "see the group's `softCpuLimit` and `hardCpuLimit`, and a limit of scanned data if it has one. They fill up again "
-    "over their period, as `cpuQuotaPeriod`: a kill gives nothing back"
-)
-BY_NONE = (
-    "a place may just have become free: look again. If they stay, send one more query to that group: old versions do "
-    "not wake a group that was at its `hardCpuLimit`.\nIf that does not help, `jstack PID` on the coordinator shows "
-    "whether the thread ResourceGroupManager waits, and for whom"
-)
-BY_PLANNING = "a query that hangs in its planning may hold all groups up: `{why}`"
-FAR_ABOVE = 2
-"""The last query that is let in mostly takes a group somewhat above its memory."""
-ONLY_ADMITS = (
-    "that limit only keeps new queries waiting. It ends none, and those that start together all pass it. Lower the "
-    "group's `hardConcurrencyLimit`, and bound each query with `query.max-memory`"
-)
+from bdops.core.indexes import group_by, per_state
+from bdops.core.units import format_duration, format_list, format_size, plural
+
+WAITING_COUNT = Threshold("waiting", "", 50, 200)
+WAITING_FOR = Threshold("waiting_for", "s", 600, 3600)
+WAITING_FOR_CLIENTS = Threshold("waiting_for_clients", "s", 60, None)
+NOTABLE_WAIT_S = 60
+FLOOD_QUERIES, FLOOD_SHARE = 20, 0.8
+OVERDRAWN_FACTOR = 2
+"""The last admitted query usually takes a group somewhat above its memory limit."""
 
 
-def limit_reached(state: TrinoState, name: str) -> tuple[str, str] | None:
-    """What holds a group's queue, in it or above it, and what to do; None where that is not told."""
-    chain = [g for g in state.groups or () if f"{name}.".startswith(f"{g.name}.")]
-    if full := [reason for g in sorted(chain, key=lambda g: -len(g.name)) if not g.admits for reason in _reasons(g)]:
-        steps = (NO_CPU_LEFT if step == BY_NUMBER and cpu_is_full(state) else step for _, step in full)
-        return ", and ".join(words for words, _ in full), "\n".join(dict.fromkeys(steps))
-    return ("no group is at a limit", _below_limits(state)) if any(g.name == name for g in chain) else None
+def check_queued(state: TrinoState, limits: Limits) -> Verdict:
+    waiting = [query for query in state.queries or () if query.state in WAITING]
+    running = len(state.queries or ()) - len(waiting)
+    queues = group_by(waiting, lambda query: query.group or "no group")
+    longest_queue = max(map(len, queues.values()), default=0)
+    findings, advice = [], []
+    for group, queue in sorted(queues.items(), key=lambda item: -len(item[1])):
+        # The longest queue stands for the whole cluster.
+        count = len(waiting) if len(queue) == longest_queue else len(queue)
+        if (severity := _severity(state, group, queue, count, limits)) is not Severity.OK:
+            findings.append(Finding(group, severity, _describe_queue(state, group, queue), _blames(state, queue)))
+            advice = advice or _diagnose_queue(state, group, queue)
+    metrics = (
+        limits[WAITING_COUNT.name].metric(len(waiting)),
+        limits[WAITING_FOR.name].metric(_longest_wait_s(waiting)),
+        Metric("running", running),
+    )
+    notices = [] if findings else [_slow_queue_notice(state, queues), _overdrawn_notice(state)]
+    summary = f"{running} running, {len(waiting)} waiting"
+    return unless_hidden(state, Verdict(summary, tuple(findings), metrics, advice=advice, notices=notices))
 
 
-def overdrawn(state: TrinoState) -> tuple[str, str] | None:
-    """The group that is farthest above its memory, and what to do; None where none is known to be far above."""
-    sizes = [(g, g.memory_bytes or 0, g.most_memory_bytes) for g in state.groups or () if g.most_memory_bytes]
-    if not (far := [(g, used, most) for g, used, most in sizes if used > FAR_ABOVE * most]):
-        return None
-    group, used, most = max(far, key=lambda one: one[1] / one[2])
-    said = f"{group.name} has {format_size(used)} of {format_size(most)} (`softMemoryLimit`)"
-    return f"{said} with {group.running} running", ONLY_ADMITS
+def _longest_wait_s(queue: Sequence[Query]) -> float:
+    return max((query.elapsed_s or 0 for query in queue), default=0)
 
 
-def _below_limits(state: TrinoState) -> str:
-    planning = (q for q in state.queries or () if q.state == "PLANNING" and (running_s(q) or 0) >= SETTLED_S)
-    oldest = max(planning, key=lambda q: running_s(q) or 0, default=None)
-    return f"{BY_PLANNING.format(why=command('bdops why', oldest.id))}\nElse {BY_NONE}" if oldest else BY_NONE
+def _admitted(queue: Sequence[Query]) -> list[Query]:
+    """Return the queries that have passed their resource group, and wait for workers or a catalog."""
+    return [query for query in queue if query.state != "QUEUED"]
 
 
-def holders(state: TrinoState, name: str) -> list[Query]:
-    """The queries that have the places of a group, or of the nearest one above it that is full."""
-    full = [g.name for g in state.groups or () if not g.admits and f"{name}.".startswith(f"{g.name}.")]
-    top = max(full, key=len, default=name)
-    return list(running_below(state).get(top, ()))
+def _severity(state: TrinoState, group: str, queue: Sequence[Query], count: int, limits: Limits) -> Severity:
+    wait_s = _longest_wait_s(queue)
+    severities = [limits[WAITING_COUNT.name].severity(count), limits[WAITING_FOR.name].severity(wait_s)]
+    # Trino ends abandoned queries after five minutes, so a wait behind them may never reach `waiting_for`.
+    if _unfetched(state, group, queue):
+        severities.append(limits[WAITING_FOR_CLIENTS.name].severity(wait_s))
+    return worst(severities)
+
+
+def _blames(state: TrinoState, queue: Sequence[Query]) -> tuple[str, ...]:
+    pool = workers(members(state)) if _admitted(queue) else ()
+    return tuple(member.name for member in pool if member.expected and member.status is not ServerStatus.ACTIVE)
+
+
+def _describe_queue(state: TrinoState, group: str, queue: Sequence[Query]) -> str:
+    text = f"{plural(len(queue), 'query waits', 'queries wait')}, up to {format_duration(_longest_wait_s(queue))}"
+    (user, source), count = Counter((query.user, query.source) for query in queue).most_common(1)[0]
+    if user and count >= max(FLOOD_QUERIES, FLOOD_SHARE * len(queue)):
+        text += f", {count} of them from {user}" + (f" ({source})" if source else "")
+    return "; ".join((text, *_queue_evidence(state, group, queue)))
+
+
+def _queue_evidence(state: TrinoState, group: str, queue: Sequence[Query]) -> Iterator[str]:
+    if admitted := _admitted(queue):
+        catalogs = sorted({name for query in admitted for name in catalogs_of(state, query)})
+        yield f"{len(admitted)} wait for workers or for their catalog {format_list(catalogs, 3)}".rstrip()
+        return
+    yield from (limit.evidence for limit in reached_limits(state, group))
+    running, unfetched = _slot_holders(state, group), _unfetched(state, group, queue)
+    yield f"{len(running)} running" + (f", of which {len(unfetched)} only wait for their clients" if unfetched else "")
+    if oldest := max(unfetched or running, key=lambda query: running_s(query) or 0, default=None):
+        yield f"the oldest is {oldest.id} {describe_query(oldest)}" + (
+            "" if oldest.group == group else f", in {oldest.group}"
+        )
+
+
+def _diagnose_queue(state: TrinoState, group: str, queue: Sequence[Query]) -> list[Advice]:
+    if _unfetched(state, group, queue):
+        return [Advice("trino.queue.not_fetched")]
+    if _admitted(queue):
+        return [Advice("trino.queue.no_workers_or_catalog")]
+    return [limit.advice for limit in reached_limits(state, group)] or [Advice("trino.queue.limit_unknown")]
+
+
+def _unfetched(state: TrinoState, group: str, queue: Sequence[Query]) -> list[Query]:
+    """Return the reads that only wait for their clients, if they hold most places of a full group."""
+    running = [query for query in _running_below(state).get(group, ()) if query.group == group]
+    finished = [query for query in running if query.state == "FINISHING" and query.kind in READS]
+    return finished if 2 * len(finished) > len(running) and not _admitted(queue) else []
+
+
+def _ancestors(state: TrinoState, name: str) -> list[Group]:
+    """Return the known groups from this one up to the root."""
+    groups = (group for group in state.groups or () if f"{name}.".startswith(f"{group.name}."))
+    return sorted(groups, key=lambda group: -len(group.name))
+
+
+def reached_limits(state: TrinoState, name: str) -> list[Diagnosis]:
+    """Return the limits that hold a group's queue, in it or above it. The list is empty if they are unknown."""
+    groups = _ancestors(state, name)
+    if reached := [limit for group in groups if not group.admits for limit in _limits_of(state, group)]:
+        return reached
+    if not any(group.name == name for group in groups):
+        return []
+    planning = (
+        query for query in state.queries or () if query.state == "PLANNING" and (running_s(query) or 0) >= SETTLED_S
+    )
+    oldest = max(planning, key=lambda query: running_s(query) or 0, default=None)
+    advice = Advice("trino.queue.planning_hangs", query=oldest.id) if oldest else Advice("trino.queue.below_limits")
+    return [Diagnosis("no group is at a limit", advice)]
+
+
+def _limits_of(state: TrinoState, group: Group) -> list[Diagnosis]:
+    reached = []
+    if group.running >= group.most_running:
+        advice = Advice("trino.queue.cpu_full") if cpu_is_full(state) else Advice("trino.queue.concurrency_limit")
+        reached.append(
+            Diagnosis(f"{group.name} runs {group.running} of {group.most_running} (`hardConcurrencyLimit`)", advice)
+        )
+    used, limit = group.memory_bytes, group.most_memory_bytes
+    if used is None or limit is None:
+        return reached or [Diagnosis(f"{group.name} is at a memory or CPU limit", Advice("trino.queue.limit_unknown"))]
+    if used > limit:
+        evidence = f"{group.name} uses {format_size(used)} of {format_size(limit)} (`softMemoryLimit`)"
+        reached.append(Diagnosis(evidence, Advice("trino.queue.memory_limit")))
+    return reached or [Diagnosis(f"{group.name} has used up a quota", Advice("trino.queue.quota"))]
+
+
+def _slot_holders(state: TrinoState, name: str) -> list[Query]:
+    """Return the running queries of the nearest full group at or above this one, or else its own."""
+    full = next((group.name for group in _ancestors(state, name) if not group.admits), name)
+    return _running_below(state).get(full, [])
 
 
 @per_state
-def running_below(state: TrinoState) -> dict[str, list[Query]]:
-    """By resource group, the queries that run in it or in a group below it."""
+def _running_below(state: TrinoState) -> dict[str, list[Query]]:
+    """Return the queries that run in each resource group or in a group below it."""
     running: dict[str, list[Query]] = {}
     for query in state.queries or ():
         if query.state not in WAITING:
@@ -84,13 +171,29 @@ def running_below(state: TrinoState) -> dict[str, list[Query]]:
     return running
 
 
-def _reasons(group: Group) -> list[tuple[str, str]]:
-    found = []
-    if group.running >= group.most_running:
-        found.append((f"{group.name} runs {group.running} of {group.most_running} (`hardConcurrencyLimit`)", BY_NUMBER))
-    used, most = group.memory_bytes, group.most_memory_bytes
-    if used is None or most is None:
-        return found or [(f"{group.name} is at a limit of memory or CPU time", f"{BY_MEMORY}\nElse {BY_QUOTA}")]
-    if used > most:
-        found.append((f"{group.name} has {format_size(used)} of {format_size(most)} (`softMemoryLimit`)", BY_MEMORY))
-    return found or [(f"{group.name} is below its limits of queries and memory, so a quota is used up", BY_QUOTA)]
+def _slow_queue_notice(state: TrinoState, queues: Mapping[str, Sequence[Query]]) -> Hint | None:
+    group = max(queues, key=lambda name: _longest_wait_s(queues[name]), default=None)
+    if group is None or _longest_wait_s(queue := queues[group]) < NOTABLE_WAIT_S:
+        return None
+    return with_subject(f"In {group}, {_describe_queue(state, group, queue)}", _diagnose_queue(state, group, queue)[0])
+
+
+def _overdrawn_notice(state: TrinoState) -> Advice | None:
+    usage = [
+        (group.memory_bytes / group.most_memory_bytes, group)
+        for group in state.groups or ()
+        if group.memory_bytes and group.most_memory_bytes
+    ]
+    factor, group = max(usage, key=lambda item: item[0], default=(0, None))
+    if group is None or factor <= OVERDRAWN_FACTOR:
+        return None
+    return Advice("trino.queue.overdrawn", group=group.name, used=group.memory_bytes, limit=group.most_memory_bytes)
+
+
+QUEUED = Check(
+    "TRINO_QUEUED",
+    check_queued,
+    needs=("queries",),
+    uses=("servers", "nodes"),
+    thresholds=(WAITING_COUNT, WAITING_FOR, WAITING_FOR_CLIENTS),
+)

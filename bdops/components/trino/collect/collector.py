@@ -19,6 +19,7 @@ from bdops.components.trino.client import LAST_WORDS_S, Trino
 from bdops.components.trino.collect import parse
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import (
+    NO_COORDINATOR,
     UNFINISHED,
     Catalog,
     Ended,
@@ -124,7 +125,7 @@ def serving_one(coordinators: Sequence[Instance], servers: Sequence[Server]) -> 
     for instance, server in zip(coordinators, servers, strict=True):
         if not server.failure and server.coordinator and not server.starting:
             return instance
-    return TrinoState.NO_LEADER if coordinators else "the inventory gives no host the role coordinator"
+    return NO_COORDINATOR if coordinators else "the inventory gives no host the role coordinator"
 
 
 def _of_coordinator(coordinator: Instance | str, wanted: Collection[str], until: float) -> dict[str, Any]:

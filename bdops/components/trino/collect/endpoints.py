@@ -42,4 +42,4 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
     return [door]
 
 
-DOORS = Endpoints(of=ports, signatures=SIGNS)
+ENDPOINTS = Endpoints(of=ports, signatures=SIGNS)

@@ -1,4 +1,4 @@
-"""Who has the memory of a worker: queries that have ended, or one query alone. Pure."""
+"""Which queries hold a worker's memory."""
 
 from __future__ import annotations
 
@@ -9,10 +9,15 @@ from statistics import median
 from bdops.components.trino.state import Memory, TrinoState
 from bdops.core.indexes import per_state
 
-LEFT_OVER_SHARE, LEFT_OVER_AGE = 0.25, timedelta(minutes=10)
-"""Of a worker's memory, and since a query's start. Young queries begin and end all the time while bdops reads."""
+LEAK_SHARE = 0.25
+LEAK_AGE = timedelta(minutes=10)
+"""Younger queries start and end all the time while bdops reads the state."""
 SKEW_SHARE = 0.25
-"""Of what a query has on a full worker. With less on most others, its data is skewed."""
+
+
+def used_percent(memory: Memory) -> float:
+    """Return the share of memory that cannot be spilled. At 100, the server's queries wait."""
+    return 100 * memory.reserved_bytes / memory.max_bytes if memory.max_bytes > 0 else 0.0
 
 
 @per_state
@@ -21,32 +26,32 @@ def query_positions(state: TrinoState) -> dict[str, int]:
     return {query.id: position for position, query in enumerate(state.queries or ())}
 
 
-def of_ended(state: TrinoState, memory: Memory) -> dict[str, int] | None:
-    """The bytes that each query which has ended still has; None where not all queries are known."""
+def held_by_ended(state: TrinoState, memory: Memory) -> dict[str, int] | None:
+    """Return the bytes that each ended query still holds, or None if not all queries are known."""
     if state.queries is None or state.hidden:
         return None
     running = query_positions(state)
     return {query: size for query, size in memory.by_query.items() if query not in running}
 
 
-def leaked(state: TrinoState, memory: Memory) -> dict[str, int]:
-    """What queries that have ended hold, if that is most of what is in use. Some always end while bdops reads."""
-    ended = of_ended(state, memory) or {}
+def suspected_leaks(state: TrinoState, memory: Memory) -> dict[str, int]:
+    """Return what ended queries hold, if that is most of the memory in use."""
+    ended = held_by_ended(state, memory) or {}
     return ended if 2 * sum(ended.values()) > memory.reserved_bytes else {}
 
 
-def left_over_bytes(state: TrinoState, memory: Memory) -> int:
-    """What old queries that have ended hold, if that is much. An id begins with the query's start, in UTC."""
-    before = f"{state.taken_at.astimezone(UTC) - LEFT_OVER_AGE:%Y%m%d_%H%M%S}"
-    held = sum(size for query, size in leaked(state, memory).items() if query < before)
-    return held if held > LEFT_OVER_SHARE * memory.max_bytes else 0
+def leaked_bytes(state: TrinoState, memory: Memory) -> int:
+    """Return what old, ended queries hold, if that is a large share. A query ID begins with its start time in UTC."""
+    cutoff = f"{state.taken_at.astimezone(UTC) - LEAK_AGE:%Y%m%d_%H%M%S}"
+    held = sum(size for query, size in suspected_leaks(state, memory).items() if query < cutoff)
+    return held if held > LEAK_SHARE * memory.max_bytes else 0
 
 
-def is_skewed(memory: Memory, pools: Sequence[Memory]) -> bool:
-    """Whether one query has most of this worker's memory, and little of the others'."""
+def skewed_query(memory: Memory, pools: Sequence[Memory]) -> str | None:
+    """Return the query that holds most of this worker's memory, and little on the other workers."""
     others = [other for other in pools if other is not memory and other.blocked is None]
     if not memory.by_query or not others:
-        return False
-    query, size = max(memory.by_query.items(), key=lambda one: one[1])
+        return None
+    query, size = max(memory.by_query.items(), key=lambda item: item[1])
     usual = median(other.by_query.get(query, 0) for other in others)
-    return 2 * size > memory.reserved_bytes and usual < SKEW_SHARE * size
+    return query if 2 * size > memory.reserved_bytes and usual < SKEW_SHARE * size else None

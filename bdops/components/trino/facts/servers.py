@@ -1,6 +1,6 @@
-"""Who takes work, who drains and who is gone: one answer for checks, lists, gates and jobs. Pure.
+"""The status of each server, shared by checks, lists, safety checks and jobs.
 
-A server's own word and the coordinator's differ for up to half a minute after a change. The worse one counts.
+A server's own status and the coordinator's view differ for up to half a minute after a change. The worse one counts.
 """
 
 from __future__ import annotations
@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import Enum
+from statistics import median
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from bdops.components.trino.state import ExpectedServer, Memory, Node, Server, TrinoState
@@ -15,40 +17,56 @@ from bdops.core.indexes import per_state
 from bdops.core.model import is_ip
 from bdops.core.units import format_duration
 
-DRAINS = ("shutting_down", "draining", "drained")
+DRAIN_STATES = ("shutting_down", "draining", "drained")
 TOKEN_LIFE_S = 300
-"""Servers refuse each other's tokens after about so long (InternalAuthenticationManager), each by its own clock."""
-CLOCK = "its clock is"
-SAME_ID = "its node.id is also that of"
+"""Servers reject each other's tokens after about this long (InternalAuthenticationManager), each by its own clock."""
+BUSY_PERCENT = 85
+"""Of all cores."""
 
 
-class Standing(Enum):
+class ServerStatus(Enum):
     ACTIVE = "active"
     DRAINING = "draining"
-    """It finishes what it has, and gets nothing new."""
+    """It finishes its tasks, and gets no new ones."""
     STARTING = "starting"
     OUTSIDE = "outside"
-    """It runs, and the coordinator gives it no work."""
+    """It is running, but the coordinator gives it no work."""
     SILENT = "silent"
     DOWN = "down"
     UNKNOWN = "unknown"
 
 
+class Rejection(Enum):
+    """Known reasons for the status OUTSIDE that need their own handling."""
+
+    CLOCK_SKEW = "clock_skew"
+    DUPLICATE_ID = "duplicate_id"
+
+
+class _Assessment(NamedTuple):
+    status: ServerStatus
+    reason: str = ""
+    rejection: Rejection | None = None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A server of the inventory, or a worker that only the coordinator knows: that has no `expected`, and its `name`
-    is its address. `why` says why it is not ACTIVE."""
+    """A server of the inventory, or a worker that only the coordinator lists.
+
+    The latter has no `expected`, and its `name` is its address. `reason` explains a status other than ACTIVE.
+    """
 
     name: str
-    standing: Standing
-    why: str = ""
+    status: ServerStatus
+    reason: str = ""
+    rejection: Rejection | None = None
     coordinator: bool = False
     expected: ExpectedServer | None = None
     server: Server | None = None
     node: Node | None = None
 
     @property
-    def short(self) -> str:
+    def short_name(self) -> str:
         """`node3` of `prod/trino/node3`."""
         return self.name.rpartition("/")[2]
 
@@ -72,61 +90,71 @@ class Member:
     @property
     def serves(self) -> bool | None:
         """Whether its process answers; None: not known."""
-        if self.standing in (Standing.DOWN, Standing.SILENT, Standing.STARTING):
+        if self.status in (ServerStatus.DOWN, ServerStatus.SILENT, ServerStatus.STARTING):
             return False
-        return True if (self.server and not self.server.failure) or self.standing is not Standing.UNKNOWN else None
+        return True if (self.server and not self.server.failure) or self.status is not ServerStatus.UNKNOWN else None
 
 
 @per_state
 def members(state: TrinoState) -> tuple[Member, ...]:
-    """The servers of the inventory in its order, then the workers that it does not have."""
-    servers = {s.name: s for s in state.servers or ()}
-    expected = state.expected or tuple(_as_expected(s) for s in servers.values())
-    matched = _matched(expected, servers, state.nodes or ())
+    """Return the inventory's servers in order, then the workers that only the coordinator lists."""
+    servers = {server.name: server for server in state.servers or ()}
+    expected = state.expected or tuple(_as_expected(server) for server in servers.values())
+    matched = _match_nodes(expected, servers, state.nodes or ())
     taken = set(matched.values())
-    strangers = [n for n in state.nodes or () if n not in taken and not n.coordinator]
-    lead = next((s for s in servers.values() if s.coordinator and not s.failure and not s.starting), None)
-    twins = _twins(servers.values(), matched)
-    found = []
-    for one in expected:
-        server, node = servers.get(one.name), matched.get(one.name)
-        is_coordinator = one.coordinator or bool(server and server.coordinator)
-        standing, why = _by_own_word(server, node) or (
-            _of_coordinator(server) if is_coordinator else _of_worker(state, server, node, lead, bool(strangers))
+    unmatched = [node for node in state.nodes or () if node not in taken and not node.coordinator]
+    leader = _serving_coordinator(servers.values())
+    duplicates = _duplicate_ids(servers.values(), matched)
+
+    def from_inventory(entry: ExpectedServer) -> Member:
+        server, node = servers.get(entry.name), matched.get(entry.name)
+        is_coordinator = entry.coordinator or bool(server and server.coordinator)
+        found = _assess_own_status(server, node) or (
+            _assess_coordinator(server)
+            if is_coordinator
+            else _assess_worker(state, server, node, leader, bool(unmatched))
         )
-        if one.name in twins and standing is Standing.ACTIVE and not is_coordinator:
-            standing, why = Standing.OUTSIDE, f"{SAME_ID} {twins[one.name].rpartition('/')[2]}"
-        found.append(
-            Member(
-                name=one.name,
-                standing=standing,
-                why=why,
-                coordinator=is_coordinator,
-                expected=one,
-                server=server,
-                node=node,
-            )
+        if entry.name in duplicates and found.status is ServerStatus.ACTIVE and not is_coordinator:
+            reason = f"it has the same node.id as {duplicates[entry.name].rpartition('/')[2]}"
+            found = _Assessment(ServerStatus.OUTSIDE, reason, Rejection.DUPLICATE_ID)
+        return Member(
+            name=entry.name, coordinator=is_coordinator, expected=entry, server=server, node=node, **found._asdict()
         )
-    for node in strangers:
-        standing, why = _by_node(node, lead)
-        found.append(Member(name=urlsplit(node.uri).netloc or node.id, standing=standing, why=why, node=node))
-    return tuple(found)
+
+    others = (
+        Member(name=urlsplit(node.uri).netloc or node.id, node=node, **_assess_node(node, leader)._asdict())
+        for node in unmatched
+    )
+    return (*map(from_inventory, expected), *others)
 
 
-def workers(everybody: Iterable[Member]) -> list[Member]:
+def _serving_coordinator(servers: Iterable[Server]) -> Server | None:
+    return next(
+        (server for server in servers if server.coordinator and not server.failure and not server.starting), None
+    )
+
+
+def cpu_is_full(state: TrinoState) -> bool:
+    """Whether Trino uses nearly all the CPU on most workers."""
+    active = (server for server in state.servers or () if not server.coordinator and server.state == "ACTIVE")
+    percents = [server.cpu_percent for server in active if server.cpu_percent is not None]
+    return bool(percents) and median(percents) >= BUSY_PERCENT
+
+
+def workers(all_members: Iterable[Member]) -> list[Member]:
     """Without the coordinator, even where that works too: it cannot be drained."""
-    return [m for m in everybody if not m.coordinator]
+    return [m for m in all_members if not m.coordinator]
 
 
-def coordinator(everybody: Iterable[Member]) -> Member | None:
+def coordinator(all_members: Iterable[Member]) -> Member | None:
     """The coordinator that serves."""
-    return next((m for m in everybody if m.coordinator and m.standing is Standing.ACTIVE), None)
+    return next((m for m in all_members if m.coordinator and m.status is ServerStatus.ACTIVE), None)
 
 
-def wanted_workers(state: TrinoState, everybody: Iterable[Member]) -> int:
+def wanted_workers(state: TrinoState, all_members: Iterable[Member]) -> int:
     """How many workers there should be. One that the inventory does not list may leave: clusters shrink."""
     return max(
-        state.workers or 0, sum(bool(m.expected) or m.standing is not Standing.DRAINING for m in workers(everybody))
+        state.workers or 0, sum(bool(m.expected) or m.status is not ServerStatus.DRAINING for m in workers(all_members))
     )
 
 
@@ -140,7 +168,9 @@ def _as_expected(server: Server) -> ExpectedServer:
     return ExpectedServer(name=server.name, host=host, address=host, coordinator=bool(server.coordinator))
 
 
-def _matched(expected: Iterable[ExpectedServer], servers: dict[str, Server], nodes: Iterable[Node]) -> dict[str, Node]:
+def _match_nodes(
+    expected: Iterable[ExpectedServer], servers: dict[str, Server], nodes: Iterable[Node]
+) -> dict[str, Node]:
     """The coordinator's row of each server: by the id that it tells, else by host and port, else by the host alone."""
     by_host: dict[str, list[Node]] = {}
     by_id = {node.id: node for node in nodes}
@@ -164,7 +194,7 @@ def _matched(expected: Iterable[ExpectedServer], servers: dict[str, Server], nod
     return found
 
 
-def _twins(servers: Iterable[Server], matched: dict[str, Node]) -> dict[str, str]:
+def _duplicate_ids(servers: Iterable[Server], matched: dict[str, Node]) -> dict[str, str]:
     """The servers that have the `node.id` of another one, each with the one that the coordinator knows by it."""
 
     def is_listed(server: Server) -> bool:
@@ -181,67 +211,72 @@ def _twins(servers: Iterable[Server], matched: dict[str, Node]) -> dict[str, str
     return found
 
 
-def _by_own_word(server: Server | None, node: Node | None) -> tuple[Standing, str] | None:
+def _assess_own_status(server: Server | None, node: Node | None) -> _Assessment | None:
     if server is None:
         return None
     if server.failure in ("refused", "silent"):
-        still = f"; the coordinator still sends work to {node.uri}" if node and node.state == "active" else ""
-        return Standing.DOWN if server.failure == "refused" else Standing.SILENT, f"{server.error or 'down'}{still}"
+        still_used = f"; the coordinator still sends work to {node.uri}" if node and node.state == "active" else ""
+        status = ServerStatus.DOWN if server.failure == "refused" else ServerStatus.SILENT
+        return _Assessment(status, f"{server.error or 'down'}{still_used}")
     if server.starting:
-        return Standing.STARTING, "it is starting"
-    if (server.state or "").lower() in DRAINS:
-        return Standing.DRAINING, f"it is {server.state}"
+        return _Assessment(ServerStatus.STARTING, "it is starting")
+    if (server.state or "").lower() in DRAIN_STATES:
+        return _Assessment(ServerStatus.DRAINING, f"it is {server.state}")
     return None
 
 
-def _of_coordinator(server: Server | None) -> tuple[Standing, str]:
+def _assess_coordinator(server: Server | None) -> _Assessment:
     if server is None or server.failure:
-        return Standing.UNKNOWN, (server and server.error) or "it was not asked"
+        return _Assessment(ServerStatus.UNKNOWN, query_error(server))
     if server.coordinator is False:
-        return Standing.OUTSIDE, "it runs as a worker: its config.properties has `coordinator=false`"
-    return Standing.ACTIVE, ""
+        return _Assessment(ServerStatus.OUTSIDE, "it runs as a worker: its config.properties has `coordinator=false`")
+    return _Assessment(ServerStatus.ACTIVE)
 
 
-def _of_worker(
-    state: TrinoState, server: Server | None, node: Node | None, lead: Server | None, may_be_a_stranger: bool
-) -> tuple[Standing, str]:
-    answers = server is not None and not server.failure
-    if server and lead and answers:
-        for what, own, wanted in (
-            ("version", server.version, lead.version),
-            ("node.environment", server.environment, lead.environment),
-        ):
-            if own and wanted and own != wanted and not (node and node.state == "active" and what == "version"):
-                return Standing.OUTSIDE, f"its {what} is {own}, and the coordinator's is {wanted}"
-        if (apart := _clocks_apart(server, lead)) and not (node and node.state == "active"):
-            return Standing.OUTSIDE, apart
+def query_error(server: Server | None) -> str:
+    return (server.error if server else None) or "it was not queried"
+
+
+def _assess_worker(
+    state: TrinoState, server: Server | None, node: Node | None, leader: Server | None, has_unmatched_nodes: bool
+) -> _Assessment:
+    responding = server if server and not server.failure else None
+    if responding and leader and (mismatch := _find_mismatch(responding, leader, node)):
+        return mismatch
     if node:
-        return _by_node(node, lead)
-    error = (server and server.error) or "it was not asked"
+        return _assess_node(node, leader)
+    own_status = "it is running" if responding else query_error(server)
     if state.nodes is None:
-        untold = f"the coordinator's list is not known: {state.unread.get('nodes', 'not read')}"
-        return Standing.UNKNOWN, f"it runs, and {untold}" if answers else f"{error}; {untold}"
-    if may_be_a_stranger and not (server and server.node_id):
-        return Standing.UNKNOWN, f"the coordinator may know it by another name{'' if answers else f'; {error}'}"
-    if answers:
-        return Standing.OUTSIDE, "it runs, and the coordinator does not list it"
-    return Standing.DOWN, f"the coordinator does not list it; {error}"
+        error = state.unread.get("nodes", "not read")
+        return _Assessment(ServerStatus.UNKNOWN, f"{own_status}; the coordinator's node list is unknown: {error}")
+    if has_unmatched_nodes and not (server and server.node_id):
+        return _Assessment(ServerStatus.UNKNOWN, f"the coordinator may list it under another name; {own_status}")
+    status = ServerStatus.OUTSIDE if responding else ServerStatus.DOWN
+    return _Assessment(status, f"the coordinator does not list it; {own_status}")
 
 
-def _clocks_apart(server: Server, lead: Server) -> str | None:
-    if server.clock_offset_s is None or lead.clock_offset_s is None:
+def _find_mismatch(server: Server, leader: Server, node: Node | None) -> _Assessment | None:
+    """Find a difference from the coordinator that keeps a worker out of the cluster."""
+    is_active = node is not None and node.state == "active"
+    settings = [] if is_active else [("version", server.version, leader.version)]
+    for name, own, wanted in (*settings, ("node.environment", server.environment, leader.environment)):
+        if own and wanted and own != wanted:
+            return _Assessment(ServerStatus.OUTSIDE, f"its {name} is {own}, and the coordinator's is {wanted}")
+    if is_active or server.clock_offset_s is None or leader.clock_offset_s is None:
         return None
-    ahead_s = server.clock_offset_s - lead.clock_offset_s
-    words = f"{CLOCK} {format_duration(abs(ahead_s))} {'ahead of' if ahead_s > 0 else 'behind'} the coordinator's"
-    return words if abs(ahead_s) > TOKEN_LIFE_S else None
+    ahead_s = server.clock_offset_s - leader.clock_offset_s
+    if abs(ahead_s) <= TOKEN_LIFE_S:
+        return None
+    reason = f"its clock is {format_duration(abs(ahead_s))} {'ahead of' if ahead_s > 0 else 'behind'} the coordinator's"
+    return _Assessment(ServerStatus.OUTSIDE, reason, Rejection.CLOCK_SKEW)
 
 
-def _by_node(node: Node, lead: Server | None) -> tuple[Standing, str]:
+def _assess_node(node: Node, leader: Server | None) -> _Assessment:
     if node.state == "active":
-        return Standing.ACTIVE, ""
-    if node.state in DRAINS:
-        return Standing.DRAINING, f"the coordinator lists it as {node.state}"
-    other = lead and lead.version and node.version and node.version != lead.version
-    return Standing.OUTSIDE, f"the coordinator lists it as {node.state}" + (
-        f", of version {node.version}" if other else ""
-    )
+        return _Assessment(ServerStatus.ACTIVE)
+    reason = f"the coordinator lists it as {node.state}"
+    if node.state in DRAIN_STATES:
+        return _Assessment(ServerStatus.DRAINING, reason)
+    if leader and leader.version and node.version and node.version != leader.version:
+        reason += f", with version {node.version}"
+    return _Assessment(ServerStatus.OUTSIDE, reason)

@@ -8,10 +8,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from bdops.components.trino.checks.servers import used_percent
 from bdops.components.trino.client import Trino
 from bdops.components.trino.collect import parse
 from bdops.components.trino.collect.collector import read_server, read_state
+from bdops.components.trino.facts.memory import used_percent
 from bdops.components.trino.lab import servers
 from bdops.components.trino.lab.servers import COORDINATOR, PROGRAM, WORKERS, coordinator
 from bdops.components.trino.state import Memory, TrinoState

@@ -15,7 +15,7 @@ from typing import Any
 
 from bdops.components.trino.client import Trino
 from bdops.components.trino.collect.collector import read_state
-from bdops.components.trino.facts.servers import Standing, members
+from bdops.components.trino.facts.servers import ServerStatus, members
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
 from bdops.lab.model import Program, ProgressCallback, Release
@@ -216,15 +216,15 @@ def coordinator(lab: Lab, *, source: str = "lab", timeout_s: float = 120) -> Tri
     return Trino(lab.deployment("trino").instances[0], timeout_s, source=source)
 
 
-def standings(lab: Lab) -> dict[str, Standing]:
+def standings(lab: Lab) -> dict[str, ServerStatus]:
     """By host."""
     state = read_state(lab.deployment("trino"), timeout_s=20, readings=frozenset({"servers", "nodes"}))
-    return {m.short: m.standing for m in members(state)}
+    return {m.short_name: m.status for m in members(state)}
 
 
 def healthy(lab: Lab) -> str | None:
     """All servers take work."""
-    wrong = [f"{host} is {found.value}" for host, found in standings(lab).items() if found is not Standing.ACTIVE]
+    wrong = [f"{host} is {found.value}" for host, found in standings(lab).items() if found is not ServerStatus.ACTIVE]
     return f"Trino: {', '.join(wrong)}" if wrong else None
 
 

@@ -30,7 +30,7 @@ LOOK_EVERY_S = 1.0
 """Often: a service manager may start a worker again as soon as it has ended, and a stop must come before it joins."""
 
 
-class TrinoActor(BaseDriver):
+class TrinoDriver(BaseDriver):
     """See `bdops.plugin.driver.Actor`."""
 
     component = "trino"
@@ -73,7 +73,7 @@ class TrinoActor(BaseDriver):
 
     def verify_started(self, state: TrinoState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance
-        return restart.whole(state, step.instance, baseline)
+        return restart.verify_started(state, step.instance, baseline)
 
     def actions(self, step: Step) -> ActionTable:
         return {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bdops.components.trino.facts.queries import described
+from bdops.components.trino.facts.queries import describe_query
 from bdops.components.trino.state import TrinoState
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
@@ -45,7 +45,7 @@ def kill_targets(state: TrinoState, ids: Sequence[str], message: str) -> tuple[T
                 name=f"query {query.id}",
                 acts=(KILL,),
                 role="query",
-                note=f"{described(query)}: {query.sql}{loss}",
+                note=f"{describe_query(query)}: {query.sql}{loss}",
                 args=as_json(Kill(query=query.id, message=message)),
             )
         )

@@ -51,7 +51,7 @@ def must_count_memory_tables(state: TrinoState, coordinator: Server) -> bool:
     """
     workers = {expected.name for expected in state.expected or () if expected.worker}
     down = {server.name for server in state.servers or () if server.failure == "refused"}
-    return not (coordinator.failure or state.mend_first or (workers and workers <= down))
+    return not (coordinator.failure or state.lacks_workers or (workers and workers <= down))
 
 
 def memory_tables(counts: Mapping[str, int] | None) -> Iterator[Loss]:

@@ -7,11 +7,12 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from bdops.checks.model import Severity, worst
-from bdops.components.trino.checks.catalogs import judged
-from bdops.components.trino.checks.failures import next_step
-from bdops.components.trino.checks.servers import used_percent
+from bdops.components.trino.checks.catalogs import assess_probe
+from bdops.components.trino.checks.common import join_advice
+from bdops.components.trino.checks.errors import diagnose_failure
+from bdops.components.trino.facts.memory import used_percent
 from bdops.components.trino.facts.queries import running_s
-from bdops.components.trino.facts.servers import Member, Standing, coordinator, members, wanted_workers, workers
+from bdops.components.trino.facts.servers import Member, ServerStatus, coordinator, members, wanted_workers, workers
 from bdops.components.trino.state import WAITING, Ended, Query, TrinoState
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.shell import command
@@ -35,21 +36,21 @@ def _required(state: TrinoState, reading: str) -> Any:
 def status(state: TrinoState) -> Report:
     """One row a server. Raises StateUnknown for a state without servers."""
     _required(state, "servers")
-    everybody = members(state)
-    lead, pool, wanted = coordinator(everybody), workers(everybody), wanted_workers(state, everybody)
-    active = sum(m.standing is Standing.ACTIVE for m in pool)
+    all_members = members(state)
+    lead, pool, wanted = coordinator(all_members), workers(all_members), wanted_workers(state, all_members)
+    active = sum(m.status is ServerStatus.ACTIVE for m in pool)
     found: Status = "ok" if active >= wanted else "warning"
     if lead is None:
-        gone = [m for m in everybody if m.coordinator and m.standing is not Standing.UNKNOWN]
+        gone = [m for m in all_members if m.coordinator and m.status is not ServerStatus.UNKNOWN]
         found, summary = (
             ("critical", "no coordinator serves") if gone else ("unknown", "no coordinator is known to serve")
         )
     elif state.nodes is None:
-        found, summary = "unknown", f"{lead.short} serves; its workers are not known: {state.unread.get('nodes')}"
+        found, summary = "unknown", f"{lead.short_name} serves; its workers are not known: {state.unread.get('nodes')}"
     else:
-        summary = f"{lead.short} serves; {active} of {plural(wanted, 'worker')} take work"
+        summary = f"{lead.short_name} serves; {active} of {plural(wanted, 'worker')} take work"
     if state.queries is not None and not state.hidden:
-        summary += f"; {_counted(state.queries)}"
+        summary += f"; {count_queries(state.queries)}"
     columns = (
         Column("server"),
         Column("role"),
@@ -65,16 +66,16 @@ def status(state: TrinoState) -> Report:
         Column("node_id", "node id", wide=True),
         Column("note"),
     )
-    rows = [_server_row(m) for m in sorted(everybody, key=lambda m: not m.coordinator)]
+    rows = [_server_row(m) for m in sorted(all_members, key=lambda m: not m.coordinator)]
     return Report(status=found, summary=summary, tables=(Table(name="servers", columns=columns, rows=rows),))
 
 
 def _server_row(m: Member) -> dict[str, Any]:
     own = m.server
     return {
-        "server": m.short,
+        "server": m.short_name,
         "role": "coordinator" if m.coordinator else "worker",
-        "state": m.standing.value,
+        "state": m.status.value,
         "listed_as": m.node.state if m.node else None,
         "version": m.version,
         "uptime_s": own.uptime_s if own else None,
@@ -84,11 +85,11 @@ def _server_row(m: Member) -> dict[str, Any]:
         "heap_used_bytes": own.heap_used_bytes if own else None,
         "heap_max_bytes": own.heap_max_bytes if own else None,
         "node_id": m.node.id if m.node else own and own.node_id,
-        "note": m.why or (own and own.error) or ("" if m.expected else "not in the inventory"),
+        "note": m.reason or (own and own.error) or ("" if m.expected else "not in the inventory"),
     }
 
 
-def _counted(found: Sequence[Query]) -> str:
+def count_queries(found: Sequence[Query]) -> str:
     waiting = sum(q.state in WAITING for q in found)
     return f"{plural(len(found) - waiting, 'query', 'queries')} running, {waiting} waiting"
 
@@ -99,7 +100,7 @@ def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) 
     `heavy`: only those that run, by their share of the memory plus their share of the CPU time. `user` is a pattern.
     """
     found: list[Query] = [q for q in _required(state, "queries") if user is None or fnmatchcase(q.user or "", user)]
-    summary = _counted(found)
+    summary = count_queries(found)
     if heavy:
         found = [q for q in found if q.state not in WAITING]
         memory, cpu = sum(q.memory_bytes or 0 for q in found) or 1, sum(q.cpu_s or 0 for q in found) or 1
@@ -146,7 +147,11 @@ def failures(state: TrinoState) -> Report:
         Column("sql", wide=True),
     )
     rows = [
-        {"error": f.name, "advice": next_step(f), **{c.key: getattr(f, c.key) for c in columns if hasattr(f, c.key)}}
+        {
+            "error": f.name,
+            "advice": join_advice(diagnose_failure(f)),
+            **{c.key: getattr(f, c.key) for c in columns if hasattr(f, c.key)},
+        }
         for f in sorted(ended.failures, key=lambda f: (f.type == "USER_ERROR", -f.count))
     ]
     summary = (
@@ -169,8 +174,8 @@ def catalogs(state: TrinoState, *, probed: bool = True) -> Report:
     if probed:
         columns += (Column("probe"), Column("seconds", "took", "s"), Column("schemas"), Column("note"))
         for row, c in zip(rows, found, strict=True):
-            row |= {"probe": c.probe, "seconds": c.seconds, "schemas": c.schemas, "note": judged(c)[1]}
+            row |= {"probe": c.probe, "seconds": c.seconds, "schemas": c.schemas, "note": assess_probe(c)[1]}
         summary = f"{sum(c.probe == 'ok' for c in found)} of {summary} answer"
-        severity = worst(judged(c)[0] for c in found)
+        severity = worst(assess_probe(c)[0] for c in found)
     table = Table(name="catalogs", columns=columns, rows=rows, empty="")
     return Report(status=severity.value, summary=summary, tables=(table,))

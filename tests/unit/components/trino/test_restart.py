@@ -10,7 +10,7 @@ import pytest
 from bdops.components.trino.facts.servers import serving
 from bdops.components.trino.gates import gate_facts
 from bdops.components.trino.operations import restart
-from bdops.components.trino.operations.driver import TrinoActor
+from bdops.components.trino.operations.driver import TrinoDriver
 from bdops.components.trino.operations.kill import kill_targets
 from bdops.components.trino.state import Query, TrinoState
 from bdops.core.gate import evaluate
@@ -80,9 +80,9 @@ def test_waves_are_a_fifth_with_the_broken_first_and_the_coordinator_last() -> N
 
 def test_a_server_is_back_when_the_coordinator_gives_work() -> None:
     before = restart.baseline(state_of("active", "active", "old"))
-    assert not restart.whole(state_of("active", "unlisted", "old"), name_of(2), before).done
-    assert not restart.whole(state_of("active", "unlisted", "old"), name_of(0), before).done
-    assert restart.whole(state_of("active", "active", "old"), name_of(0), before).done
+    assert not restart.verify_started(state_of("active", "unlisted", "old"), name_of(2), before).done
+    assert not restart.verify_started(state_of("active", "unlisted", "old"), name_of(0), before).done
+    assert restart.verify_started(state_of("active", "active", "old"), name_of(0), before).done
 
 
 def test_the_stop_of_the_coordinator_takes_no_worker_down() -> None:
@@ -115,5 +115,5 @@ def test_a_worker_that_takes_work_again_is_drained_again_before_its_stop(
         deployment = deployment_of("trino", {"port": port, "hosts": ["node1"]})
         name = deployment.instances[0].name
         step = Step(id="1", component="trino", name=name, instance=name, acts=(restart.DRAIN, verb))
-        undone = TrinoActor(deployment).act(step, restart.DRAIN).undone
+        undone = TrinoDriver(deployment).act(step, restart.DRAIN).undone
         assert bool(undone and undone(step)) is again
