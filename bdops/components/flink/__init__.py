@@ -1,1 +1,1 @@
-"""Flink: session clusters on hosts of their own, and (read only) applications on YARN."""
+"""Flink: standalone session clusters, and applications on YARN."""

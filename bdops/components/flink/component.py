@@ -1,4 +1,4 @@
-"""What Flink tells the rest of bdops about itself."""
+"""The registration of the Flink component."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def _driver(deployment: Deployment, pool: object) -> Driver[FlinkState]:
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
+    """Discover the cluster of one server. The client is imported on demand."""
     from bdops.components.flink.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)

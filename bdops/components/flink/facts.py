@@ -1,4 +1,4 @@
-"""Who is up and what runs: the one definition that status, checks, gates and plans read. Pure."""
+"""Facts about servers and jobs, shared by lists, checks, safety checks and plans."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from bdops.core.units import format_duration
 HIGH_BACKPRESSURE_PERCENT = 50
 """Flink itself calls backpressure high from this value."""
 MISSED_BEATS = 3
-"""A TaskManager that has missed so many heartbeats takes no work. Flink itself waits for five by default."""
+"""A TaskManager that missed this many heartbeats counts as lost. Flink itself waits for five by default."""
 RECURRING_TIMES, RECURRING_SPAN_S, DAY_S = 3, 3600, 86400
-"""An error recurs when it has come so often within a day, over so long a time at least."""
+"""An error is recurring if it happened this often within a day, over at least this span."""
 
 
 def short_name(name: str) -> str:
-    """`node1/jobmanager` of `prod/flink/node1/jobmanager`."""
+    """Return `node1/jobmanager` for `prod/flink/node1/jobmanager`."""
     return name.partition("/flink/")[2] or name
 
 
@@ -30,13 +30,13 @@ def expected(state: FlinkState, role: str) -> tuple[str, ...]:
 
 
 def setup(state: FlinkState) -> Setup | None:
-    """The leader's configuration, or where that is not known the first that is told."""
+    """Return the leader's configuration, or else the first one that was reported."""
     ordered = sorted(state.jobmanagers or (), key=lambda one: one.name != state.leader)
     return next((one.setup for one in ordered if one.setup), None)
 
 
 def setup_of(state: FlinkState, job: Job | None) -> Setup | None:
-    """The configuration that holds for a job: on YARN each application has its own."""
+    """Return the configuration that applies to a job. On YARN, each application has its own."""
     return next(
         (jobmanager.setup for jobmanager in state.jobmanagers or () if job and jobmanager.name == job.jobmanager),
         setup(state),
@@ -48,12 +48,12 @@ def is_silent(state: FlinkState, taskmanager: TaskManager) -> bool:
 
 
 def working_taskmanagers(state: FlinkState) -> list[TaskManager]:
-    """The TaskManagers that are registered and heard of."""
+    """Return the registered TaskManagers that send heartbeats."""
     return [taskmanager for taskmanager in state.taskmanagers or () if not is_silent(state, taskmanager)]
 
 
 def lost_taskmanagers(state: FlinkState) -> dict[str, str]:
-    """The TaskManagers of the inventory that take no work, each with why. None are where the list was not read."""
+    """Return the inventory's TaskManagers that are known not to work, each with the reason."""
     if state.taskmanagers is None:
         return {}
     there = {one.instance for one in working_taskmanagers(state)}
@@ -66,7 +66,7 @@ def lost_taskmanagers(state: FlinkState) -> dict[str, str]:
 
 
 def serving(state: FlinkState) -> Mapping[str, bool | None]:
-    """Whether each server serves: a JobManager by its own answer, a TaskManager by the leader's. None: not known."""
+    """Return whether each server is serving, or None if unknown. The leader reports on the TaskManagers."""
     answers = {jobmanager.name: jobmanager.answers for jobmanager in state.jobmanagers or ()}
     gone = lost_taskmanagers(state)
     return {
@@ -76,7 +76,7 @@ def serving(state: FlinkState) -> Mapping[str, bool | None]:
 
 
 def live_jobs(state: FlinkState, name: str | None = None) -> list[Job]:
-    """The jobs that have not ended, or those of one name; the oldest first. Drills are not among them."""
+    """Return the jobs that have not ended, oldest first, without restore tests."""
     return list(_live_by_name(state).get(name, ()))
 
 
@@ -87,31 +87,31 @@ def _live_by_name(state: FlinkState) -> dict[str | None, list[Job]]:
 
 
 def streaming_jobs(state: FlinkState) -> list[Job]:
-    """The live jobs that are to run for ever. The tasks of a batch job take turns, and it has no checkpoints."""
+    """Return the live jobs except batch jobs, which run their tasks in stages and write no checkpoints."""
     return [job for job in live_jobs(state) if not job.batch]
 
 
 def last_runs(jobs: Iterable[Job]) -> dict[str, Job]:
-    """By name the job that ended last, of the names of which none is live."""
+    """Return the last ended job for each name that has no live job."""
     real = [job for job in jobs if not job.is_drill]
     running = {job.name for job in real if not job.ended}
     return {job.name: job for job in sorted(real, key=lambda job: -job.in_state_s) if job.name not in running}
 
 
 def newest_state(job: Job) -> Checkpoint | None:
-    """What a job would go back to: its newest checkpoint, or what it has restored."""
+    """Return what a job would restart from: its newest checkpoint, or the state that it restored."""
     found = job.checkpoints
     return (found.completed or found.restored) if found else None
 
 
 def checkpoint_age_s(job: Job) -> float:
-    """For how long no checkpoint has completed. A new leader knows of none before its time: then it is at least so."""
+    """Return the time since the last completed checkpoint. After a failover, this is a lower bound."""
     completed = job.checkpoints and job.checkpoints.completed
     return completed.age_s if completed else job.age_s
 
 
 def checkpoint_period_s(job: Job) -> float | None:
-    """How long it is from one checkpoint to the next when all is well; None for a job that writes none."""
+    """Return the normal time between two checkpoints, or None if the job writes none."""
     found = job.checkpoints
     if found is None or found.interval_s is None:
         return None
@@ -120,9 +120,9 @@ def checkpoint_period_s(job: Job) -> float | None:
 
 
 def recurring_failure(job: Job) -> tuple[Failure, float] | None:
-    """The last error of a job and the usual seconds between its times, if it comes again and again; else None.
+    """Return a job's last error and its usual period in seconds, if it is recurring.
 
-    It is over when it has stayed away for twice that time, so a burst of restarts does not count for long.
+    An error stops counting after twice its period, so a burst of restarts does not count for long.
     """
     failures = sorted((f for f in job.failures or () if not f.planned and f.age_s <= DAY_S), key=lambda f: f.age_s)
     kinds = [re.sub(r"\w*\d\w*", "", f.cause) for f in failures]
@@ -134,7 +134,7 @@ def recurring_failure(job: Job) -> tuple[Failure, float] | None:
 
 
 def describe_activity(job: Job) -> str:
-    """`is RESTARTING`, `runs 3 of 4 tasks`."""
+    """Return a phrase such as `is RESTARTING` or `runs 3 of 4 tasks`."""
     if job.state == "RUNNING":
         starting = {"deploying": job.tasks_deploying, "initializing": job.tasks_initializing}
         others = "".join(f" ({count} {how})" for how, count in starting.items() if count)
@@ -143,7 +143,7 @@ def describe_activity(job: Job) -> str:
 
 
 def finished_suffix(job: Job) -> str:
-    """What follows a count of running tasks: ` (1 finished)`, or nothing."""
+    """Return ` (1 finished)`, or nothing, to follow a count of running tasks."""
     return f" ({job.tasks_finished} finished)" if job.tasks_finished else ""
 
 

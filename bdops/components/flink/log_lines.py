@@ -9,7 +9,7 @@ _FAILED = (
     r"(?![\s\S]*(?:TaskExecutor is shutting down|tolerable failure threshold|Coordinator is suspending"
     r"|Checkpoint was declined (?:\(task|because one)|Not all required tasks))"
 )
-"""Flink logs failed tasks and checkpoints as warnings or news. Those that are results must not hide their cause."""
+"""Flink logs failed tasks and checkpoints below ERROR. Failures that are consequences must not hide their cause."""
 
 LOG_RULES = LogRules(
     system="flink",

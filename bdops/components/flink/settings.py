@@ -1,4 +1,4 @@
-"""What the inventory may say of Flink. The defaults are those of Flink's own config.yaml."""
+"""Flink's inventory settings. The defaults are those of Flink's config.yaml."""
 
 from __future__ import annotations
 
@@ -21,28 +21,28 @@ class JobSettings:
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     jar: str | None = None
-    """Its jar, on the machine that bdops runs on; null: `job start` and `job upgrade` need `--jar`."""
+    """The job's jar, on the machine that runs bdops. If null, `job start` and `job upgrade` need `--jar`."""
     entry_class: str | None = None
-    """The class with `main`; null: the one that the jar's manifest names."""
+    """The class with `main`. The default is the one in the jar's manifest."""
     args: tuple[str, ...] = ()
-    """The arguments of `main`. They are read when the job is submitted, and no plan or journal has them."""
+    """The arguments of `main`. They are read at submission, and are not stored in plans or journals."""
     parallelism: int | None = None
-    """null: the parallelism that the job last ran with, or for its first start the cluster's default."""
+    """The default is the job's last parallelism, or the cluster's default for its first start."""
     drill_args: tuple[str, ...] | None = None
-    """The arguments of a drill, instead of `args`. With them the job must write nowhere that matters, and commit no
-    offsets; null: no drill of this job is possible."""
+    """The arguments for a restore test, instead of `args`. With them, the job must not write to production or commit
+    offsets. If null, the job has no restore test."""
     application: str | None = None
-    """On YARN: the session that it is started in, as a pattern of its name or id; null: the only one there is."""
+    """On YARN, a pattern for the name or ID of the session to start the job in. The default is the only session."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FlinkRestartRules(RestartRules):
-    """How patient a job is, and what it asks of Flink's jobs before a server stops."""
+    """Timeouts and limits for restarts and job operations."""
 
     gate_timeout_s: float = 180.0
-    """How long a gate that says `wait` is asked again before it counts as a refusal."""
+    """How long a safety check may wait before it refuses."""
     savepoint_timeout_s: float = 1800.0
-    """For a savepoint to be written, and for a job to restore its state and write a checkpoint."""
+    """The timeout for writing a savepoint, and for a job to restore its state and write a checkpoint."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,49 +52,49 @@ class Settings:
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     rest_port: int = 8081
-    """A JobManager's `rest.port`. Of the role `resourcemanager` it is the port of YARN's web pages, by default 8088."""
+    """A JobManager's `rest.port`. For the role `resourcemanager`, it is YARN's web port, 8088 by default."""
     tls: Tls | None = None
-    """TLS of that port (`security.ssl.rest.enabled`); null: it has none."""
+    """TLS for the REST port (`security.ssl.rest.enabled`). If null, TLS is off."""
     user: str | None = None
-    """The user, where a proxy in front of that port asks for a name and a password."""
+    """The user name, if a proxy in front of the REST port requires basic authentication."""
     password: SecretRef | None = None
     """That user's password."""
     kerberos: Kerberos | None = None
-    """Who bdops is where that port asks for Kerberos (SPNEGO); null: whoever ran `kinit`."""
+    """The Kerberos identity, if the REST port requires SPNEGO. The default is the ticket from `kinit`."""
     server_name: str | None = None
-    """The host's name as Flink and Kerberos know it, where that is not its name or address in the inventory."""
+    """The host name that Flink and Kerberos use, if it differs from the name and address in the inventory."""
     applications: str = "*"
-    """On YARN: which Flink applications belong to this cluster, as a pattern of their names."""
+    """On YARN, a pattern for the names of the Flink applications that belong to this cluster."""
     yarn_user: str = "yarn"
-    """On YARN without Kerberos: who asks. With ACLs only who may view an application is told its port."""
+    """The user name for YARN without Kerberos. With ACLs, it must be allowed to view the applications."""
     jobs: Mapping[str, JobSettings] = field(default_factory=dict)
     """The jobs that must run, by the names that Flink shows."""
     restart_window_s: float = RESTART_WINDOW_S
     """How far back FLINK_JOB_RESTARTING counts the restarts of a job."""
     savepoint_dir: str | None = None
-    """Where Flink writes savepoints: `hdfs:///flink/savepoints`; null: the cluster's own default."""
+    """Where Flink writes savepoints, such as `hdfs:///flink/savepoints`. The default is the cluster's setting."""
     shared_dirs: tuple[str, ...] = ()
-    """Folders that are the same on all hosts, such as NFS mounts. Checkpoints in any other `file:` folder may be on
-    one host's own disk, so no server of their job is stopped. Nor is a job stopped with a savepoint there."""
+    """Directories that all hosts share, such as NFS mounts. Any other `file:` directory may be on a local disk, so
+    bdops refuses to stop a server whose jobs keep checkpoints there, or to stop a job with a savepoint there."""
     snapshot_dir: str | None = None
-    """The folder, on the machine that bdops runs on, with the list of the savepoints: Flink keeps none. All who run
-    bdops need the same one. null: one below bdops' own state folder, and the age of savepoints is not checked."""
+    """The directory for the list of savepoints, on the machine that runs bdops. All operators must use the same one.
+    If null, the list is in bdops' state directory, and the age of savepoints is not checked."""
     snapshot_max_age_h: float = 26.0
-    """How old the newest savepoint of each job in `jobs` may be, where there is a `snapshot_dir`; critical at twice
-    the age."""
+    """The maximum age of the newest savepoint of each job in `jobs`, if `snapshot_dir` is set. Twice this age is
+    critical."""
     backup_proved_max_age_d: float | None = None
-    """How old the last drill of each job in `jobs` may be; null: none is asked for."""
+    """The maximum age of the last restore test of each job in `jobs`. If null, none is required."""
     data_dirs: tuple[str, ...] = ()
-    """`io.tmp.dirs` and the folders of RocksDB on the host: whose disks are checked."""
+    """The host's `io.tmp.dirs` and RocksDB directories, whose disks are checked."""
     LOGS: ClassVar = LogFiles(
         places=("/var/log/flink", "/opt/flink/log"),
         names={JOBMANAGER: "standalone(session|job)|jobmanager", TASKMANAGER: "taskexecutor|taskmanager"},
     )
     log_dir: str | None = None
-    """The folder on the host with the server's own log files: its disk is checked, and `bdops host look` brings
-    their ends."""
+    """The server's log directory on the host. Its disk is checked, and `bdops host look` collects the ends of its
+    files."""
     restart: FlinkRestartRules = FlinkRestartRules()
-    """How patient a restart is, and what it asks for."""
+    """Timeouts and limits for restarts."""
 
 
 SETTINGS = ComponentSettings(
@@ -102,7 +102,7 @@ SETTINGS = ComponentSettings(
     roles=(
         Role(name=JOBMANAGER, ports=("rest_port",), other_names=("master",)),
         Role(name=TASKMANAGER, ports=(), other_names=("taskexecutor", "worker")),
-        # YARN's own server: its port is not Flink's.
+        # This is YARN's server, so its port is not Flink's.
         Role(name=RESOURCEMANAGER, ports=(), defaults={"rest_port": 8088}, by_default=False),
     ),
     shared_process=False,

@@ -1,7 +1,6 @@
-"""The state of a Flink cluster: what its JobManagers told, and what the inventory expects.
+"""The state of a Flink cluster: what its JobManagers report, and what the inventory expects.
 
-A value that was not told is None: unknown, never zero. Times are ages in seconds by the JobManager's own clock, so that
-a wrong clock of this machine changes nothing.
+None means unknown. Times are ages in seconds by the JobManager's clock, so this machine's clock does not matter.
 """
 
 from __future__ import annotations
@@ -19,14 +18,14 @@ FORBID = {"extra": "forbid"}
 NO_LEADER = "no JobManager leads"
 ENDING_STATES = ("CANCELLING", "FAILING")
 ENDED = frozenset({"FINISHED", "CANCELED", "FAILED"})
-"""The states from which a job does not come back. SUSPENDED is none: the next leader recovers it."""
+"""Terminal states. SUSPENDED is not one, because the next leader recovers the job."""
 DRILL_MARK = "bd0d0111"
-"""With this the id of a drill's job begins. Its name is that of the real job, and it does not count as one."""
+"""The ID prefix of a restore test's job. It has the real job's name, but does not count as a run of it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer:
-    """A server as the inventory has it. `name` is the instance's, `prod/flink/node1/jobmanager`."""
+    """A server of the inventory. `name` is the instance name, such as `prod/flink/node1/jobmanager`."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -38,12 +37,14 @@ class ExpectedServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Setup:
-    """What a JobManager's configuration says. It tells it only while some JobManager leads.
+    """A JobManager's configuration, which it reports only while the cluster has a leader.
 
-    ha: `zookeeper`, `kubernetes` or `none`. ha_place: where the JobManagers meet; all must have the same.
-    restarts: whether a job that fails is started again, unless it says otherwise itself.
-    takes_jars: whether jobs can be started by REST. elastic: it starts TaskManagers itself, or uses all that come.
-    dedicated: it is no session, but there for one program (application mode, or the per-job mode of Flink 1).
+    ha: `zookeeper`, `kubernetes` or `none`.
+    ha_place: where the JobManagers coordinate. All must have the same value.
+    restarts: whether a failed job is restarted by default.
+    takes_jars: whether jobs can be submitted through REST.
+    elastic: the cluster starts its own TaskManagers, or scales to all that register.
+    dedicated: the cluster runs one program (application mode, or Flink 1's per-job mode).
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -63,11 +64,12 @@ class Setup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobManager:
-    """One JobManager, asked itself. `name` is the instance's; on YARN it is the application's name and id.
+    """One JobManager's own response. `name` is the instance name, or on YARN the application's name and ID.
 
-    answers: None where that cannot be told, as with a wrong password. error: why it does not, or why it tells nothing.
-    port_shut: on YARN, why it was read through the proxy and not at its own port.
-    cut_off: why it gave no answer of the leader, while another one did.
+    answers: None if that is unknown, for example with a wrong password.
+    error: why it does not respond, or reports nothing.
+    port_shut: on YARN, why it was read through the proxy instead of its own port.
+    cut_off: why it could not forward a request to the leader, while another JobManager could.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -83,9 +85,10 @@ class JobManager:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskManager:
-    """A TaskManager that is registered. `instance` is None for one that the inventory does not have.
+    """A registered TaskManager. `instance` is None if it is not in the inventory.
 
-    silent_s: since its last heartbeat. jobs: for each slot in use the job's id; only gates and `status` ask for them.
+    silent_s: the time since its last heartbeat.
+    jobs: the job ID of each slot in use. It is read only for safety checks and `status`.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -105,10 +108,11 @@ class TaskManager:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Checkpoint:
-    """A checkpoint or savepoint. `age_s` is since it began; of one that was restored, since that.
+    """A checkpoint or savepoint. `age_s` counts from its start, or from its restore.
 
-    path: None where it cannot be restored from outside. final: the job stopped with it. error: why it failed.
-    late: the first task that has not done its part; asked only of one that has expired or takes long.
+    path: None if it is not externally addressable.
+    final: the job stopped with it.
+    late: the first task that has not acknowledged it. It is read only for an expired or slow checkpoint.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -126,9 +130,11 @@ class Checkpoint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Checkpoints:
-    """A job's checkpoints. `interval_s` None: it writes none by itself. The others are the newest of each kind.
+    """A job's checkpoint settings, and its newest checkpoint of each kind.
 
-    running, saving: the checkpoint and the savepoint in hand. retained: whether the last one outlives a cancel.
+    interval_s: None if periodic checkpoints are off.
+    running, saving: the checkpoint and the savepoint in progress.
+    retained: whether the last checkpoint survives a cancel.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -149,12 +155,14 @@ class Checkpoints:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
-    """What made a job restart, or fail. Flink keeps the last 16.
+    """The exception that made a job restart or fail. Flink keeps the last 16.
 
-    cause: the deepest one in the stack. outer: the messages around it, the outermost first; None where not kept.
-    planned: a TaskManager was told to stop. taskmanager: the id of where it was.
-    thrown_at: the first frame of the deepest cause that is not Java's own.
-    calls: those of the stack that tell whose code threw it, and in which phase; None where not kept.
+    cause: the root cause.
+    outer: the messages that wrap it, outermost first.
+    planned: a TaskManager was shut down on purpose.
+    taskmanager: the ID of the TaskManager where it happened.
+    thrown_at: the root cause's first frame outside the JDK.
+    calls: the frames that show whose code threw it, and in which phase.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -171,9 +179,11 @@ class Failure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pressure:
-    """The task of a job that waits most for those behind it.
+    """The task of a job with the most backpressure.
 
-    percent: of the last minute. held_s: in all since it started. busiest: the task that works most of its time.
+    percent: of the last minute.
+    held_s: the total time under backpressure since the task started.
+    busiest: the task with the highest busy time.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -186,7 +196,7 @@ class Pressure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Span:
-    """The least and the most among the subtasks of a task."""
+    """The minimum and maximum among a task's subtasks."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -196,11 +206,12 @@ class Span:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Vertex:
-    """A task that runs, with all its subtasks.
+    """A running task with all its subtasks. The metrics after `feeds` are read only for a task that stands out.
 
-    read, written: records from and to other tasks; Flink does not count what a source reads or a sink writes.
-    feeds: another task reads from it. The rest is asked only of a task that stands out. no_watermark: a subtask has
-    none. watermark_age_s: negative in the future.
+    read, written: records from and to other tasks. Flink does not count a source's input or a sink's output.
+    feeds: another task reads from it.
+    no_watermark: at least one subtask has no watermark.
+    watermark_age_s: negative for a watermark in the future.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -218,7 +229,7 @@ class Vertex:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Jvms:
-    """The worst among the TaskManagers. `gc_percent`: of the last minute."""
+    """The highest values among the TaskManagers. `gc_percent` covers the last minute."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -228,13 +239,16 @@ class Jvms:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Job:
-    """A job that runs, or has ended and is still remembered.
+    """A running job, or an ended one that Flink still remembers.
 
-    age_s: since it was started, or recovered by a new leader. in_state_s: since its state last changed.
-    tasks_waiting: for a slot. restarts: whether it is started again after a failure; only gates ask for that, and for
-    its parallelism. vertices: from the sources on; read with the pressure.
-    says_streaming: older versions tell no job's kind, and `batch` is a guess there.
-    jobmanager: on YARN, whose job it is. unread: why some of the rest is not told.
+    age_s: the time since it was started, or recovered by a new leader.
+    in_state_s: the time since its last state change.
+    tasks_waiting: tasks that wait for a slot.
+    restarts, parallelism: read only for safety checks.
+    vertices: ordered from the sources, and read together with `pressure`.
+    says_streaming: Flink reported the job type. Older versions do not, and `batch` is a guess there.
+    jobmanager: on YARN, the job's application.
+    unread: why some fields are unknown.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -272,16 +286,19 @@ class Job:
 
     @property
     def all_tasks_running(self) -> bool:
-        """Whether all of its tasks run or have finished. Flink calls a job RUNNING that has no slot at all."""
+        """Whether all tasks run or have finished. Flink reports RUNNING even for a job without any slot."""
         return self.state == "RUNNING" and self.tasks_running + self.tasks_finished >= self.tasks > 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FlinkState:
-    """A cluster at one moment. `unread` says why a reading is None, and under `jobs/NAME` whose jobs are missing.
+    """A cluster at one moment.
 
-    declared: the names of the jobs that must run. leader: the instance; ZooKeeper tells it, Flink does not.
-    stuck_results: the ids of jobs whose result ends each new leader (Flink 2.3). savepoints: by declared job.
+    declared: the names of the jobs that must run.
+    leader: the leading instance, according to ZooKeeper.
+    stuck_results: the IDs of jobs whose result crashes each new leader (Flink 2.3).
+    savepoints: the savepoint status of each declared job.
+    unread: why a field is None. `jobs/NAME` holds the error of one YARN application.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -310,5 +327,5 @@ class FlinkState:
 
     @property
     def kept_back(self) -> tuple[str, ...]:
-        """What does not apply: on YARN TaskManagers come and go with the jobs."""
+        """Return the fields that do not apply. On YARN, TaskManagers come and go with the jobs."""
         return ("taskmanagers",) if self.on_yarn else ()

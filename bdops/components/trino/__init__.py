@@ -1,1 +1,1 @@
-"""Trino: one coordinator, and workers that can do each other's work."""
+"""Trino: one coordinator, and interchangeable workers."""

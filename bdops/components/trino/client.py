@@ -1,6 +1,6 @@
-"""One Trino server over HTTP: its pages, small queries, and the two calls that change something.
+"""An HTTP client for one Trino server: status endpoints, small queries, shutdown and kill.
 
-The protocol of queries is that of Trino's "Trino client REST API".
+Queries use the "Trino client REST API".
 """
 
 from __future__ import annotations
@@ -22,18 +22,18 @@ from bdops.transport.http import LARGEST_BYTES, Http, Login, Response, basic
 from bdops.transport.http_errors import LoginRefused, NotHttp, TimedOut
 
 SOURCE = "bdops"
-"""The source of our own queries: resource groups can select by it, and checks leave them out."""
-LAST_WORDS_S = 0.5
-"""For each call about a query that took too long."""
+"""The source of bdops' own queries. Resource groups can select by it, and checks ignore such queries."""
+CANCEL_TIMEOUT_S = 0.5
+"""The timeout of each request that cancels a slow query."""
 BUSY = (429, 502, 503, 504)
-"""The statuses after which the protocol wants a client to ask again."""
+"""The HTTP statuses after which the protocol requires a retry."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Result:
-    """What came of a query. `error` is Trino's own object; `seconds` are without the time in the queue.
+    """A query's result. `error` is Trino's error object, and `seconds` excludes the time in the queue.
 
-    `unfinished`: its state when we gave up and cancelled it; "" where even that was not told.
+    `unfinished` is the query's state when bdops cancelled it, or "" if that state is unknown.
     """
 
     rows: tuple[Mapping[str, Any], ...] = ()
@@ -43,9 +43,10 @@ class Result:
 
 
 class Trino:
-    """A server, with the inventory's login. Nothing takes longer than `timeout_s` from now, but for a cancellation.
+    """A connection with the inventory's credentials. All requests but a cancellation end within `timeout_s` from
+    now.
 
-    All methods raise what `Http.ask` and `Response.expect` raise, and NotHttp for an answer that is not Trino's.
+    Methods raise the errors of `Http`, and NotHttp for a response that is not Trino's.
     """
 
     def __init__(self, instance: Instance, timeout_s: float, *, source: str = SOURCE) -> None:
@@ -60,7 +61,7 @@ class Trino:
             negotiate=partial(_negotiate, instance, timeout_s) if s.kerberos else None,
         )
         self._http = self._connect(timeout_s=timeout_s, until=self._until)
-        # A name beside a token or a ticket asks to act as that user, which needs a right of its own.
+        # A user name together with a token or ticket is impersonation, which needs its own permission.
         named_by_login = s.tls and (s.token or s.kerberos or (s.tls.cert and not s.password))
         self.user: str | None = s.user or (None if named_by_login else SOURCE)
         self._headers = {"X-Trino-Source": source}
@@ -79,37 +80,36 @@ class Trino:
         return self._http.is_overloaded
 
     def ask(self, target: str, method: str = "GET", body: str | None = None, *, json_body: bool = False) -> Response:
-        """An answer of any status."""
+        """Return the response, whatever its status."""
         headers = {**self._headers, **({"Content-Type": "application/json"} if json_body else {})}
         return self._http.ask(target, method=method, body=None if body is None else body.encode(), headers=headers)
 
     def get(self, target: str) -> Any:
-        """The JSON of a page."""
         return self.json_of(self.ask(target))
 
     def json_of(self, answer: Response) -> Any:
-        """The JSON of an answer that must have the status 200."""
+        """Parse a response that must have the status 200."""
         try:
             return json.loads(self._expect(answer).body)
         except (ValueError, RecursionError):
-            raise NotHttp("the answer is no JSON: is this Trino's port?", where=self._http.where) from None
+            raise NotHttp("the response is not JSON, so this may not be Trino's port", where=self._http.where) from None
 
     def bean(self, name: str) -> dict[str, Any]:
-        """The attributes of one MBean."""
+        """Return the attributes of an MBean."""
         return {a["name"]: a.get("value") for a in self.get(f"/v1/jmx/mbean/{name}")["attributes"]}
 
     def submit(self, sql: str) -> Any:
-        """The first page of a query. It does not begin before `following` is called."""
+        """Submit a query, and return its first page. It starts only when the next page is requested."""
         return self.json_of(self.ask("/v1/statement", "POST", sql))
 
     def following(self, page: Any) -> Any:
-        """The next page of a query. It is asked of this server, whatever host a proxy has put into the link."""
+        """Fetch a query's next page from this server, even if a proxy has put another host into the link."""
         while (answer := self.ask(urlsplit(page["nextUri"]).path)).status in BUSY:
             time.sleep(0.1)
         return self.json_of(answer)
 
     def run(self, sql: str) -> Result:
-        """Run a query with a small result to its end. One that is not over in time is cancelled."""
+        """Run a query with a small result, and cancel it if it does not finish in time."""
         began = time.monotonic()
         page = self.submit(sql)
         data: list[list[Any]] = []
@@ -130,9 +130,10 @@ class Trino:
         return Result(rows=rows, seconds=max(0.0, own_ms / 1000), error=page.get("error"))
 
     def _give_up(self, page: Any) -> str:
-        """Cancel a query; its state before. Its own pages say QUEUED also while a catalog holds it up."""
+        """Cancel a query, and return its previous state. Its result pages say QUEUED even while it waits for a
+        catalog."""
         state = ""
-        with self._connect(timeout_s=LAST_WORDS_S) as http:
+        with self._connect(timeout_s=CANCEL_TIMEOUT_S) as http:
             with suppress(BdopsError, KeyError):
                 state = self.json_of(http.ask(f"/v1/query/{page['id']}?pruned=true", headers=self._headers))["state"]
             with suppress(BdopsError, KeyError):
@@ -140,18 +141,18 @@ class Trino:
         return state
 
     def set_state(self, state: str) -> None:
-        """Tell a worker to become SHUTTING_DOWN, which cannot be taken back. Telling it again does no harm."""
+        """Set a worker's state. SHUTTING_DOWN cannot be undone, and repeating it is harmless."""
         try:
             self._expect(self.ask("/v1/info/state", "PUT", json.dumps(state), json_body=True))
         except NotAuthorised as e:
             e.hint = e.hint or (
-                "the user needs `write` below `system_information` in the access control rules of every worker. "
-                "Without such rules Trino lets nobody do this"
+                "The user needs `write` under `system_information` in every worker's access control rules. "
+                "Without such rules, Trino denies this to everyone"
             )
             raise
 
     def kill(self, query: str, message: str) -> bool:
-        """Kill a query; its client is told the message. False: it had ended already."""
+        """Kill a query with a message for its client. Returns False if it had already ended."""
         answer = self.ask(f"/v1/query/{quote(query, safe='')}/killed", "PUT", message)
         if answer.status in (409, 410):
             return False
@@ -159,7 +160,7 @@ class Trino:
             try:
                 self._expect(answer)
             except NotAuthorised as e:
-                e.hint = e.hint or "the user needs `kill` below `queries` in the coordinator's access control rules"
+                e.hint = e.hint or "The user needs `kill` under `queries` in the coordinator's access control rules"
                 raise
         return True
 
@@ -168,18 +169,20 @@ class Trino:
             return answer.expect()
         except LoginRefused as e:
             if b"Password not allowed" in answer.body:
-                e.hint = "this server takes no passwords: in the inventory, move `password` below the role coordinator"
+                e.hint = (
+                    "This server accepts no passwords. In the inventory, move `password` under the role `coordinator`."
+                )
             elif answer.status == 401 or b"over HTTP is not enabled" in answer.body:
                 e.hint = (
-                    "bdops sends a password or token only over TLS: set `tls`, and `port` to the HTTPS port"
+                    "bdops sends a password or token only over TLS. Set `tls`, and set `port` to the HTTPS port."
                     if self._has_unsent_secret
-                    else "see `user`, `password`, `token`, `kerberos` and `tls` in the inventory"
+                    else "Check `user`, `password`, `token`, `kerberos` and `tls` in the inventory."
                 )
             raise
 
 
 def _login(instance: Instance) -> Login | None:
-    """Trino refuses a password over plain HTTP, and workers mostly speak that: they get the user's name alone."""
+    """Trino rejects a password over plain HTTP, which most workers use. They get only the user name."""
     s = instance.settings
     if not s.tls or not (s.token or s.password):
         return None
@@ -188,7 +191,7 @@ def _login(instance: Instance) -> Login | None:
 
 @lru_cache(maxsize=4)
 def _revealed(secret: SecretRef, user: str | None, minute: int) -> Login:
-    """Kept for a minute: one reading makes many connections, and a secret may take a program to fetch."""
+    """Cache a secret for a minute, because one poll opens many connections and fetching it may run a program."""
     from bdops.transport.secrets import reveal
 
     if user:
@@ -198,7 +201,7 @@ def _revealed(secret: SecretRef, user: str | None, minute: int) -> Login:
 
 
 def _negotiate(instance: Instance, timeout_s: float) -> tuple[str, None]:
-    """`Host` stays as it is: Trino makes its links of that."""
+    """Leave the `Host` header unchanged, because Trino builds its links from it."""
     from bdops.transport.kerberos.login import KerberosLogin, host_name
 
     s = instance.settings

@@ -1,4 +1,4 @@
-"""What Trino tells the rest of bdops about itself."""
+"""The registration of the Trino component."""
 
 from __future__ import annotations
 
@@ -25,14 +25,13 @@ if TYPE_CHECKING:
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[TrinoState]:
-    """The cluster's side of a job."""
     from bdops.components.trino.operations.driver import TrinoDriver
 
     return TrinoDriver(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
+    """Discover the cluster of one server. The client is imported on demand."""
     from bdops.components.trino.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)

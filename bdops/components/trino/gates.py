@@ -1,4 +1,4 @@
-"""What may go down: workers as a pool, the coordinator only with consent. Pure."""
+"""The safety checks for stopping servers. Workers form a pool, and the coordinator needs the operator's consent."""
 
 from __future__ import annotations
 
@@ -29,39 +29,39 @@ OUTAGE, RUNNING, UNREAD = "TRINO_OUTAGE", "TRINO_QUERIES_RUNNING", "TRINO_UNREAD
 MEMORY_TABLES, KILL_COMMIT = "TRINO_MEMORY_TABLES", "TRINO_KILL_COMMIT"
 RULES = {
     **SERVER_RUNS_RULE,
-    STAY: "fewer workers than `restart.keep_percent` would take work",
-    ROOM: "the workers that stay have too little free memory for the load of those that go",
-    NO_DRAIN: "the worker cannot be told to finish its queries first; those that run on it would fail",
-    OUTAGE: "Trino has one coordinator: no query can start until it is back",
-    RUNNING: "queries run or wait; they would fail with the coordinator",
-    UNREAD: "it is not known whether the worker takes work, and which others do",
+    STAY: "fewer workers than `restart.keep_percent` would be active",
+    ROOM: "the remaining workers have too little free memory for the load of the stopped ones",
+    NO_DRAIN: "the worker cannot be shut down gracefully, so its queries would fail",
+    OUTAGE: "Trino has one coordinator, so no query can start until it is back",
+    RUNNING: "running and queued queries would fail with the coordinator",
+    UNREAD: "it is unknown whether this worker and the others are active",
     MEMORY_TABLES: "tables of the `memory` connector lose their rows when a server stops",
     KILL_COMMIT: "the query is committing its write, and a kill can leave that half done",
     drain.DRAIN_DEADLINE: drain.RULES[drain.DRAIN_DEADLINE],
 }
 READINGS = frozenset({"servers", "nodes", "queries"})
 FILL = 0.9
-"""So much of a worker's memory for queries may be in use once it has its part of the others' load."""
+"""The share of a worker's query memory that may be in use after it takes over part of the others' load."""
 BROKEN_SHUTDOWN = ("474", "475")
-"""Versions whose graceful shutdown fails running queries, by the release notes of 476."""
-TELL_IT = "tell it to shut down, as `bdops trino stop` does: a plain stop of its service fails the queries on it"
+"""Versions whose graceful shutdown fails running queries, according to the release notes of 476."""
+SHUTDOWN_NOTE = "shut it down gracefully, as `bdops trino stop` does, because stopping its service fails its queries"
 _MIB = 1 << 20
 
 
 def gate_facts(state: TrinoState) -> GateFacts:
-    """What may go down in this state. A server that is down and gets no work may always be restarted."""
+    """A server that is down and gets no work may always be restarted."""
     all_members = members(state)
     names = frozenset(m.name for m in all_members if m.expected)
     coordinators = [m for m in all_members if m.coordinator]
     if coordinators and all(m.status is ServerStatus.DOWN for m in coordinators):
-        # Their own word counts: the coordinator will be back, and need them.
+        # Trust the workers' own status, since the coordinator will need them when it is back.
         all_members = tuple(
             replace(m, status=ServerStatus.ACTIVE) if m.status is ServerStatus.UNKNOWN and m.serves else m
             for m in all_members
         )
     obstacles = (
-        *(found for m in coordinators for found in _of_coordinator(state, m)),
-        *(found for m in workers(all_members) if m.expected for found in _of_worker(m)),
+        *(found for m in coordinators for found in _coordinator_obstacles(state, m)),
+        *(found for m in workers(all_members) if m.expected for found in _worker_obstacles(m)),
     )
     needed = why_needed(state)
     notes = {m.name: note for m in workers(all_members) if m.expected and (note := _note(state, m, needed))}
@@ -69,7 +69,7 @@ def gate_facts(state: TrinoState) -> GateFacts:
 
 
 def waits_for(state: TrinoState, going: Iterable[Member]) -> str | None:
-    """The query that may keep these workers for longer than their grace periods."""
+    """Describe the query that may delay these workers' shutdown beyond their grace periods."""
     query = oldest_on(state, (m.server for m in going))
     if query is None or (running_s(query) or 0) < 2 * state.grace_period_s:
         return None
@@ -77,40 +77,40 @@ def waits_for(state: TrinoState, going: Iterable[Member]) -> str | None:
 
 
 def _may_work(m: Member) -> bool:
-    """Of two with one `node.id`, the coordinator may have given work to either."""
+    """Of two workers with one `node.id`, the coordinator may have given work to either."""
     return m.status is ServerStatus.ACTIVE or m.rejection is Rejection.DUPLICATE_ID
 
 
 def _note(state: TrinoState, m: Member, needed: str | None) -> str | None:
     if _may_work(m):
-        return "; ".join(filter(None, (TELL_IT, waits_for(state, [m]), needed)))
+        return "; ".join(filter(None, (SHUTDOWN_NOTE, waits_for(state, [m]), needed)))
     if m.status is ServerStatus.DRAINING and (query := oldest_on(state, [m.server])):
-        return f"let it finish: a plain stop of its service now fails {query.id} {describe_query(query)}"
+        return f"let it finish, because stopping its service now fails {query.id} {describe_query(query)}"
     return None
 
 
 def why_needed(state: TrinoState) -> str | None:
-    """Why the cluster will miss any worker."""
+    """Describe why the cluster cannot spare a worker."""
     if cpu_is_full(state):
-        return "the workers' CPU is full already, so queries will be slower with one worker less"
+        return "the workers' CPU is already full, so queries will be slower with fewer workers"
     queued = sum(q.state in WAITING and (q.elapsed_s or 0) >= SETTLED_S for q in state.queries or ())
     return f"{plural(queued, 'query has', 'queries have')} waited for over a minute already" if queued else None
 
 
 def must_stay(wanted: int, keep_percent: float) -> int:
-    """How many workers must take work. Else 80 % would forbid any restart of fewer than five."""
+    """Return how many workers must stay active. One may always stop, or 80 % would block clusters of under five."""
     return max(1, min(math.ceil(wanted * keep_percent / 100), wanted - 1))
 
 
 def _pools(state: TrinoState, all_members: Sequence[Member]) -> tuple[Pool, ...]:
-    # One that may be a row of the coordinator under another name must not count twice.
+    # A worker that the coordinator may list under another name must not count twice.
     known = [m for m in workers(all_members) if m.status is not ServerStatus.UNKNOWN]
-    # A coordinator that works too is in the pool under another name: its own stop has other rules.
+    # A coordinator that runs tasks joins the pool under another name, since its stop has other rules.
     helping = {f"{m.name} as a worker": m for m in all_members if m.coordinator and m.expected and m.expected.worker}
     pool = {m.name: m for m in known} | helping
     at_least = must_stay(wanted_workers(state, known) + len(helping), state.keep_percent)
     counted = {name: gate.Member(capacity=int(m.status is ServerStatus.ACTIVE)) for name, m in pool.items()}
-    memory = {name: _room(state, m) for name, m in pool.items()}
+    memory = {name: _memory_member(state, m) for name, m in pool.items()}
     return (
         Pool(rule=STAY, name="workers", members=counted, at_least=at_least, acceptable=True),
         Pool(
@@ -126,36 +126,38 @@ def _pools(state: TrinoState, all_members: Sequence[Member]) -> tuple[Pool, ...]
     )
 
 
-def _room(state: TrinoState, m: Member) -> gate.Member:
+def _memory_member(state: TrinoState, m: Member) -> gate.Member:
     if m.status is ServerStatus.ACTIVE and m.memory:
-        # What has leaked is no room for others, and needs no other place.
+        # Leaked memory is neither free capacity nor load that must move.
         lost = leaked_bytes(state, m.memory)
         return gate.Member(
             capacity=max(0, m.memory.max_bytes - lost) / _MIB, load=max(0, m.memory.reserved_bytes - lost) / _MIB
         )
     if m.status is ServerStatus.ACTIVE:
         return gate.Member(capacity=None, load=None)
-    # What a worker that drains has, it finishes itself; it must not be held up by the others' memory.
+    # A draining worker finishes its own load, so the others' memory must not block its stop.
     return gate.Member(capacity=0, load=0)
 
 
-def _of_worker(m: Member) -> Iterator[Obstacle]:
+def _worker_obstacles(m: Member) -> Iterator[Obstacle]:
     def obstacle(rule: str, harm: str, verdict: Permission) -> Obstacle:
         return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True, about=m.name)
 
     if m.status is ServerStatus.DOWN:
-        if m.gets_work:  # It has just ended, or runs at another port than the inventory says.
+        if m.gets_work:  # It has just exited, or uses a different port than the inventory says.
             yield obstacle(NO_DRAIN, m.reason, Permission.WAIT)
     elif m.server is None or m.server.failure:
         yield obstacle(NO_DRAIN, query_error(m.server), Permission.REFUSE)
     elif _may_work(m) and (m.version or "").partition("-")[0] in BROKEN_SHUTDOWN:
-        harm = f"in Trino {m.version} a shutdown fails the worker's queries (476 mends that): choose a time without any"
+        harm = (
+            f"in Trino {m.version}, a shutdown fails the worker's queries (fixed in 476). Choose a time without queries"
+        )
         yield obstacle(NO_DRAIN, harm, Permission.REFUSE)
     if m.status is ServerStatus.UNKNOWN:
         yield obstacle(UNREAD, m.reason, Permission.UNKNOWN)
 
 
-def _of_coordinator(state: TrinoState, m: Member) -> Iterator[Obstacle]:
+def _coordinator_obstacles(state: TrinoState, m: Member) -> Iterator[Obstacle]:
     if m.status in (ServerStatus.DOWN, ServerStatus.STARTING):
         return
 
@@ -163,7 +165,7 @@ def _of_coordinator(state: TrinoState, m: Member) -> Iterator[Obstacle]:
         return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True)
 
     alone = "take the cluster out of its gateway first, or choose `@worker` to leave the coordinator out"
-    yield obstacle(OUTAGE, f"it is the coordinator: no query can start until it is back; {alone}", Permission.REFUSE)
+    yield obstacle(OUTAGE, f"no query can start until the coordinator is back; {alone}", Permission.REFUSE)
     if state.queries:
         oldest = max(state.queries, key=lambda q: q.elapsed_s or 0)
         count = plural(len(state.queries), "query", "queries")
@@ -172,4 +174,4 @@ def _of_coordinator(state: TrinoState, m: Member) -> Iterator[Obstacle]:
         )
     elif state.queries is None or state.hidden:
         why = state.hidden or m.reason or state.unread.get("queries", "not read")
-        yield obstacle(RUNNING, f"it is not known whether queries run: {why}", Permission.UNKNOWN)
+        yield obstacle(RUNNING, f"it is unknown whether queries are running: {why}", Permission.UNKNOWN)

@@ -1,7 +1,4 @@
-"""The state of a Trino cluster: what its servers say of themselves, and what the coordinator says of all.
-
-A value that was not read is None: unknown, never zero.
-"""
+"""The state of a Trino cluster: each server's own report, and the coordinator's view. None means unknown."""
 
 from __future__ import annotations
 
@@ -16,9 +13,9 @@ from bdops.logs.rules import ServerLog
 FORBID = {"extra": "forbid"}
 WAITING = ("QUEUED", "WAITING_FOR_RESOURCES")
 UNFINISHED = (*WAITING, "DISPATCHING", "PLANNING", "STARTING", "RUNNING", "FINISHING")
-"""The states of a query before its end, in the order in which it goes through them."""
+"""The states of an unfinished query, in order."""
 READS = ("SELECT", "DESCRIBE", "EXPLAIN")
-"""The kinds of query that have nothing to commit."""
+"""The query types that have nothing to commit."""
 FULL_HEAP = 0.95
 """G1 keeps a tenth of the heap in reserve (`G1ReservePercent`), and collects before it needs that."""
 NO_WORKERS = "the coordinator has too few workers to run a query"
@@ -28,7 +25,8 @@ NO_COORDINATOR = "no coordinator answers"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer:
-    """A server as the inventory has it. `name` is the instance's, `prod/trino/node1`. A coordinator may work too."""
+    """A server of the inventory. `name` is the instance name, such as `prod/trino/node1`. A coordinator may also be
+    a worker."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -43,9 +41,11 @@ class ExpectedServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Memory:
-    """The memory for queries, of one server or of all. `revocable_bytes` can be spilled to disk.
+    """The query memory of one server, or of the cluster.
 
-    `by_query`: the bytes of each query that has some there. `blocked`: of all, how many servers have none left.
+    revocable_bytes: memory that can be spilled to disk.
+    by_query: the bytes that each query holds on this server.
+    blocked: for the cluster, the number of servers without free memory.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -59,15 +59,16 @@ class Memory:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """What one server of the inventory says of itself. `name` is the instance's.
+    """One server's own report. `name` is the instance name.
 
-    failure: why it says nothing. `refused`: nothing listens. `silent`: it takes the connection and does not answer.
-        `unreachable`: anything else, which may be our own fault (no route, TLS, a login). `error` has the words.
-    state: ACTIVE, SHUTTING_DOWN, DRAINING or DRAINED. `draining_s`: since when it is not ACTIVE, by its log.
-    full_gcs, full_gc_s: G1's full collections since its start, and their time. Asked only where the heap is full.
-    cpu_percent, host_cpu_percent: how much of its `cores` Trino has used lately, and all programs together.
+    failure: `refused` if nothing listens, `silent` if it accepts the connection but does not respond, and
+    `unreachable` for errors that may be on bdops' side (routing, TLS, login). `error` has the message.
     addresses: the IP addresses of its host.
-    clock_offset_s: how far its clock is ahead of that of the machine that asked, by the date of its answer.
+    state: ACTIVE, SHUTTING_DOWN, DRAINING or DRAINED.
+    draining_s: the time since it left ACTIVE, according to its log.
+    clock_offset_s: how far its clock is ahead of this machine's.
+    full_gcs, full_gc_s: G1's full collections since its start. They are read only if the heap is full.
+    cpu_percent, host_cpu_percent: the recent use of its `cores` by Trino, and by all programs.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -114,13 +115,17 @@ class Node:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Query:
-    """A query that has not ended. `sql` is the start of its text, `catalog` that of its session, `group` its
-    resource group. `elapsed_s` has `queued_s` in it. `memory_bytes` is on all servers together.
+    """An unfinished query.
 
-    finishing_s: for how long it has been FINISHING. blocked: why none of its tasks can go on, such as
-    WAITING_FOR_MEMORY; empty where some can, or Trino names no reason.
-    running_drivers, queued_drivers: its pieces of work that run, and that wait for a thread of their worker.
-    failed_tasks: a query that goes on after one has a `retry-policy`.
+    sql: the start of its text.
+    catalog: its session's catalog.
+    group: its resource group.
+    elapsed_s: includes `queued_s`.
+    memory_bytes: the total on all servers.
+    finishing_s: how long it has been FINISHING.
+    blocked: why all its tasks are blocked, such as WAITING_FOR_MEMORY, if Trino gives a reason.
+    running_drivers, queued_drivers: its units of work that run, and that wait for a worker thread.
+    failed_tasks: only a query with a `retry-policy` survives a failed task.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -154,10 +159,10 @@ class Query:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
-    """The queries that failed with one error. `query`, `sql`, `catalog` and `message` are of the newest one.
+    """The queries that failed with one error. `query`, `sql`, `catalog`, `message` and `calls` describe the newest.
 
-    `type`: USER_ERROR, INTERNAL_ERROR, INSUFFICIENT_RESOURCES or EXTERNAL.
-    `calls`: of the newest one's stack the first call in each package, from the deepest cause on; none: not told.
+    type: USER_ERROR, INTERNAL_ERROR, INSUFFICIENT_RESOURCES or EXTERNAL.
+    calls: the first stack frame in each package, starting at the root cause.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -174,7 +179,7 @@ class Failure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ended:
-    """How many queries ended in the last `window_s`, and which of them failed. Those of bdops are left out."""
+    """The number of queries that ended in the last `window_s`, and their failures, without bdops' own queries."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -185,10 +190,10 @@ class Ended:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Catalog:
-    """A catalog, and what came of asking for its schemas.
+    """A catalog, and the result of listing its schemas.
 
-    probe: `ok`; `failed`; `silent`: no answer in `seconds`; `unknown`: the question never reached the catalog, for the
-    reason in `error`; `skipped`; None: it was not probed.
+    probe: `silent` means no response within `seconds`. `unknown` means that the request never reached the catalog,
+    as `error` explains. None means that it was not probed.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -203,7 +208,7 @@ class Catalog:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """A resource group, with those below it counted in. `admits`: it is at none of its own limits."""
+    """A resource group, including its subgroups. `admits` means that it is below all its own limits."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -217,12 +222,13 @@ class Group:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TrinoState:
-    """A cluster at one moment (UTC). `unread` maps a reading to the reason why it is missing.
+    """A cluster at one moment.
 
-    hidden: why `queries` and `ended` may lack the queries of other users; None: they are all there.
-    groups: some of those with a queue or much memory, and those above them; None: not told, or there is none.
-    memory: of the whole cluster, by the coordinator.
-    workers, grace_period_s, keep_percent: as in the inventory.
+    unread: why each missing field could not be read.
+    groups: some groups with a queue or much memory, and their ancestors.
+    hidden: why `queries` and `ended` may lack other users' queries, or None if they are complete.
+    memory: the coordinator's total for the cluster.
+    workers, grace_period_s, keep_percent: copied from the inventory.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID

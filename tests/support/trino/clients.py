@@ -39,7 +39,7 @@ def querying(lab: Lab, clients: int = 2) -> Iterator[Seen]:
             if [list(row.values()) for row in result.rows] == [RIGHT]:
                 seen.good.append(result.seconds)
             else:
-                seen.bad.append(parse.trouble(result) or f"a wrong result: {result.rows}")
+                seen.bad.append(parse.describe_error(result) or f"a wrong result: {result.rows}")
 
     threads = [threading.Thread(target=work, daemon=True) for _ in range(clients)]
     for thread in threads:

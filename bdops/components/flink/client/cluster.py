@@ -1,4 +1,4 @@
-"""A cluster as acts use it: questions go to a JobManager that answers, and waits outlast a change of the leader."""
+"""The client for actions. Requests go to a JobManager that responds, and waits outlast a failover."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 from bdops.components.flink.client.rest import Rest
 from bdops.components.flink.collect import parse
-from bdops.components.flink.collect.jobmanagers import playing
+from bdops.components.flink.collect.jobmanagers import instances_with_role
 from bdops.components.flink.collect.jobs import checkpoints_of, overview
 from bdops.components.flink.settings import JOBMANAGER, Settings
 from bdops.components.flink.state import Checkpoints, Failure, Job
@@ -24,58 +24,58 @@ from bdops.plugin.driver import ActionContext
 from bdops.transport.failover import Failover
 
 T = TypeVar("T")
-PROBE_S, ASK_S, POLL_S = 5.0, 30.0, 0.5
+PROBE_TIMEOUT_S, REQUEST_TIMEOUT_S, POLL_S = 5.0, 30.0, 0.5
 
 
 def version_of(text: str | None) -> tuple[int, ...]:
-    """(1, 20) of `1.20.3` or `1.20-vvr-8`; () where it is not told."""
+    """Return (1, 20) for `1.20.3` or `1.20-vvr-8`, and () for an unknown version."""
     found = re.match(r"(\d+)\.(\d+)", text or "")
     return (int(found[1]), int(found[2])) if found else ()
 
 
 class ApplicationEnded(OperationFailed):
-    """The application of YARN that a plan was made for is no more, and nor are its jobs."""
+    """The YARN application of a plan has ended, together with its jobs."""
 
     default_code = "FLINK_APPLICATION_ENDED"
 
 
 class FlinkCluster:
-    """Methods raise BdopsError. Unreachable, of which Rejected is one, may pass: `until` asks again after it."""
+    """Methods raise BdopsError. Unreachable, including Rejected, may be temporary, so `until` retries it."""
 
     def __init__(self, deployment: Deployment) -> None:
         self.deployment = deployment
         self.settings: Settings = deployment.settings
-        self.jobmanagers = playing(deployment, JOBMANAGER)
+        self.jobmanagers = instances_with_role(deployment, JOBMANAGER)
         self._failover = Failover()
         self.version: tuple[int, ...] = ()
 
     def at(self, application: str | None) -> FlinkCluster:
-        """On YARN the part of it that one application is; of None all."""
+        """On YARN, return the client for one application, or for all if `application` is None."""
         return self
 
-    def come_and_gone(self, since: datetime) -> list[str]:
-        """On YARN the applications that have begun since then, and ended. Nobody knows their jobs any more."""
+    def ended_since(self, since: datetime) -> list[str]:
+        """On YARN, return the applications that started since this time and have ended."""
         return []
 
     @contextmanager
-    def rest(self, timeout_s: float = ASK_S) -> Iterator[Rest]:
-        """One JobManager that has a leader, for questions that belong together: a jar is on one of them alone."""
-        with Rest.of(self._way_in(), timeout_s=request_timeout(timeout_s)) as rest:
+    def rest(self, timeout_s: float = REQUEST_TIMEOUT_S) -> Iterator[Rest]:
+        """Connect to one JobManager for related requests. An uploaded jar exists only on that JobManager."""
+        with Rest.of(self._choose_jobmanager(), timeout_s=request_timeout(timeout_s)) as rest:
             yield rest
 
-    def _way_in(self) -> Instance:
-        """The first that passes on an answer of the leader. The leader may only be slow: then the first that is up."""
+    def _choose_jobmanager(self) -> Instance:
+        """Return the first JobManager that reaches the leader. If none does, return the first that is up."""
         error: BdopsError = ConfigError("the inventory has no JobManager", where=self.deployment.name)
         named, up = {jobmanager.name: jobmanager for jobmanager in self.jobmanagers}, []
         for instance in (named[name] for name in self._failover.order(named)):
             try:
                 with (
                     self._failover.trying(instance.name),
-                    Rest.of(instance, timeout_s=request_timeout(PROBE_S)) as rest,
+                    Rest.of(instance, timeout_s=request_timeout(PROBE_TIMEOUT_S)) as rest,
                 ):
                     self.version = version_of(rest.get("/config").get("flink-version"))
                     up.append(instance)
-                    # A standby that is cut off from the leader still tells its own configuration.
+                    # A standby that is cut off from the leader still reports its own configuration.
                     if len(named) > 1:
                         rest.get("/overview")
             except Unreachable as e:
@@ -87,12 +87,12 @@ class FlinkCluster:
         raise error
 
     def reading(self) -> AbstractContextManager[Rest]:
-        """As `rest`, for questions that change nothing."""
+        """Like `rest`, for read-only requests."""
         return self.rest()
 
     def each(self) -> Sequence[Callable[[], AbstractContextManager[Rest]]]:
-        """The way to each JobManager, whether it answers or not."""
-        return [partial(Rest.of, instance, timeout_s=request_timeout(PROBE_S)) for instance in self.jobmanagers]
+        """Return a connector for each JobManager, whether it responds or not."""
+        return [partial(Rest.of, instance, timeout_s=request_timeout(PROBE_TIMEOUT_S)) for instance in self.jobmanagers]
 
     def call(self, method: str, target: str, body: Mapping[str, Any] | None = None) -> Any:
         with self.rest() as rest:
@@ -103,7 +103,7 @@ class FlinkCluster:
             return rest.find(target)
 
     def jobs(self) -> tuple[Job, ...]:
-        """All that Flink remembers, without details. Unlike the page of one job, this one is not cached."""
+        """Return all jobs that Flink remembers, without details. Unlike a job's own endpoint, this is not cached."""
         with self.reading() as rest:
             return overview(rest)[0]
 
@@ -111,7 +111,7 @@ class FlinkCluster:
         return next((job for job in self.jobs() if job.id == id), None)
 
     def checkpoints(self, id: str) -> Checkpoints:
-        """Some seconds old, as Flink caches them. Their ages are by the clock of this machine."""
+        """Flink caches these for a few seconds. The ages are based on this machine's clock."""
         with self.reading() as rest:
             return checkpoints_of(rest, id, time.time() * 1000)
 
@@ -125,7 +125,7 @@ class FlinkCluster:
     def until(
         self, context: ActionContext, what: str, probe: Callable[[], T | None], timeout_s: float | None = None
     ) -> T:
-        """The first answer of `probe` that is not None. Raises OperationFailed when `what` does not come in time."""
+        """Poll until `probe` returns a value other than None. Raises StillRunning after the timeout."""
         limit_s = self.settings.restart.savepoint_timeout_s if timeout_s is None else timeout_s
         began = heard = time.monotonic()
         while True:
@@ -142,7 +142,7 @@ class FlinkCluster:
                 raise StillRunning(
                     f"waited {format_duration(limit_s)} for {what}{trouble}",
                     where=self.deployment.name,
-                    hint="`bdops flink jobs` shows how the job is; `bdops jobs resume` waits again",
+                    hint="Check the job with `bdops flink jobs`. To keep waiting, run `bdops jobs resume`.",
                     code="FLINK_NOT_IN_TIME",
                 )
             context.waiting(what + trouble)

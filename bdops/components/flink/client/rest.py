@@ -1,4 +1,4 @@
-"""Flink's REST API (docs, "REST API"): JSON in and out, and its errors in few words."""
+"""A client for Flink's REST API."""
 
 from __future__ import annotations
 
@@ -20,22 +20,22 @@ from bdops.transport.http_errors import NotHttp
 
 
 class Rejected(Unreachable):
-    """Flink has answered with an error. `said` is all of it, with its stack."""
+    """An error response from Flink. `response_text` contains all of it, including the stack trace."""
 
     default_code = "FLINK_REJECTED"
     status = 0
-    said = ""
+    response_text = ""
 
     @property
     def is_not_found(self) -> bool:
-        """Flink says so by 404, and some of its handlers by 500."""
-        return self.status == 404 or "FlinkJobNotFoundException" in self.said
+        """Some of Flink's handlers return 500 instead of 404."""
+        return self.status == 404 or "FlinkJobNotFoundException" in self.response_text
 
 
 class Rest:
-    """One REST port. Threads may share it.
+    """A thread-safe connection to one REST port.
 
-    `path` comes before every target, as behind YARN's proxy. `timeout_s` and `until` are those of `Http`.
+    `path` is a prefix for all targets, as needed behind YARN's proxy. `timeout_s` and `until` are passed to `Http`.
     """
 
     def __init__(
@@ -58,7 +58,6 @@ class Rest:
 
     @classmethod
     def of(cls, instance: Instance, *, timeout_s: float, until: float | None = None) -> Rest:
-        """The port of a server of the inventory."""
         settings: Settings = instance.settings
         return cls(instance.host.address, settings.rest_port, settings, timeout_s=timeout_s, until=until)
 
@@ -73,11 +72,11 @@ class Rest:
         return self._http.is_overloaded
 
     def get(self, target: str) -> Any:
-        """Raises Rejected for an error of Flink, and what `Http.ask` raises."""
+        """Raises Rejected for an error response, and the errors of `Http`."""
         return self.call("GET", target)
 
     def find(self, target: str) -> Any:
-        """As `get`; None where Flink knows no such thing."""
+        """Like `get`, but return None if the resource does not exist."""
         try:
             return self.get(target)
         except Rejected as e:
@@ -86,14 +85,14 @@ class Rest:
             raise
 
     def call(self, method: str, target: str, body: Mapping[str, Any] | None = None) -> Any:
-        """As `get`. What is None in `body` is not sent."""
+        """Send a request, without the None values of `body`."""
         data = None if body is None else json.dumps({k: v for k, v in body.items() if v is not None}).encode()
         headers = {"Accept": "application/json", **({"Content-Type": "application/json"} if data else {})}
         answer = self._http.ask(self._path + target, method=method, body=data, headers=headers)
         return self._json(answer, target)
 
     def upload(self, jar: Path, name: str) -> str:
-        """Give this JobManager a jar under a name; its id there. Raises ConfigError when it cannot be read."""
+        """Upload a jar under this name, and return its ID. Raises ConfigError if the file cannot be read."""
         boundary = secrets.token_hex(16)
         head = f'--{boundary}\r\nContent-Disposition: form-data; name="jarfile"; filename="{name}"\r\n'
         first, last = f"{head}Content-Type: application/x-java-archive\r\n\r\n".encode(), f"\r\n--{boundary}--\r\n"
@@ -127,8 +126,8 @@ class Rest:
         if answer.status != 202:
             answer.expect(200)
         if told is None:
-            hint = "is `rest_port` of the inventory right?"
-            raise NotHttp(f"the answer to {page} is not JSON", where=self.where, hint=hint)
+            hint = "Check `rest_port` in the inventory."
+            raise NotHttp(f"the response to {page} is not JSON", where=self.where, hint=hint)
         return told
 
 
@@ -136,18 +135,18 @@ def unreadable_jar(jar: Path, error: OSError) -> ConfigError:
     return ConfigError(
         f"the jar cannot be read: {error.strerror}",
         where=str(jar),
-        hint="`jar` of the job in the inventory, or --jar, is a file on this machine",
+        hint="Set --jar, or the job's `jar` in the inventory, to a file on this machine.",
         code="FLINK_JAR_UNREADABLE",
     )
 
 
 def _rejected(status: int, said: str, page: str, where: str) -> Rejected:
     if status == 503 and "leader election" in said:
-        error = Rejected(NO_LEADER, where=where, hint="`bdops why` says what to mend first")
+        error = Rejected(NO_LEADER, where=where, hint="Find the cause with `bdops why`.")
     else:
         plain = re.sub(r"^Internal server error\.\s*|<Exception on server side:\s*", "", said)
-        error = Rejected(f"Flink answers {page} with {status}: {root_cause(plain)}", where=where)
-    error.status, error.said = status, said
+        error = Rejected(f"Flink returned {status} for {page}: {root_cause(plain)}", where=where)
+    error.status, error.response_text = status, said
     return error
 
 

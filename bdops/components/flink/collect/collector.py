@@ -1,4 +1,4 @@
-"""A live cluster as a state. Nothing here raises for a server that does not answer, and all is back by the deadline."""
+"""Reads a live cluster's state within a deadline. A server that does not respond causes no exception."""
 
 from __future__ import annotations
 
@@ -14,25 +14,25 @@ from bdops.collect.parallel import addresses_of, read_all
 from bdops.components.flink import facts
 from bdops.components.flink.client.rest import Rest
 from bdops.components.flink.collect import metrics, parse
-from bdops.components.flink.collect.jobmanagers import playing, read_jobmanagers
+from bdops.components.flink.collect.jobmanagers import instances_with_role, read_jobmanagers
 from bdops.components.flink.collect.jobs import AT_ONCE, overview, stuck_results, with_details
 from bdops.components.flink.collect.leader import leader_of
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
-from bdops.components.flink.snapshots.catalog import read_standings
+from bdops.components.flink.snapshots.catalog import read_statuses
 from bdops.components.flink.state import NO_LEADER, ExpectedServer, FlinkState, JobManager, Setup, TaskManager
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.core.timeouts import request_timeout
 
 FOR_GATES = "leader"
-"""With this reading comes what else only gates and `status` need: which job is where, and whether it restarts."""
-OF_THE_LEADER = ("jobs", "taskmanagers", "stuck_results")
-NOBODY = "no JobManager answers"
-PROBE_S = 4.0
+"""This reading also fetches what only safety checks and `status` need: job placement and restart strategies."""
+LEADER_FIELDS = ("jobs", "taskmanagers", "stuck_results")
+NO_RESPONSE = "no JobManager responds"
+PROBE_TIMEOUT_S = 4.0
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> FlinkState:
-    """See core.component.ReadState. Servers and jobs are always read."""
+    """Read the requested fields. Servers and jobs are always read."""
     settings: Settings = deployment.settings
     began = time.monotonic()
     state = FlinkState(
@@ -44,7 +44,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
         restart_window_s=settings.restart_window_s,
     )
     if readings is None or "savepoints" in readings:
-        state = replace(state, savepoints=read_standings(deployment, timeout_s=timeout_s / 4))
+        state = replace(state, savepoints=read_statuses(deployment, timeout_s=timeout_s / 4))
     if state.on_yarn:
         from bdops.components.flink.collect.yarn import read_applications
 
@@ -69,15 +69,15 @@ def _expected(instance: Instance) -> ExpectedServer:
 def _read_cluster(
     deployment: Deployment, state: FlinkState, until: float, wanted: Collection[str] | None
 ) -> FlinkState:
-    instances = {i.name: i for i in playing(deployment, JOBMANAGER)}
+    instances = {i.name: i for i in instances_with_role(deployment, JOBMANAGER)}
     jobmanagers = read_jobmanagers(list(instances.values()), timeout_s=(until - time.monotonic()) / 3)
     state = replace(state, jobmanagers=jobmanagers)
     ways_in = [(instances[jobmanager.name], jobmanager.setup) for jobmanager in jobmanagers if jobmanager.setup]
     if not ways_in:
         errors = [jobmanager.error for jobmanager in jobmanagers if jobmanager.answers is not False]
-        why = NO_LEADER if NO_LEADER in errors else next(filter(None, errors), NOBODY)
-        return replace(state, unread=dict.fromkeys((*OF_THE_LEADER, "leader"), why))
-    # A standby that is cut off from the leader still tells its own configuration.
+        why = NO_LEADER if NO_LEADER in errors else next(filter(None, errors), NO_RESPONSE)
+        return replace(state, unread=dict.fromkeys((*LEADER_FIELDS, "leader"), why))
+    # A standby that is cut off from the leader still reports its own configuration.
     failed = []
     for instance, setup in ways_in:
         found = _read_through(instance, setup, deployment, state, until, wanted)
@@ -95,8 +95,8 @@ def _marked(jobmanagers: Sequence[JobManager], cut_off: Mapping[str, str | None]
     )
 
 
-def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float) -> dict[str, str | None]:
-    """Why each gives no answer of the leader in two tries, or None. Empty if even `way_in` gives none."""
+def _cut_off(entry_point: Instance, jobmanagers: Sequence[Instance], timeout_s: float) -> dict[str, str | None]:
+    """Return why each JobManager fails twice to reach the leader, or None. Empty if `entry_point` fails too."""
 
     def ask(instance: Instance) -> None:
         with Rest.of(instance, timeout_s=timeout_s) as rest:
@@ -104,7 +104,7 @@ def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float
 
     asked = {jobmanager.name: partial(ask, jobmanager) for jobmanager in jobmanagers}
     first = read_all(asked, timeout_s=timeout_s)
-    if way_in.name in first.unread:
+    if entry_point.name in first.unread:
         return {}
     return dict.fromkeys(asked) | dict(
         read_all({name: asked[name] for name in first.unread}, timeout_s=timeout_s).unread
@@ -112,18 +112,18 @@ def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float
 
 
 def _read_through(
-    way_in: Instance,
+    entry_point: Instance,
     setup: Setup,
     deployment: Deployment,
     state: FlinkState,
     until: float,
     wanted: Collection[str] | None,
 ) -> FlinkState:
-    """With what the leader tells. Where it tells no jobs, about half of the time is left."""
+    """Add what the leader reports. If it reports no jobs, about half of the time is left."""
     jobmanagers = state.jobmanagers or ()
     for_gates = wanted is None or FOR_GATES in wanted
     left_s = until - time.monotonic()
-    with Rest.of(way_in, timeout_s=left_s / 2, until=until) as rest:
+    with Rest.of(entry_point, timeout_s=left_s / 2, until=until) as rest:
         asked: dict[str, Callable[[], Any]] = {
             "jobs": partial(overview, rest),
             "taskmanagers": lambda: rest.get("/taskmanagers")["taskmanagers"],
@@ -131,13 +131,17 @@ def _read_through(
             **({"leader": partial(leader_of, jobmanagers, timeout_s=min(3.0, left_s / 3))} if for_gates else {}),
         }
         pressure = wanted is None or not for_gates
-        # Beside the others, and briefly. Its numbers are those that Flink has fetched before.
+        # Read in parallel with a short timeout. These are metrics that Flink has already fetched.
         asked |= {"jvms": partial(metrics.jvms, rest)} if pressure else {}
         up = [
-            one for one in playing(deployment, JOBMANAGER) if any(j.setup and j.name == one.name for j in jobmanagers)
+            one
+            for one in instances_with_role(deployment, JOBMANAGER)
+            if any(j.setup and j.name == one.name for j in jobmanagers)
         ]
         asked |= (
-            {"cut_off": partial(_cut_off, way_in, up, min(request_timeout(PROBE_S), left_s / 5))} if len(up) > 1 else {}
+            {"cut_off": partial(_cut_off, entry_point, up, min(request_timeout(PROBE_TIMEOUT_S), left_s / 5))}
+            if len(up) > 1
+            else {}
         )
         found = read_all(asked, timeout_s=left_s / 2)
         marked = _marked(jobmanagers, found.values.get("cut_off", {}))
@@ -146,7 +150,7 @@ def _read_through(
         taskmanagers = None
         if "taskmanagers" in found.values:
             told = parse.taskmanagers(found.values["taskmanagers"], now_ms)
-            taskmanagers = _matched(told, playing(deployment, TASKMANAGER), until)
+            taskmanagers = _matched(told, instances_with_role(deployment, TASKMANAGER), until)
             taskmanagers = _with_jobs(rest, taskmanagers, until) if for_gates else taskmanagers
         if jobs:
             restarts = setup.restarts if for_gates else None
@@ -169,7 +173,7 @@ def _with_jobs(rest: Rest, taskmanagers: Sequence[TaskManager], until: float) ->
 
 
 def _matched(told: Sequence[TaskManager], instances: Sequence[Instance], until: float) -> tuple[TaskManager, ...]:
-    """Each with its instance. Names are looked up only where they do not fit as they are written."""
+    """Match TaskManagers to instances. DNS is used only for names that do not match literally."""
     names = {i.name: {i.host.name, i.host.address, i.settings.server_name or i.host.name} for i in instances}
     found = with_instances(told, names, {})
     missing = names.keys() - {one.instance for one in found}
@@ -183,7 +187,7 @@ def _matched(told: Sequence[TaskManager], instances: Sequence[Instance], until: 
 def with_instances(
     told: Sequence[TaskManager], names: Mapping[str, Collection[str]], addresses: Mapping[str, Collection[str]]
 ) -> tuple[TaskManager, ...]:
-    """Give each the instance that has its host among its `names`, or has an address in common with it. Pure."""
+    """Assign each TaskManager the instance whose `names` include its host, or that shares an address with it."""
     known: dict[str, str] = {}
     for instance, its in names.items():
         known |= {word.lower(): instance for name in its for word in (name, *addresses.get(name, ()))}

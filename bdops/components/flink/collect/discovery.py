@@ -1,4 +1,4 @@
-"""A standalone Flink cluster as one of its JobManagers tells of it."""
+"""Discovers a standalone Flink cluster from one JobManager."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_addres
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """That JobManager, and the hosts of the TaskManagers. Raises what it does, and UsageError where servers move."""
+    """Return this JobManager and the TaskManagers' hosts. Raises UsageError if the servers have no fixed hosts."""
     with Rest.of(instance, timeout_s=timeout_s) as rest:
         entries = rest.get("/jobmanager/config")
         told = parse.taskmanagers(rest.get("/taskmanagers")["taskmanagers"], None)
     asked, values = instance.host.address, {entry["key"]: str(entry["value"]) for entry in entries}
     if values.get("execution.target", "").startswith(("yarn", "kubernetes")):
         raise UsageError(
-            f"this Flink runs as {values['execution.target']}: its servers have no hosts of their own",
+            f"this Flink runs as {values['execution.target']}, so its servers have no fixed hosts",
             where=asked,
-            hint="write it by hand: `bdops docs flink` says how",
+            hint="Write the inventory manually, as described in `bdops docs flink`.",
         )
     # Several TaskManagers of one host are one service.
     hosts = sorted({reachable_address((one.host,), asked) for one in told if one.host})
@@ -28,7 +28,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
         DiscoveredServer(address=asked, roles=(JOBMANAGER,), settings={"rest_port": instance.settings.rest_port}),
         *(DiscoveredServer(address=host, roles=(TASKMANAGER,)) for host in hosts),
     ]
-    notes = ["Flink's jobs are not written here: add those that must run, with their jars, below `jobs`"]
+    notes = ["Flink's jobs are not discovered. Add those that must run, with their jars, under `jobs`"]
     if parse.setup(entries, {}).ha != "none":
-        notes.append("Flink has HA, and no JobManager tells of the others: add them")
+        notes.append("Flink has HA, but a JobManager does not report the others. Add them")
     return Discovery(servers=servers, notes=notes)

@@ -1,4 +1,4 @@
-"""The port of Flink through which bdops goes in: a JobManager's REST. A TaskManager has none."""
+"""The endpoint that bdops uses: a JobManager's REST port. A TaskManager has none."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def _enter(instance: Instance, timeout_s: float) -> str:
     except Rejected as e:
         if e.message != NO_LEADER:
             raise
-        return f"it answers, and {NO_LEADER}"
+        return f"it responds, but {NO_LEADER}"
 
 
 def _enter_yarn(instance: Instance, timeout_s: float) -> str:

@@ -1,4 +1,4 @@
-"""What each JobManager says of itself."""
+"""Queries each JobManager about itself."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from bdops.errors import BdopsError
 from bdops.transport.http_errors import HttpFailed, NoConnection, NotHttp, TlsFailed
 
 
-def playing(deployment: Deployment, role: str) -> list[Instance]:
+def instances_with_role(deployment: Deployment, role: str) -> list[Instance]:
     return [instance for instance in deployment.instances if role in instance.roles]
 
 
 def read_jobmanager(name: str, connect: Callable[[], Rest]) -> JobManager:
-    """What one JobManager says of itself. One that says that nobody leads does answer."""
+    """Query one JobManager. One that reports a leader election counts as responding."""
     try:
         with connect() as rest:
             config = rest.get("/config")
@@ -32,7 +32,7 @@ def read_jobmanager(name: str, connect: Callable[[], Rest]) -> JobManager:
 
 
 def _is_down(error: BdopsError) -> bool:
-    """Whether it is the server's fault. A wrong password, port or certificate says nothing of it, nor does our DNS."""
+    """Whether the error shows that the server is down, unlike a wrong password, port, certificate or DNS entry."""
     if isinstance(error, NoConnection):
         return "does not resolve" not in error.message
     return isinstance(error, HttpFailed) and not isinstance(error, TlsFailed | NotHttp) and "TLS" not in error.message

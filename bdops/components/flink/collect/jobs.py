@@ -1,4 +1,4 @@
-"""The jobs of one JobManager, with what the checks ask of each."""
+"""Reads the jobs of one JobManager, with the details that the checks need."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from bdops.components.flink.state import Checkpoint, Checkpoints, Job, Pressure,
 from bdops.errors import BdopsError
 
 AT_ONCE = 6
-"""Jobs that are asked about together. A JobManager answers with four threads by default (`rest.server.numThreads`)."""
+"""The number of jobs that are queried in parallel. `rest.server.numThreads` is 4 by default."""
 METRICS_WAIT_S, POLL_S = 2.5, 0.1
 LATE_S = 120
 PRESSED_TASKS = 3
-"""Of a job so many are asked how they are now: those that have waited longest."""
+"""The current backpressure is read for this many tasks of a job, those that have waited longest."""
 
 
 def overview(rest: Rest) -> tuple[tuple[Job, ...], float | None]:
-    """All jobs without their details, and the JobManager's clock where they tell it. Raises BdopsError."""
+    """Return all jobs without details, and the JobManager's clock if they show it. Raises BdopsError."""
     told = rest.get("/jobs/overview")["jobs"]
     now_ms = parse.clock_ms(told)
     return tuple(parse.job(one, now_ms or time.time() * 1000) for one in told), now_ms
@@ -38,10 +38,10 @@ def stuck_results(rest: Rest, setup: Setup) -> tuple[str, ...]:
 def with_details(
     rest: Rest, jobs: tuple[Job, ...], now_ms: float | None, *, until: float, restarts: bool | None, pressure: bool
 ) -> tuple[Job, ...]:
-    """The jobs with what is told by `until` (time.monotonic) of those that are live, or failed last of their name.
+    """Add details to live jobs and to failed last runs, until the monotonic time `until`.
 
-    `restarts`: whether the cluster restarts jobs by default; None: each job is not asked for its own rule.
-    `pressure`: whether backpressure is read, which may take a moment.
+    `restarts` is the cluster's default. If it is None, the jobs' own restart strategies are not read. `pressure`
+    also reads the backpressure, which may take a moment.
     """
     failed = {job.id for job in last_runs(jobs).values() if job.state == "FAILED"}
     began = time.monotonic()
@@ -53,7 +53,7 @@ def with_details(
         if job.ended:
             return job
         job = replace(job, checkpoints=_with_late(rest, job.id, checkpoints_of(rest, job.id, at_ms)))
-        job = replace(job, batch=job.batch or parse.takes_turns(job))
+        job = replace(job, batch=job.batch or parse.looks_like_batch(job))
         if restarts is not None:
             job = parse.with_config(job, rest.get(f"/jobs/{job.id}/config"), restarts_by_default=restarts)
         if pressure and job.all_tasks_running and not job.batch:
@@ -65,46 +65,48 @@ def with_details(
 
     asked = {job.id: partial(details, job) for job in jobs if not job.ended or job.id in failed}
     found = read_all(asked, timeout_s=until - began, at_once=AT_ONCE)
-    # Last, and briefly: no check needs these.
+    # Read last with a short timeout, since no alert needs these.
     more = {id: partial(metrics.measured, rest, job, pages[id]) for id, job in found.values.items() if job.vertices}
-    more_s = min(metrics.ASK_S, (until - time.monotonic()) / 2)
+    more_s = min(metrics.REQUEST_TIMEOUT_S, (until - time.monotonic()) / 2)
     known = {**found.values, **(read_all(more, timeout_s=more_s, at_once=AT_ONCE).values if more_s > 0 else {})}
     return tuple(known.get(job.id) or replace(job, unread=found.unread.get(job.id)) for job in jobs)
 
 
 def checkpoints_of(rest: Rest, id: str, now_ms: float) -> Checkpoints:
-    """Raises BdopsError, also for a job that is not known."""
+    """Raises BdopsError, also for an unknown job."""
     try:
         config, told = rest.get(f"/jobs/{id}/checkpoints/config"), rest.get(f"/jobs/{id}/checkpoints")
     except Rejected as e:
-        if e.status == 404 and "enabled" in e.said:  # "Checkpointing is not enabled", "... has not been enabled"
+        if (
+            e.status == 404 and "enabled" in e.response_text
+        ):  # "Checkpointing is not enabled", "... has not been enabled"
             return Checkpoints()
         raise
     return parse.checkpoints(config, told, now_ms)
 
 
 def _with_late(rest: Rest, id: str, found: Checkpoints) -> Checkpoints:
-    """With the task that holds up the checkpoint in hand, or the last one. Flink keeps the details of a few only."""
+    """Add the task that delays the current or last checkpoint. Flink keeps the details of only a few."""
     failed, running = found.failed, found.running
     if rest.is_overloaded:
         return found
     with suppress(BdopsError, KeyError, TypeError):
         if failed and "expired" in (failed.error or "") and not (found.completed and found.completed.id > failed.id):
-            found = replace(found, failed=_asked_late(rest, id, failed))
+            found = replace(found, failed=_read_late_task(rest, id, failed))
         elif running and running.age_s >= LATE_S:
-            found = replace(found, running=_asked_late(rest, id, running))
+            found = replace(found, running=_read_late_task(rest, id, running))
         if found.saving and found.saving.age_s >= LATE_S:
-            found = replace(found, saving=_asked_late(rest, id, found.saving))
+            found = replace(found, saving=_read_late_task(rest, id, found.saving))
     return found
 
 
-def _asked_late(rest: Rest, id: str, one: Checkpoint) -> Checkpoint:
+def _read_late_task(rest: Rest, id: str, one: Checkpoint) -> Checkpoint:
     told = rest.get(f"/jobs/{id}/checkpoints/details/{one.id}")
     return replace(one, late=parse.late_task(told, rest.get(f"/jobs/{id}")))
 
 
 def _with_metrics(rest: Rest, id: str, wait_until: float) -> parse.Json | None:
-    """`/jobs/ID`; None where its numbers are not there in time."""
+    """Return `/jobs/ID`, or None if its metrics are not available in time."""
     told: parse.Json
     while not parse.has_metrics(told := rest.get(f"/jobs/{id}")):
         if time.monotonic() > wait_until:
@@ -114,9 +116,9 @@ def _with_metrics(rest: Rest, id: str, wait_until: float) -> parse.Json | None:
 
 
 def _pressure(rest: Rest, id: str, told: parse.Json) -> Pressure | None:
-    """Of `/jobs/ID`; None where a task does not tell it."""
+    """Return the backpressure for `/jobs/ID`, or None if a task does not report it."""
     vertices = [v for v in told["vertices"] if v["status"] == "RUNNING"]
-    # A version that does not add the time up: it is as long as the task runs, at the most.
+    # For versions without the accumulated time, the task's age is an upper bound.
     held = {
         v["id"]: s if (s := parse.spent_s(v, "backpressured")) is not None else v["duration"] / 1000 for v in vertices
     }

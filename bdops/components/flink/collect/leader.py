@@ -1,4 +1,4 @@
-"""Which JobManager leads. Flink does not tell: a standby passes every question on. Its ZooKeeper does."""
+"""Finds the leading JobManager in ZooKeeper. Flink hides it, because a standby forwards every request."""
 
 from __future__ import annotations
 
@@ -10,27 +10,27 @@ from bdops.errors import StateUnknown
 from bdops.transport.zookeeper import zookeeper_client
 
 ZNODES = ("leader/dispatcher/connection_info", "leader/dispatcher_lock")
-"""Below the cluster's own znode: since Flink 1.14, and before."""
+"""The paths under the cluster's znode, from Flink 1.14 and before it."""
 
 
 def leader_of(jobmanagers: Sequence[JobManager], *, timeout_s: float) -> str:
-    """The name of the one that leads. Raises StateUnknown with why that cannot be told."""
+    """Return the leader's instance name. Raises StateUnknown."""
     told = {jobmanager.setup.rpc_address: jobmanager for jobmanager in jobmanagers if jobmanager.setup}
     setup = next((one.setup for one in told.values()), None)
     if setup is None:
-        raise StateUnknown("no JobManager tells its configuration")
+        raise StateUnknown("no JobManager reports its configuration")
     if len(jobmanagers) == 1:
         return jobmanagers[0].name
     if setup.ha != "zookeeper" or setup.ha_place is None:
-        raise StateUnknown("only ZooKeeper tells bdops which JobManager leads, and this cluster has none")
+        raise StateUnknown("bdops can find the leader only in ZooKeeper, which this cluster does not use")
     address = address_in(_znode(setup.ha_place, timeout_s))
     if address not in told:
-        raise StateUnknown(f"the leader is {address or 'not named'}, which is no JobManager that answers")
+        raise StateUnknown(f"the leader is {address or 'not named'}, which is not a responding JobManager")
     return told[address].name
 
 
 def address_in(data: bytes) -> str | None:
-    """`node1:6123` of a znode with Java's serialised `pekko.tcp://flink@node1:6123/user/rpc/dispatcher_0`. Pure."""
+    """Return `node1:6123` from a znode that contains `pekko.tcp://flink@node1:6123/user/rpc/dispatcher_0`."""
     found = re.search(rb"://flink@([\w.:\[\]-]+:\d+)/", data)
     return found[1].decode() if found else None
 
@@ -50,7 +50,9 @@ def _znode(place: str, timeout_s: float) -> bytes:
                 continue
         return b""
     except (KazooException, KazooTimeoutError) as e:
-        raise StateUnknown(f"ZooKeeper does not tell who leads: {str(e) or type(e).__name__}", where=servers) from None
+        raise StateUnknown(
+            f"could not read the leader from ZooKeeper: {str(e) or type(e).__name__}", where=servers
+        ) from None
     finally:
         client.stop()
         client.close()

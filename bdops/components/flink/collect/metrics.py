@@ -1,4 +1,4 @@
-"""How records come through a job's tasks, and how the TaskManagers' JVMs are. What is not told stays None."""
+"""Reads the metrics of tasks and of the TaskManagers' JVMs. Missing metrics stay None."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from bdops.components.flink.collect import parse
 from bdops.components.flink.state import Job, Jvms, Span, Vertex
 from bdops.errors import BdopsError
 
-ASK_S = 2.0
-"""So long these numbers are waited for, however many jobs there are."""
+REQUEST_TIMEOUT_S = 2.0
+"""The total time for these metrics, regardless of the number of jobs."""
 BUSY, WATERMARK = "busyTimeMsPerSecond", "currentInputWatermark"
 METASPACE_USED, METASPACE_MAX = "Status.JVM.Memory.Metaspace.Used", "Status.JVM.Memory.Metaspace.Max"
 GC_TIME = "Status.JVM.GarbageCollector.All.TimeMsPerSecond"
 NO_TIME_MS = 1 << 62
 """Long.MIN_VALUE stands for no watermark, and Long.MAX_VALUE for the end of the input."""
 BUSY_SHARE = 0.5
-"""A task whose subtasks together have worked less of the time than this has none at its limit."""
+"""Below this total busy share, none of a task's subtasks can be saturated."""
 _EVENT_TIME = re.compile(r"EventTime|Window(Aggregate|Join|Rank)|Interval ?Join|TemporalJoin|CepOperator|Match\[")
 
 
@@ -34,11 +34,11 @@ def vertices(details: parse.Json) -> tuple[Vertex, ...] | None:
 
 
 def measured(rest: Rest, job: Job, details: parse.Json) -> Job:
-    """The job with more of two tasks at the most: the busiest, and the first that may wait for event time."""
+    """Add detailed metrics for up to two tasks: the busiest, and the first that may wait for event time."""
     found = _running(details)
     worked = {told["id"]: parse.spent_s(told, "busy") or 0 for told in details["vertices"] if told["id"] in found}
     busy = [key for key, one in found.items() if worked[key] * one.parallelism > BUSY_SHARE * one.running_s]
-    timed = [key for key, one in found.items() if _EVENT_TIME.search(one.name) or (one.feeds and _swallows(one))]
+    timed = [key for key, one in found.items() if _EVENT_TIME.search(one.name) or (one.feeds and _emits_nothing(one))]
     for key in dict.fromkeys((*sorted(busy, key=worked.__getitem__)[-1:], *timed[:1])):
         spans = _spans(rest, f"/jobs/{job.id}/vertices/{key}/subtasks/metrics", BUSY, WATERMARK)
         found[key] = _with_spans(found[key], spans, details.get("now"), timed=key in timed)
@@ -52,7 +52,7 @@ def _running(details: parse.Json) -> dict[str, Vertex]:
     return {v["id"]: _vertex(v, feeds=v["id"] in feeding) for v in details["vertices"] if v["status"] == "RUNNING"}
 
 
-def _swallows(vertex: Vertex) -> bool:
+def _emits_nothing(vertex: Vertex) -> bool:
     return bool(vertex.read) and vertex.written == 0
 
 
@@ -80,17 +80,17 @@ def _with_spans(vertex: Vertex, spans: dict[str, Span], now_ms: float | None, *,
 
 
 def jvms(rest: Rest) -> Jvms | None:
-    """None where Flink has not fetched the numbers yet. The time of garbage collection is told from 1.19 on."""
+    """Return None if Flink has not fetched the metrics yet. Garbage collection time is reported from 1.19."""
     ask = partial(_spans, rest, "/taskmanagers/metrics", METASPACE_USED, METASPACE_MAX, GC_TIME)
-    spans: dict[str, Span] = read_all({"spans": ask}, timeout_s=ASK_S).values.get("spans", {})
+    spans: dict[str, Span] = read_all({"spans": ask}, timeout_s=REQUEST_TIMEOUT_S).values.get("spans", {})
     used, limit, gc = (spans.get(name) for name in (METASPACE_USED, METASPACE_MAX, GC_TIME))
-    # By the largest limit: the fullest one may have it.
+    # Divide by the largest limit, which the fullest TaskManager may have.
     share = round(100 * used.most / limit.most, 1) if used and limit and limit.least > 0 else None
     return Jvms(metaspace_percent=share, gc_percent=gc.most / 10 if gc else None) if spans else None
 
 
 def _spans(rest: Rest, page: str, *names: str) -> dict[str, Span]:
-    """The least and the most of each metric. The busy time of an old kind of source is NaN."""
+    """Return the minimum and maximum of each metric. A legacy source reports its busy time as NaN."""
     if rest.is_overloaded:
         return {}
     with suppress(BdopsError, KeyError, TypeError, ValueError):

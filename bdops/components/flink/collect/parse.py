@@ -1,6 +1,6 @@
-"""Answers of Flink's REST API as parts of the state. Pure.
+"""Parses the responses of Flink's REST API, versions 1.13 to 2.3.
 
-Written for 1.13 to 2.3; a field that an older version lacks becomes None. `now_ms` is the JobManager's clock.
+A field that an older version lacks becomes None. `now_ms` is the JobManager's clock.
 """
 
 from __future__ import annotations
@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 from typing import Any
 
@@ -17,63 +18,73 @@ from bdops.logs.stack_traces import parse_trace, trace_frames
 
 Json = Mapping[str, Any]
 CALLS_KEPT = 25
-"""So many at each end of a stack: the inner ones tell whose code threw it, the outer ones in which phase."""
+"""Frames kept at each end of a stack. The inner ones show whose code threw, and the outer ones in which phase."""
 SHOWN_CHARS, END_CHARS = 500, 200
-"""Of a message, and of its end where it is longer: a path or a record may come before the reason."""
-MOST_OUTER = 6
+"""A long message keeps its end, because a path or a record may precede the reason."""
+MAX_OUTER_MESSAGES = 6
 NEVER_MS = 1 << 62
-"""The interval of a job that writes no checkpoints by itself is Long.MAX_VALUE."""
+"""Flink reports Long.MAX_VALUE as the interval if periodic checkpoints are off."""
 NO_RESTARTS = ("none", "off", "disable")
 SHUTTING_DOWN = "The TaskExecutor is shutting down"
 _CAUSE = re.compile(r"^Caused by: ", re.MULTILINE)
 _STACK = re.compile(r"^[ \t]+(?:at |\.{3} \d+ |Suppressed: )", re.MULTILINE)
 _FRAME = re.compile(r"^[ \t]+at (?:\S*/)?((?!(?:javax?|jdk|sun|com\.sun|scala)\.)[\w.$<>]+\([^)\n]*\))", re.MULTILINE)
 _ONLY_THROWS = re.compile(r"\.(?:Preconditions|ExceptionUtils|Validate)\.")
-_SAYS_NOTHING = re.compile(
+_GENERIC_WRAPPER = re.compile(
     "Recovery is suppressed by|Could not forward element to next operator|Caught unexpected exception"
     "|Exception while creating StreamOperatorStateContext|One or more fetchers have encountered exception"
 )
-"""What Flink puts around any error."""
+"""Messages that Flink wraps around any error."""
 _PACKAGE = re.compile(r"\b(?:[a-z]\w*\.){1,20}(?=[A-Z][\w$]*(?:Exception|Error|Throwable)\b)")
 _UNITS_S = {"": 0.001, "ms": 0.001, "milli": 0.001, "s": 1, "sec": 1, "second": 1, "m": 60, "min": 60, "minute": 60}
 
 
 def root_cause(stack: str) -> str:
-    """`IOException: disk full`: the deepest cause in a Java stack, or its first line."""
-    return shown(_messages(stack)[-1] or "no reason is told")
+    """Return the root cause in a Java stack trace, such as `IOException: disk full`, or else its first line."""
+    return shown(_messages(stack)[-1] or "no reason given")
 
 
 def _messages(stack: str) -> list[str]:
-    """The outermost first, each in one line: those of YARN, SQL and databases have their reason in a later one."""
+    """Return the messages, outermost first, each joined into one line. YARN and SQL put the reason in a later line."""
     return [" ".join(_STACK.split(part, maxsplit=1)[0].split()) for part in _CAUSE.split(stack)]
 
 
 def thrown_at(stack: str) -> str | None:
-    """`com.shop.Parse.map(Parse.java:42)`: whose code threw the deepest cause; None where no frame tells."""
+    """Return the frame that threw the root cause, such as `com.shop.Parse.map(Parse.java:42)`, if there is one."""
     frames = _FRAME.findall(_CAUSE.split(stack)[-1].partition("Suppressed: ")[0])
     return next((frame for frame in frames if not _ONLY_THROWS.search(frame)), None)
 
 
 def outer_messages(stack: str) -> tuple[str, ...]:
-    """The messages above the deepest cause, the outermost first. Not those that only repeat the next one."""
+    """Return the messages that wrap the root cause, outermost first, without those that repeat the next one."""
     lines = _messages(stack)
     own = (line for line, inner in pairwise(lines) if not line.strip().endswith(inner.strip()) and ": " in line)
-    return tuple(dict.fromkeys(shown(line) for line in own if not _SAYS_NOTHING.search(line)))[:MOST_OUTER]
+    return tuple(dict.fromkeys(shorten(line) for line in own if not _GENERIC_WRAPPER.search(line)))[:MAX_OUTER_MESSAGES]
 
 
-def shown(line: str) -> str:
-    """Without packages and secrets, and without the middle of a long one."""
+def shorten(line: str) -> str:
+    """Remove package names and secrets, and the middle of a long line."""
     text = _PACKAGE.sub("", redact(line)).strip()
     return text if len(text) <= SHOWN_CHARS else f"{text[: SHOWN_CHARS - END_CHARS]}...{text[-END_CHARS:]}"
 
 
+def _first_value(values: Mapping[str, str], *keys: str) -> str | None:
+    return next((values[key] for key in keys if values.get(key)), None)
+
+
+def _zookeeper_place(values: Mapping[str, str], cluster_id: str) -> str:
+    servers = sorted(server.strip() for server in values.get("high-availability.zookeeper.quorum", "").split(","))
+    # The list may end in a chroot, as in `zk1:2181,zk2:2181/apps`.
+    chroot = next((server.partition("/")[2] for server in servers if "/" in server), "")
+    parts = (chroot, values.get("high-availability.zookeeper.path.root") or "flink", cluster_id)
+    ensemble = ",".join(server.partition("/")[0] for server in servers)
+    return "/".join((ensemble, *(part.strip("/") for part in parts if part)))
+
+
 def setup(entries: Sequence[Json], features: Json) -> Setup:
-    """Of `/jobmanager/config`, and the `features` of `/config`. Older keys are asked after those that replaced them."""
+    """Parse `/jobmanager/config` and the `features` of `/config`. Current keys take precedence over deprecated ones."""
     values = {entry["key"]: str(entry["value"]) for entry in entries}
-
-    def value(*keys: str) -> str | None:
-        return next((values[key] for key in keys if values.get(key)), None)
-
+    value = partial(_first_value, values)
     named = (value("high-availability.type", "high-availability", "recovery.mode") or "none").lower()
     ha = next((kind for kind in ("zookeeper", "kubernetes") if kind in named), named)
     cluster_id = (
@@ -81,11 +92,7 @@ def setup(entries: Sequence[Json], features: Json) -> Setup:
     ).strip("/")
     place = value("kubernetes.cluster-id") if ha == "kubernetes" else None
     if ha == "zookeeper":
-        servers = sorted(s.strip() for s in (value("high-availability.zookeeper.quorum") or "").split(","))
-        # A list may end in a path of its own: `zk1:2181,zk2:2181/apps`.
-        chroot = next((s.partition("/")[2] for s in servers if "/" in s), "")
-        parts = (chroot, value("high-availability.zookeeper.path.root") or "flink", cluster_id)
-        place = "/".join((",".join(s.partition("/")[0] for s in servers), *(p.strip("/") for p in parts if p)))
+        place = _zookeeper_place(values, cluster_id)
     host, port = value("jobmanager.rpc.address"), value("jobmanager.rpc.port") or "6123"
     return Setup(
         ha=ha,
@@ -104,14 +111,14 @@ def setup(entries: Sequence[Json], features: Json) -> Setup:
 
 
 def _seconds(text: str | None) -> float | None:
-    """Of `2 s` or `10000`, as Flink's configuration has durations."""
+    """Parse a duration in Flink's configuration, such as `2 s` or `10000`."""
     found = re.fullmatch(r"(\d+)\s*([a-z]*)", (text or "").strip().lower())
     unit = found and (_UNITS_S.get(found[2]) or _UNITS_S.get(found[2].removesuffix("s")))
     return int(found[1]) * unit if found and unit else None
 
 
 def clock_ms(overview: Sequence[Json]) -> float | None:
-    """The JobManager's clock, by the jobs of `/jobs/overview` that have not ended; None without one."""
+    """Derive the JobManager's clock from the live jobs in `/jobs/overview`, if there are any."""
     return max((j["start-time"] + j["duration"] for j in overview if j["end-time"] < 0 < j["start-time"]), default=None)
 
 
@@ -120,7 +127,7 @@ def _age_s(at_ms: float, now_ms: float) -> float:
 
 
 def job(told: Json, now_ms: float) -> Job:
-    """One of `/jobs/overview`."""
+    """Parse an entry of `/jobs/overview`."""
     tasks = told.get("tasks", {})
     return Job(
         id=told["jid"],
@@ -140,14 +147,14 @@ def job(told: Json, now_ms: float) -> Job:
     )
 
 
-def takes_turns(job: Job) -> bool:
-    """Whether a job is a batch job, as older versions do not say: without checkpoints, some tasks wait for others."""
+def looks_like_batch(job: Job) -> bool:
+    """Guess the job type for older versions. A batch job has no checkpoints, and some tasks wait for others."""
     unsaved = not job.says_streaming and job.checkpoints is not None and job.checkpoints.interval_s is None
     return unsaved and job.state == "RUNNING" and job.tasks_created > 0 < job.tasks_running + job.tasks_finished
 
 
 def taskmanagers(told: Sequence[Json], now_ms: float | None) -> tuple[TaskManager, ...]:
-    """Of `/taskmanagers`. Its `timeSinceLastHeartbeat` is a moment; without a clock the newest of them is now."""
+    """Parse `/taskmanagers`. `timeSinceLastHeartbeat` is a timestamp. Without a clock, the newest one counts as now."""
     beats = {one["id"]: at for one in told if (at := one.get("timeSinceLastHeartbeat", 0)) > 10**12}
     now_ms = now_ms or max(beats.values(), default=0)
     return tuple(
@@ -200,13 +207,12 @@ def _checkpoint(told: Json, now_ms: float) -> Checkpoint:
 
 
 def task_name(vertex: Json) -> str:
-    """Of a task of `/jobs/ID`. That of an SQL job may quote a table's options."""
+    """Return the name of a task in `/jobs/ID`. In an SQL job, it may quote a table's options."""
     return redact(vertex["name"])
 
 
 def late_task(checkpoint: Json, details: Json) -> str | None:
-    """Of `/jobs/ID/checkpoints/details/N` and `/jobs/ID`. Tasks are listed from the sources on, and those behind the
-    first late one wait for it."""
+    """Find the first late task in `/jobs/ID/checkpoints/details/N`. Downstream tasks only wait for it."""
     for vertex in details["vertices"]:
         told = checkpoint["tasks"].get(vertex["id"])
         if told and (late := told["num_subtasks"] - told["num_acknowledged_subtasks"]) > 0:
@@ -215,7 +221,7 @@ def late_task(checkpoint: Json, details: Json) -> str | None:
 
 
 def failures(told: Json, now_ms: float) -> tuple[Failure, ...]:
-    """Of `/jobs/ID/exceptions`, the newest first. Before 1.13 it has the last one alone."""
+    """Parse `/jobs/ID/exceptions`, newest first. Before 1.13, it has only the last exception."""
     last = (
         [{"timestamp": told["timestamp"], "stacktrace": told["root-exception"]}] if told.get("root-exception") else []
     )
@@ -244,23 +250,23 @@ def _calls(stack: str) -> tuple[str, ...]:
 
 
 def spent_s(vertex: Json, on: str) -> float | None:
-    """How long a task of `/jobs/ID` was `backpressured` or `busy`, on average of its subtasks; None before 1.16."""
+    """Return a task's average `backpressured` or `busy` time per subtask, or None before 1.16."""
     told = vertex["metrics"].get(f"accumulated-{on}-time")
     return told / 1000 / max(1, vertex["parallelism"]) if isinstance(told, int | float) and told >= 0 else None
 
 
 def has_metrics(details: Json) -> bool:
-    """Whether the JobManager has fetched the numbers of a job's tasks. It begins to when it is first asked."""
+    """Whether the JobManager has the metrics of a job's tasks. It starts to fetch them on the first request."""
     return all(v["metrics"].get("write-records-complete") for v in details["vertices"] if v["status"] == "RUNNING")
 
 
 def pressure_percent(told: Json) -> float | None:
-    """Of `/jobs/ID/vertices/ID/backpressure`: the worst subtask's."""
+    """Return the highest subtask value in `/jobs/ID/vertices/ID/backpressure`."""
     return max((round(100 * one["ratio"], 1) for one in told.get("subtasks") or ()), default=None)
 
 
 def with_config(job: Job, told: Json, *, restarts_by_default: bool) -> Job:
-    """The job with what `/jobs/ID/config` says of it."""
+    """Add the settings from `/jobs/ID/config` to a job."""
     config = told.get("execution-config", {})
     strategy = config.get("restart-strategy") or "Cluster level"
     restarts = restarts_by_default if strategy.startswith("Cluster level") else "deactivated" not in strategy
@@ -273,7 +279,7 @@ def job_parallelism(config: Json) -> int | None:
 
 
 def stuck_results(told: Json) -> tuple[str, ...]:
-    """Of `/applications/overview`: jobs that failed before they ran, and whose application has not noticed."""
+    """Find jobs in `/applications/overview` that failed before they ran, unnoticed by their application."""
     return tuple(
         one["id"]
         for one in told["applications"]

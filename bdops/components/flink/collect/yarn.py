@@ -1,4 +1,4 @@
-"""Flink on YARN: each application of the type "Apache Flink" is a JobManager (YARN, "Cluster Applications API")."""
+"""Reads Flink on YARN, where each application of the type "Apache Flink" is a JobManager."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from urllib.parse import quote, urlsplit
 
 from bdops.collect.parallel import describe_error, read_all
 from bdops.components.flink.client.rest import Rest
-from bdops.components.flink.collect.jobmanagers import playing, read_jobmanager
+from bdops.components.flink.collect.jobmanagers import instances_with_role, read_jobmanager
 from bdops.components.flink.collect.jobs import overview, stuck_results, with_details
 from bdops.components.flink.collect.parse import shown
 from bdops.components.flink.settings import RESOURCEMANAGER, Settings
@@ -23,15 +23,15 @@ from bdops.errors import BdopsError
 
 APPLICATIONS = "/ws/v1/cluster/apps?applicationTypes=Apache%20Flink"
 UNFINISHED, ENDED = "states=NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING", "states=FINISHED,FAILED,KILLED"
-NO_ADDRESS = "YARN does not tell its address: may `yarn_user`, or who has the Kerberos ticket, view it?"
+NO_ADDRESS = "YARN does not report its address. Check that `yarn_user` or the Kerberos principal may view it"
 AT_ONCE = 16
 OWN_PORT_S, OWN_PORT_FOR_GATES_S = 2.0, 5.0
-"""A firewall often drops what goes to the ports of containers: soon the way through YARN's proxy is tried."""
+"""Firewalls often drop packets to container ports, so bdops soon falls back to YARN's proxy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Application:
-    """`name` has YARN's id in it. `own` and `proxy` are the URLs of its JobManager. `waits`: why it has none."""
+    """`name` includes YARN's ID. `own` and `proxy` are the JobManager's URLs, and `waits` says why it has none."""
 
     name: str
     own: str | None = None
@@ -44,13 +44,13 @@ class Application:
 
 
 def applications(told: Mapping[str, Any], pattern: str, scheme: str) -> Iterator[Application]:
-    """Those of a ResourceManager's answer with a name like `pattern`. `scheme` is that of their own ports. Pure."""
+    """Return the applications in a response whose name matches `pattern`. `scheme` is for their own ports."""
     for app in (told["apps"] or {}).get("app", ()):
         if not fnmatchcase(app["name"], pattern):
             continue
         name = f"{app['name']} ({app['id']})"
         if app["state"] != "RUNNING":
-            why = shown(" ".join((app.get("diagnostics") or "no reason is told").split()))
+            why = shown(" ".join((app.get("diagnostics") or "no reason given").split()))
             yield Application(name=name, waits=f"it waits in YARN: {why}")
             continue
         own = app.get("amRPCAddress") or ""  # Flink registers its REST port there
@@ -61,7 +61,7 @@ def applications(told: Mapping[str, Any], pattern: str, scheme: str) -> Iterator
 def applications_of(
     resourcemanager: Instance, settings: Settings, timeout_s: float, which: str = UNFINISHED
 ) -> list[Application]:
-    """Raises BdopsError, also for a standby: it answers with a redirect."""
+    """Raises BdopsError, also for a standby, which responds with a redirect."""
     with Rest.of(resourcemanager, timeout_s=timeout_s) as rest:
         told = rest.get(f"{APPLICATIONS}&{which}&user.name={quote(settings.yarn_user)}")
     return list(applications(told, settings.applications, "https" if settings.tls else "http"))
@@ -70,19 +70,20 @@ def applications_of(
 def read_applications(
     deployment: Deployment, state: FlinkState, *, until: float, gates: bool, pressure: bool
 ) -> FlinkState:
-    """The state with the JobManagers and jobs of all applications. TaskManagers come and go there, and are left out.
+    """Add the JobManagers and jobs of all applications to the state. TaskManagers are not read on YARN.
 
-    `gates`: with what only they ask of a job. `pressure`: with its backpressure.
+    `gates` adds what only safety checks need, and `pressure` the backpressure.
     """
     settings: Settings = deployment.settings
-    resourcemanagers = playing(deployment, RESOURCEMANAGER)
-    found = _ask_yarn(resourcemanagers, settings, (until - time.monotonic()) / 3)
+    resourcemanagers = instances_with_role(deployment, RESOURCEMANAGER)
+    found = _query_yarn(resourcemanagers, settings, (until - time.monotonic()) / 3)
     if isinstance(found, str):
         return replace(state, unread=dict.fromkeys(("jobmanagers", "jobs", "stuck_results"), found))
     ask = partial(_read, settings, resourcemanagers, until=until - 0.2, gates=gates, pressure=pressure)
     read = read_all({app.name: partial(ask, app) for app in found}, timeout_s=until - time.monotonic(), at_once=AT_ONCE)
     told = [
-        read.values.get(app.name) or _Told(JobManager(name=app.name, answers=None, error=read.unread[app.name]))
+        read.values.get(app.name)
+        or _ApplicationReport(JobManager(name=app.name, answers=None, error=read.unread[app.name]))
         for app in found
     ]
     return replace(
@@ -95,21 +96,21 @@ def read_applications(
 
 
 @dataclass(frozen=True, slots=True)
-class _Told:
+class _ApplicationReport:
     jobmanager: JobManager
     jobs: tuple[Job, ...] | None = None
     stuck_results: tuple[str, ...] = ()
 
 
-def _ask_yarn(instances: Sequence[Instance], settings: Settings, timeout_s: float) -> list[Application] | str:
-    """The applications, or why no ResourceManager tells them."""
+def _query_yarn(instances: Sequence[Instance], settings: Settings, timeout_s: float) -> list[Application] | str:
+    """Return the applications, or the error if no ResourceManager lists them."""
     asked = {i.host.name: partial(applications_of, i, settings, timeout_s) for i in instances}
     found = read_all(asked, timeout_s=timeout_s)
-    return next(iter(found.values.values()), nobody_tells(found.unread))
+    return next(iter(found.values.values()), describe_yarn_errors(found.unread))
 
 
-def nobody_tells(errors: Mapping[str, str]) -> str:
-    return "no ResourceManager tells its applications: " + "; ".join(f"{host}: {why}" for host, why in errors.items())
+def describe_yarn_errors(errors: Mapping[str, str]) -> str:
+    return "no ResourceManager lists its applications: " + "; ".join(f"{host}: {why}" for host, why in errors.items())
 
 
 def _read(
@@ -120,9 +121,9 @@ def _read(
     until: float,
     gates: bool,
     pressure: bool,
-) -> _Told:
+) -> _ApplicationReport:
     if app.waits:
-        return _Told(JobManager(name=app.name, answers=False, error=app.waits), ())
+        return _ApplicationReport(JobManager(name=app.name, answers=False, error=app.waits), ())
     found = JobManager(name=app.name, answers=None, error=NO_ADDRESS)
     shut = None if app.own else NO_ADDRESS
     for url in app.urls:
@@ -132,7 +133,7 @@ def _read(
             patience_s = min(patience_s / 3, request_timeout(OWN_PORT_FOR_GATES_S) if gates else OWN_PORT_S)
         found = read_jobmanager(app.name, partial(way, timeout_s=patience_s))
         if found.setup is None:
-            if found.answers:  # it says that nobody leads
+            if found.answers:  # It reports a leader election.
                 break
             shut = found.error
             continue
@@ -142,16 +143,18 @@ def _read(
                 stuck = stuck_results(rest, found.setup)
                 jobs = with_details(rest, *overview(rest), until=until, restarts=restarts, pressure=pressure)
         except BdopsError as e:
-            return _Told(replace(found, error=describe_error(e)))
-        return _Told(replace(found, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck)
-    # YARN says that it runs: this machine may only have no way to it.
-    return _Told(replace(found, answers=found.answers or None))
+            return _ApplicationReport(replace(found, error=describe_error(e)))
+        return _ApplicationReport(
+            replace(found, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck
+        )
+    # YARN reports it as running, so this machine may just be unable to reach it.
+    return _ApplicationReport(replace(found, answers=found.answers or None))
 
 
 def connect(
     url: str, settings: Settings, resourcemanagers: Sequence[Instance], *, timeout_s: float, until: float | None = None
 ) -> Rest:
-    """Anybody may submit an application, and name any address: only a ResourceManager is told the password."""
+    """Send the password only to a ResourceManager, because anyone may submit an application with any address."""
     to = urlsplit(url)
     host, secure = to.hostname or "", to.scheme == "https"
     known = next((i for i in resourcemanagers if host in (i.host.name, i.host.address, i.settings.server_name)), None)

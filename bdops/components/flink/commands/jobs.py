@@ -1,4 +1,4 @@
-"""`bdops flink job` and `bdops flink savepoint`: stop, start and upgrade a job with its state, and keep that state."""
+"""`bdops flink job` and `bdops flink savepoint`."""
 
 from __future__ import annotations
 
@@ -21,19 +21,20 @@ if TYPE_CHECKING:
     from bdops.core.plan import Target
     from bdops.snapshots.planning import RequestInfo
 
-LiveJob = Annotated[str, typer.Argument(metavar="FLINK_JOB", help="The job's name, or its id.")]
+LiveJob = Annotated[str, typer.Argument(metavar="FLINK_JOB", help="The job's name or ID.")]
 Jar = Annotated[
     Path | None, typer.Option("--jar", metavar="FILE", help="The jar, on this machine (default: the inventory's).")
 ]
-Parallelism = Annotated[int | None, typer.Option("--parallelism", min=1, help="Instead of the inventory's.")]
+Parallelism = Annotated[
+    int | None, typer.Option("--parallelism", min=1, help="The parallelism (default: the inventory's).")
+]
 DropState = Annotated[
-    bool, typer.Option("--drop-state", help="Leave out the state of operators that the jar does not have any more.")
+    bool, typer.Option("--drop-state", help="Drop the state of operators that the jar no longer has.")
 ]
 
 
 def register(app: App) -> None:
-    """Give `bdops flink` these commands."""
-    job = App(help="Stop, start and upgrade a job, without losing or doubling its state.")
+    job = App(help="Stop, start and upgrade jobs with their state.")
     app.add_typer(job, name="job")
     for command in (stop, start, upgrade):
         job.command()(command)
@@ -51,23 +52,31 @@ def _change(
     destination: str | None = None,
 ) -> None:
     session = get_session(ctx)
-    asked = Snapshots(session, "flink", selector).occasion()
+    request = Snapshots(session, "flink", selector).occasion()
 
     def targets(driver: Any, state: FlinkState, names: object) -> Sequence[Target]:
-        return plan(driver.vault(destination), state, asked)
+        return plan(driver.vault(destination), state, request)
 
     options = {"accepted": accepted_risks(["flink"], risks)}
     plan_and_run(session, "flink", selector, targets, command=f"flink {command}", options=options)
 
 
 def stop(ctx: typer.Context, job: LiveJob, selector: SelectorArgument = None, accept_risk: AcceptRisk = None) -> None:
-    """Stop a job with a savepoint. `job start` goes on from there.
+    """Stop a job with a savepoint.
+
+    `job start` resumes from that savepoint.
 
     Example: bdops flink job stop orders --reason 'new schema'
     """
-    from bdops.components.flink.snapshots.planning import stopping
+    from bdops.components.flink.snapshots.planning import plan_stop
 
-    _change(ctx, "job stop", selector, lambda vault, state, asked: stopping(vault, state, job, asked), accept_risk)
+    _change(
+        ctx,
+        "job stop",
+        selector,
+        lambda repository, state, request: plan_stop(repository, state, job, request),
+        accept_risk,
+    )
 
 
 def start(
@@ -79,29 +88,31 @@ def start(
         typer.Option(
             "--from",
             metavar="SAVEPOINT",
-            help="A savepoint's name, a path, or the id of one of two jobs (default: its newest state).",
+            help="A savepoint name, a path, or the ID of one of two runs (default: the newest state).",
         ),
     ] = None,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Without any state, as at its first start.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Start without any state.")] = False,
     jar: Jar = None,
     parallelism: Parallelism = None,
     drop_state: DropState = False,
     accept_risk: AcceptRisk = None,
 ) -> None:
-    """Start a job from its newest state, unless it runs. It is done when the job has a checkpoint of its own.
+    """Start a job from its newest state.
+
+    Does nothing if the job is running. Waits until the job has written its first checkpoint.
 
     Example: bdops flink job start orders --dry-run
     """
-    from bdops.components.flink.snapshots.planning import Wishes, starting
+    from bdops.components.flink.snapshots.planning import StartOptions, plan_start
 
     if source and fresh:
-        raise UsageError("--from starts the job with state, and --fresh without", hint="give one of them")
-    wishes = Wishes(jar=jar, parallelism=parallelism, drop_state=drop_state)
+        raise UsageError("--from starts the job with state, and --fresh without", hint="Use only one of them.")
+    options = StartOptions(jar=jar, parallelism=parallelism, drop_state=drop_state)
     _change(
         ctx,
         "job start",
         selector,
-        lambda v, state, _: starting(v, state, job, wishes, source, fresh=fresh),
+        lambda v, state, _: plan_start(v, state, job, options, source, fresh=fresh),
         accept_risk,
     )
 
@@ -115,14 +126,22 @@ def upgrade(
     drop_state: DropState = False,
     accept_risk: AcceptRisk = None,
 ) -> None:
-    """Replace a job by a new version: try the jar, stop with a savepoint, start from it. There are never two.
+    """Replace a job with a new version, keeping its state.
+
+    Tests the jar, stops the job with a savepoint, and starts the new version from it. The two never run at once.
 
     Example: bdops flink job upgrade orders --jar orders-2.1.jar
     """
-    from bdops.components.flink.snapshots.planning import Wishes, upgrading
+    from bdops.components.flink.snapshots.planning import StartOptions, plan_upgrade
 
-    wishes = Wishes(jar=jar, parallelism=parallelism, drop_state=drop_state)
-    _change(ctx, "job upgrade", selector, lambda v, state, asked: upgrading(v, state, job, wishes, asked), accept_risk)
+    options = StartOptions(jar=jar, parallelism=parallelism, drop_state=drop_state)
+    _change(
+        ctx,
+        "job upgrade",
+        selector,
+        lambda v, state, request: plan_upgrade(v, state, job, options, request),
+        accept_risk,
+    )
 
 
 def create(
@@ -130,22 +149,20 @@ def create(
     selector: SelectorArgument = None,
     job: Annotated[
         list[str] | None,
-        typer.Option(
-            "--job", metavar="FLINK_JOB", help="Which job (default: those of the inventory). May be repeated."
-        ),
+        typer.Option("--job", metavar="FLINK_JOB", help="The job (default: all in the inventory). May be repeated."),
     ] = None,
-    name: Annotated[str | None, typer.Option("--name", help="Its name (default: job and time).")] = None,
+    name: Annotated[str | None, typer.Option("--name", help="The savepoint's name (default: job and time).")] = None,
     destination: Destination = None,
 ) -> None:
-    """Have jobs write a savepoint each, and note where it is. The jobs go on.
+    """Take a savepoint of each job, without stopping it.
 
     Example: bdops flink savepoint create --job orders
     """
-    from bdops.components.flink.snapshots.planning import creations, failed_jobs
+    from bdops.components.flink.snapshots.planning import failed_jobs, plan_savepoints
 
-    def plan(vault: SavepointRepository, state: FlinkState, asked: RequestInfo) -> Sequence[Target]:
+    def plan(repository: SavepointRepository, state: FlinkState, request: RequestInfo) -> Sequence[Target]:
         get_session(ctx).leave_out({} if job else failed_jobs(state))
-        return creations(vault, state, job or (), name, asked)
+        return plan_savepoints(repository, state, job or (), name, request)
 
     _change(ctx, "savepoint create", selector, plan, None, destination)
 
@@ -154,7 +171,7 @@ def drill(
     ctx: typer.Context,
     savepoint: Annotated[
         str | None,
-        typer.Argument(metavar="[SNAPSHOT]", help="Its name, or a part of it (default: the newest of each job)."),
+        typer.Argument(metavar="[SNAPSHOT]", help="The name, or a part of it (default: each job's newest)."),
     ] = None,
     selector: SelectorArgument = None,
     jar: Jar = None,
@@ -163,20 +180,21 @@ def drill(
     accept_risk: AcceptRisk = None,
     destination: Destination = None,
 ) -> None:
-    """Prove a savepoint: start the job from it beside the real one, with its `drill_args`, and end it when it runs.
+    """Run a restore test of a savepoint.
 
-    With --jar it shows before an upgrade whether a new version can read the state.
+    Starts a copy of the job with its `drill_args`, and cancels it once all tasks run. With --jar, it tests whether a
+    new version can read the state.
 
     Example: bdops flink savepoint drill --jar orders-2.1.jar
     """
-    from bdops.components.flink.snapshots.planning import Wishes, drilling
+    from bdops.components.flink.snapshots.planning import StartOptions, plan_restore_tests
 
-    wishes = Wishes(jar=jar, parallelism=parallelism, drop_state=drop_state)
+    options = StartOptions(jar=jar, parallelism=parallelism, drop_state=drop_state)
     _change(
         ctx,
         "savepoint drill",
         selector,
-        lambda v, state, asked: drilling(v, state, savepoint, wishes, asked),
+        lambda v, state, request: plan_restore_tests(v, state, savepoint, options, request),
         accept_risk,
         destination,
     )

@@ -1,4 +1,4 @@
-"""bdops flink: what there is to see of a cluster."""
+"""`bdops flink`: the commands that show a cluster."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from bdops.components.flink.commands import jobs as job_commands
 
 
 class FlinkGroup(Group):
-    """`snapshot`, the word of all other systems and of playbooks, is taken for `savepoint`."""
+    """Accepts `snapshot`, which the other systems and playbooks use, as an alias of `savepoint`."""
 
     def get_command(self, ctx: Any, cmd_name: str) -> Any:
         return super().get_command(ctx, "savepoint" if cmd_name == "snapshot" else cmd_name)
 
 
 OPERATIONS = {"jobs": "reads", "job stop": "changes", "job start": "changes", "job upgrade": "changes"}
-"""What playbooks may call, besides the verbs of all components, and whether it changes something."""
+"""The Flink-specific operations of playbooks, and whether each changes something."""
 
 app = component_app("flink")
 app.info.cls = FlinkGroup
@@ -30,7 +30,7 @@ job_commands.register(app)
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each JobManager and TaskManager; who leads, and how many slots are free.
+    """Show the servers, the leader and the free slots.
 
     Example: bdops flink status prod/flink
     """
@@ -45,10 +45,10 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 def jobs(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    ended: Annotated[bool, typer.Option("--ended", help="Also all ended jobs that Flink remembers.")] = False,
+    ended: Annotated[bool, typer.Option("--ended", help="Include all ended jobs that Flink remembers.")] = False,
     state: StateOption = None,
 ) -> None:
-    """Each job with its tasks, restarts, last checkpoint, backpressure and last error.
+    """List jobs with their tasks, checkpoints and errors.
 
     Example: bdops flink jobs prod/flink --ended
     """

@@ -1,4 +1,4 @@
-"""What can be broken in the lab's Flink, and healed again."""
+"""The faults of the lab's Flink."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 FAULTS = Faults()
 SHOW_S = 120
 BLOCKED_CHECKPOINTS = 2000
-"""For an hour, at one in two seconds."""
+"""Enough for an hour, at one checkpoint every two seconds."""
 FILLER = "filler"
 
 
@@ -31,7 +31,7 @@ def state_of(lab: Lab, *readings: str) -> FlinkState:
 
 
 def _await(lab: Lab, what: str, is_so: Callable[[set[str]], bool]) -> None:
-    """Wait until the codes of the checks that find something are as wanted. Most faults show only after a while."""
+    """Wait until the failing checks are as wanted. Most faults appear only after a while."""
     from bdops.components.flink.component import COMPONENT
 
     overrides = lab.deployment("flink").checks
@@ -48,7 +48,7 @@ def await_shown(lab: Lab, code: str) -> None:
 
 
 def heal(lab: Lab, target: str | None) -> None:
-    """Take every fault out, start what does not run, and wait until no check finds anything."""
+    """Remove all faults, start the stopped servers, and wait until all checks pass."""
     for name in ("fail", "slow", "slow-checkpoints"):
         _switch(lab, name).unlink(missing_ok=True)
     for file in flink.shared(lab, "checkpoints").glob("*/chk-*"):
@@ -70,7 +70,7 @@ def heal(lab: Lab, target: str | None) -> None:
 
 
 def _switch(lab: Lab, name: str) -> Path:
-    """A file that makes the job misbehave: see Counting.java."""
+    """Return a file that makes the job misbehave. See Counting.java."""
     return flink.shared(lab, flink.JOB) / name
 
 
@@ -97,28 +97,28 @@ def _busy_host(lab: Lab, target: str | None) -> str:
 
 @FAULTS.add("flink-taskmanager-killed", shows=("FLINK_TASKMANAGERS",), heal=heal)
 def kill_taskmanager(lab: Lab, target: str | None) -> None:
-    """A TaskManager is killed (default: one with tasks)."""
+    """Kill a TaskManager (default: one with tasks)."""
     lab.kill(TASKMANAGER, _busy_host(lab, target))
     await_shown(lab, "FLINK_TASKMANAGERS")
 
 
 @FAULTS.add("flink-taskmanager-hangs", shows=("FLINK_TASKMANAGERS",), heal=heal)
 def pause_taskmanager(lab: Lab, target: str | None) -> None:
-    """A TaskManager stands still, as in a long garbage collection (default: one with tasks)."""
+    """Pause a TaskManager, as in a long garbage collection (default: one with tasks)."""
     lab.pause(TASKMANAGER, _busy_host(lab, target))
     await_shown(lab, "FLINK_TASKMANAGERS")
 
 
 @FAULTS.add("flink-jobmanager-killed", shows=("FLINK_JOBMANAGER",), heal=heal)
 def kill_jobmanager(lab: Lab, target: str | None) -> None:
-    """A JobManager is killed (default: the standby)."""
+    """Kill a JobManager (default: the standby)."""
     leader = state_of(lab, "leader").leader or ""
     lab.kill(JOBMANAGER, lab.host_of(target, "node1" if "/node2/" in leader else "node2"))
 
 
 @FAULTS.add("flink-no-leader", shows=("FLINK_JOBMANAGER",), heal=heal)
 def kill_zookeeper(lab: Lab, target: str | None) -> None:
-    """ZooKeeper loses its quorum, and no JobManager leads."""
+    """Break ZooKeeper's quorum, so that no JobManager leads."""
     for host in flink.ZOOKEEPER_HOSTS[1:]:
         lab.kill(flink.ZOOKEEPER, host)
     await_shown(lab, "FLINK_JOBMANAGER")
@@ -126,9 +126,9 @@ def kill_zookeeper(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("flink-checkpoints-fail", shows=("FLINK_CHECKPOINT_AGE",), heal=heal)
 def block_checkpoints(lab: Lab, target: str | None) -> None:
-    """The job cannot write to its folder of checkpoints.
+    """Make the job's checkpoints fail.
 
-    Files are where its next folders would be: rights do not hold root back.
+    Files block the names of its next checkpoint directories, since permissions do not stop root.
     """
     id = flink.live_jobs(lab)[0]["jid"]
     last = flink.ask(lab, f"/jobs/{id}/checkpoints")["latest"]["completed"]["id"]
@@ -139,34 +139,34 @@ def block_checkpoints(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("flink-checkpoints-slow", shows=("FLINK_CHECKPOINT_SLOW",), heal=heal)
 def slow_checkpoints(lab: Lab, target: str | None) -> None:
-    """Each checkpoint takes more than half of its timeout."""
+    """Make each checkpoint take more than half of its timeout."""
     _switch(lab, "slow-checkpoints").touch()
     await_shown(lab, "FLINK_CHECKPOINT_SLOW")
 
 
 @FAULTS.add("flink-job-fails", shows=("FLINK_JOB_RESTARTING",), heal=heal)
 def fail_job(lab: Lab, target: str | None) -> None:
-    """The job throws an exception at a record, again and again."""
+    """Make the job throw an exception repeatedly."""
     _switch(lab, "fail").touch()
     await_shown(lab, "FLINK_JOB_RESTARTING")
 
 
 @FAULTS.add("flink-slow-sink", shows=("FLINK_BACKPRESSURE",), heal=heal)
 def slow_sink(lab: Lab, target: str | None) -> None:
-    """The job's sink takes a fiftieth of what its source brings."""
+    """Slow the job's sink to a fiftieth of its source's rate."""
     _switch(lab, "slow").touch()
     await_shown(lab, "FLINK_BACKPRESSURE")
 
 
 @FAULTS.add("flink-no-slots", shows=("FLINK_SLOTS",), heal=heal)
 def take_slots(lab: Lab, target: str | None) -> None:
-    """Another job wants more slots than there are."""
+    """Submit a job that needs more slots than there are."""
     _submit_extra(lab, FILLER, flink.SLOTS * len(flink.HOSTS[TASKMANAGER]))
     await_shown(lab, "FLINK_SLOTS")
 
 
 @FAULTS.add("flink-job-twice", shows=("FLINK_JOB_MISSING",), heal=heal)
 def submit_twice(lab: Lab, target: str | None) -> None:
-    """The job is submitted a second time."""
+    """Submit the job a second time."""
     _submit_extra(lab, flink.JOB, 1)
     await_shown(lab, "FLINK_JOB_MISSING")

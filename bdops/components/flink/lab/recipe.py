@@ -1,4 +1,4 @@
-"""What the lab is told about Flink."""
+"""The lab recipe for Flink."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from bdops.lab.recipe import Recipe
 
 
 def _release(version: str) -> Release:
-    """Flink's own modules: its distribution is not among them."""
+    """Return Flink's Maven modules, since its distribution is not published there."""
     modules = ("flink-runtime-web", "flink-streaming-java", "flink-connector-datagen")
     return Release(
         name=version.rpartition(".")[0],

@@ -1,4 +1,4 @@
-"""Flink in the lab: two JobManagers with ZooKeeper's HA, three TaskManagers of two slots, and a job that counts."""
+"""Flink in the lab: two JobManagers with ZooKeeper HA, three TaskManagers with two slots each, and one job."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ MAIN = {
     TASKMANAGER: "org.apache.flink.runtime.taskexecutor.TaskManagerRunner",
 }
 OPENED = ("java.lang", "java.net", "java.io", "java.nio", "java.util", "java.util.concurrent", "sun.nio.ch")
-"""What Flink's own `env.java.opts.all` opens, as far as the lab needs it."""
+"""The part of Flink's `env.java.opts.all` that the lab needs."""
 
 
 def shared(lab: Lab, name: str) -> Path:
-    """A folder that all hosts see, as they would on HDFS."""
+    """Return a directory that all hosts share, in place of HDFS."""
     folder = lab.folder / "flink-shared" / name
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     return folder
@@ -43,7 +43,7 @@ def job_jar(lab: Lab) -> Path:
 
 
 def config(lab: Lab, host: str, role: str) -> dict[str, object]:
-    """A server's config.yaml (Flink's docs, "Configuration")."""
+    """Return a server's config.yaml."""
     address, folder = lab.host(host).address, lab.folder_of("flink", host) / role
     quorum = ",".join(f"{lab.host(h).address}:{ZOOKEEPER_PORT}" for h in ZOOKEEPER_HOSTS)
     common = {
@@ -151,13 +151,13 @@ def rest(lab: Lab, host: str = "node1", timeout_s: float = 5.0) -> Rest:
 
 
 def ask(lab: Lab, target: str, host: str = "node1") -> Any:
-    """A JobManager's answer. Raises BdopsError."""
+    """Query a JobManager. Raises BdopsError."""
     with rest(lab, host) as jobmanager:
         return jobmanager.get(target)
 
 
 def live_jobs(lab: Lab) -> list[Mapping[str, Any]]:
-    """The jobs that have not ended, the oldest first."""
+    """Return the jobs that have not ended, oldest first."""
     jobs = [job for job in ask(lab, "/jobs/overview")["jobs"] if job["state"] not in ("FINISHED", "CANCELED", "FAILED")]
     return sorted(jobs, key=lambda job: job["start-time"])
 
@@ -177,7 +177,7 @@ def job_args(lab: Lab, folder: str = JOB) -> list[str]:
 
 
 def submit(lab: Lab, args: Sequence[str], parallelism: int = PARALLELISM, savepoint: str | None = None) -> str:
-    """Start the lab's job as somebody would who has no bdops; its id."""
+    """Submit the lab's job without bdops, and return its ID."""
     with rest(lab, timeout_s=120) as jobmanager:
         jar = jobmanager.upload(job_jar(lab), "counting.jar")
         asked = {"programArgsList": args, "parallelism": parallelism, "savepointPath": savepoint}
@@ -187,7 +187,7 @@ def submit(lab: Lab, args: Sequence[str], parallelism: int = PARALLELISM, savepo
 
 
 def start(lab: Lab, say: ProgressCallback) -> None:
-    """Start all servers that do not run, and the job unless ZooKeeper brings it back."""
+    """Start the stopped servers, and the job unless Flink recovers it from ZooKeeper."""
     everybody = [(role, host) for role, hosts in HOSTS.items() for host in hosts]
     for role, host in everybody:
         lab.start(role, host)
@@ -196,7 +196,7 @@ def start(lab: Lab, say: ProgressCallback) -> None:
         return all(ask(lab, "/overview", h)["taskmanagers"] == len(HOSTS[TASKMANAGER]) for h in HOSTS[JOBMANAGER])
 
     lab.wait("Flink's TaskManagers to register", all_there, START_S, of=everybody, second_start=True)
-    # Before the job runs: a server stands still while its classes are archived, and may lose its session.
+    # Archive classes before the job runs, because that pauses a server and may expire its session.
     for role in HOSTS:
         if pid := lab.pid(role, "node2"):
             class_data.archive(lab.program(role, "node2").argv, pid)
@@ -211,9 +211,9 @@ def healthy(lab: Lab) -> str | None:
         seen = [ask(lab, "/overview", host)["taskmanagers"] for host in HOSTS[JOBMANAGER]]
         if set(seen) != {len(HOSTS[TASKMANAGER])}:
             return f"Flink's JobManagers see {seen} TaskManagers"
-        return None if counts(lab) else "Flink has not one job that writes checkpoints"
+        return None if counts(lab) else "Flink does not have exactly one job that writes checkpoints"
     except BdopsError as e:
-        return f"Flink does not answer: {e}"
+        return f"Flink does not respond: {e}"
 
 
 def inventory(lab: Lab) -> Mapping[str, Any]:
@@ -228,7 +228,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
         "roles": {role: {"hosts": list(hosts)} for role, hosts in HOSTS.items()},
         "jobs": {JOB: job},
         "shared_dirs": [str(shared(lab, name)) for name in ("checkpoints", "savepoints", "ha")],
-        # Nobody waits ten minutes for a fault of the lab to show, or to be over.
+        # Short limits, so that a fault appears and clears quickly.
         "restart_window_s": 20,
         "checks": {
             "FLINK_CHECKPOINT_AGE": {"warning": "25s", "critical": "5m"},

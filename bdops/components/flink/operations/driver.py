@@ -1,4 +1,4 @@
-"""Flink's side of a job: restarts of its servers, and all that is done to its jobs and savepoints."""
+"""The Flink driver: restarts of servers, and actions on Flink jobs and savepoints."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from bdops.components.flink.collect.collector import read_state
 from bdops.components.flink.operations import losses, restart
 from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.snapshots import planning, restore
-from bdops.components.flink.snapshots.arguments import START, STOP, TRY_JAR, OfList, Saving, Starting
+from bdops.components.flink.snapshots.arguments import START, STOP, TRY_JAR, ListLocation, Saving, Starting
 from bdops.components.flink.snapshots.create import failure_of
 from bdops.components.flink.snapshots.repository import SavepointRepository
 from bdops.components.flink.state import FlinkState
@@ -36,32 +36,32 @@ from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, REST
 READ_S = 30.0
 UPGRADE_GAP_S = 600.0
 REGISTER_S = 60.0
-"""After a change among the JobManagers the TaskManagers have so long to find the leader."""
+"""How long the TaskManagers may take to find the leader after a change among the JobManagers."""
 
-WAY_BACK = {
-    restart.CHECKPOINT: "a checkpoint needs no way back",
-    TRY_JAR: "trying a jar changes nothing",
-    STOP: "the job is not started again by itself: `bdops flink job start` goes on from its savepoint",
-    START: "the job runs on: `bdops flink job upgrade --jar OLD_JAR` brings the old version back with its state",
-    CREATE: "the savepoint stays: `bdops flink savepoint prune` deletes savepoints",
-    DELETE: "a savepoint that was deleted is gone",
-    MARK: "the note stays: `bdops flink savepoint hold` and `release` change it",
-    **dict.fromkeys((RESTORE_TEST, COMPARE, CLEAN_UP), "a drill ends its own job"),
+ROLLBACK_NOTES = {
+    restart.CHECKPOINT: "A checkpoint needs no rollback.",
+    TRY_JAR: "Testing a jar changes nothing.",
+    STOP: "The job stays stopped. `bdops flink job start` resumes it from its savepoint.",
+    START: "The job keeps running. `bdops flink job upgrade --jar OLD_JAR` restores the old version with its state.",
+    CREATE: "The savepoint stays. `bdops flink savepoint prune` deletes savepoints.",
+    DELETE: "A deleted savepoint cannot be restored.",
+    MARK: "The mark stays. `bdops flink savepoint hold` and `release` change it.",
+    **dict.fromkeys((RESTORE_TEST, COMPARE, CLEAN_UP), "A restore test cancels its own job."),
 }
 
 
 class FlinkDriver(BaseDriver):
-    """See core.actor.Actor. A cluster has no id of its own: it is known by its name in the inventory."""
+    """A Flink cluster has no ID, so it is identified by its name in the inventory."""
 
     component = "flink"
-    way_back: Mapping[str, str] = MappingProxyType(WAY_BACK)
+    way_back: Mapping[str, str] = MappingProxyType(ROLLBACK_NOTES)
 
     def __init__(self, deployment: Deployment) -> None:
         self.deployment = deployment
         self.cluster = cluster_of(deployment)
         self.rules = self.cluster.settings.restart
         self._state: FlinkState | None = None
-        self._passed_over: set[str] = set()
+        self._skipped_steps: set[str] = set()
         self._seen: object = None
         self._changed_at = -math.inf
 
@@ -86,30 +86,30 @@ class FlinkDriver(BaseDriver):
         return [jobmanager.name for jobmanager in state.jobmanagers or () if jobmanager.answers is False]
 
     def down(self, state: FlinkState) -> Mapping[str, str]:
-        """A new leader knows no TaskManager at first: that is no news."""
+        """Lost TaskManagers do not count right after a failover, while they register with the new leader."""
         if state.on_yarn:
             return {}
         silent = {
-            jobmanager.name: jobmanager.error or "no answer"
+            jobmanager.name: jobmanager.error or "not responding"
             for jobmanager in state.jobmanagers or ()
             if not jobmanager.answers
         }
         if time.monotonic() - self._changed_at < REGISTER_S:
             return silent
         if state.taskmanagers is None and self._changed_at == -math.inf:
-            return silent | dict.fromkeys(gates.up(state, TASKMANAGER), "no leader tells whether it is registered")
+            return silent | dict.fromkeys(gates.up(state, TASKMANAGER), "no leader reports whether it is registered")
         return silent | {name: f"it {why}" for name, why in facts.lost_taskmanagers(state).items()}
 
     def leads(self, state: FlinkState, instance: str) -> bool | None:
         return state.leader == instance if state.leader else None
 
     def targets(self, state: FlinkState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        # A host of YARN may well be stopped and started: Flink has no process there.
+        # Stopping or starting a YARN host is allowed, since Flink has no server there.
         if state.on_yarn and verb == "restart":
             raise Refused(
-                "on YARN Flink has no servers to restart: YARN owns its processes",
+                "Flink on YARN has no servers to restart, because YARN manages its processes",
                 where=self.deployment.name,
-                hint="`bdops yarn restart` restarts YARN's servers, and `bdops yarn drain HOST` takes a node out",
+                hint="Use `bdops yarn restart` for YARN's servers, or `bdops yarn drain HOST` to take a node out.",
                 code="FLINK_ON_YARN",
             )
         return restart.targets(state, instances, verb)
@@ -125,30 +125,38 @@ class FlinkDriver(BaseDriver):
         return tuple(planning.obstacles(self.read(timeout_s=request_timeout(READ_S)), step))
 
     def actions(self, step: Step) -> ActionTable:
-        in_vault = {name: partial(self._vault_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)}
-        return {restart.CHECKPOINT: lambda: Action(self._checkpoint), **in_vault, CREATE: partial(self._creation, step)}
+        in_repository = {
+            name: partial(self._repository_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)
+        }
+        return {
+            restart.CHECKPOINT: lambda: Action(self._checkpoint),
+            **in_repository,
+            CREATE: partial(self._creation, step),
+        }
 
     def _creation(self, step: Step) -> Action:
-        """Return the vault's action, which passes over a job that somebody has ended since the plan."""
-        create = self._vault_action(step, CREATE)
+        """Return the repository's action, skipping a job that someone has ended since planning."""
+        create = self._repository_action(step, CREATE)
 
         def perform(step: Step, context: ActionContext) -> None:
             saving = step_arguments(step, Saving)
             if planning.has_ended_on_purpose(self._recent_state(), saving):
                 context.say(f"{saving.job} has finished or was cancelled, so it gets no savepoint")
-                self._passed_over.add(step.id)
+                self._skipped_steps.add(step.id)
             else:
                 create.perform(step, context)
 
         def progress(state: FlinkState, step: Step, baseline: Mapping[str, Any]) -> Progress:
             return (
-                create.progress(state, step, baseline) if create.progress and step.id not in self._passed_over else DONE
+                create.progress(state, step, baseline)
+                if create.progress and step.id not in self._skipped_steps
+                else DONE
             )
 
         return replace(create, perform=perform, progress=progress)
 
-    def _vault_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, OfList).destination).act(step, name)
+    def _repository_action(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, ListLocation).destination).act(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
         stop = Destroys("the tasks of running jobs", self._stop_losses)
@@ -184,31 +192,31 @@ class FlinkDriver(BaseDriver):
         return self._state or self.read(timeout_s=request_timeout(READ_S))
 
     def _checkpoint(self, step: Step, context: ActionContext) -> None:
-        """It only saves work: whether the last checkpoints are good enough is for the gate to say, after this."""
-        hit = gates.hit_by(self.read(timeout_s=request_timeout(READ_S)), [step.name])
-        open_pages: dict[str, str] = {}
+        """Trigger checkpoints to reduce repeated work. The safety check then decides whether they are recent enough."""
+        hit = gates.affected_jobs(self.read(timeout_s=request_timeout(READ_S)), [step.name])
+        pending_requests: dict[str, str] = {}
         without = []
 
-        def look() -> bool | None:
-            for page, name in list(open_pages.items()):
+        def poll() -> bool | None:
+            for page, name in list(pending_requests.items()):
                 answer = self.cluster.find(page)
                 if answer is None or answer["status"]["id"] == "COMPLETED":
-                    del open_pages[page]
+                    del pending_requests[page]
                     without.extend([name] if answer is None or failure_of(answer) else [])
-            return None if open_pages else True
+            return None if pending_requests else True
 
         try:
             for job in (job for job in hit if job.all_tasks_running and facts.checkpoint_period_s(job)):
                 if page := restore.ask_for_checkpoint(self.cluster, job.id):
-                    open_pages[page] = job.name
-            self.cluster.until(context, "new checkpoints", look, context.timeout_s)
+                    pending_requests[page] = job.name
+            self.cluster.until(context, "new checkpoints", poll, context.timeout_s)
         except (OperationFailed, Unreachable):
-            without += open_pages.values()
+            without += pending_requests.values()
         if without:
-            context.say(f"no new checkpoint of {format_list(without, 4)}: the last one is used")
+            context.say(f"no new checkpoint of {format_list(without, 4)}; using the last one")
 
     def stale_settings(self, state: FlinkState) -> tuple[StaleSetting, ...]:
-        harm = "a drill's job takes slots, and reads its sources"
+        harm = "a restore test's job uses slots, and reads its sources"
         drills = (job for job in state.jobs or () if job.is_drill and not job.ended)
         return tuple(
             StaleSetting(component="flink", object=job.name, key="drill", value=job.id, harm=harm) for job in drills

@@ -1,4 +1,4 @@
-"""What Flink's actions destroy: running jobs, and state that a start leaves behind. Pure."""
+"""What Flink's actions destroy: running jobs, and state that a start leaves behind."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def interrupted_jobs(state: FlinkState, instance: str) -> Iterator[Loss]:
         return
     if state.jobs is None:
         yield Loss(object=f"jobs on {instance}", kind="terminated", amount=None, unit="tasks", rule=gates.UNKNOWN)
-    for job in gates.hit_by(state, [instance]):
+    for job in gates.affected_jobs(state, [instance]):
         rule = _why_permanent(state, job, instance)
         yield Loss(
             object=f"job {job.name}",

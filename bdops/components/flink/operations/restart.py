@@ -1,4 +1,4 @@
-"""The order of a restart, what the jobs will notice of it, and when a server is back. Pure."""
+"""The order of a restart, its effect on jobs, and its verification."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from bdops.core.units import format_list, plural
 from bdops.plugin.driver import DONE, Progress, pending
 
 CHECKPOINT = "checkpoint"
-"""The act before a stop: the jobs that will restart write a checkpoint, so that they have little to do again."""
+"""The action before a stop. The affected jobs write a checkpoint, so that they repeat little work."""
 TROUBLED_S = 60.0
-"""A job that has failed so short a time before the plan is not steady, even if it runs at that moment."""
+"""A job that failed this recently counts as unhealthy, even if it is running at planning time."""
 
 
 def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-    """What is down first; then TaskManagers, the idle ones first; standbys; the leader. YARN's servers are left out.
+    """Order the servers: those that are down, idle TaskManagers, busy ones, standbys, and the leader.
 
-    So the jobs move to TaskManagers that are done, and the leader changes once.
+    That way, jobs move to restarted TaskManagers, and the leader changes only once. YARN's servers are skipped.
     """
     serving = facts.serving(state)
     found = []
@@ -29,7 +29,7 @@ def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[T
         (s for s in state.expected if s.name in instances and s.name in serving), key=lambda s: s.name
     ):
         name, manages = server.name, server.role == JOBMANAGER
-        hit = gates.hit_by(state, [name])
+        hit = gates.affected_jobs(state, [name])
         if verb == "start" or serving[name] is False:
             rank, note = (0 if manages else 1), ("" if verb == "start" else "it is down")
         elif manages:
@@ -57,23 +57,22 @@ def consequences(state: FlinkState, instances: Collection[str], verb: str) -> tu
         return ()
     said = []
     jobs = facts.live_jobs(state)
-    if moving := gates.hit_by(state, gates.up(state, TASKMANAGER).intersection(instances)):
+    if moving := gates.affected_jobs(state, gates.up(state, TASKMANAGER).intersection(instances)):
         said.append(
             f"{plural(len(moving), 'job')} ({format_list((job.name for job in moving), 4)}) will restart from a new "
             "checkpoint, once for each wave of TaskManagers with their tasks"
         )
     if jobs and (leaders := gates.may_lead(state).intersection(instances)):
-        why = state.unread.get("leader", "it is not known who leads")
+        why = state.unread.get("leader", "the leader is unknown")
         often = "once" if state.leader or len(leaders) == 1 else f"up to {len(leaders)} times ({why})"
         said.append(f"the leader changes {often}, and each time all jobs ({len(jobs)}) restart from their checkpoints")
     if said:
-        said.append("a sink that is not exactly-once writes again what came after the checkpoint")
+        said.append("a sink that is not exactly-once repeats its output since the checkpoint")
     return tuple(said)
 
 
 def baseline(state: FlinkState) -> dict[str, Any]:
-    """`wounded`: the ids of jobs that are not steady. `jobs`: by id those that must come back, with their name and
-    the number of their newest checkpoint."""
+    """Record the unhealthy jobs (`wounded`), and the name and newest checkpoint of each job that must recover."""
 
     def is_steady(job: Job) -> bool:
         return job.all_tasks_running and not any(f.age_s < TROUBLED_S and not f.planned for f in job.failures or ())
@@ -91,30 +90,32 @@ def baseline(state: FlinkState) -> dict[str, Any]:
 
 
 def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[str, Any]) -> Progress:
-    """Whether a server serves; after a restart also whether each job runs, from a state no older than it had."""
+    """Wait until the server is serving and, after a restart, each job runs from state that is no older than before."""
     manages = instance in facts.expected(state, JOBMANAGER)
     own = next((jobmanager for jobmanager in state.jobmanagers or () if jobmanager.name == instance), None)
     if manages and not (own and own.setup):
-        return pending(f"its answer: {own and own.error}")
+        return pending(f"its response: {own and own.error}")
     if state.jobs is None or state.taskmanagers is None:
-        return pending(f"the leader's answer: {state.unread.get('jobs') or state.unread.get('taskmanagers')}")
+        return pending(f"the leader's response: {state.unread.get('jobs') or state.unread.get('taskmanagers')}")
     if not facts.serving(state)[instance]:
-        return pending("it to register")
+        return pending("its registration")
     if act != "restart" or (manages and not before.get("ha")):
         return DONE
-    now = {job.id: job for job in state.jobs}
-    for id, then in before.get("jobs", {}).items():
-        job = now.get(id)
-        # Somebody may have ended it meanwhile, or started it anew.
-        if (job and job.state in ("FINISHED", "CANCELED")) or (job is None and facts.live_jobs(state, then["name"])):
-            continue
-        if job is None:
-            return pending(f"job {then['name']}: Flink does not know it any more")
-        if not job.all_tasks_running and not (job.ended and facts.live_jobs(state, job.name)):
-            return pending(f"job {job.name}: it {facts.describe_activity(job)}")
-        newest = facts.newest_state(job)
-        if not job.ended and (newest.id if newest else 0) < then["checkpoint"]:
-            return pending(
-                f"job {job.name}: it had checkpoint {then['checkpoint']}, and has {newest.id if newest else 'none'}"
-            )
-    return DONE
+    problems = (_recovery_problem(state, job_id, **recorded) for job_id, recorded in before.get("jobs", {}).items())
+    problem = next(filter(None, problems), None)
+    return pending(problem) if problem else DONE
+
+
+def _recovery_problem(state: FlinkState, job_id: str, name: str, checkpoint: int) -> str | None:
+    """Describe a job that has not recovered. Someone may also have ended it, or started it again."""
+    job = next((job for job in state.jobs or () if job.id == job_id), None)
+    if job is None:
+        return None if facts.live_jobs(state, name) else f"job {name}: Flink no longer knows it"
+    if job.ended and (job.state != "FAILED" or facts.live_jobs(state, job.name)):
+        return None
+    if not job.all_tasks_running:
+        return f"job {job.name}: it {facts.describe_activity(job)}"
+    newest = facts.newest_state(job)
+    if (newest.id if newest else 0) < checkpoint:
+        return f"job {job.name}: it had checkpoint {checkpoint}, and has {newest.id if newest else 'none'}"
+    return None

@@ -1,1 +1,1 @@
-"""Savepoints: the list that bdops keeps of them, and the acts that make, use, prove and delete them."""
+"""Savepoints: bdops' list of them, and the actions that create, restore, test and delete them."""

@@ -1,4 +1,4 @@
-"""What the steps are told that stop, start and prove a job."""
+"""The arguments of the steps that stop, start and test a job. They are stored in plans."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ TRY_JAR, STOP, START = "try-jar", "stop-with-savepoint", "start-job"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfList:
-    """Every such step: where the list of savepoints is. A start may be from none of them, so there is no id."""
+class ListLocation:
+    """The location of the savepoint list, which all these steps have."""
 
     destination: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Launch:
-    """How a job is started. `job_id` is chosen with the plan: Flink takes no second job with the same one.
+    """How to start a job. `job_id` is fixed at planning time, so Flink rejects a second submission.
 
-    args: None, which refers to the job's `args` or `drill_args` in the inventory. They may hold passwords, so they are
-    read when the job is submitted. Only plans of earlier releases have the values.
-    drop_state: state for which the jar has no operator is left out, instead of failing the start.
-    application: on YARN, the session. It is chosen with the plan too: another one would take the same id again.
+    args: None refers to the job's `args` or `drill_args` in the inventory. They may hold passwords, so they are read
+    at submission. Only plans of earlier releases contain the values.
+    drop_state: skip state for which the jar has no operator, instead of failing.
+    application: on YARN, the session. It is fixed too, since another session would accept the same ID.
     """
 
     job: str
@@ -39,11 +39,15 @@ class Launch:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Saving(CreateArgs):
-    """A savepoint of a job. `folder` is where Flink writes it. `then`: what an upgrade starts after the stop.
+    """A savepoint to take.
 
-    request: of this the id of the request to Flink is made. last: no other job of its name runs, so that a
-    stop's savepoint is the newest state. beside: the ids of those that do. application: on YARN, the job's.
-    parallelism: the job's default parallelism, with which `job start` starts it again.
+    folder: where Flink writes it.
+    request: the seed of the trigger ID.
+    last: no other job with this name is running, so a stop's savepoint is the newest state.
+    beside: the IDs of the other running jobs with this name.
+    then: what an upgrade starts after the stop.
+    application: on YARN, the job's application.
+    parallelism: the job's default parallelism, which `job start` uses again.
     """
 
     job: str
@@ -59,11 +63,11 @@ class Saving(CreateArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Starting:
-    """A start from the savepoint `id` of the list in `destination`, or from a `path`, or (neither) without state.
+    """A start from the listed savepoint `id`, from a `path`, or without state.
 
-    older: why that is not the job's newest state; None where it is.
-    known: the ids of the job's runs that the plan knew of. Any other one may have newer state.
-    previous_run: the id of the last known run. While Flink remembers it, Flink also remembers any later run.
+    older: why that is not the job's newest state, or None if it is.
+    known: the IDs of the runs known at planning time. Any other run may have newer state.
+    previous_run: the ID of the last known run. While Flink remembers it, Flink also remembers any later run.
     named: the operator chose the state with `--from`.
     """
 

@@ -21,19 +21,19 @@ JOB, JOB_ID, PATH = "job", "job_id", "path"
 PARALLELISM = "parallelism"
 """The default parallelism of the job that wrote it."""
 FINAL = "final"
-"""The job stopped with it: it is the job's newest state, until another job goes on from it."""
+"""The job stopped with this savepoint, so it is the newest state until a job resumes from it."""
 BESIDE = "beside"
-"""The job stopped with it while others of its name ran: their ids."""
+"""The IDs of other jobs with the same name that were running at the stop."""
 STARTED_AS, STARTED_AT = "started_as", "started_at"
-"""The id of the job that was last started from it, and when. Noted before Flink is asked."""
+"""The job that was last started from it, and when. This is recorded before the submission."""
 
 
 def of_job(records: Iterable[SnapshotRecord], job: str) -> list[SnapshotRecord]:
     return [record for record in records if record.state.get(JOB) == job]
 
 
-def read_standings(deployment: Deployment, *, timeout_s: float) -> dict[str, SnapshotStatus]:
-    """How the savepoints of each declared job stand; without a `snapshot_dir`, only a failed drill. Never raises."""
+def read_statuses(deployment: Deployment, *, timeout_s: float) -> dict[str, SnapshotStatus]:
+    """Return each declared job's savepoint status, or without `snapshot_dir` only a failed restore test."""
     settings: Settings = deployment.settings
     if settings.snapshot_dir is None:
         failed = failed_test_in_default_directory(deployment)
@@ -42,11 +42,11 @@ def read_standings(deployment: Deployment, *, timeout_s: float) -> dict[str, Sna
     found = read_all({"records": folder.records}, timeout_s=min(timeout_s, READ_TIMEOUT_S))  # a mounted folder may hang
     if found.unread:
         return dict.fromkeys(settings.jobs, SnapshotStatus(folder=str(folder.folder), error=found.unread["records"]))
-    standing = partial(_standing, folder=str(folder.folder), settings=settings)
+    standing = partial(_status, folder=str(folder.folder), settings=settings)
     return {job: standing(of_job(found.values["records"], job)) for job in settings.jobs}
 
 
-def _standing(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStatus:
+def _status(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStatus:
     newest, proved = newest_trusted(records), newest_tested(records)
     last = next(reversed(oldest_first(records)), None)
     return SnapshotStatus(

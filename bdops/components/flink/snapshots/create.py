@@ -1,7 +1,7 @@
-"""Have Flink write a savepoint, with or without stopping the job, and delete one. Each may be done again.
+"""Idempotent requests to write a savepoint, stop a job with one, or delete one.
 
-The id of a request comes with the plan, so that a bdops that was killed finds its request again (Flink 1.15
-and later). Flink forgets the answer after five minutes, and when the leader changes; then the job itself tells.
+The trigger ID is part of the plan, so a resumed job finds its request again (Flink 1.15 and later). Flink forgets
+the result after five minutes or a failover. The job's checkpoint statistics are used then.
 """
 
 from __future__ import annotations
@@ -20,25 +20,25 @@ from bdops.errors import OperationFailed
 from bdops.plugin.driver import ActionContext
 
 WRITTEN_ANYWAY = "A savepoint has been created at"
-"""The savepoint is whole, and the job failed while it stopped (FLINK-26923). It ends, and is started from it."""
+"""The savepoint is complete, but the job failed while stopping (FLINK-26923). It can start from that savepoint."""
 CACHED_S = 10.0
-"""So long Flink may go on to tell the checkpoints of a job as they were (`web.refresh-interval` is 3 s)."""
+"""How long Flink may report stale checkpoint statistics (`web.refresh-interval` is 3 s)."""
 
 
 def final_path(checkpoints: Checkpoints) -> str | None:
-    """The savepoint with which an ended job stopped; None where it had none, or worked on after it. Pure."""
+    """Return the savepoint that an ended job stopped with, unless it wrote a later checkpoint."""
     saved, completed = checkpoints.savepoint, checkpoints.completed
     return saved.path if saved and saved.final and not (completed and completed.id > saved.id) else None
 
 
 def failure_of(answer: Mapping[str, Any] | None) -> str | None:
-    """The stack of an operation that failed: Flink calls those COMPLETED too. Pure."""
+    """Return the stack trace of a failed operation, which Flink also reports as COMPLETED."""
     cause = ((answer or {}).get("operation") or {}).get("failure-cause")
     return str(cause.get("stack-trace") or cause.get("class")) if cause else None
 
 
 class Request:
-    """One savepoint of a job, as `stop` says with the job's end or without."""
+    """A request for one savepoint, which also stops the job if `stop` is set."""
 
     def __init__(self, cluster: FlinkCluster, saving: Saving, *, stop: bool) -> None:
         self._cluster, self._saving, self._stop = cluster, saving, stop
@@ -46,10 +46,10 @@ class Request:
         self._failed_at: float | None = None
 
     def wait(self, context: ActionContext) -> str:
-        """Its path, when it is whole and a job that is to stop has ended. Raises OperationFailed."""
+        """Return the path once the savepoint is complete and, for a stop, the job has ended. Raises OperationFailed."""
         what = f"{self._saving.job} to stop with a savepoint" if self._stop else f"the savepoint of {self._saving.job}"
         try:
-            return self._cluster.until(context, what, self._look)
+            return self._cluster.until(context, what, self._poll)
         except ApplicationEnded:
             raise self._forgotten() from None
 
@@ -57,7 +57,7 @@ class Request:
     def _id(self) -> str:
         return hashlib.sha256(f"{self._saving.request} {self._attempt}".encode()).hexdigest()[:32]
 
-    def _look(self) -> str | None:
+    def _poll(self) -> str | None:
         saving = self._saving
         job = self._cluster.job(saving.job_id)
         over = job is None or job.ended
@@ -65,16 +65,16 @@ class Request:
         if path := ((answer or {}).get("operation") or {}).get("location"):
             return str(path) if over or not self._stop else None
         if over:
-            return self._of_ended(job)
+            return self._path_after_end(job)
         if answer is None:
             self._ask()
         elif (failure := failure_of(answer)) and not self._asked:
-            self._attempt += 1  # that was a former run's
-        elif failure and not (WRITTEN_ANYWAY in failure and self._may_yet_pass()):
+            self._attempt += 1  # The failure belongs to an earlier run.
+        elif failure and not (WRITTEN_ANYWAY in failure and self._may_be_stale()):
             raise OperationFailed(
                 f"Flink could not write the savepoint of {saving.job}: {root_cause(failure)}",
                 where=saving.folder,
-                hint="the job was not stopped. Mend that, then `bdops jobs resume`; or `bdops jobs abort`",
+                hint="The job was not stopped. Fix the cause and run `bdops jobs resume`, or run `bdops jobs abort`.",
                 code="FLINK_SAVEPOINT_FAILED",
             )
         return None
@@ -89,22 +89,22 @@ class Request:
             asked = {"triggerId": self._id, "target-directory": self._saving.folder, "cancel-job": False}
             self._cluster.call("POST", f"{job}/savepoints", asked)
 
-    def _may_yet_pass(self) -> bool:
+    def _may_be_stale(self) -> bool:
         self._failed_at = self._failed_at or time.monotonic()
         return time.monotonic() - self._failed_at < CACHED_S
 
-    def _of_ended(self, job: Job | None) -> str | None:
+    def _path_after_end(self, job: Job | None) -> str | None:
         saving = self._saving
         if job and self._stop and (path := final_path(self._cluster.checkpoints(job.id))):
             return path
-        if self._may_yet_pass():
+        if self._may_be_stale():
             return None
         if job:
             raise OperationFailed(
                 f"{saving.job} is {job.state}, and has not written the savepoint",
                 where=saving.job_id,
-                hint=f"`bdops jobs abort`. `{command('bdops flink job start', saving.job, '--dry-run')}` "
-                "says what state there is",
+                hint="Run `bdops jobs abort`. Then see which state is available with "
+                f"`{command('bdops flink job start', saving.job, '--dry-run')}`.",
                 code="FLINK_JOB_ENDED",
             )
         raise self._forgotten()
@@ -112,30 +112,30 @@ class Request:
     def _forgotten(self) -> OperationFailed:
         saving = self._saving
         return OperationFailed(
-            f"Flink does not remember {saving.job} any more, nor whether it wrote the savepoint",
+            f"Flink has forgotten {saving.job}, so it is unknown whether the savepoint was written",
             where=saving.job_id,
-            hint=f"look for the newest savepoint-{saving.job_id[:6]}-* in {saving.folder}. "
-            f"Then `bdops jobs abort`, and `{command('bdops flink job start', saving.job, '--from', 'PATH')}`",
+            hint=f"Look for the newest savepoint-{saving.job_id[:6]}-* in {saving.folder}. Then run `bdops jobs "
+            f"abort` and `{command('bdops flink job start', saving.job, '--from', 'PATH')}`.",
             code="FLINK_JOB_FORGOTTEN",
         )
 
 
 def dispose(cluster: FlinkCluster, path: str, context: ActionContext) -> None:
-    """Have Flink delete a savepoint. One that is gone already is no error. Raises OperationFailed."""
+    """Delete a savepoint through Flink, unless it is already gone. Raises OperationFailed."""
     request = ""
 
-    def look() -> Mapping[str, Any] | None:
+    def poll() -> Mapping[str, Any] | None:
         nonlocal request
         answer = cluster.find(f"/savepoint-disposal/{request}") if request else None
         if answer is None:
             request = cluster.call("POST", "/savepoint-disposal", {"savepoint-path": path})["request-id"]
         return answer if answer and answer["status"]["id"] == "COMPLETED" else None
 
-    failure = failure_of(cluster.until(context, f"{path} to be deleted", look))
+    failure = failure_of(cluster.until(context, f"the deletion of {path}", poll))
     if failure and "Cannot find checkpoint or savepoint" not in failure:
         raise OperationFailed(
             f"Flink could not delete the savepoint: {root_cause(failure)}",
             where=path,
-            hint="delete that folder by hand, then `bdops jobs resume`",
+            hint="Delete that directory manually, then run `bdops jobs resume`.",
             code="FLINK_NOT_DELETED",
         )

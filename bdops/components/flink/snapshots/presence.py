@@ -20,7 +20,7 @@ from bdops.transport.ssh.sftp import SftpSession, open_sftp
 
 METADATA = "_metadata"
 """The file that Flink writes last, and without which a savepoint cannot be restored."""
-LOOK_S, READ_S = 20.0, 600.0
+REQUEST_TIMEOUT_S, READ_S = 20.0, 600.0
 _STATE_FILE = re.compile(rb"\x06\x00\x24([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(\x00\x00.{6})", re.DOTALL)
 """A RelativeFileStateHandle, from Flink 1.11 on: its type, its name and its size (MetadataV2V3SerializerBase)."""
 _HANDLE_BYTES = 47
@@ -35,7 +35,7 @@ def require_present(url: str, flink: Deployment, neighbours: Sequence[Deployment
     if place.scheme in ("", "file"):
         problem = _problem_on_hosts(folder, flink)
     elif place.scheme == "hdfs" and hdfs:
-        sizes = file_sizes(hdfs, folder, request_timeout(LOOK_S))
+        sizes = file_sizes(hdfs, folder, request_timeout(REQUEST_TIMEOUT_S))
         problem = _problem(sizes.get, lambda: read_file(hdfs, f"{folder}/{METADATA}"))
     else:
         raise StateUnknown(f"the inventory gives bdops no access to {place.scheme}: storage", where=url)
@@ -72,7 +72,7 @@ def _problem_on_hosts(folder: str, flink: Deployment) -> str | None:
     with SshPool(hosts) as pool:
         for host in hosts:
             try:
-                with open_sftp(pool, host, timeout_s=request_timeout(LOOK_S)) as remote:
+                with open_sftp(pool, host, timeout_s=request_timeout(REQUEST_TIMEOUT_S)) as remote:
                     problems.append(_problem_on(remote, folder))
             except BdopsError as e:
                 errors.append(e)

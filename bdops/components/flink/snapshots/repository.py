@@ -1,4 +1,4 @@
-"""The savepoints of one cluster, and the acts of jobs that make, use, prove and delete them."""
+"""The savepoints of one cluster, and the actions that create, restore, test and delete them."""
 
 from __future__ import annotations
 
@@ -55,12 +55,12 @@ from bdops.snapshots.restore_tests import recording_failures
 
 SIZE_S = 4.0
 REMEMBERED_S = 600.0
-"""A job that Flink does not know so soon after it was asked for has not started. Later it may have come and gone."""
+"""A job that is unknown this soon after its submission has not started. Later, it may have run and been forgotten."""
 
 
 @dataclass(frozen=True, slots=True)
 class SavepointRepository:
-    """See snapshots.record.Vault. `files` is the list; the savepoints themselves are where Flink has written them."""
+    """`files` is the list of savepoints. The savepoints themselves stay where Flink wrote them."""
 
     files: SnapshotDirectory
     cluster: FlinkCluster
@@ -79,16 +79,16 @@ class SavepointRepository:
         return str(self.files.folder)
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        """With why each is needed. All are where Flink cannot be asked."""
+        """Return the records, each with why it is needed. All are needed if Flink cannot be queried."""
         records = self.files.records()
         jobs: list[Job] | None = None
         with suppress(BdopsError):
-            # Of any name: a job may have been started from the savepoint of another.
+            # Read all jobs, since one may have started from another job's savepoint.
             jobs = self._with_checkpoints(job for job in self.cluster.jobs() if not job.ended) if records else []
         return tuple(replace(record, needed=why_needed(record, records, jobs)) for record in records)
 
     def ended_runs(self, name: str) -> list[Job]:
-        """The jobs of this name that have ended, with their checkpoints."""
+        """Return the ended jobs with this name, including their checkpoints."""
         return self._with_checkpoints(job for job in self.cluster.jobs() if job.name == name and job.ended)
 
     def _with_checkpoints(self, jobs: Iterable[Job]) -> list[Job]:
@@ -118,7 +118,7 @@ class SavepointRepository:
         return None
 
     def act(self, step: Step, name: str) -> Action:
-        """Each but the first two looks itself at what is done already."""
+        """Except for creation and deletion, each action checks for itself what is already done."""
         acts = {
             CREATE: self.files.creation(partial(self._save, stop=False)),
             DELETE: self.files.deletion(self._delete),
@@ -163,10 +163,10 @@ class SavepointRepository:
         return None
 
     def _after_stop(self, step: Step) -> str:
-        """A stop that was asked for cannot be taken back."""
+        """A requested stop cannot be undone."""
         saving = step_arguments(step, Saving)
         if self._live(saving.application, saving.job_id):
-            return f"{saving.job} still runs. If Flink was asked to stop it, it may yet: see `bdops flink jobs`"
+            return f"{saving.job} is still running, but may yet stop. Check it with `bdops flink jobs`"
         return _not_running(saving.job)
 
     def _live(self, application: str | None, id: str) -> Job | None:
@@ -182,7 +182,7 @@ class SavepointRepository:
         planned = step_arguments(step, DeleteArgs)
         record = confirm_deletion(self, planned, context, free="abort this job, and prune again")
         if record and (path := own_path(record, self.files.records())):
-            # On YARN the application that runs its job, if one does: that one's user may delete it.
+            # On YARN, prefer the job's own application, whose user may delete the savepoint.
             near = (j.jobmanager for j in self.cluster.jobs() if j.name == record.state.get(JOB))
             dispose(self.cluster.at(next(near, None)), path, context)
         self.files.remove(planned.id)
@@ -197,7 +197,7 @@ class SavepointRepository:
             restore.remove_jars(self._of(launch), launch)
 
     def _path(self, starting: Starting) -> str | None:
-        """The path of the plan comes first: it may be a copy of a savepoint of the list."""
+        """Prefer the plan's path, which may be a copy of a listed savepoint."""
         return starting.path or (self.files.existing(starting.id).state[PATH] if starting.id else None)
 
     def _start(self, step: Step, context: ActionContext) -> None:
@@ -211,18 +211,18 @@ class SavepointRepository:
         except restore.NotStarted as e:
             self._forget_start(starting)
             again = f"`{command('bdops flink job start', launch.job, '--jar', 'JAR')}`, with the old or a fixed jar"
-            e.hint = f"no state is lost. `bdops jobs abort`, then {again}" + (f". {e.hint}" if e.hint else "")
-            e.hint += self._trap(launch)
+            e.hint = f"No state is lost. Run `bdops jobs abort`, then {again}" + (f". {e.hint}" if e.hint else "")
+            e.hint += self._failover_warning(launch)
             raise
         context.say(f"{launch.job} runs as {launch.job_id}" + (f", from {path}" if path else ", without state"))
 
-    def _trap(self, launch: Launch) -> str:
-        """What is to be said after a job that did not start: see the check FLINK_FAILOVER."""
-        harm = ". Run `bdops flink check` too: on Flink 2.3 such a job can keep a standby from taking over"
+    def _failover_warning(self, launch: Launch) -> str:
+        """Return the warning that follows a failed start. See the check FLINK_FAILOVER."""
+        harm = ". Also run `bdops flink check`, because on Flink 2.3 such a job can block a failover"
         return harm if self._of(launch).version >= (2, 3) else ""
 
     def _note_start(self, starting: Starting) -> None:
-        """Raises OperationFailed where the job has run since the plan, or may have and Flink has forgotten it."""
+        """Raises OperationFailed if the job has run since planning, or may have run and been forgotten."""
         launch, now = starting.launch, datetime.now(UTC)
         records = self.files.records()
         runs = run_ids(records, self.cluster.jobs(), launch.job, own=launch.job_id)
@@ -233,7 +233,7 @@ class SavepointRepository:
                 hint=f"Run `bdops jobs abort`, then `{command('bdops flink job start', launch.job)}`",
                 code="FLINK_JOB_REPLACED",
             )
-        # The job goes on from elsewhere: what it once stopped with is not its newest state any more.
+        # The job resumes from other state, so earlier final savepoints are no longer its newest state.
         for other in of_job(records, launch.job):
             if other.id != starting.id and other.state.get(FINAL) and not other.state.get(STARTED_AS):
                 self.files.write(replace(other, state={**other.state, FINAL: False}))
@@ -245,16 +245,17 @@ class SavepointRepository:
             if (now - datetime.fromisoformat(state[STARTED_AT])).total_seconds() < REMEMBERED_S:
                 return
             raise OperationFailed(
-                f"Flink was asked to start {launch.job} at {state[STARTED_AT]}, and does not know it: it may have run",
+                f"{launch.job} was submitted at {state[STARTED_AT]}, but Flink does not know it. It may have run",
                 where=launch.job_id,
-                hint="look for that id in the JobManager's log. Then `bdops jobs abort`, and `bdops flink job start`",
+                hint="Search the JobManager's log for that ID. Then run `bdops jobs abort` and `bdops flink job "
+                "start`.",
                 code="FLINK_JOB_FORGOTTEN",
             )
         noted = {STARTED_AS: launch.job_id, STARTED_AT: now.isoformat(timespec="seconds")}
         self.files.write(replace(record, state={**state, **noted}))
 
     def _forget_start(self, starting: Starting) -> None:
-        """The savepoint is the newest state again, if it was that before."""
+        """Make the savepoint the newest state again, if it was that before."""
         record = self.files.find(starting.id) if starting.id and not starting.older else None
         if record and record.state.get(STARTED_AS) == starting.launch.job_id:
             state = {key: value for key, value in record.state.items() if key not in (STARTED_AS, STARTED_AT)}
@@ -264,7 +265,7 @@ class SavepointRepository:
         launch = step_arguments(step, Starting).launch
         restore.remove_jars(self._of(launch), launch)
         if job := self._live(launch.application, launch.job_id):
-            return f"{launch.job} is {job.state} as {job.id}, and is left so"
+            return f"{launch.job} is {job.state} as {job.id}, and is left unchanged"
         return _not_running(launch.job)
 
     def _start_drill(self, step: Step, context: ActionContext) -> None:
@@ -276,7 +277,10 @@ class SavepointRepository:
         try:
             restore.await_restored(self._of(starting.launch), starting.launch, self._path(starting), context)
         except OperationFailed as e:
-            e.message, e.hint = f"{starting.id} is not proved: {e.message}", self._trap(starting.launch).lstrip(". ")
+            e.message, e.hint = (
+                f"the restore test of {starting.id} failed: {e.message}",
+                self._failover_warning(starting.launch).lstrip(". "),
+            )
             raise
 
     def _remove_drill(self, step: Step, context: ActionContext) -> None:
@@ -286,7 +290,9 @@ class SavepointRepository:
     def _end_drill(self, step: Step, context: ActionContext) -> None:
         launch = step_arguments(step, Starting).launch
         cluster = self._of(launch)
-        cluster.until(context, "the drill's job to end", lambda: restore.cancel(cluster, launch.job_id) or None)
+        cluster.until(
+            context, "the end of the restore test's job", lambda: restore.cancel(cluster, launch.job_id) or None
+        )
 
     def _drop_drill(self, step: Step) -> None:
         launch = step_arguments(step, Starting).launch
@@ -295,4 +301,4 @@ class SavepointRepository:
 
 
 def _not_running(job: str) -> str:
-    return f"{job} does not run: `{command('bdops flink job start', job)}` goes on from its newest state"
+    return f"{job} is not running. `{command('bdops flink job start', job)}` resumes it from its newest state"

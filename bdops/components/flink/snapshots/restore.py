@@ -1,4 +1,4 @@
-"""Start a job from a jar, once, and see that it has its state. Each of this may be done again."""
+"""Idempotent steps that submit a job once, and verify that it restored its state."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from bdops.components.flink.checks.failures import describe_failure
-from bdops.components.flink.client.cluster import ASK_S, ApplicationEnded, FlinkCluster
+from bdops.components.flink.client.cluster import REQUEST_TIMEOUT_S, ApplicationEnded, FlinkCluster
 from bdops.components.flink.client.rest import Rejected, Rest, unreadable_jar
 from bdops.components.flink.collect.parse import Json, root_cause
 from bdops.components.flink.facts import describe_activity
@@ -24,12 +24,12 @@ from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, OperationFailed
 from bdops.plugin.driver import ActionContext
 
-MOST_FAILURES = 3
-"""A job that has failed so often before its first checkpoint is not waited for."""
+MAX_FAILURES = 3
+"""bdops stops waiting for a job that fails this often before its first checkpoint."""
 
 
 class NotStarted(OperationFailed):
-    """The job has not run, or not as far as a checkpoint: its savepoint is as new as it was."""
+    """The job did not reach its first checkpoint, so its savepoint is still the newest state."""
 
     default_code = "FLINK_JOB_NOT_STARTED"
 
@@ -44,7 +44,7 @@ def sha256_of(jar: Path) -> str:
 
 
 def same_place(one: str | None, other: str | None) -> bool:
-    """Whether two paths are of one savepoint or checkpoint. Flink writes `file:/x` for `file:///x`. Pure."""
+    """Whether two paths name one savepoint or checkpoint. Flink writes `file:/x` for `file:///x`."""
 
     def end(path: str) -> list[str]:
         return path.rstrip("/").removesuffix("/_metadata").split("/")[-2:]
@@ -53,7 +53,7 @@ def same_place(one: str | None, other: str | None) -> bool:
 
 
 def remove_jars(cluster: FlinkCluster, launch: Launch) -> None:
-    """Take a launch's jar from each JobManager that answers. One that restarts forgets its jars by itself."""
+    """Delete a launch's jar from each JobManager that responds. A restart deletes jars anyway."""
     for connect in cluster.each():
         with suppress(BdopsError), connect() as rest:
             for file in rest.get("/jars")["files"]:
@@ -67,17 +67,17 @@ def _jar_name(launch: Launch) -> str:
 
 @contextmanager
 def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> Iterator[tuple[Rest, str]]:
-    """A JobManager that has the jar for a while, and the jar's page there."""
+    """Upload the jar temporarily, and yield the JobManager and the jar's endpoint."""
     jar = Path(launch.jar)
     if sha256_of(jar) != launch.sha256:
         raise OperationFailed(
-            "the jar is another one than when the plan was made",
+            "the jar has changed since the plan was made",
             where=launch.jar,
-            hint="put that one back and `bdops jobs resume`; or `bdops jobs abort`",
+            hint="Restore the planned jar and run `bdops jobs resume`, or run `bdops jobs abort`.",
             code="FLINK_JAR_CHANGED",
         )
-    context.waiting(f"Flink to take {jar.name}")
-    with cluster.rest(max(ASK_S, cluster.settings.restart.act_timeout_s)) as rest:
+    context.waiting(f"the upload of {jar.name}")
+    with cluster.rest(max(REQUEST_TIMEOUT_S, cluster.settings.restart.act_timeout_s)) as rest:
         try:
             yield rest, f"/jars/{rest.upload(jar, _jar_name(launch))}"
         finally:
@@ -89,8 +89,8 @@ def program_args(settings: JobSettings, job: str, *, drill: bool) -> tuple[str, 
     args = settings.drill_args if drill else settings.args
     if args is None or (drill and args == settings.args):
         raise ConfigError(
-            f"a drill would run {job} beside the real one, and write where that does",
-            hint="set `drill_args` of the job: other arguments than `args`, with which it writes nowhere that matters",
+            f"a restore test would run {job} next to the real job, and write to the same places",
+            hint="Set the job's `drill_args` to arguments that differ from `args` and write nowhere that matters.",
             code="FLINK_NO_DRILL",
         )
     return args
@@ -143,32 +143,32 @@ def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], laun
 
 
 def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActionContext) -> None:
-    """Have Flink run the jar's `main` up to the plan of the job that is to replace `old_id`. Raises OperationFailed."""
-    hint = "nothing was changed. `bdops jobs abort`, and mend the jar or the job's `args` in the inventory"
+    """Have Flink build the job graph of the jar that is to replace `old_id`. Raises OperationFailed."""
+    hint = "Nothing was changed. Run `bdops jobs abort`, and fix the jar or the job's `args` in the inventory."
     with _uploaded(cluster, launch, context) as (rest, jar):
         try:
             plan = rest.call("POST", f"{jar}/plan", _program(cluster, launch))["plan"]
         except Rejected as e:
             if e.status == 503:
                 raise
-            why = f"Flink cannot make a job of the jar: {root_cause(e.said)}"
+            why = f"Flink cannot build a job from the jar: {root_cause(e.response_text)}"
             raise OperationFailed(why, where=launch.jar, hint=hint, code="FLINK_JAR_REFUSED") from None
     if (name := plan["name"]) != launch.job:
-        why = f"the jar makes a job that is called {name!r}, and not {launch.job!r}"
+        why = f"the jar's job is named {name!r}, not {launch.job!r}"
         raise OperationFailed(why, where=launch.jar, hint=hint, code="FLINK_JAR_REFUSED")
     old = cluster.call("GET", f"/jobs/{old_id}")["vertices"] if cluster.job(old_id) else ()
     if (over := over_max_parallelism(plan["nodes"], old)) and not context.accepts(MAX_PARALLELISM):
         raise OperationFailed(
             f"{launch.job} would not start again from its savepoint: {format_list(over, 3)}",
             where=old_id,
-            hint="nothing was changed. `bdops jobs abort`, and give a lower --parallelism. The State Processor API can "
-            "raise the maximum of a savepoint",
+            hint="Nothing was changed. Run `bdops jobs abort`, and use a lower --parallelism. The State "
+            "Processor API can raise a savepoint's max parallelism.",
             code="FLINK_MAX_PARALLELISM",
         )
 
 
 def over_max_parallelism(nodes: Iterable[Json], vertices: Iterable[Json]) -> list[str]:
-    """The running `vertices` that a plan's `nodes` of the same ids spread wider than their state allows. Pure."""
+    """Describe the running `vertices` whose planned parallelism in `nodes` exceeds their max parallelism."""
     wanted = {node["id"]: node["parallelism"] for node in nodes}
     return [
         f"{vertex['name']} would have {wanted[vertex['id']]} subtasks, and its max parallelism is "
@@ -181,11 +181,11 @@ def over_max_parallelism(nodes: Iterable[Json], vertices: Iterable[Json]) -> lis
 def submit(
     cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext, before: Callable[[], None]
 ) -> None:
-    """Give Flink the job, unless it has it. `before` is called at the last moment before that.
+    """Submit the job, unless Flink already has it. `before` is called just before the submission.
 
-    Raises NotStarted where Flink refuses it, and Unreachable where it is not known whether it has started.
+    Raises NotStarted if Flink rejects the job, and Unreachable if it is unknown whether the job started.
     """
-    if cluster.until(context, "Flink's answer", lambda: [cluster.job(launch.job_id)])[0]:
+    if cluster.until(context, "Flink's response", lambda: [cluster.job(launch.job_id)])[0]:
         remove_jars(cluster, launch)
         return
     with _uploaded(cluster, launch, context) as (rest, jar):
@@ -205,48 +205,53 @@ def submit(
         try:
             rest.call("POST", f"{jar}/run", asked)
         except Rejected as e:
-            # The request of a former run may have got there first. And a job can run though its request failed.
-            if "DuplicateJobSubmission" in e.said or "already been submitted" in e.said or cluster.job(launch.job_id):
+            # An earlier run may have submitted it already, and a job can start although its request failed.
+            if (
+                "DuplicateJobSubmission" in e.response_text
+                or "already been submitted" in e.response_text
+                or cluster.job(launch.job_id)
+            ):
                 return
-            if e.status != 400 or "Timeout" in e.said:
+            if e.status != 400 or "Timeout" in e.response_text:
                 raise
-            raise _not_started(launch, f"Flink refuses {launch.job}: {root_cause(e.said)}") from None
+            raise _not_started(launch, f"Flink rejected {launch.job}: {root_cause(e.response_text)}") from None
 
 
 def _not_started(launch: Launch, why: str) -> NotStarted:
     unmapped = "Cannot map checkpoint/savepoint" in why
-    return NotStarted(why, where=launch.job_id, hint="--drop-state leaves that state out" if unmapped else None)
+    return NotStarted(why, where=launch.job_id, hint="--drop-state discards that state" if unmapped else None)
 
 
 def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext) -> None:
     """Wait until all tasks run, with the state of `path`. Raises NotStarted, OperationFailed."""
 
-    def look() -> bool | None:
+    def poll() -> bool | None:
         job = _alive(cluster, launch)
         if job is None or not (job.all_tasks_running or job.ended):
             return None
         found = cluster.checkpoints(job.id)
         restored = found.restored
-        # Later it is a checkpoint of its own that a job has restored.
+        # After a restart, the job reports one of its own checkpoints as restored.
         if path is None or (restored and (same_place(restored.path, path) or not restored.is_savepoint)):
             return True
         if restored or found.completed:
             raise OperationFailed(
                 f"{launch.job} runs with the state of {restored.path if restored else 'nothing'}, and not of {path}",
                 where=launch.job_id,
-                hint="its code may set where it starts from. Cancel it (`flink cancel ID`), then `bdops jobs abort`",
+                hint="Its code may set its own savepoint path. Cancel it with `flink cancel ID`, then run `bdops "
+                "jobs abort`.",
                 code="FLINK_WRONG_STATE",
             )
         return None
 
-    cluster.until(context, f"{launch.job} to run" + (" with its state" if path else ""), look)
+    cluster.until(context, f"{launch.job} to run" + (" with its state" if path else ""), poll)
 
 
 def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> None:
-    """Wait until the job has a checkpoint of its own: until then it needs its savepoint. Unless it writes none."""
+    """Wait for the job's first checkpoint, if it writes any. Until then, it needs its savepoint."""
     asked = False
 
-    def look() -> bool | None:
+    def poll() -> bool | None:
         nonlocal asked
         job = _alive(cluster, launch)
         found = cluster.checkpoints(launch.job_id)
@@ -257,11 +262,11 @@ def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionConte
             ask_for_checkpoint(cluster, launch.job_id)
         return None
 
-    cluster.until(context, f"the first checkpoint of {launch.job}", look)
+    cluster.until(context, f"the first checkpoint of {launch.job}", poll)
 
 
 def ask_for_checkpoint(cluster: FlinkCluster, job_id: str) -> str | None:
-    """The page that tells how it goes; None where Flink does not take the request, as before 1.17."""
+    """Trigger a checkpoint, and return its status endpoint. Returns None if Flink rejects that, as before 1.17."""
     try:
         return f"/jobs/{job_id}/checkpoints/" + str(
             cluster.call("POST", f"/jobs/{job_id}/checkpoints", {})["request-id"]
@@ -271,12 +276,12 @@ def ask_for_checkpoint(cluster: FlinkCluster, job_id: str) -> str | None:
 
 
 def has_worked(found: Checkpoints) -> bool:
-    """Whether a job has had a checkpoint of its own. A new leader tells of that only as what it restored. Pure."""
+    """Whether a job has completed a checkpoint. After a failover, Flink reports that only as restored."""
     return bool(found.completed or (found.restored and not found.restored.is_savepoint))
 
 
 def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
-    """The job, unless it has failed or fails again and again. One that has FINISHED has done its work."""
+    """Return the job. Raises OperationFailed if it has failed, or fails repeatedly."""
     job = cluster.job(launch.job_id)
     if job is None or job.state in ("FINISHED", "INITIALIZING"):
         return job
@@ -284,19 +289,22 @@ def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
     why = f": {describe_failure(failures[0])}" if failures else ""
     if job.ended and not has_worked(cluster.checkpoints(job.id)):
         raise _not_started(launch, f"{launch.job} is {job.state}{why}")
-    if job.ended or (len(failures) >= MOST_FAILURES and not cluster.checkpoints(job.id).completed):
+    if job.ended or (len(failures) >= MAX_FAILURES and not cluster.checkpoints(job.id).completed):
         raise OperationFailed(
-            f"{launch.job} {describe_activity(job)}" + ("" if job.ended else f", and has failed {len(failures)} times") + why,
+            f"{launch.job} {describe_activity(job)}"
+            + ("" if job.ended else f", and has failed {len(failures)} times")
+            + why,
             where=launch.job_id,
-            hint="if the cause is outside, mend it and `bdops jobs resume`. Else cancel it (`flink cancel ID`), "
-            f"`bdops jobs abort`, and `{command('bdops flink job start', launch.job, '--jar', 'OLD_JAR')}`",
+            hint="If the cause is external, fix it and run `bdops jobs resume`. Otherwise, run `flink cancel "
+            "ID`, `bdops jobs abort` and "
+            f"`{command('bdops flink job start', launch.job, '--jar', 'OLD_JAR')}`.",
             code="FLINK_JOB_FAILS",
         )
     return job
 
 
 def cancel(cluster: FlinkCluster, job_id: str) -> bool:
-    """Ask for the end of a job; whether it has ended. One that Flink does not know has."""
+    """Cancel a job, and return whether it has ended. A job that Flink does not know has ended."""
     try:
         job = cluster.job(job_id)
     except ApplicationEnded:

@@ -1,4 +1,4 @@
-"""On YARN: which application a job is started in, and where bdops cannot act. Pure."""
+"""On YARN: which application a job starts in, and where bdops cannot make changes."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ THEN_ARGS = ", followed by the job's arguments from the inventory"
 """They may hold passwords, so no hint prints them."""
 
 
-def untold(state: FlinkState) -> dict[str, str]:
-    """The applications in which any job may run, or soon will, each with why its jobs are not known.
+def unknown_applications(state: FlinkState) -> dict[str, str]:
+    """Return the applications whose jobs are unknown, each with the reason.
 
-    One that waits in YARN is among them: after a failure it does so too, and then recovers its jobs.
+    That includes an application that waits in YARN, since it may be recovering its jobs after a failure.
     """
     if not state.on_yarn:
         return {}
@@ -31,13 +31,14 @@ def untold(state: FlinkState) -> dict[str, str]:
     }
 
 
-def require_told(state: FlinkState) -> None:
+def require_jobs_known(state: FlinkState) -> None:
     """Raises StateUnknown unless the jobs of all applications are known."""
-    for name, why in untold(state).items():
+    for name, why in unknown_applications(state).items():
         raise StateUnknown(
-            f"the job may run in an application whose jobs are not known: {why}",
+            f"the job may be running in an application whose jobs are unknown: {why}",
             where=name,
-            hint="try again when it runs. If it does not belong here, leave it out by `applications` of the inventory",
+            hint="Try again when it is running. If it belongs elsewhere, exclude it with `applications` in the "
+            "inventory.",
             code="FLINK_APPLICATION_UNREAD",
         )
 
@@ -47,28 +48,28 @@ def named(state: FlinkState, application: str | None) -> JobManager | None:
 
 
 def require_own_port(state: FlinkState, application: str | None) -> None:
-    """Raises Refused for an application that only YARN's proxy leads to."""
+    """Raises Refused for an application that is reachable only through YARN's proxy."""
     if (one := named(state, application)) and one.port_shut:
         raise Refused(
-            f"YARN's proxy lets no change through, and the JobManager's own port is not reached: {one.port_shut}",
+            f"YARN's proxy allows no changes, and the JobManager's own port is unreachable: {one.port_shut}",
             where=one.name,
-            hint="run bdops on a machine that reaches the ports of YARN's containers (`rest.bind-port` of Flink)",
+            hint="Run bdops on a machine that reaches the ports of YARN's containers (Flink's `rest.bind-port`).",
             code="FLINK_ONLY_BY_PROXY",
         )
 
 
 def is_session(one: JobManager | None) -> bool:
-    """Whether a job can be started there by REST."""
+    """Whether jobs can be submitted to this JobManager through REST."""
     return bool(one and one.setup and one.setup.takes_jars and not one.setup.dedicated)
 
 
 def session_for(
     state: FlinkState, launch: Launch, pattern: str | None, path: str | None, among: str = "*"
 ) -> str | None:
-    """The session that runs the job already, else the only one with a name or id like `pattern`. None off YARN.
+    """Return the session that already runs the job, or else the only one whose name or ID matches `pattern`.
 
-    `path`: the state that it is to start from. `among`: `applications` of the inventory.
-    Raises Refused where there is none, ConfigError where there are several.
+    `path` is the state to start from, and `among` the inventory's `applications`. Returns None outside YARN. Raises
+    Refused if there is no session, and ConfigError if there are several.
     """
     if not state.on_yarn:
         return None
@@ -80,13 +81,13 @@ def session_for(
         raise Refused(
             f"no session{f' like {pattern!r}' if pattern else ''} runs on YARN, and bdops starts no application",
             where=launch.job,
-            hint=f"start a session; or in application mode: `{run}`{THEN_ARGS}",
+            hint=f"Start a session, or use application mode with `{run}`{THEN_ARGS}.",
             code="FLINK_NO_SESSION",
         )
     if len(found) > 1:
         raise ConfigError(
             f"{launch.job} could start in {len(found)} sessions: {format_list(map(str, found), 4)}",
-            hint="set `application` of the job in the inventory to the name or id of one",
+            hint="Set the job's `application` in the inventory to the name or ID of one session.",
             code="FLINK_WHICH_SESSION",
         )
     require_own_port(state, found[0])
@@ -94,12 +95,12 @@ def session_for(
 
 
 def not_in_a_session(application: str, job_id: str, folder: str, launch: Launch | None) -> Refused:
-    """For the stop of a job that bdops could not start again. `launch`: what was to come after it."""
+    """Return the error for stopping a job that bdops could not start again. `launch` is the planned start."""
     name, id = name_and_id(application)
     stop = command("flink stop -t yarn-application", f"-Dyarn.application.id={id}", "-p", folder, job_id)
     run = f", then with the path that it prints `{run_command(launch, 'SAVEPOINT', name)}`{THEN_ARGS}" if launch else ""
     return Refused(
-        "this application takes no jars, so bdops could not start the job again. Nothing was stopped",
+        "this application accepts no jars, so bdops could not start the job again. Nothing was stopped",
         where=application,
         hint=f"`{stop}`{run}",
         code="FLINK_APPLICATION_MODE",
@@ -107,19 +108,19 @@ def not_in_a_session(application: str, job_id: str, folder: str, launch: Launch 
 
 
 def name_and_id(application: str) -> tuple[str, str]:
-    """Of `billing (application_1_0007)`."""
+    """Split `billing (application_1_0007)` into its name and ID."""
     name, _, id = application.rpartition(" (")
     return name, id.removesuffix(")")
 
 
 def own_name(job: str, pattern: str | None, among: str) -> str:
-    """For a job's application in application mode. With a name that is not like `among`, bdops would not see it run."""
+    """Return a name for a job's application that matches `among`, so that bdops sees it."""
     name = pattern if pattern and not re.search(r"[*?[]|^application_\d", pattern) else job
     return name if fnmatchcase(name, among) else among.replace("*", name, 1).replace("*", "")
 
 
 def run_command(launch: Launch, path: str | None, name: str) -> str:
-    """What starts a job in application mode, as Flink 2 has it. `name`: of the application."""
+    """Return the Flink 2 command that starts a job in an application with this name."""
     words = [f"-Dyarn.application.name={name}"]
     for option, value in (("-s", path), ("-c", launch.entry_class), ("-p", launch.parallelism)):
         words += [option, str(value)] if value else []

@@ -1,4 +1,4 @@
-"""The lists of Flink: a state in, a report out. Pure."""
+"""The reports of `bdops flink status` and `bdops flink jobs`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.components.flink import facts
 from bdops.components.flink.checks.failures import describe_failure
 from bdops.components.flink.facts import short_name
 from bdops.components.flink.settings import TASKMANAGER
-from bdops.components.flink.state import FlinkState, Job
+from bdops.components.flink.state import FlinkState, Job, JobManager
 from bdops.core.report import Column, Report, Status, Table
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
@@ -29,87 +29,94 @@ _JOB_COLUMNS = (
 
 
 def status(state: FlinkState) -> Report:
-    """One row a server; who leads, how many slots are free, and how the jobs are."""
-    setup, working = facts.setup(state), facts.working_taskmanagers(state)
-    told = state.taskmanagers is not None
-    values = {
-        "leader": short_name(state.leader) if state.leader else None,
+    rows = [*(_jobmanager_row(state, jobmanager) for jobmanager in state.jobmanagers or ()), *_taskmanager_rows(state)]
+    serving = sum(row["state"] in ("leader", "standby", "up", "working") for row in rows)
+    result: Status = "ok" if serving == len(rows) else "warning"
+    summary = f"{serving} of {plural(len(rows), 'server')} serving"
+    if state.jobs is None:
+        is_known = any(jobmanager.answers is not None for jobmanager in state.jobmanagers or ())
+        result = "critical" if is_known else "unknown"
+        summary += f"; the jobs are unknown: {state.unread.get('jobs', 'not read')}"
+    table = Table(name="servers", columns=_SERVER_COLUMNS, rows=rows)
+    return Report(status=result, summary=summary, facts=_cluster_facts(state), tables=(table,))
+
+
+def _cluster_facts(state: FlinkState) -> dict[str, Any]:
+    setup = facts.setup(state)
+    slots, free = (None, None) if state.taskmanagers is None else facts.count_slots(state)
+    job_states = Counter(job.state for job in state.jobs or ())
+    optional = {
         "leader not known": None if state.leader or state.on_yarn else state.unread.get("leader"),
         "ha": setup.ha if setup and not state.on_yarn else None,
-        "slots": sum(one.slots or 0 for one in working) if told else None,
-        "free slots": sum(one.free_slots or 0 for one in working) if told else None,
-        "jobs": format_list(f"{n} {kind}" for kind, n in Counter(job.state for job in state.jobs or ()).items())
-        or None,
+        "slots": slots,
+        "free slots": free,
+        "jobs": format_list(f"{count} {name}" for name, count in job_states.items()) or None,
     }
-    rows = list(_servers(state))
-    well = sum(row["state"] in ("leader", "standby", "up", "working") for row in rows)
-    found: Status = "ok" if well == len(rows) else "warning"
-    if state.jobs is None:
-        found = (
-            "critical" if any(jobmanager.answers is not None for jobmanager in state.jobmanagers or ()) else "unknown"
-        )
-    why = f"; the jobs are not known: {state.unread.get('jobs', 'not read')}" if state.jobs is None else ""
-    return Report(
-        status=found,
-        summary=f"{well} of {plural(len(rows), 'server')} serving{why}",
-        facts={name: value for name, value in values.items() if value is not None or name == "leader"},
-        tables=(Table(name="servers", columns=_SERVER_COLUMNS, rows=rows),),
-    )
+    leader = short_name(state.leader) if state.leader else None
+    return {"leader": leader, **{name: value for name, value in optional.items() if value is not None}}
 
 
-def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
-    for jobmanager in state.jobmanagers or ():
-        role = "up" if not state.leader else "leader" if jobmanager.name == state.leader else "standby"
-        how = role if jobmanager.answers else "unknown" if jobmanager.answers is None else "down"
-        proxy = jobmanager.port_shut and f"read through YARN's proxy: {jobmanager.port_shut}"
-        own = (job.name for job in facts.live_jobs(state) if job.jobmanager == jobmanager.name)
-        row = {
-            "server": short_name(jobmanager.name),
-            "state": how,
-            "version": jobmanager.version,
-            "problem": jobmanager.error or proxy,
-        }
-        yield row | ({"jobs": format_list(own, 3) or None} if state.on_yarn else {})
+def _jobmanager_row(state: FlinkState, jobmanager: JobManager) -> dict[str, Any]:
+    role = "up" if not state.leader else "leader" if jobmanager.name == state.leader else "standby"
+    proxy_note = jobmanager.port_shut and f"read through YARN's proxy: {jobmanager.port_shut}"
+    row = {
+        "server": short_name(jobmanager.name),
+        "state": {True: role, False: "down", None: "unknown"}[jobmanager.answers],
+        "version": jobmanager.version,
+        "problem": jobmanager.error or proxy_note,
+    }
+    if state.on_yarn:
+        own_jobs = (job.name for job in facts.live_jobs(state) if job.jobmanager == jobmanager.name)
+        row["jobs"] = format_list(own_jobs, 3) or None
+    return row
+
+
+def _taskmanager_rows(state: FlinkState) -> Iterator[dict[str, Any]]:
     names = {job.id: job.name for job in state.jobs or ()}
-    for task in sorted(state.taskmanagers or (), key=lambda task: task.instance or task.id):
+    registered = sorted(state.taskmanagers or (), key=lambda taskmanager: taskmanager.instance or taskmanager.id)
+    for taskmanager in registered:
         yield {
-            "server": short_name(task.instance) if task.instance else task.host or task.id,
-            "state": "silent" if facts.is_silent(state, task) else "working",
-            "slots": task.slots,
-            "free": task.free_slots,
-            "jobs": format_list(dict.fromkeys(names.get(id, id) for id in task.jobs or ()), 3) or None,
-            "problem": None if task.instance else "not in the inventory",
-            "id": task.id,
+            "server": short_name(taskmanager.instance or taskmanager.host or taskmanager.id),
+            "state": "silent" if facts.is_silent(state, taskmanager) else "working",
+            "slots": taskmanager.slots,
+            "free": taskmanager.free_slots,
+            "jobs": format_list(dict.fromkeys(names.get(id, id) for id in taskmanager.jobs or ()), 3) or None,
+            "problem": None if taskmanager.instance else "not in the inventory",
+            "id": taskmanager.id,
         }
-    registered = {task.instance for task in state.taskmanagers or ()}
+    instances = {taskmanager.instance for taskmanager in registered}
     for name in facts.expected(state, TASKMANAGER):
-        if name not in registered:
-            unknown = state.taskmanagers is None
-            yield {"server": short_name(name), "state": "unknown" if unknown else "lost"}
+        if name not in instances:
+            yield {"server": short_name(name), "state": "unknown" if state.taskmanagers is None else "lost"}
 
 
 def jobs(state: FlinkState, *, ended: bool = False) -> Report:
-    """One row a job that is live or declared; with `ended` also all that Flink remembers. Raises StateUnknown."""
+    """List the live, declared and failed jobs, or with `ended` all that Flink remembers. Raises StateUnknown."""
     if state.jobs is None:
-        why = state.unread.get("jobs", "not read")
-        raise StateUnknown(
-            f"the jobs are not known: {why}", hint=command("bdops flink status", f"{state.cluster}/flink")
-        )
-    last = facts.last_runs(state.jobs)
-    notable = {job.id for job in last.values() if job.name in state.declared or job.state == "FAILED"}
+        hint = command("bdops flink status", f"{state.cluster}/flink")
+        raise StateUnknown(f"the jobs are unknown: {state.unread.get('jobs', 'not read')}", hint=hint)
+    last_runs = facts.last_runs(state.jobs).values()
+    notable = {job.id for job in last_runs if job.name in state.declared or job.state == "FAILED"}
     shown = [job for job in state.jobs if ended or not job.ended or job.id in notable]
     rows = [_job(state, job) for job in sorted(shown, key=lambda job: (job.ended, job.name, job.age_s))]
     known = {job.name for job in shown if not job.is_drill}
-    rows += [{"job": name, "problem": "Flink does not know it"} for name in state.declared if name not in known]
-    live = facts.live_jobs(state)
-    untold = [name.removeprefix("jobs/") for name in state.unread if name.startswith("jobs/")]
+    rows += [{"job": name, "problem": "unknown to Flink"} for name in state.declared if name not in known]
     return Report(
-        status="unknown" if untold else "ok",
-        summary=f"{sum(job.all_tasks_running for job in live)} of {plural(len(live), 'job')} with all tasks running"
-        + (" or finished" if any(job.all_tasks_running and job.tasks_finished for job in live) else "")
-        + (f"; not known of {format_list(untold, 4)}" if untold else ""),
+        status="unknown" if facts.unread_applications(state) else "ok",
+        summary=_jobs_summary(state),
         tables=(Table(name="jobs", columns=_JOB_COLUMNS, rows=rows, empty="no jobs"),),
     )
+
+
+def _jobs_summary(state: FlinkState) -> str:
+    live = facts.live_jobs(state)
+    complete = [job for job in live if job.all_tasks_running]
+    summary = f"{len(complete)} of {plural(len(live), 'job')} with all tasks running"
+    if any(job.tasks_finished for job in complete):
+        summary += " or finished"
+    if unread := facts.unread_applications(state):
+        summary += f"; unknown: {format_list(unread, 4)}"
+    return summary
 
 
 def _job(state: FlinkState, job: Job) -> dict[str, Any]:

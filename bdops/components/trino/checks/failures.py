@@ -166,7 +166,8 @@ def _diagnose_in_cluster(state: TrinoState, failure: Failure) -> list[Advice | H
     advice, rule = diagnose_failure(failure), match_failure(failure)
     if rule and rule.id == "trino.no_answer":
         named = _named_workers(state, failure)
-        advice = list(_diagnose_uptime(state, named))[:1] or advice
+        if by_uptime := next(_diagnose_uptime(state, named), None):
+            advice = [by_uptime]
         advice += list(_diagnose_announced_address(named))[:1]
     elif (advice[0] is INTERNAL_ERROR or (not rule and failure.type == "INTERNAL_ERROR")) and (
         stale := _stale_workers(state)

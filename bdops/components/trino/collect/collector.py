@@ -1,4 +1,4 @@
-"""Reading a Trino cluster: every server about itself, and the coordinator about nodes, queries and catalogs."""
+"""Reads a Trino cluster: each server's own status, and the coordinator's nodes, queries and catalogs."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import quote
 
 from bdops.collect.parallel import addresses_of, describe_error, read_all
-from bdops.components.trino.client import LAST_WORDS_S, Trino
+from bdops.components.trino.client import CANCEL_TIMEOUT_S, Trino
 from bdops.components.trino.collect import parse
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import (
@@ -36,24 +36,24 @@ from bdops.transport.http_errors import NoConnection, TimedOut
 
 ALL = frozenset({"servers", "nodes", "queries", "ended", "memory", "catalogs", "logs"})
 NAMES_ONLY = "catalog names"
-"""A reading: `catalogs` without their probes."""
+"""The reading for `catalogs` without probes."""
 HISTORY, HISTORY_S = "history", 86400
-"""A reading: `ended` as far back as the coordinator remembers, with more messages, also of users' errors."""
-OF_COORDINATOR = ("nodes", "queries", "ended", "memory", "catalogs")
+"""The reading for `ended` as far back as the coordinator remembers, with more messages, including user errors."""
+COORDINATOR_FIELDS = ("nodes", "queries", "ended", "memory", "catalogs")
 SERVERS_AT_ONCE, PROBES_AT_ONCE = 128, 8
 SERVERS_SHARE = 0.6
-"""Of the time. The rest is for the logs of those that hang."""
+"""The servers' share of the timeout. The rest is for the logs of those that hang."""
 GROUPS_SHARE = 0.3
-"""Of the time. Their limits only add to a finding."""
+"""The resource groups' share of the timeout. Their limits only add detail to a finding."""
 MESSAGES_READ, MORE_MESSAGES_READ = 3, 12
-"""Of so many kinds of failure the message is fetched: each is a large page."""
+"""Messages are fetched for this many errors, since each is a large response."""
 FULL_COLLECTOR = "java.lang:type=GarbageCollector,name=G1%20Old%20Generation"
 LOG_LINES = 2000
-NO_TIME = "there was too little time left to ask it: raise --timeout"
+NO_TIME = "too little time was left to probe it. Raise --timeout"
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> TrinoState:
-    """The cluster now; `readings` are the fields that are wanted, None: all. Never raises for what does not answer."""
+    """Read the fields in `readings`, or all of them. A server that does not respond causes no exception."""
     wanted, s = ALL if readings is None else readings, deployment.settings
     until = time.monotonic() + timeout_s
     state = TrinoState(
@@ -69,7 +69,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
     with ThreadPoolExecutor(2) as beside:
         workers = beside.submit(read_servers, others, timeout_s * SERVERS_SHARE)
         coordinators = read_servers(named, timeout_s * SERVERS_SHARE)
-        told = beside.submit(_of_coordinator, serving_one(named, coordinators), wanted, until)
+        told = beside.submit(_read_coordinator, find_coordinator(named, coordinators), wanted, until)
         by_name = {server.name: server for server in (*coordinators, *workers.result())}
         state = replace(state, servers=tuple(by_name[i.name] for i in deployment.instances))
         if "logs" in wanted:
@@ -90,14 +90,14 @@ def _expected(instance: Instance) -> ExpectedServer:
 
 
 def read_servers(instances: Sequence[Instance], timeout_s: float) -> list[Server]:
-    """What each says of itself, in their order."""
+    """Query the servers in parallel, and keep their order."""
     tasks = {i.name: partial(read_server, i, timeout_s * 0.9) for i in instances}
     found = read_all(tasks, timeout_s=timeout_s, at_once=SERVERS_AT_ONCE)
     return [found.values.get(n) or Server(name=n, failure="unreachable", error=found.unread[n]) for n in tasks]
 
 
 def read_server(instance: Instance, timeout_s: float) -> Server:
-    """What one server says of itself, or why it says nothing."""
+    """Return a server's own report, or its error."""
     server = Server(name=instance.name)
     if not is_ip(instance.host.address):
         with suppress(OSError):
@@ -108,10 +108,12 @@ def read_server(instance: Instance, timeout_s: float) -> Server:
             offset_s = parse.clock_offset_s(info.headers.get("Date"), datetime.now(UTC))
             server = replace(server, **parse.info_fields(trino.json_of(info)), clock_offset_s=offset_s)
             server = replace(server, state=str(trino.get("/v1/info/state")))
-            with suppress(BdopsError, KeyError):  # It serves all the same.
+            with suppress(BdopsError, KeyError):  # The server is serving regardless.
                 server = replace(server, **parse.status_fields(trino.get("/v1/status")))
             if server.heap_is_full:
-                with suppress(BdopsError, KeyError, TypeError):  # Another collector, or no right to read it.
+                with suppress(
+                    BdopsError, KeyError, TypeError
+                ):  # Another garbage collector, or no permission to read it.
                     server = replace(server, **parse.full_gc_fields(trino.bean(FULL_COLLECTOR)))
             return server
     except (BdopsError, KeyError, TypeError) as e:
@@ -120,22 +122,22 @@ def read_server(instance: Instance, timeout_s: float) -> Server:
         return replace(server, failure="silent" if isinstance(e, TimedOut) else "unreachable", error=describe_error(e))
 
 
-def serving_one(coordinators: Sequence[Instance], servers: Sequence[Server]) -> Instance | str:
-    """The first coordinator that serves, or why there is none."""
+def find_coordinator(coordinators: Sequence[Instance], servers: Sequence[Server]) -> Instance | str:
+    """Return the first serving coordinator, or the reason why there is none."""
     for instance, server in zip(coordinators, servers, strict=True):
         if not server.failure and server.coordinator and not server.starting:
             return instance
     return NO_COORDINATOR if coordinators else "the inventory gives no host the role coordinator"
 
 
-def _of_coordinator(coordinator: Instance | str, wanted: Collection[str], until: float) -> dict[str, Any]:
-    """The fields of the state that the coordinator tells, with `unread`."""
-    asked = [name for name in OF_COORDINATOR if name in wanted or (name == "catalogs" and NAMES_ONLY in wanted)]
+def _read_coordinator(coordinator: Instance | str, wanted: Collection[str], until: float) -> dict[str, Any]:
+    """Return the state fields that the coordinator reports, including `unread`."""
+    asked = [name for name in COORDINATOR_FIELDS if name in wanted or (name == "catalogs" and NAMES_ONLY in wanted)]
     if isinstance(coordinator, str):
         return {"unread": dict.fromkeys(asked, coordinator)}
 
     def connect(share: float = 1.0) -> Trino:
-        return Trino(coordinator, max(0.1, (until - time.monotonic() - 2 * LAST_WORDS_S) * share))
+        return Trino(coordinator, max(0.1, (until - time.monotonic() - 2 * CANCEL_TIMEOUT_S) * share))
 
     fields: dict[str, Any] = {}
     unread: dict[str, str] = {}
@@ -162,7 +164,7 @@ def _of_coordinator(coordinator: Instance | str, wanted: Collection[str], until:
 
 
 def _window_s(coordinator: Instance, wanted: Collection[str]) -> float | None:
-    """How far back ended queries count; None: they are not wanted."""
+    """Return how far back ended queries count, or None if they are not requested."""
     if "ended" not in wanted:
         return None
     window_s: float = coordinator.settings.failure_window_s
@@ -180,7 +182,7 @@ def _queries(trino: Trino, coordinator: Instance, *, window_s: float | None) -> 
         listed = _unfinished(trino)
     user = trino.user
     if not parse.shows_others(listed, user) and (hidden := parse.why_hidden(listed, user, _counted(trino))):
-        # A query may have begun between the two questions: what is hidden is so at a second look too.
+        # A query may have started between the two requests, so check a second time.
         counted = _counted(trino)
         if hidden := parse.why_hidden(again := _unfinished(trino), user, counted):
             hidden = parse.why_hidden(again, user, _counted(trino))
@@ -189,7 +191,7 @@ def _queries(trino: Trino, coordinator: Instance, *, window_s: float | None) -> 
 
 
 def _groups(connect: Callable[[], Trino], paths: Sequence[Sequence[str]]) -> tuple[Group, ...] | None:
-    """As many as are told: it needs `read` below `system_information`."""
+    """Return the groups that can be read, which needs `read` under `system_information`."""
     found = []
     with suppress(BdopsError, KeyError, TypeError), connect() as trino:
         for path in paths:
@@ -199,7 +201,7 @@ def _groups(connect: Callable[[], Trino], paths: Sequence[Sequence[str]]) -> tup
 
 
 def _unfinished(trino: Trino) -> list[Any]:
-    """State by state, in the order that a query takes: none is missed. The whole list can have many megabytes."""
+    """List queries state by state, in lifecycle order, so that none is missed. The full list can be very large."""
     return [query for state in UNFINISHED for query in trino.get(f"/v1/query?state={state}")]
 
 
@@ -212,7 +214,7 @@ def _counted(trino: Trino) -> int | None:
 
 
 def _with_messages(connect: Callable[[], Trino], ended: Ended, wanted: Collection[str]) -> Ended:
-    """Only a query's own page has the message. The names alone are enough for the check."""
+    """Add the messages, which only a query's own endpoint has. The check works without them."""
     failures = list(ended.failures)
     places = [n for n, failure in enumerate(failures) if failure.type != "USER_ERROR"]
     if HISTORY in wanted:
@@ -231,13 +233,13 @@ def _with_messages(connect: Callable[[], Trino], ended: Ended, wanted: Collectio
 def _rows(connect: Callable[[], Trino], sql: str) -> Sequence[Any]:
     with connect() as trino:
         result = trino.run(sql)
-    if why := parse.system_trouble(result):
+    if why := parse.describe_system_error(result):
         raise StateUnknown(why)
     return result.rows
 
 
 def _nodes(connect: Callable[[], Trino]) -> tuple[Node, ...]:
-    # No page tells this in all versions, and /v1/node lists dead workers for minutes.
+    # No endpoint reports this in all versions, and /v1/node lists dead workers for minutes.
     return parse.nodes(_rows(connect, "SELECT * FROM system.runtime.nodes"))
 
 
@@ -259,7 +261,7 @@ def _catalogs(
     def probed(catalog: Catalog) -> Catalog:
         if any(fnmatchcase(catalog.name, pattern) for pattern in skipped):
             return replace(catalog, probe="skipped")
-        if time.monotonic() > until - 3 * LAST_WORDS_S:
+        if time.monotonic() > until - 3 * CANCEL_TIMEOUT_S:
             return replace(catalog, probe="unknown", error=NO_TIME)
         waited_s, quoted = time.monotonic() - began, parse.identifier(catalog.name)
         try:
@@ -277,7 +279,7 @@ def _catalogs(
 
 
 def _with_logs(state: TrinoState, deployment: Deployment, timeout_s: float) -> TrinoState:
-    """With what only logs tell: why a server has ended, and since when a worker drains."""
+    """Add what only logs show: why a server exited, and when a drain began."""
     servers = state.servers or ()
     down = {s.name for s in servers if s.failure == "refused"}
     draining = {s.name for s in servers if s.state not in (None, "ACTIVE")}

@@ -1,4 +1,4 @@
-"""A Trino cluster as its coordinator tells of it."""
+"""Discovers a Trino cluster from its coordinator."""
 
 from __future__ import annotations
 
@@ -12,15 +12,19 @@ from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_addres
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """By its list of nodes. Raises what asking it does, and UsageError for a worker."""
+    """Read the coordinator's node list. Raises UsageError for a worker."""
     asked = instance.host.address
     with Trino(instance, timeout_s) as trino:
         if parse.info_fields(trino.get("/v1/info"))["coordinator"] is False:
-            raise UsageError("this is a worker, and does not know the others", where=asked, hint="name the coordinator")
+            raise UsageError(
+                "this is a worker, which does not know the other servers",
+                where=asked,
+                hint="Give the coordinator's address.",
+            )
         result = trino.run("SELECT * FROM system.runtime.nodes")
-    if why := parse.trouble(result):
-        raise StateUnknown(f"it does not tell its nodes: {why}", where=asked, hint="`--setting trino.user=NAME`")
-    # The list has the addresses that the servers have for each other. A client's way in may be another.
+    if why := parse.describe_error(result):
+        raise StateUnknown(f"could not list the nodes: {why}", where=asked, hint="`--setting trino.user=NAME`")
+    # The list has the servers' internal addresses. Clients may use others.
     servers = [DiscoveredServer(address=asked, roles=("coordinator",), settings={"port": instance.settings.port})]
     workers = [node for node in parse.nodes(result.rows) if not node.coordinator and node.state != "inactive"]
     for uri in map(urlsplit, sorted({node.uri for node in workers})):
@@ -32,5 +36,5 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
                 address=reachable_address((uri.hostname or "",), asked), roles=("worker",), settings=settings
             )
         )
-    notes = ("Trino does not tell its `shutdown.grace-period`: set `grace_period_s` if it is not two minutes",)
+    notes = ("Trino does not report `shutdown.grace-period`. Set `grace_period_s` if it is not two minutes",)
     return Discovery(servers=servers, notes=notes)

@@ -1,4 +1,4 @@
-"""The port of Trino's servers through which bdops goes in."""
+"""The endpoint that bdops uses on Trino's servers."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ SIGNS = (Signature(system=SYSTEM, ask=b"GET /v1/info HTTP/1.0\r\nHost: bdops\r\n
 
 
 def ports(instance: Instance) -> Sequence[Endpoint]:
-    """The one port. Its first page is public, so the coordinator is asked for one that needs the login."""
+    """Return the only port. `/v1/info` is public, so the coordinator also gets a request that needs credentials."""
     s = instance.settings
 
     def enter(timeout_s: float) -> str:
@@ -23,7 +23,7 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
             try:
                 info = parse.info_fields(trino.get("/v1/info"))
             except (KeyError, TypeError):
-                raise StateUnknown("what answers there is not Trino") from None
+                raise StateUnknown("the server on this port is not Trino") from None
             if info["coordinator"] and not info["starting"]:
                 trino.get("/v1/query?state=FINISHING")
         return f"Trino {info['version']}, {'coordinator' if info['coordinator'] else 'worker'}"

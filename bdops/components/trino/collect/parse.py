@@ -1,4 +1,4 @@
-"""Trino's answers as parts of a state. A field that a version does not have is None. Pure."""
+"""Parses Trino's responses. A field that a version lacks becomes None."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ _PACKAGES = 20
 _GROUPS_READ = 5
 _HEAVY_GROUPS_READ, _HEAVY_BYTES = 3, 1 << 30
 _WAITED_S = 3.0
-_SAY_NOTHING = ("TrinoException", "RuntimeException", "IOException", "Exception", "Failure")
-_NOT_THE_CATALOGS = re.compile(
+_GENERIC_EXCEPTIONS = ("TrinoException", "RuntimeException", "IOException", "Exception", "Failure")
+_NON_CATALOG_ERRORS = re.compile(
     "QUERY_QUEUE_FULL|QUERY_REJECTED|PERMISSION_DENIED|NO_NODES_AVAILABLE|SERVER_S(TARTING_UP|HUTTING_DOWN)|"
     "REMOTE_(TASK|HOST)_.*|TOO_MANY_REQUESTS_FAILED|PAGE_TRANSPORT_.*|CLUSTER_OUT_OF_MEMORY|ADMINISTRATIVELY_.*"
 )
@@ -33,12 +33,12 @@ _LOG_TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:?\d\d
 
 
 def seconds(text: Any) -> float | None:
-    """Of a duration as Trino writes it: `696.79us`, `1.98m`."""
+    """Parse a duration such as `696.79us` or `1.98m`."""
     return _amount(text, _SECONDS)
 
 
 def size_bytes(text: Any) -> int | None:
-    """Of a size as Trino writes it: `16002832B`, `1.5GB`. Its kB has 1024 bytes."""
+    """Parse a size such as `16002832B` or `1.5GB`. Trino's kB is 1024 bytes."""
     amount = _amount(text, _BYTES)
     return None if amount is None else round(amount)
 
@@ -49,7 +49,7 @@ def _amount(text: Any, units: Mapping[str, float]) -> float | None:
 
 
 def info_fields(info: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields of a `Server` that /v1/info tells. Raises KeyError where it is not Trino's."""
+    """Return the `Server` fields in /v1/info. Raises KeyError if the response is not Trino's."""
     return {
         "version": info["nodeVersion"]["version"],
         "environment": info.get("environment"),
@@ -60,7 +60,7 @@ def info_fields(info: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def clock_offset_s(date: str | None, now: datetime) -> float | None:
-    """How far the `Date` of an answer is ahead of `now`, in whole seconds; None where it tells no time."""
+    """Return how many whole seconds a `Date` header is ahead of `now`, or None if it is invalid."""
     try:
         return round((parsedate_to_datetime(date or "") - now).total_seconds())
     except (TypeError, ValueError):
@@ -68,7 +68,7 @@ def clock_offset_s(date: str | None, now: datetime) -> float | None:
 
 
 def status_fields(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields of a `Server` that /v1/status tells. Older versions have several pools; `general` is the one."""
+    """Return the `Server` fields in /v1/status. Of the memory pools in older versions, `general` is used."""
     info = status.get("memoryInfo") or {}
     pool = info.get("pool") or (info.get("pools") or {}).get("general")
     memory = pool and Memory(
@@ -89,17 +89,17 @@ def status_fields(status: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _percent(share: Any) -> float | None:
-    """Java gives a negative number, or the word NaN, for a load that it does not know."""
+    """Java reports an unknown load as a negative number or as the string NaN."""
     return round(100 * share, 1) if isinstance(share, int | float) and 0 <= share <= 1 else None
 
 
 def full_gc_fields(collector: Mapping[str, Any]) -> dict[str, Any]:
-    """The fields of a `Server` that the MBean of G1's full collections tells."""
+    """Return the `Server` fields in the MBean for G1's full collections."""
     return {"full_gcs": int(collector["CollectionCount"]), "full_gc_s": collector["CollectionTime"] / 1000}
 
 
 def cluster_memory(bean: Mapping[str, Any]) -> Memory:
-    """Of the MBean ClusterMemoryPool."""
+    """Parse the MBean ClusterMemoryPool."""
     return Memory(
         max_bytes=bean["TotalDistributedBytes"],
         reserved_bytes=bean["ReservedDistributedBytes"],
@@ -109,7 +109,7 @@ def cluster_memory(bean: Mapping[str, Any]) -> Memory:
 
 
 def nodes(rows: Iterable[Mapping[str, Any]]) -> tuple[Node, ...]:
-    """Of the rows of `system.runtime.nodes`."""
+    """Parse the rows of `system.runtime.nodes`."""
     found = (
         Node(
             id=row["node_id"],
@@ -124,13 +124,13 @@ def nodes(rows: Iterable[Mapping[str, Any]]) -> tuple[Node, ...]:
 
 
 def queries(listed: Iterable[Mapping[str, Any]]) -> tuple[Query, ...]:
-    """Those of /v1/query that have not ended and are not bdops' own, each once, the oldest first."""
+    """Return the unfinished queries in /v1/query, oldest first, without duplicates and bdops' own."""
     last = {q["queryId"]: q for q in listed}
     return tuple(query(q) for _, q in sorted(last.items()) if q["state"] in UNFINISHED and not _is_ours(q))
 
 
 def query(listed: Mapping[str, Any]) -> Query:
-    """Of one entry of /v1/query."""
+    """Parse one entry of /v1/query."""
     session, stats = listed.get("session") or {}, listed.get("queryStats") or {}
     return Query(
         id=listed["queryId"],
@@ -159,7 +159,7 @@ def query(listed: Mapping[str, Any]) -> Query:
 
 
 def queued_in(listed: Iterable[Mapping[str, Any]]) -> tuple[tuple[str, ...], ...]:
-    """Of /v1/query the groups with the longest queues, and those above them. In parts: a part may have a dot."""
+    """Return the groups with the longest queues and their ancestors, as segments, since a segment may contain a dot."""
     counts = Counter(
         tuple(q.get("resourceGroupId") or ()) for q in listed if q["state"] == "QUEUED" and not _is_ours(q)
     )
@@ -167,7 +167,7 @@ def queued_in(listed: Iterable[Mapping[str, Any]]) -> tuple[tuple[str, ...], ...
 
 
 def groups_to_read(listed: Sequence[Mapping[str, Any]]) -> tuple[tuple[str, ...], ...]:
-    """Those with a queue, then those with the most memory: a group can be far above its limit while none waits."""
+    """Return the groups with a queue, then those with the most memory, which may exceed their limit without one."""
     held: Counter[tuple[str, ...]] = Counter()
     for one in (q for q in listed if q["state"] in UNFINISHED):
         held[tuple(one.get("resourceGroupId") or ())] += _memory_bytes(one.get("queryStats") or {}) or 0
@@ -184,7 +184,7 @@ def _memory_bytes(stats: Mapping[str, Any]) -> int | None:
 
 
 def group(page: Mapping[str, Any]) -> Group:
-    """Of /v1/resourceGroupState. It tells no limit of CPU time."""
+    """Parse /v1/resourceGroupState, which does not report CPU limits."""
     return Group(
         name=".".join(page["id"]),
         admits=page["state"] == "CAN_RUN",
@@ -202,7 +202,7 @@ def _blocked(stats: Mapping[str, Any]) -> tuple[str, ...] | None:
 
 
 def ended(listed: Iterable[Mapping[str, Any]], now: datetime, window_s: float) -> Ended:
-    """Of /v1/query. `now` is by the coordinator's clock. The most frequent failure comes first."""
+    """Summarize the ended queries in /v1/query, most frequent failure first. `now` is the coordinator's time."""
     total = 0
     failed: dict[tuple[str, str], list[Mapping[str, Any]]] = {}
     for one in sorted(listed, key=lambda q: q["queryId"]):
@@ -224,14 +224,14 @@ def ended(listed: Iterable[Mapping[str, Any]], now: datetime, window_s: float) -
 
 
 def why_hidden(listed: Sequence[Mapping[str, Any]], user: str | None, counted: int | None) -> str | None:
-    """Why the list may lack the queries of other users: Trino leaves out what the user may not view, and says nothing.
+    """Return why the list may lack other users' queries. Trino silently omits those that the user may not view.
 
-    `counted`: how many run or wait by the coordinator's MBean; None: that could not be read.
+    `counted` is the number of unfinished queries in the coordinator's MBean, or None if that could not be read.
     """
     if shows_others(listed, user):
         return None
     seen = sum(q["state"] in UNFINISHED for q in listed)
-    right = "give the user `view` below `queries` in the access control rules"
+    right = "give the user `view` under `queries` in the access control rules"
     if counted is None:
         return (
             "no query of another user is listed, and Trino's own count could not be read: "
@@ -241,7 +241,7 @@ def why_hidden(listed: Sequence[Mapping[str, Any]], user: str | None, counted: i
 
 
 def shows_others(listed: Iterable[Mapping[str, Any]], user: str | None) -> bool:
-    """Whether there is a query of somebody else than `user`; None: we do not know what Trino calls us."""
+    """Whether another user's query is listed. `user` is None if bdops' own name in Trino is unknown."""
     users = {(q.get("session") or {}).get("user") for q in listed}
     return bool(users - {user}) if user else len(users) > 1
 
@@ -251,21 +251,21 @@ def _is_ours(listed: Mapping[str, Any]) -> bool:
 
 
 def message(failure: Mapping[str, Any]) -> str:
-    """The message of a `failureInfo`, and that of its deepest cause where that says more."""
+    """Return the message of a `failureInfo`, with that of its root cause if that adds something."""
     first, cause = failure.get("message") or failure.get("type") or "", failure
     while cause.get("cause"):
         cause = cause["cause"]
-    shown, deepest = _ends_of(first, MESSAGE_CHARS), redact(" ".join((cause.get("message") or "").split()))
-    # The class may be all that tells: an UnknownHostException has only the name, and many have no message.
+    shown, deepest = _cut_middle(first, MESSAGE_CHARS), redact(" ".join((cause.get("message") or "").split()))
+    # The class may be the only information, since many exceptions have no useful message.
     kind = (cause.get("type") or "").rpartition(".")[2]
-    kind = "" if kind in _SAY_NOTHING or kind in shown else kind
+    kind = "" if kind in _GENERIC_EXCEPTIONS or kind in shown else kind
     if deepest in shown:
         return f"{shown} ({kind})" if kind else shown
-    return ": ".join(part for part in (shown, kind, _ends_of(deepest, MESSAGE_CHARS)) if part)
+    return ": ".join(part for part in (shown, kind, _cut_middle(deepest, MESSAGE_CHARS)) if part)
 
 
 def calls(failure: Mapping[str, Any]) -> tuple[str, ...]:
-    """Of the stacks of a `failureInfo` the first call in each package but Java's, from the deepest cause on."""
+    """Return the first frame of each non-JDK package in a `failureInfo`, starting at the root cause."""
     chain = [failure]
     while chain[-1].get("cause"):
         chain.append(chain[-1]["cause"])
@@ -277,13 +277,13 @@ def calls(failure: Mapping[str, Any]) -> tuple[str, ...]:
     return tuple(first.values())[:_PACKAGES]
 
 
-def trouble(result: Result) -> str | None:
-    """Why a query of bdops has no rows to show; None: it has."""
+def describe_error(result: Result) -> str | None:
+    """Return why one of bdops' queries failed, or None if it succeeded."""
     if result.error:
         return f"{result.error.get('errorName')}: {message(result.error.get('failureInfo') or result.error)}"
     if result.unfinished == "QUEUED":
-        return f"the query of bdops waited in Trino's queue: give the source `{SOURCE}` a resource group of its own"
-    return None if result.unfinished is None else f"no answer within {format_duration(result.seconds)}"
+        return f"bdops' query waited in Trino's queue. Give the source `{SOURCE}` its own resource group"
+    return None if result.unfinished is None else f"no response within {format_duration(result.seconds)}"
 
 
 def identifier(name: str) -> str:
@@ -291,20 +291,20 @@ def identifier(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-def system_trouble(result: Result) -> str | None:
-    """The same for a query of the catalog `system`. That asks no source, so it can wait only for workers."""
+def describe_system_error(result: Result) -> str | None:
+    """Like `describe_error`, for a query of the `system` catalog, which can only wait for workers."""
     # Every query is in this state for a moment.
     if result.unfinished == "WAITING_FOR_RESOURCES" and result.seconds >= _WAITED_S:
         return NO_WORKERS
-    return trouble(result)
+    return describe_error(result)
 
 
 def probed(catalog: Catalog, result: Result) -> Catalog:
-    """The catalog with what came of the question for its schemas."""
-    name, connector, error = catalog.name, catalog.connector, trouble(result)
+    """Add the result of its probe to a catalog."""
+    name, connector, error = catalog.name, catalog.connector, describe_error(result)
     if error is None:
         return Catalog(name=name, connector=connector, probe="ok", seconds=result.seconds, schemas=len(result.rows))
-    if result.unfinished in ("QUEUED", "") or _NOT_THE_CATALOGS.fullmatch(str((result.error or {}).get("errorName"))):
+    if result.unfinished in ("QUEUED", "") or _NON_CATALOG_ERRORS.fullmatch(str((result.error or {}).get("errorName"))):
         return Catalog(name=name, connector=connector, probe="unknown", error=error)
     return Catalog(
         name=name,
@@ -316,7 +316,7 @@ def probed(catalog: Catalog, result: Result) -> Catalog:
 
 
 def draining_s(log: Sequence[str], now: datetime) -> float | None:
-    """Since when a worker drains, by the end of its log; at least so long, where that begins later. None: not told."""
+    """Return how long a worker has been draining, or a lower bound if the log excerpt starts later."""
     dated = [(line, time[0]) for line in log if (time := _LOG_TIME.search(line[:100]))]
     began = [time for line, time in dated if _DRAIN_BEGAN.search(line)]
     waits = [time for line, time in dated if "tasks to finish" in line]
@@ -330,7 +330,7 @@ def _short(text: str, chars: int) -> str:
     return words if len(words) <= chars else f"{words[:chars]}..."
 
 
-def _ends_of(text: str, chars: int) -> str:
-    """Without its middle: a long path or URL comes first, and the reason last."""
+def _cut_middle(text: str, chars: int) -> str:
+    """Cut the middle of a long message, since a path or URL comes first and the reason last."""
     words = redact(" ".join(text.split()))
     return words if len(words) <= chars else f"{words[: chars // 2]}...{words[-chars // 2 :]}"

@@ -16,7 +16,7 @@ app = component_app("trino")
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each server's state, version, uptime and memory, and what the coordinator says of it.
+    """Show each server's state, version, uptime and memory.
 
     Example: bdops trino status prod/trino
     """
@@ -30,13 +30,15 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 def queries(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    heavy: Annotated[bool, typer.Option("--heavy", help="Only the ten with the most memory and CPU time.")] = False,
+    heavy: Annotated[
+        bool, typer.Option("--heavy", help="Show only the ten with the most memory and CPU time.")
+    ] = False,
     user: Annotated[
-        str | None, typer.Option("--user", metavar="NAME", help="Only this user's; may be a pattern.")
+        str | None, typer.Option("--user", metavar="NAME", help="Show only this user's queries. May be a pattern.")
     ] = None,
     state: StateOption = None,
 ) -> None:
-    """The queries that run or wait, with owner, age, memory and text.
+    """List the running and queued queries.
 
     Example: bdops trino queries --heavy
     """
@@ -48,7 +50,7 @@ def queries(
 
 @app.command(reads=True)
 def failures(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """The errors that queries ended with lately, single ones too, each with its message and what to do.
+    """List recent query errors, with advice for each.
 
     Example: bdops trino failures
     """
@@ -63,10 +65,10 @@ def failures(ctx: typer.Context, selector: SelectorArgument = None, state: State
 def catalogs(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    probe: Annotated[bool, typer.Option("--probe", help="Ask each for its schemas, and take the time.")] = False,
+    probe: Annotated[bool, typer.Option("--probe", help="List each catalog's schemas, and measure the time.")] = False,
     state: StateOption = None,
 ) -> None:
-    """The catalogs and their connectors; with --probe, whether their sources answer.
+    """List the catalogs, and optionally probe them.
 
     Example: bdops trino catalogs --probe
     """
@@ -81,10 +83,12 @@ def catalogs(
 @app.command()
 def kill(
     ctx: typer.Context,
-    query: Annotated[list[str], typer.Argument(metavar="QUERY...", help="The ids, as `queries` shows them.")],
+    query: Annotated[list[str], typer.Argument(metavar="QUERY...", help="The query IDs, as `queries` shows them.")],
     accept_risk: AcceptRisk = None,
 ) -> None:
-    """Kill queries. Owner, age and memory are shown first; the owner's client is told the --reason.
+    """Kill queries.
+
+    Shows each query's owner, age and memory first. The owner's client receives the --reason.
 
     Example: bdops trino kill 20260301_120000_00042_abcde --reason 'cross join'
     """

@@ -1,4 +1,4 @@
-"""What checks, lists and the kill say of a query. Pure."""
+"""Facts about queries, shared by checks, lists and `kill`."""
 
 from __future__ import annotations
 
@@ -10,18 +10,18 @@ from bdops.components.trino.state import WAITING, Failure, Query, Server, TrinoS
 from bdops.core.units import format_duration, format_size
 
 SETTLED_S = 60
-"""The numbers of a younger query say little: it may just be between two stages."""
+"""The statistics of a younger query say little, since it may be between two stages."""
 
 
 def running_s(query: Query) -> float | None:
-    """For how long it has been out of the queue; 0 while it waits."""
+    """Return the time since the query left the queue, or 0 while it waits."""
     if query.state in WAITING:
         return 0.0
     return None if query.elapsed_s is None else max(0.0, query.elapsed_s - (query.queued_s or 0))
 
 
 def describe_query(query: Query) -> str:
-    """`of anna (dbt), running for 2 h, 12.0 GiB, CPU 3 d`, as far as it is told."""
+    """Return a phrase such as `of anna (dbt), running for 2 h, 12.0 GiB of memory, CPU 3 d`."""
     age_s = query.elapsed_s if query.state in WAITING else running_s(query)
     parts = (
         f"of {query.user or 'an unknown user'}" + (f" ({query.source})" if query.source else ""),
@@ -33,13 +33,13 @@ def describe_query(query: Query) -> str:
 
 
 def catalogs_of(state: TrinoState, query: Query | Failure) -> list[str]:
-    """The catalogs that the start of its text names, else that of its session."""
+    """Return the catalogs in the start of the query's text, or else its session's catalog."""
     named = {name.lower() for name in re.findall(r'(?<![\w."-])"?([\w-]+)"?\.', query.sql)}
     return [c.name for c in state.catalogs or () if c.name in named] or ([query.catalog] if query.catalog else [])
 
 
 def oldest_on(state: TrinoState, servers: Iterable[Server | None]) -> Query | None:
-    """The oldest query that has memory on one of these servers: their shutdown waits for its tasks."""
+    """Return the oldest query with memory on these servers. Their shutdown waits for its tasks."""
     held = {query for server in servers if server and server.memory for query in server.memory.by_query}
     queries, positions = state.queries or (), query_positions(state)
     found = sorted(positions[query] for query in held if query in positions)

@@ -67,7 +67,7 @@ class Member:
 
     @property
     def short_name(self) -> str:
-        """`node3` of `prod/trino/node3`."""
+        """Return `node3` for `prod/trino/node3`."""
         return self.name.rpartition("/")[2]
 
     @property
@@ -84,12 +84,12 @@ class Member:
 
     @property
     def gets_work(self) -> bool:
-        """Whether the coordinator sends it work, whatever it says itself."""
+        """Whether the coordinator sends it work, regardless of its own status."""
         return self.node is not None and self.node.state == "active"
 
     @property
     def serves(self) -> bool | None:
-        """Whether its process answers; None: not known."""
+        """Whether its process responds, or None if that is unknown."""
         if self.status in (ServerStatus.DOWN, ServerStatus.SILENT, ServerStatus.STARTING):
             return False
         return True if (self.server and not self.server.failure) or self.status is not ServerStatus.UNKNOWN else None
@@ -142,24 +142,24 @@ def cpu_is_full(state: TrinoState) -> bool:
 
 
 def workers(all_members: Iterable[Member]) -> list[Member]:
-    """Without the coordinator, even where that works too: it cannot be drained."""
+    """Return the workers. A coordinator that also runs tasks does not count, since it cannot be drained."""
     return [m for m in all_members if not m.coordinator]
 
 
 def coordinator(all_members: Iterable[Member]) -> Member | None:
-    """The coordinator that serves."""
+    """Return the active coordinator."""
     return next((m for m in all_members if m.coordinator and m.status is ServerStatus.ACTIVE), None)
 
 
 def wanted_workers(state: TrinoState, all_members: Iterable[Member]) -> int:
-    """How many workers there should be. One that the inventory does not list may leave: clusters shrink."""
+    """Return the expected number of workers. A draining worker outside the inventory is an intended scale-down."""
     return max(
         state.workers or 0, sum(bool(m.expected) or m.status is not ServerStatus.DRAINING for m in workers(all_members))
     )
 
 
 def serving(state: TrinoState) -> dict[str, bool | None]:
-    """Whether each server of the inventory answers; None where bdops could not tell."""
+    """Return whether each server of the inventory responds, or None if that is unknown."""
     return {m.name: m.serves for m in members(state) if m.expected}
 
 
@@ -171,7 +171,7 @@ def _as_expected(server: Server) -> ExpectedServer:
 def _match_nodes(
     expected: Iterable[ExpectedServer], servers: dict[str, Server], nodes: Iterable[Node]
 ) -> dict[str, Node]:
-    """The coordinator's row of each server: by the id that it tells, else by host and port, else by the host alone."""
+    """Match each server to a node: by its node ID, or else by host and port, or else by host."""
     by_host: dict[str, list[Node]] = {}
     by_id = {node.id: node for node in nodes}
     for node in nodes:
@@ -195,7 +195,7 @@ def _match_nodes(
 
 
 def _duplicate_ids(servers: Iterable[Server], matched: dict[str, Node]) -> dict[str, str]:
-    """The servers that have the `node.id` of another one, each with the one that the coordinator knows by it."""
+    """Map each server with a duplicate `node.id` to the server that the coordinator lists under that ID."""
 
     def is_listed(server: Server) -> bool:
         return server.name in matched and urlsplit(matched[server.name].uri).hostname in server.addresses

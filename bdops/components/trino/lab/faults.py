@@ -1,4 +1,4 @@
-"""What can be broken in the lab's Trino, and healed again."""
+"""The faults of the lab's Trino."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ NO_METASTORE = (
 def worker(lab: Lab, target: str | None) -> str:
     host = lab.host_of(target, WORKERS[-1])
     if host not in WORKERS:
-        raise UsageError(f"{host} is no worker", hint=f"choose from {', '.join(WORKERS)}")
+        raise UsageError(f"{host} is not a worker", hint=f"choose from {', '.join(WORKERS)}")
     return host
 
 
@@ -52,7 +52,7 @@ def until(lab: Lab, what: str, shows: Callable[[TrinoState], object], timeout_s:
 
 
 def hold(lab: Lab, sql: str, *, source: str = "lab") -> str:
-    """Begin a query whose result nobody fetches: it stays until it is killed, and takes no CPU. Returns its id."""
+    """Start a query that is never fetched, and return its ID. It uses no CPU, and stays until it is killed."""
     with coordinator(lab, source=source) as trino:
         page = trino.following(trino.submit(MARK + sql))
     if page.get("error"):
@@ -62,7 +62,7 @@ def hold(lab: Lab, sql: str, *, source: str = "lab") -> str:
 
 def execute(lab: Lab, sql: str) -> None:
     with coordinator(lab) as trino:
-        if why := parse.trouble(trino.run(sql)):
+        if why := parse.describe_error(trino.run(sql)):
             raise OperationFailed(f"{sql}: {why}")
 
 
@@ -83,19 +83,19 @@ def start_all(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-worker-killed", shows=("TRINO_WORKERS",), heal=start_all)
 def kill_worker(lab: Lab, target: str | None) -> None:
-    """A worker killed (default: trino/node4)."""
+    """Kill a worker (default: trino/node4)."""
     lab.kill(PROGRAM, worker(lab, target))
 
 
 @FAULTS.add("trino-worker-hangs", shows=("TRINO_WORKERS",), heal=start_all)
 def pause_worker(lab: Lab, target: str | None) -> None:
-    """A worker that hangs, as in a long garbage collection (default: trino/node4)."""
+    """Pause a worker, as in a long garbage collection (default: trino/node4)."""
     lab.pause(PROGRAM, worker(lab, target))
 
 
 @FAULTS.add("trino-coordinator-killed", shows=("TRINO_COORDINATOR",), heal=start_all)
 def kill_coordinator(lab: Lab, target: str | None) -> None:
-    """The coordinator killed."""
+    """Kill the coordinator."""
     lab.kill(PROGRAM, COORDINATOR)
 
 
@@ -107,7 +107,7 @@ def heal_config(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-bad-config", shows=("TRINO_WORKERS", "TRINO_SERVER_LOG"), heal=heal_config)
 def break_config(lab: Lab, target: str | None) -> None:
-    """A worker that does not start, as its configuration has a property that is gone (default: trino/node4)."""
+    """Break a worker's start with a removed property (default: trino/node4)."""
     host = worker(lab, target)
     servers.write_config(lab, host, {"query.max-total-memory-per-node": "100MB"})
     lab.stop(PROGRAM, host)
@@ -125,7 +125,7 @@ def heal_version(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-old-worker", shows=("TRINO_VERSION_SKEW", "TRINO_WORKERS"), heal=heal_version)
 def break_version(lab: Lab, target: str | None) -> None:
-    """A worker that says it has the version before (default: trino/node4).
+    """Make a worker report the previous version (default: trino/node4).
 
     Trino reads its version from the jar of its main class.
     """
@@ -146,7 +146,7 @@ def drop_catalog(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-metastore-down", shows=("TRINO_CATALOG", "TRINO_FAILURES"), heal=drop_catalog)
 def break_catalog(lab: Lab, target: str | None) -> None:
-    """A Hive catalog whose metastore is not there, and queries that fail at it."""
+    """Add a Hive catalog without a metastore, and run failing queries on it."""
     execute(lab, NO_METASTORE.format(address=lab.host(COORDINATOR).address))
     for _ in range(5):
         with coordinator(lab) as trino:
@@ -155,7 +155,7 @@ def break_catalog(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-runaway", shows=("TRINO_QUERY_RUNAWAY",), heal=kill_held)
 def run_away(lab: Lab, target: str | None) -> None:
-    """A cross join that never ends."""
+    """Run a cross join that never ends."""
     held = hold(lab, CROSS_JOIN.format(rows=1000))
     until(
         lab,
@@ -168,7 +168,7 @@ def run_away(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-memory-full", shows=("TRINO_MEMORY",), heal=kill_held)
 def fill_memory(lab: Lab, target: str | None) -> None:
-    """Joins, one more and one more, until they have most of a worker's memory."""
+    """Run joins until they hold most of a worker's memory."""
     pool = [instance(lab, host) for host in WORKERS]
 
     def memories() -> list[Memory]:
@@ -186,7 +186,7 @@ def fill_memory(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-queue-full", shows=("TRINO_QUEUED",), heal=kill_held)
 def fill_queue(lab: Lab, target: str | None) -> None:
-    """Fifty queries wait in a resource group that runs one at a time."""
+    """Queue fifty queries in a resource group that runs one at a time."""
     hold(lab, ENDLESS, source=servers.BATCH)
     with coordinator(lab, source=servers.BATCH) as trino:
         for _ in range(50):
@@ -206,7 +206,7 @@ def heal_drain(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("trino-drain-stuck", shows=("TRINO_NODE_DRAINING", "TRINO_WORKERS"), heal=heal_drain)
 def hold_drain(lab: Lab, target: str | None) -> None:
-    """A worker drains, and a query on it never ends (default: trino/node4)."""
+    """Drain a worker while a query on it never ends (default: trino/node4)."""
     one = instance(lab, worker(lab, target))
     held = hold(lab, CROSS_JOIN.format(rows=1000))
     lab.wait("the query to reach it", lambda: bool((m := read_server(one, 5).memory) and held in m.by_query), 120)

@@ -1,4 +1,4 @@
-"""What the lab is told about Trino."""
+"""The lab recipe for Trino."""
 
 from __future__ import annotations
 

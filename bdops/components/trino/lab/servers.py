@@ -36,14 +36,14 @@ PROGRAM = "trino"
 PORT, TLS_PORT = 8780, 8743
 HEAP_MB = 400
 COORDINATOR_HEAP_MB = 900
-"""With 400 it hung in its garbage collector, once it kept some hundred queries and held a dozen joins."""
+"""With 400 MB, the coordinator stalls in garbage collection under some hundred queries and a dozen joins."""
 GRACE_S = 10
-"""No shorter: the coordinator takes up to 10 s to notice that a worker shuts down, and sends it work until then."""
+"""The minimum, because the coordinator takes up to 10 s to notice a shutdown, and sends work until then."""
 START_S = 600
 BATCH = "batch"
-"""The source, and the resource group, of which one query runs at a time."""
+"""The source and resource group that run one query at a time."""
 RUNAWAY_S = 45
-"""After so long a query of the lab is a runaway."""
+"""The lab's limit for a runaway query."""
 
 
 def home(lab: Lab) -> Path:
@@ -116,7 +116,7 @@ def write_config(lab: Lab, host: str, more: Mapping[str, object] | None = None) 
 
 
 def _secure_settings(lab: Lab) -> dict[str, object]:
-    """As most sites have it: TLS and logins at the coordinator, plain HTTP among the servers."""
+    """Use the common setup: TLS and authentication on the coordinator, and plain HTTP between the servers."""
     settings: dict[str, object] = {
         "http-server.https.enabled": "true",
         "http-server.https.port": TLS_PORT,
@@ -216,15 +216,15 @@ def coordinator(lab: Lab, *, source: str = "lab", timeout_s: float = 120) -> Tri
     return Trino(lab.deployment("trino").instances[0], timeout_s, source=source)
 
 
-def standings(lab: Lab) -> dict[str, ServerStatus]:
-    """By host."""
+def statuses(lab: Lab) -> dict[str, ServerStatus]:
+    """Return the status of each host."""
     state = read_state(lab.deployment("trino"), timeout_s=20, readings=frozenset({"servers", "nodes"}))
     return {m.short_name: m.status for m in members(state)}
 
 
 def healthy(lab: Lab) -> str | None:
-    """All servers take work."""
-    wrong = [f"{host} is {found.value}" for host, found in standings(lab).items() if found is not ServerStatus.ACTIVE]
+    """Check that all servers are active."""
+    wrong = [f"{host} is {found.value}" for host, found in statuses(lab).items() if found is not ServerStatus.ACTIVE]
     return f"Trino: {', '.join(wrong)}" if wrong else None
 
 
@@ -249,7 +249,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
         "failure_window_s": 40,
         "restart": {"interval_s": 2},
         "service": {"unit": PROGRAM},
-        # Nobody waits an hour for a fault of the lab.
+        # Short limits, so that a fault appears quickly.
         "checks": {
             "TRINO_QUERY_RUNAWAY": {"limits": {"running_for": {"warning": f"{RUNAWAY_S}s", "critical": None}}},
             "TRINO_NODE_DRAINING": {"warning": "5s", "critical": None},

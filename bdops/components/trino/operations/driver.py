@@ -1,4 +1,4 @@
-"""Trino's side of a job: the graceful shutdown of workers, and the kill of queries."""
+"""The Trino driver: graceful shutdown of workers, and killing queries."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from types import MappingProxyType
 from typing import Any
 
 from bdops.components.trino.client import Trino
-from bdops.components.trino.collect.collector import read_server, read_servers, read_state, serving_one
+from bdops.components.trino.collect.collector import find_coordinator, read_server, read_servers, read_state
 from bdops.components.trino.gates import NO_DRAIN, READINGS, gate_facts
 from bdops.components.trino.operations import losses, restart
 from bdops.components.trino.operations.kill import KILL, Kill
@@ -25,18 +25,16 @@ from bdops.errors import BdopsError, Unreachable
 from bdops.jobs.drain import DRAIN_DEADLINE, RemainingWork, wait_until_drained
 from bdops.plugin.driver import DONE, Action, ActionContext, ActionTable, BaseDriver, Progress, pending
 
-ASK_S = 20.0
-LOOK_EVERY_S = 1.0
-"""Often: a service manager may start a worker again as soon as it has ended, and a stop must come before it joins."""
+REQUEST_TIMEOUT_S = 20.0
+POLL_INTERVAL_S = 1.0
+"""A service manager may restart a worker as soon as it exits, and the stop must come before it joins."""
 
 
 class TrinoDriver(BaseDriver):
-    """See `bdops.plugin.driver.Actor`."""
-
     component = "trino"
     way_back: Mapping[str, str] = MappingProxyType(
         {
-            restart.DRAIN: "A shutdown cannot be taken back. Once the worker has ended, `bdops trino start` starts it.",
+            restart.DRAIN: "A shutdown cannot be undone. After the worker has exited, start it with `bdops trino start`.",
             KILL: "A killed query cannot be brought back. Check what it wrote before it is run again.",
         }
     )
@@ -79,7 +77,7 @@ class TrinoDriver(BaseDriver):
         return {
             KILL: lambda: Action(self._kill, progress=_has_ended, once_per_run=True),
             restart.DRAIN: lambda: Action(
-                self._drain, abandon=self._how_it_stands, undone=self._takes_work if "stop" in step.acts else None
+                self._drain, abandon=self._describe_shutdown, undone=self._is_active if "stop" in step.acts else None
             ),
         }
 
@@ -114,7 +112,7 @@ class TrinoDriver(BaseDriver):
 
     def _recent_state(self) -> TrinoState:
         """Return the state that the plan or the safety check has just read."""
-        return self._state or self.read(timeout_s=request_timeout(ASK_S))
+        return self._state or self.read(timeout_s=request_timeout(REQUEST_TIMEOUT_S))
 
     def _recent_server(self, step: Step) -> Server:
         return next(server for server in self._recent_state().servers or () if server.name == step.instance)
@@ -127,76 +125,83 @@ class TrinoDriver(BaseDriver):
         ):
             return {}
         try:
-            with Trino(self._coordinator(), request_timeout(ASK_S)) as trino:
+            with Trino(self._coordinator(), request_timeout(REQUEST_TIMEOUT_S)) as trino:
                 return losses.count_memory_tables(trino)
         except BdopsError:
             return None
 
-    def _takes_work(self, step: Step) -> bool:
-        """Its service manager may have started it again. For a restart that is all that was wanted."""
-        now = read_server(self._instances[step.instance or ""], request_timeout(ASK_S))
+    def _is_active(self, step: Step) -> bool:
+        """Whether the worker is active again, because its service manager restarted it."""
+        now = read_server(self._instances[step.instance or ""], request_timeout(REQUEST_TIMEOUT_S))
         return now.state == "ACTIVE" and not now.starting
 
     def _drain(self, step: Step, context: ActionContext) -> None:
-        """Tell a worker to shut down, and wait until it has ended by itself."""
+        """Request a worker's graceful shutdown, and wait until it exits."""
         assert step.instance
         worker = self._instances[step.instance]
-        now = read_server(worker, request_timeout(ASK_S))
-        # A killed job has told it, and its service manager has started it again since.
-        is_new = "restart" in step.acts and now.uptime_s is not None and now.uptime_s < context.since_s - ASK_S
+        now = read_server(worker, request_timeout(REQUEST_TIMEOUT_S))
+        # An interrupted job requested the shutdown, and the service manager has restarted it since.
+        is_new = (
+            "restart" in step.acts and now.uptime_s is not None and now.uptime_s < context.since_s - REQUEST_TIMEOUT_S
+        )
         if now.failure == "refused" or now.starting or is_new:
             return
         try:
-            with Trino(worker, request_timeout(ASK_S)) as trino:
+            with Trino(worker, request_timeout(REQUEST_TIMEOUT_S)) as trino:
                 trino.set_state("SHUTTING_DOWN")
         except BdopsError as e:
-            if read_server(worker, request_timeout(ASK_S)).failure == "refused":  # It was about to end.
+            if read_server(worker, request_timeout(REQUEST_TIMEOUT_S)).failure == "refused":  # It was about to end.
                 return
             if not context.accepts(NO_DRAIN):
                 e.hint = f"{e.hint + '. ' if e.hint else ''}With --accept-risk {NO_DRAIN} it is stopped at once"
                 raise
-            context.say(f"{worker.name} could not be told to shut down ({e.message}): going on, as that is accepted")
+            context.say(
+                f"{worker.name} could not be shut down gracefully ({e.message}); continuing, as the risk is accepted"
+            )
             return
         wait_until_drained(
             context,
             worker.name,
-            lambda: _left(read_server(worker, request_timeout(ASK_S))),
+            lambda: _remaining_work(read_server(worker, request_timeout(REQUEST_TIMEOUT_S))),
             timeout_s=2 * worker.settings.grace_period_s + worker.settings.restart.drain_timeout_s,
-            interval_s=LOOK_EVERY_S,
+            interval_s=POLL_INTERVAL_S,
             pauses=False,
         )
 
-    def _how_it_stands(self, step: Step) -> str | None:
+    def _describe_shutdown(self, step: Step) -> str | None:
         assert step.instance
         worker = self._instances[step.instance]
-        now, start = read_server(worker, request_timeout(ASK_S)), f"`{command('bdops trino start', worker.name)}`"
+        now, start = (
+            read_server(worker, request_timeout(REQUEST_TIMEOUT_S)),
+            f"`{command('bdops trino start', worker.name)}`",
+        )
         if now.state == "SHUTTING_DOWN":
-            return f"{worker.name} still shuts down, and that cannot be taken back. Once it has ended: {start}"
-        return f"{worker.name} has ended: {start}" if now.failure == "refused" else None
+            return f"{worker.name} is still shutting down, which cannot be undone. After it has exited, run {start}"
+        return f"{worker.name} has exited. Run {start}" if now.failure == "refused" else None
 
     def _kill(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, Kill)
-        with Trino(self._coordinator(), request_timeout(ASK_S)) as trino:
+        with Trino(self._coordinator(), request_timeout(REQUEST_TIMEOUT_S)) as trino:
             if not trino.kill(args.query, args.message):
-                context.say(f"{args.query} had ended already")
+                context.say(f"{args.query} had already ended")
 
     def _coordinator(self) -> Instance:
         named = [i for i in self._deployment.instances if "coordinator" in i.roles]
-        found = serving_one(named, read_servers(named, request_timeout(ASK_S)))
+        found = find_coordinator(named, read_servers(named, request_timeout(REQUEST_TIMEOUT_S)))
         if isinstance(found, str):
             raise Unreachable(found, hint="bdops trino status")
         return found
 
 
-def _left(worker: Server) -> RemainingWork:
-    """A worker that says ACTIVE after it was told to shut down is a new process."""
+def _remaining_work(worker: Server) -> RemainingWork:
+    """A worker that reports ACTIVE after the shutdown request is a new process."""
     if worker.failure == "refused" or worker.starting or worker.state == "ACTIVE":
         return RemainingWork(0)
     if worker.failure:
         return RemainingWork(None, worker.error or "")
     held = sorted(worker.memory.by_query) if worker.memory else []
-    words = f"{plural(len(held), 'query', 'queries')} ({format_list(held, 2)})" if held else "its grace period to wait"
-    # Always 1: how fast short queries have left says nothing of when the last one ends.
+    words = f"{plural(len(held), 'query', 'queries')} ({format_list(held, 2)})" if held else "its grace period"
+    # Always 1, because the rate of short queries does not predict when the last one ends.
     return RemainingWork(1, words)
 
 

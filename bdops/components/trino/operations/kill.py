@@ -1,4 +1,4 @@
-"""The kill of queries: what the operator is shown before it. Pure."""
+"""Plans the killing of queries."""
 
 from __future__ import annotations
 
@@ -16,30 +16,30 @@ KILL = "kill-query"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kill:
-    """What a step is told: the query's id, and what its client is to read."""
+    """The query's ID, and the message for its client."""
 
     query: str
     message: str
 
 
 def kill_targets(state: TrinoState, ids: Sequence[str], message: str) -> tuple[Target, ...]:
-    """One target a query. Raises StateUnknown, and UsageError for an id of no query that runs or waits."""
+    """Return one target for each query. Raises StateUnknown, or UsageError for a query that is not unfinished."""
     if state.queries is None:
-        raise StateUnknown(f"the queries are not known: {state.unread.get('queries')}", hint="bdops trino status")
+        raise StateUnknown(f"the queries are unknown: {state.unread.get('queries')}", hint="bdops trino status")
     known = {query.id: query for query in state.queries}
     if absent := [one for one in ids if one not in known]:
         raise UsageError(
-            f"no query {', '.join(absent)} runs or waits: it has ended, or the id is wrong. Nothing was killed",
+            f"no query {', '.join(absent)} is running or waiting. It has ended, or the ID is wrong. Nothing was killed",
             hint=state.hidden or "bdops trino queries",
         )
     targets = []
-    for query in (known[fromkey] for fromkey in dict.fromkeys(ids)):
+    for query in (known[query_id] for query_id in dict.fromkeys(ids)):
         writes = query.kind not in (None, "SELECT", "EXPLAIN", "DESCRIBE")
-        loss = ". It writes: a catalog without transactions keeps what is written so far" if writes else ""
+        loss = ". It writes, and a catalog without transactions keeps what is written so far" if writes else ""
         if query.state == "QUEUED":
-            loss = ". It has not begun: nothing is lost, and no place becomes free"
+            loss = ". It has not started, so nothing is lost and no place becomes free"
         elif query.commits:
-            loss = ". It is at its commit: a kill may come too late, or leave it half done. Check the table then"
+            loss = ". It is committing, so a kill may come too late or leave it half done. Check the table afterwards"
         targets.append(
             Target(
                 name=f"query {query.id}",

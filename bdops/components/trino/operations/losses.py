@@ -75,6 +75,6 @@ def count_memory_tables(trino: Trino) -> dict[str, int]:
 
 def _rows(trino: Trino, sql: str) -> Sequence[Mapping[str, Any]]:
     result = trino.run(sql)
-    if why := parse.system_trouble(result):
+    if why := parse.describe_system_error(result):
         raise StateUnknown(why)
     return result.rows

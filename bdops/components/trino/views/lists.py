@@ -1,4 +1,4 @@
-"""What there is to see of a Trino cluster: servers, queries, catalogs. Pure."""
+"""The reports of Trino's servers, queries, failures and catalogs."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def _required(state: TrinoState, reading: str) -> Any:
     found = getattr(state, reading)
     if found is None:
         raise StateUnknown(
-            f"the {reading} are not known: {state.unread.get(reading, 'they are absent from the state')}",
+            f"the {reading} are unknown: {state.unread.get(reading, 'they are absent from the state')}",
             where=f"{state.cluster}/trino",
             hint=command("bdops doctor connect", f"{state.cluster}/trino"),
         )
@@ -34,21 +34,24 @@ def _required(state: TrinoState, reading: str) -> Any:
 
 
 def status(state: TrinoState) -> Report:
-    """One row a server. Raises StateUnknown for a state without servers."""
+    """Raises StateUnknown for a state without servers."""
     _required(state, "servers")
     all_members = members(state)
-    lead, pool, wanted = coordinator(all_members), workers(all_members), wanted_workers(state, all_members)
+    leader, pool, wanted = coordinator(all_members), workers(all_members), wanted_workers(state, all_members)
     active = sum(m.status is ServerStatus.ACTIVE for m in pool)
     found: Status = "ok" if active >= wanted else "warning"
-    if lead is None:
+    if leader is None:
         gone = [m for m in all_members if m.coordinator and m.status is not ServerStatus.UNKNOWN]
         found, summary = (
-            ("critical", "no coordinator serves") if gone else ("unknown", "no coordinator is known to serve")
+            ("critical", "no coordinator is serving") if gone else ("unknown", "the coordinator's status is unknown")
         )
     elif state.nodes is None:
-        found, summary = "unknown", f"{lead.short_name} serves; its workers are not known: {state.unread.get('nodes')}"
+        found, summary = (
+            "unknown",
+            f"{leader.short_name} is serving; its workers are unknown: {state.unread.get('nodes')}",
+        )
     else:
-        summary = f"{lead.short_name} serves; {active} of {plural(wanted, 'worker')} take work"
+        summary = f"{leader.short_name} is serving; {active} of {plural(wanted, 'worker')} active"
     if state.queries is not None and not state.hidden:
         summary += f"; {count_queries(state.queries)}"
     columns = (
@@ -94,21 +97,23 @@ def count_queries(found: Sequence[Query]) -> str:
     return f"{plural(len(found) - waiting, 'query', 'queries')} running, {waiting} waiting"
 
 
-def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) -> Report:
-    """The queries that have not ended: those that run first, the oldest first. Raises StateUnknown.
+def _heaviest(queries: Sequence[Query]) -> list[Query]:
+    """Sort queries by their share of the memory plus their share of the CPU time."""
+    memory = sum(query.memory_bytes or 0 for query in queries) or 1
+    cpu = sum(query.cpu_s or 0 for query in queries) or 1
+    return sorted(queries, key=lambda query: -((query.memory_bytes or 0) / memory + (query.cpu_s or 0) / cpu))
 
-    `heavy`: only those that run, by their share of the memory plus their share of the CPU time. `user` is a pattern.
-    """
+
+def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) -> Report:
+    """List the unfinished queries, running and oldest first. `user` is a pattern. Raises StateUnknown."""
     found: list[Query] = [q for q in _required(state, "queries") if user is None or fnmatchcase(q.user or "", user)]
     summary = count_queries(found)
     if heavy:
-        found = [q for q in found if q.state not in WAITING]
-        memory, cpu = sum(q.memory_bytes or 0 for q in found) or 1, sum(q.cpu_s or 0 for q in found) or 1
-        found.sort(key=lambda q: -((q.memory_bytes or 0) / memory + (q.cpu_s or 0) / cpu))
-        summary += f"; the {HEAVIEST} heaviest are shown" if len(found) > HEAVIEST else ""
-        found = found[:HEAVIEST]
+        running = [query for query in found if query.state not in WAITING]
+        summary += f"; the {HEAVIEST} heaviest are shown" if len(running) > HEAVIEST else ""
+        found = _heaviest(running)[:HEAVIEST]
     else:
-        found.sort(key=lambda q: (q.state in WAITING, -(q.elapsed_s or 0)))
+        found.sort(key=lambda query: (query.state in WAITING, -(query.elapsed_s or 0)))
     columns = (
         Column("query"),
         Column("state"),
@@ -135,7 +140,7 @@ def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) 
 
 
 def failures(state: TrinoState) -> Report:
-    """One row for each error that queries ended with lately, those of users last. Raises StateUnknown."""
+    """List the recent errors, user errors last. Raises StateUnknown."""
     ended: Ended = _required(state, "ended")
     columns = (
         Column("error"),
@@ -166,7 +171,7 @@ def failures(state: TrinoState) -> Report:
 
 
 def catalogs(state: TrinoState, *, probed: bool = True) -> Report:
-    """One row a catalog; `probed`: with what came of asking it. Raises StateUnknown."""
+    """List the catalogs, with their probe results if `probed`. Raises StateUnknown."""
     found = _required(state, "catalogs")
     columns: tuple[Column, ...] = (Column("catalog"), Column("connector"))
     rows = [{"catalog": c.name, "connector": c.connector} for c in found]
@@ -175,7 +180,7 @@ def catalogs(state: TrinoState, *, probed: bool = True) -> Report:
         columns += (Column("probe"), Column("seconds", "took", "s"), Column("schemas"), Column("note"))
         for row, c in zip(rows, found, strict=True):
             row |= {"probe": c.probe, "seconds": c.seconds, "schemas": c.schemas, "note": assess_probe(c)[1]}
-        summary = f"{sum(c.probe == 'ok' for c in found)} of {summary} answer"
+        summary = f"{sum(c.probe == 'ok' for c in found)} of {summary} responding"
         severity = worst(assess_probe(c)[0] for c in found)
     table = Table(name="catalogs", columns=columns, rows=rows, empty="")
     return Report(status=severity.value, summary=summary, tables=(table,))

@@ -13,7 +13,7 @@ import pytest
 from bdops.components.flink.operations import losses
 from bdops.components.flink.settings import JobSettings, Settings
 from bdops.components.flink.snapshots.arguments import Launch, Starting
-from bdops.components.flink.snapshots.planning import Wishes, starting
+from bdops.components.flink.snapshots.planning import StartOptions, plan_start
 from bdops.components.flink.snapshots.restore import committers, launch_args
 from bdops.components.flink.state import DRILL_MARK, FlinkState, Job
 from bdops.core.plan import Target
@@ -29,7 +29,7 @@ STOPPED = record("stop", final=True, job_id="run", parallelism=6)
 
 
 def planned(
-    folder: Path, records: list[SnapshotRecord], runs: list[Job], source: str | None = None, **wishes: Any
+    folder: Path, records: list[SnapshotRecord], runs: list[Job], source: str | None = None, **options: Any
 ) -> list[Target]:
     (jar := folder / "orders.jar").touch()
     vault: Any = SimpleNamespace(
@@ -38,11 +38,11 @@ def planned(
         ended_runs=lambda name: runs,
         destination="/list",
     )
-    return starting(vault, cluster(jobs=tuple(runs)), "orders", Wishes(**wishes), source, fresh=False)
+    return plan_start(vault, cluster(jobs=tuple(runs)), "orders", StartOptions(**options), source, fresh=False)
 
 
-def start_of(*arguments: Any, **wishes: Any) -> Starting:
-    return from_json(planned(*arguments, **wishes)[-1].args, Starting)
+def start_of(*arguments: Any, **options: Any) -> Starting:
+    return from_json(planned(*arguments, **options)[-1].args, Starting)
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from bdops.components.flink.collect import parse
 from bdops.components.flink.settings import JobSettings, Settings
 from bdops.components.flink.snapshots.arguments import START, STOP, Launch, Saving, Starting
 from bdops.components.flink.snapshots.create import failure_of, final_path
-from bdops.components.flink.snapshots.planning import Wishes, _launch, failed_jobs, obstacles, starting
+from bdops.components.flink.snapshots.planning import StartOptions, _launch, failed_jobs, obstacles, plan_start
 from bdops.components.flink.snapshots.restore import has_worked, over_max_parallelism
 from bdops.components.flink.snapshots.selection import newest_state, own_path, run_ids, why_needed
 from bdops.components.flink.state import (
@@ -169,7 +169,7 @@ def test_a_job_that_a_new_leader_has_recovered_has_worked() -> None:
 def test_a_job_that_is_ending_does_not_count_as_started() -> None:
     no_vault: Any = None
     with pytest.raises(Refused, match="CANCELLING"):
-        starting(no_vault, cluster(job(state="CANCELLING")), ORDERS.name, Wishes(), None, fresh=False)
+        plan_start(no_vault, cluster(job(state="CANCELLING")), ORDERS.name, StartOptions(), None, fresh=False)
 
 
 @pytest.mark.parametrize("drill_args", [None, ("--to", "orders")])
@@ -177,7 +177,7 @@ def test_no_drill_writes_where_the_real_job_does(drill_args: tuple[str, ...] | N
     declared = JobSettings(jar="orders.jar", args=("--to", "orders"), drill_args=drill_args)
     vault: Any = SimpleNamespace(cluster=SimpleNamespace(settings=Settings(jobs={"orders": declared})))
     with pytest.raises(ConfigError, match="beside the real one"):
-        _launch(vault, HEALTHY, "orders", Wishes(), drill=True)
+        _launch(vault, HEALTHY, "orders", StartOptions(), drill=True)
 
 
 ONE, OTHER = "a1" * 16, "b2" * 16
@@ -197,7 +197,7 @@ def start_of(folder: Path, records: list[SnapshotRecord], runs: list[Job], sourc
         ended_runs=lambda name: runs,
         destination="/list",
     )
-    (target,) = starting(vault, cluster(jobs=tuple(runs)), "orders", Wishes(), source, fresh=False)
+    (target,) = plan_start(vault, cluster(jobs=tuple(runs)), "orders", StartOptions(), source, fresh=False)
     return from_json(target.args, Starting)
 
 
@@ -227,7 +227,7 @@ def start_on_yarn(folder: Path, gone: list[str], source: str | None = None, **ch
         jar.writestr("a", "")
     settings = Settings(jobs={"orders": JobSettings(jar=str(folder / "orders.jar"))}, applications="shop-*")
     vault: Any = SimpleNamespace(
-        cluster=SimpleNamespace(settings=settings, come_and_gone=lambda since: gone),
+        cluster=SimpleNamespace(settings=settings, ended_since=lambda since: gone),
         files=SimpleNamespace(records=lambda: [STOPPED]),
         ended_runs=lambda name: [],
         destination="/list",
@@ -235,7 +235,7 @@ def start_on_yarn(folder: Path, gone: list[str], source: str | None = None, **ch
     yarn = ExpectedServer(name="prod/flink/rm1/resourcemanager", host="rm1", role="resourcemanager")
     session = JobManager(name="shop-session (application_1_0001)", setup=Setup())
     state = cluster(**{"expected": (yarn,), "jobmanagers": (session,), "jobs": (), **changes})
-    (target,) = starting(vault, state, "orders", Wishes(), source, fresh=False)
+    (target,) = plan_start(vault, state, "orders", StartOptions(), source, fresh=False)
     return from_json(target.args, Starting)
 
 

@@ -1,0 +1,18 @@
+description: 'orders: failed 30 m ago: the reason is unknown.'
+source: https://github.com/DataLinkDC/dinky/issues/487
+state: healthy
+changes:
+  declared: $remove
+  taskmanagers: $remove
+  expected:
+  - {name: prod/flink/node1/resourcemanager, host: node1, role: resourcemanager}
+  jobmanagers:
+  - name: orders/application_1652000000000_0001
+    setup: {}
+  jobs:
+    0: {tasks_running: $remove, state: FAILED, in_state_s: 1800.0, jobmanager: orders/application_1652000000000_0001}
+checks:
+  FLINK_JOB_FAILED:
+    severity: warning
+    objects: [orders]
+    causes: [flink.job.failed]

@@ -1,0 +1,13 @@
+description: 'Unknown: jobs: no JobManager leads.'
+state: healthy
+changes:
+  jobs: $remove
+  jobmanagers:
+  - {name: prod/flink/node1/jobmanager, error: no JobManager leads}
+  - {name: prod/flink/node2/jobmanager, error: no JobManager leads}
+  unread: {jobs: no JobManager leads}
+checks:
+  FLINK_SLOTS:
+    severity: unknown
+    objects: []
+    causes: [check.no_leader]
