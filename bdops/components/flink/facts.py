@@ -31,8 +31,8 @@ def expected(state: FlinkState, role: str) -> tuple[str, ...]:
 
 def setup(state: FlinkState) -> Setup | None:
     """Return the leader's configuration, or else the first one that was reported."""
-    ordered = sorted(state.jobmanagers or (), key=lambda one: one.name != state.leader)
-    return next((one.setup for one in ordered if one.setup), None)
+    ordered = sorted(state.jobmanagers or (), key=lambda jobmanager: jobmanager.name != state.leader)
+    return next((jobmanager.setup for jobmanager in ordered if jobmanager.setup), None)
 
 
 def setup_of(state: FlinkState, job: Job | None) -> Setup | None:
@@ -56,12 +56,12 @@ def lost_taskmanagers(state: FlinkState) -> dict[str, str]:
     """Return the inventory's TaskManagers that are known not to work, each with the reason."""
     if state.taskmanagers is None:
         return {}
-    there = {one.instance for one in working_taskmanagers(state)}
+    working = {entry.instance for entry in working_taskmanagers(state)}
     silent = {taskmanager.instance: taskmanager.silent_s or 0 for taskmanager in state.taskmanagers}
     return {
         name: f"has sent no heartbeat for {format_duration(silent[name])}" if name in silent else "is not registered"
         for name in expected(state, TASKMANAGER)
-        if name not in there
+        if name not in working
     }
 
 
@@ -100,8 +100,8 @@ def last_runs(jobs: Iterable[Job]) -> dict[str, Job]:
 
 def newest_state(job: Job) -> Checkpoint | None:
     """Return what a job would restart from: its newest checkpoint, or the state that it restored."""
-    found = job.checkpoints
-    return (found.completed or found.restored) if found else None
+    checkpoints = job.checkpoints
+    return (checkpoints.completed or checkpoints.restored) if checkpoints else None
 
 
 def checkpoint_age_s(job: Job) -> float:
@@ -112,11 +112,11 @@ def checkpoint_age_s(job: Job) -> float:
 
 def checkpoint_period_s(job: Job) -> float | None:
     """Return the normal time between two checkpoints, or None if the job writes none."""
-    found = job.checkpoints
-    if found is None or found.interval_s is None:
+    checkpoints = job.checkpoints
+    if checkpoints is None or checkpoints.interval_s is None:
         return None
-    took_s = (found.completed and found.completed.took_s) or 0
-    return max(found.interval_s, found.min_pause_s + took_s)
+    took_s = (checkpoints.completed and checkpoints.completed.took_s) or 0
+    return max(checkpoints.interval_s, checkpoints.min_pause_s + took_s)
 
 
 def recurring_failure(job: Job) -> tuple[Failure, float] | None:
@@ -172,7 +172,9 @@ def ha_identity(configuration: Setup) -> tuple[str, str]:
 def count_slots(state: FlinkState) -> tuple[int, int]:
     """Return the total and the free slots of the working TaskManagers."""
     working = working_taskmanagers(state)
-    return sum(one.slots or 0 for one in working), sum(one.free_slots or 0 for one in working)
+    return sum(taskmanager.slots or 0 for taskmanager in working), sum(
+        taskmanager.free_slots or 0 for taskmanager in working
+    )
 
 
 def hanging_taskmanagers(state: FlinkState) -> tuple[str, ...]:

@@ -71,18 +71,18 @@ def may_lead(state: FlinkState) -> frozenset[str]:
 def holders(state: FlinkState) -> dict[str, set[str]]:
     """Return the inventory's TaskManagers on which each job has, or may have, slots."""
     live = {job.id: job for job in facts.live_jobs(state)}
-    found: dict[str, set[str]] = defaultdict(set)
-    for one in facts.working_taskmanagers(state):
-        for job in _held_by(one, live):
-            found[job.id] |= {one.instance} if one.instance else set()
-    return found
+    by_job: dict[str, set[str]] = defaultdict(set)
+    for taskmanager in facts.working_taskmanagers(state):
+        for job in _held_by(taskmanager, live):
+            by_job[job.id] |= {taskmanager.instance} if taskmanager.instance else set()
+    return by_job
 
 
-def _held_by(one: TaskManager, jobs: Mapping[str, Job]) -> list[Job]:
+def _held_by(taskmanager: TaskManager, jobs: Mapping[str, Job]) -> list[Job]:
     """A TaskManager that does not report its jobs may hold any, unless all its slots are free."""
-    if one.jobs is not None:
-        return sorted((jobs[id] for id in dict.fromkeys(one.jobs) if id in jobs), key=lambda job: -job.age_s)
-    return [] if one.slots is not None and one.free_slots == one.slots else list(jobs.values())
+    if taskmanager.jobs is not None:
+        return sorted((jobs[id] for id in dict.fromkeys(taskmanager.jobs) if id in jobs), key=lambda job: -job.age_s)
+    return [] if taskmanager.slots is not None and taskmanager.free_slots == taskmanager.slots else list(jobs.values())
 
 
 def affected_jobs(state: FlinkState, instances: Collection[str]) -> list[Job]:
@@ -195,10 +195,10 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
     setup = facts.setup(state)
     if facts.live_jobs(state) and setup and setup.ha != "none":
         path = (setup.ha_place or "").partition("/")[2]
-        told = (
+        setups = (
             jobmanager.setup for jobmanager in state.jobmanagers or () if jobmanager.setup and not jobmanager.cut_off
         )
-        ready = sum(s.ha == setup.ha and (s.ha_place or "").partition("/")[2] == path for s in told)
+        ready = sum(s.ha == setup.ha and (s.ha_place or "").partition("/")[2] == path for s in setups)
         # Stopping a JobManager that is not ready costs no redundancy.
         members = frozenset(o.name for o in state.jobmanagers or () if o.setup and not o.cut_off) & jobmanagers
         harm = f"{ready} of {len(state.jobmanagers or ())} can lead, and one must stay, or the jobs are stalled"
@@ -282,13 +282,20 @@ def _job_obstacles(state: FlinkState) -> Iterator[Obstacle]:
 def _slots(state: FlinkState, verdict: Permission) -> Pool:
     """A host may run several TaskManagers as one service, which stop together."""
     members = dict.fromkeys(facts.lost_taskmanagers(state), Member(capacity=0))
-    for one in facts.working_taskmanagers(state):
-        name = one.instance or one.id
+    for taskmanager in facts.working_taskmanagers(state):
+        name = taskmanager.instance or taskmanager.id
         before = members.get(name, Member(capacity=0))
-        if one.slots is None or one.free_slots is None or before.capacity is None or before.load is None:
+        if (
+            taskmanager.slots is None
+            or taskmanager.free_slots is None
+            or before.capacity is None
+            or before.load is None
+        ):
             members[name] = Member(None, None)
         else:
-            members[name] = Member(before.capacity + one.slots, before.load + one.slots - one.free_slots)
+            members[name] = Member(
+                before.capacity + taskmanager.slots, before.load + taskmanager.slots - taskmanager.free_slots
+            )
     return Pool(
         rule=NO_ROOM, name="TaskManagers", unit="slots", members=members, at_least=0, verdict=verdict, acceptable=True
     )

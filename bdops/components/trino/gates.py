@@ -51,40 +51,46 @@ _MIB = 1 << 20
 def gate_facts(state: TrinoState) -> GateFacts:
     """A server that is down and gets no work may always be restarted."""
     all_members = members(state)
-    names = frozenset(m.name for m in all_members if m.expected)
-    coordinators = [m for m in all_members if m.coordinator]
-    if coordinators and all(m.status is ServerStatus.DOWN for m in coordinators):
+    names = frozenset(member.name for member in all_members if member.expected)
+    coordinators = [member for member in all_members if member.coordinator]
+    if coordinators and all(member.status is ServerStatus.DOWN for member in coordinators):
         # Trust the workers' own status, since the coordinator will need them when it is back.
         all_members = tuple(
-            replace(m, status=ServerStatus.ACTIVE) if m.status is ServerStatus.UNKNOWN and m.serves else m
-            for m in all_members
+            replace(member, status=ServerStatus.ACTIVE)
+            if member.status is ServerStatus.UNKNOWN and member.serves
+            else member
+            for member in all_members
         )
     obstacles = (
-        *(found for m in coordinators for found in _coordinator_obstacles(state, m)),
-        *(found for m in workers(all_members) if m.expected for found in _worker_obstacles(m)),
+        *(obstacle for member in coordinators for obstacle in _coordinator_obstacles(state, member)),
+        *(obstacle for member in workers(all_members) if member.expected for obstacle in _worker_obstacles(member)),
     )
     needed = why_needed(state)
-    notes = {m.name: note for m in workers(all_members) if m.expected and (note := _note(state, m, needed))}
+    notes = {
+        member.name: note
+        for member in workers(all_members)
+        if member.expected and (note := _note(state, member, needed))
+    }
     return GateFacts(names=names, obstacles=obstacles, pools=_pools(state, all_members), notes=notes)
 
 
 def waits_for(state: TrinoState, going: Iterable[Member]) -> str | None:
     """Describe the query that may delay these workers' shutdown beyond their grace periods."""
-    query = oldest_on(state, (m.server for m in going))
+    query = oldest_on(state, (member.server for member in going))
     if query is None or (running_s(query) or 0) < 2 * state.grace_period_s:
         return None
     return f"the shutdown waits for the tasks of {query.id} {describe_query(query)}"
 
 
-def _may_work(m: Member) -> bool:
+def _may_work(member: Member) -> bool:
     """Of two workers with one `node.id`, the coordinator may have given work to either."""
-    return m.status is ServerStatus.ACTIVE or m.rejection is Rejection.DUPLICATE_ID
+    return member.status is ServerStatus.ACTIVE or member.rejection is Rejection.DUPLICATE_ID
 
 
-def _note(state: TrinoState, m: Member, needed: str | None) -> str | None:
-    if _may_work(m):
-        return "; ".join(filter(None, (SHUTDOWN_NOTE, waits_for(state, [m]), needed)))
-    if m.status is ServerStatus.DRAINING and (query := oldest_on(state, [m.server])):
+def _note(state: TrinoState, member: Member, needed: str | None) -> str | None:
+    if _may_work(member):
+        return "; ".join(filter(None, (SHUTDOWN_NOTE, waits_for(state, [member]), needed)))
+    if member.status is ServerStatus.DRAINING and (query := oldest_on(state, [member.server])):
         return f"let it finish, because stopping its service now fails {query.id} {describe_query(query)}"
     return None
 
@@ -104,13 +110,17 @@ def must_stay(wanted: int, keep_percent: float) -> int:
 
 def _pools(state: TrinoState, all_members: Sequence[Member]) -> tuple[Pool, ...]:
     # A worker that the coordinator may list under another name must not count twice.
-    known = [m for m in workers(all_members) if m.status is not ServerStatus.UNKNOWN]
+    known = [member for member in workers(all_members) if member.status is not ServerStatus.UNKNOWN]
     # A coordinator that runs tasks joins the pool under another name, since its stop has other rules.
-    helping = {f"{m.name} as a worker": m for m in all_members if m.coordinator and m.expected and m.expected.worker}
-    pool = {m.name: m for m in known} | helping
+    helping = {
+        f"{member.name} as a worker": member
+        for member in all_members
+        if member.coordinator and member.expected and member.expected.worker
+    }
+    pool = {member.name: member for member in known} | helping
     at_least = must_stay(wanted_workers(state, known) + len(helping), state.keep_percent)
-    counted = {name: gate.Member(capacity=int(m.status is ServerStatus.ACTIVE)) for name, m in pool.items()}
-    memory = {name: _memory_member(state, m) for name, m in pool.items()}
+    counted = {name: gate.Member(capacity=int(member.status is ServerStatus.ACTIVE)) for name, member in pool.items()}
+    memory = {name: _memory_member(state, member) for name, member in pool.items()}
     return (
         Pool(rule=STAY, name="workers", members=counted, at_least=at_least, acceptable=True),
         Pool(
@@ -126,43 +136,44 @@ def _pools(state: TrinoState, all_members: Sequence[Member]) -> tuple[Pool, ...]
     )
 
 
-def _memory_member(state: TrinoState, m: Member) -> gate.Member:
-    if m.status is ServerStatus.ACTIVE and m.memory:
+def _memory_member(state: TrinoState, member: Member) -> gate.Member:
+    if member.status is ServerStatus.ACTIVE and member.memory:
         # Leaked memory is neither free capacity nor load that must move.
-        lost = leaked_bytes(state, m.memory)
+        lost = leaked_bytes(state, member.memory)
         return gate.Member(
-            capacity=max(0, m.memory.max_bytes - lost) / _MIB, load=max(0, m.memory.reserved_bytes - lost) / _MIB
+            capacity=max(0, member.memory.max_bytes - lost) / _MIB,
+            load=max(0, member.memory.reserved_bytes - lost) / _MIB,
         )
-    if m.status is ServerStatus.ACTIVE:
+    if member.status is ServerStatus.ACTIVE:
         return gate.Member(capacity=None, load=None)
     # A draining worker finishes its own load, so the others' memory must not block its stop.
     return gate.Member(capacity=0, load=0)
 
 
-def _worker_obstacles(m: Member) -> Iterator[Obstacle]:
+def _worker_obstacles(member: Member) -> Iterator[Obstacle]:
     def obstacle(rule: str, harm: str, verdict: Permission) -> Obstacle:
-        return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True, about=m.name)
-
-    if m.status is ServerStatus.DOWN:
-        if m.gets_work:  # It has just exited, or uses a different port than the inventory says.
-            yield obstacle(NO_DRAIN, m.reason, Permission.WAIT)
-    elif m.server is None or m.server.failure:
-        yield obstacle(NO_DRAIN, query_error(m.server), Permission.REFUSE)
-    elif _may_work(m) and (m.version or "").partition("-")[0] in BROKEN_SHUTDOWN:
-        harm = (
-            f"in Trino {m.version}, a shutdown fails the worker's queries (fixed in 476). Choose a time without queries"
+        return Obstacle(
+            rule, member.short_name, harm, verdict, frozenset({member.name}), acceptable=True, about=member.name
         )
+
+    if member.status is ServerStatus.DOWN:
+        if member.gets_work:  # It has just exited, or uses a different port than the inventory says.
+            yield obstacle(NO_DRAIN, member.reason, Permission.WAIT)
+    elif member.server is None or member.server.failure:
+        yield obstacle(NO_DRAIN, query_error(member.server), Permission.REFUSE)
+    elif _may_work(member) and (member.version or "").partition("-")[0] in BROKEN_SHUTDOWN:
+        harm = f"in Trino {member.version}, a shutdown fails the worker's queries (fixed in 476). Choose a time without queries"
         yield obstacle(NO_DRAIN, harm, Permission.REFUSE)
-    if m.status is ServerStatus.UNKNOWN:
-        yield obstacle(UNREAD, m.reason, Permission.UNKNOWN)
+    if member.status is ServerStatus.UNKNOWN:
+        yield obstacle(UNREAD, member.reason, Permission.UNKNOWN)
 
 
-def _coordinator_obstacles(state: TrinoState, m: Member) -> Iterator[Obstacle]:
-    if m.status in (ServerStatus.DOWN, ServerStatus.STARTING):
+def _coordinator_obstacles(state: TrinoState, member: Member) -> Iterator[Obstacle]:
+    if member.status in (ServerStatus.DOWN, ServerStatus.STARTING):
         return
 
     def obstacle(rule: str, harm: str, verdict: Permission) -> Obstacle:
-        return Obstacle(rule, m.short_name, harm, verdict, frozenset({m.name}), acceptable=True)
+        return Obstacle(rule, member.short_name, harm, verdict, frozenset({member.name}), acceptable=True)
 
     alone = "take the cluster out of its gateway first, or choose `@worker` to leave the coordinator out"
     yield obstacle(OUTAGE, f"no query can start until the coordinator is back; {alone}", Permission.REFUSE)
@@ -173,5 +184,5 @@ def _coordinator_obstacles(state: TrinoState, m: Member) -> Iterator[Obstacle]:
             RUNNING, f"{count} would fail; the oldest is {oldest.id} {describe_query(oldest)}", Permission.WAIT
         )
     elif state.queries is None or state.hidden:
-        why = state.hidden or m.reason or state.unread.get("queries", "not read")
+        why = state.hidden or member.reason or state.unread.get("queries", "not read")
         yield obstacle(RUNNING, f"it is unknown whether queries are running: {why}", Permission.UNKNOWN)

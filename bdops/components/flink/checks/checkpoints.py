@@ -174,7 +174,10 @@ def _longest_duration(checkpoints: Checkpoints) -> tuple[str, float] | None:
 
 def _duration_evidence(job: Job, checkpoints: Checkpoints) -> Iterator[str]:
     yield f"the timeout is {format_duration(checkpoints.timeout_s)}"
-    if late := next((one.late for one in (checkpoints.running, checkpoints.failed) if one and one.late), None):
+    if late := next(
+        (checkpoint.late for checkpoint in (checkpoints.running, checkpoints.failed) if checkpoint and checkpoint.late),
+        None,
+    ):
         yield f"waiting for {late}"
     if (size := _state_bytes(job) or 0) >= LARGE_STATE_BYTES:
         yield f"its state is {format_size(size)}"
@@ -220,7 +223,9 @@ def check_directory(state: FlinkState, limits: Limits) -> Verdict:
     directories = [(job, directory) for job in jobs if (directory := _directory(job))]
     problems = [unknown_job(job) for job in jobs if job.checkpoints is None]
     for job, directory in directories:
-        others = [other.name for other, its in directories if its == directory and other is not job]
+        others = [
+            other.name for other, other_directory in directories if other_directory == directory and other is not job
+        ]
         if _misses_files(job, directory):
             finding = Finding(job.name, Severity.CRITICAL, f"files of its checkpoint are missing in {directory}")
             problems.append(JobProblem(finding, [Advice("flink.directory.files_missing")]))

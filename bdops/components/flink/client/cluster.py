@@ -29,8 +29,8 @@ PROBE_TIMEOUT_S, REQUEST_TIMEOUT_S, POLL_S = 5.0, 30.0, 0.5
 
 def version_of(text: str | None) -> tuple[int, ...]:
     """Return (1, 20) for `1.20.3` or `1.20-vvr-8`, and () for an unknown version."""
-    found = re.match(r"(\d+)\.(\d+)", text or "")
-    return (int(found[1]), int(found[2])) if found else ()
+    match = re.match(r"(\d+)\.(\d+)", text or "")
+    return (int(match[1]), int(match[2])) if match else ()
 
 
 class ApplicationEnded(OperationFailed):
@@ -131,8 +131,8 @@ class FlinkCluster:
         while True:
             trouble = ""
             try:
-                if (found := probe()) is not None:
-                    return found
+                if (result := probe()) is not None:
+                    return result
                 heard = time.monotonic()
             except Unreachable as e:
                 if time.monotonic() - heard > self.settings.restart.act_timeout_s:

@@ -118,17 +118,17 @@ class Rest:
     def _json(self, answer: Response, target: str) -> Any:
         page = target.partition("?")[0]
         try:
-            told = json.loads(answer.body)
+            document = json.loads(answer.body)
         except (ValueError, RecursionError):
-            told = None
-        if isinstance(told, dict) and "errors" in told and answer.status not in (200, 202, 401, 403):
-            raise _rejected(answer.status, "\n".join(map(str, told["errors"])), page, self.where)
+            document = None
+        if isinstance(document, dict) and "errors" in document and answer.status not in (200, 202, 401, 403):
+            raise _rejected(answer.status, "\n".join(map(str, document["errors"])), page, self.where)
         if answer.status != 202:
             answer.expect(200)
-        if told is None:
+        if document is None:
             hint = "Check `rest_port` in the inventory."
             raise NotHttp(f"the response to {page} is not JSON", where=self.where, hint=hint)
-        return told
+        return document
 
 
 def unreadable_jar(jar: Path, error: OSError) -> ConfigError:
@@ -140,13 +140,13 @@ def unreadable_jar(jar: Path, error: OSError) -> ConfigError:
     )
 
 
-def _rejected(status: int, said: str, page: str, where: str) -> Rejected:
-    if status == 503 and "leader election" in said:
+def _rejected(status: int, text: str, page: str, where: str) -> Rejected:
+    if status == 503 and "leader election" in text:
         error = Rejected(NO_LEADER, where=where, hint="Find the cause with `bdops why`.")
     else:
-        plain = re.sub(r"^Internal server error\.\s*|<Exception on server side:\s*", "", said)
+        plain = re.sub(r"^Internal server error\.\s*|<Exception on server side:\s*", "", text)
         error = Rejected(f"Flink returned {status} for {page}: {root_cause(plain)}", where=where)
-    error.status, error.response_text = status, said
+    error.status, error.response_text = status, text
     return error
 
 

@@ -75,11 +75,11 @@ class YarnCluster(FlinkCluster):
 
     def jobs(self) -> tuple[Job, ...]:
         """Raises Unreachable if an application does not report its jobs, since any job may be running there."""
-        asked = {app.name: partial(self._jobs_of, app) for app in self._applications()}
-        found = read_all(asked, timeout_s=2 * request_timeout(REQUEST_TIMEOUT_S), at_once=AT_ONCE)
-        for name, why in found.unread.items():
+        tasks = {app.name: partial(self._jobs_of, app) for app in self._applications()}
+        results = read_all(tasks, timeout_s=2 * request_timeout(REQUEST_TIMEOUT_S), at_once=AT_ONCE)
+        for name, why in results.unread.items():
             raise Unreachable(f"the jobs of {name} are unknown: {why}", hint="Check it with `bdops flink status`.")
-        return tuple(job for name in asked for job in found.values[name])
+        return tuple(job for name in tasks for job in results.values[name])
 
     def _jobs_of(self, app: Application) -> list[Job]:
         with self._first([app], request_timeout(REQUEST_TIMEOUT_S)) as rest:
@@ -90,26 +90,26 @@ class YarnCluster(FlinkCluster):
 
     def _applications(self) -> list[Application]:
         """Raises ApplicationEnded if this client's application is no longer listed."""
-        found = [app for app in self._query_yarn() if self._application in (None, app.name)]
-        if self._application and not found:
+        applications = [app for app in self._query_yarn() if self._application in (None, app.name)]
+        if self._application and not applications:
             raise ApplicationEnded(
                 f"{self._application} has ended, and its jobs with it",
                 where=self.deployment.name,
                 hint="Run `bdops jobs abort`. Then see which state is available with `bdops flink job start JOB "
                 "--dry-run`.",
             )
-        return found
+        return applications
 
     def _query_yarn(self, which: str = UNFINISHED) -> list[Application]:
         errors = {}
         for instance in self._resourcemanagers:
             try:
-                found = applications_of(instance, self.settings, request_timeout(PROBE_TIMEOUT_S), which)
+                applications = applications_of(instance, self.settings, request_timeout(PROBE_TIMEOUT_S), which)
             except Unreachable as e:
                 errors[instance.host.name] = describe_error(e)
                 continue
             self._resourcemanagers = [instance, *(other for other in self._resourcemanagers if other is not instance)]
-            return found
+            return applications
         raise Unreachable(describe_yarn_errors(errors), where=self.deployment.name)
 
     @contextmanager

@@ -80,11 +80,11 @@ def _read_cluster(
     # A standby that is cut off from the leader still reports its own configuration.
     failed = []
     for instance, setup in ways_in:
-        found = _read_through(instance, setup, deployment, state, until, wanted)
-        if found.jobs is not None:
-            return found
-        failed.append(found)
-        missed = {instance.name: found.unread["jobs"]}
+        through_leader = _read_through(instance, setup, deployment, state, until, wanted)
+        if through_leader.jobs is not None:
+            return through_leader
+        failed.append(through_leader)
+        missed = {instance.name: through_leader.unread["jobs"]}
         state = replace(state, jobmanagers=_marked(state.jobmanagers or (), missed))
     return replace(failed[0], jobmanagers=jobmanagers)
 
@@ -102,12 +102,12 @@ def _cut_off(entry_point: Instance, jobmanagers: Sequence[Instance], timeout_s: 
         with Rest.of(instance, timeout_s=timeout_s) as rest:
             rest.get("/overview")
 
-    asked = {jobmanager.name: partial(ask, jobmanager) for jobmanager in jobmanagers}
-    first = read_all(asked, timeout_s=timeout_s)
+    tasks = {jobmanager.name: partial(ask, jobmanager) for jobmanager in jobmanagers}
+    first = read_all(tasks, timeout_s=timeout_s)
     if entry_point.name in first.unread:
         return {}
-    return dict.fromkeys(asked) | dict(
-        read_all({name: asked[name] for name in first.unread}, timeout_s=timeout_s).unread
+    return dict.fromkeys(tasks) | dict(
+        read_all({name: tasks[name] for name in first.unread}, timeout_s=timeout_s).unread
     )
 
 
@@ -124,7 +124,7 @@ def _read_through(
     for_gates = wanted is None or FOR_GATES in wanted
     left_s = until - time.monotonic()
     with Rest.of(entry_point, timeout_s=left_s / 2, until=until) as rest:
-        asked: dict[str, Callable[[], Any]] = {
+        tasks: dict[str, Callable[[], Any]] = {
             "jobs": partial(overview, rest),
             "taskmanagers": lambda: rest.get("/taskmanagers")["taskmanagers"],
             "stuck_results": partial(stuck_results, rest, setup),
@@ -132,68 +132,72 @@ def _read_through(
         }
         pressure = wanted is None or not for_gates
         # Read in parallel with a short timeout. These are metrics that Flink has already fetched.
-        asked |= {"jvms": partial(metrics.jvms, rest)} if pressure else {}
+        tasks |= {"jvms": partial(metrics.jvms, rest)} if pressure else {}
         up = [
-            one
-            for one in instances_with_role(deployment, JOBMANAGER)
-            if any(j.setup and j.name == one.name for j in jobmanagers)
+            other
+            for other in instances_with_role(deployment, JOBMANAGER)
+            if any(j.setup and j.name == other.name for j in jobmanagers)
         ]
-        asked |= (
+        tasks |= (
             {"cut_off": partial(_cut_off, entry_point, up, min(request_timeout(PROBE_TIMEOUT_S), left_s / 5))}
             if len(up) > 1
             else {}
         )
-        found = read_all(asked, timeout_s=left_s / 2)
-        marked = _marked(jobmanagers, found.values.get("cut_off", {}))
-        state = replace(state, jvms=found.values.get("jvms"), jobmanagers=marked)
-        jobs, now_ms = found.values.get("jobs", (None, None))
+        results = read_all(tasks, timeout_s=left_s / 2)
+        marked = _marked(jobmanagers, results.values.get("cut_off", {}))
+        state = replace(state, jvms=results.values.get("jvms"), jobmanagers=marked)
+        jobs, now_ms = results.values.get("jobs", (None, None))
         taskmanagers = None
-        if "taskmanagers" in found.values:
-            told = parse.taskmanagers(found.values["taskmanagers"], now_ms)
-            taskmanagers = _matched(told, instances_with_role(deployment, TASKMANAGER), until)
+        if "taskmanagers" in results.values:
+            registered = parse.taskmanagers(results.values["taskmanagers"], now_ms)
+            taskmanagers = _matched(registered, instances_with_role(deployment, TASKMANAGER), until)
             taskmanagers = _with_jobs(rest, taskmanagers, until) if for_gates else taskmanagers
         if jobs:
             restarts = setup.restarts if for_gates else None
             jobs = with_details(rest, jobs, now_ms, until=until, restarts=restarts, pressure=pressure)
-    leader, stuck = found.values.get("leader"), found.values.get("stuck_results")
-    unread = {name: why for name, why in found.unread.items() if name not in ("jvms", "cut_off")}  # extras
+    leader, stuck = results.values.get("leader"), results.values.get("stuck_results")
+    unread = {name: why for name, why in results.unread.items() if name not in ("jvms", "cut_off")}  # extras
     return replace(state, jobs=jobs, taskmanagers=taskmanagers, leader=leader, stuck_results=stuck, unread=unread)
 
 
 def _with_jobs(rest: Rest, taskmanagers: Sequence[TaskManager], until: float) -> tuple[TaskManager, ...]:
-    def jobs_on(one: TaskManager) -> tuple[str, ...]:
-        if one.slots is not None and one.free_slots == one.slots:
+    def jobs_on(target: TaskManager) -> tuple[str, ...]:
+        if target.slots is not None and target.free_slots == target.slots:
             return ()
-        slots = rest.get(f"/taskmanagers/{quote(one.id, safe=':')}")["allocatedSlots"]
+        slots = rest.get(f"/taskmanagers/{quote(target.id, safe=':')}")["allocatedSlots"]
         return tuple(slot["jobId"] for slot in slots)
 
-    asked = {taskmanager.id: partial(jobs_on, taskmanager) for taskmanager in taskmanagers}
-    found = read_all(asked, timeout_s=(until - time.monotonic()) / 3, at_once=AT_ONCE)
-    return tuple(replace(taskmanager, jobs=found.values.get(taskmanager.id)) for taskmanager in taskmanagers)
+    tasks = {taskmanager.id: partial(jobs_on, taskmanager) for taskmanager in taskmanagers}
+    results = read_all(tasks, timeout_s=(until - time.monotonic()) / 3, at_once=AT_ONCE)
+    return tuple(replace(taskmanager, jobs=results.values.get(taskmanager.id)) for taskmanager in taskmanagers)
 
 
-def _matched(told: Sequence[TaskManager], instances: Sequence[Instance], until: float) -> tuple[TaskManager, ...]:
+def _matched(
+    taskmanagers: Sequence[TaskManager], instances: Sequence[Instance], until: float
+) -> tuple[TaskManager, ...]:
     """Match TaskManagers to instances. DNS is used only for names that do not match literally."""
     names = {i.name: {i.host.name, i.host.address, i.settings.server_name or i.host.name} for i in instances}
-    found = with_instances(told, names, {})
-    missing = names.keys() - {one.instance for one in found}
-    if not missing or all(one.instance for one in found):
-        return found
-    open_names = {i.host.address for i in instances if i.name in missing} | {t.host for t in found if not t.instance}
-    asked = {name: partial(addresses_of, name) for name in open_names if name and not is_ip(name)}
-    return with_instances(told, names, read_all(asked, timeout_s=(until - time.monotonic()) / 4, at_once=32).values)
+    matched = with_instances(taskmanagers, names, {})
+    missing = names.keys() - {match.instance for match in matched}
+    if not missing or all(match.instance for match in matched):
+        return matched
+    open_names = {i.host.address for i in instances if i.name in missing} | {t.host for t in matched if not t.instance}
+    tasks = {name: partial(addresses_of, name) for name in open_names if name and not is_ip(name)}
+    return with_instances(
+        taskmanagers, names, read_all(tasks, timeout_s=(until - time.monotonic()) / 4, at_once=32).values
+    )
 
 
 def with_instances(
-    told: Sequence[TaskManager], names: Mapping[str, Collection[str]], addresses: Mapping[str, Collection[str]]
+    taskmanagers: Sequence[TaskManager], names: Mapping[str, Collection[str]], addresses: Mapping[str, Collection[str]]
 ) -> tuple[TaskManager, ...]:
     """Assign each TaskManager the instance whose `names` include its host, or that shares an address with it."""
     known: dict[str, str] = {}
-    for instance, its in names.items():
-        known |= {word.lower(): instance for name in its for word in (name, *addresses.get(name, ()))}
+    for instance, aliases in names.items():
+        known |= {word.lower(): instance for name in aliases for word in (name, *addresses.get(name, ()))}
 
     def instance_of(host: str) -> str | None:
-        words = [host, *addresses.get(host, ()), *(() if is_ip(host) else (host.partition(".")[0],))]
-        return next((known[word.lower()] for word in words if word.lower() in known), None)
+        identities = [host, *addresses.get(host, ()), *(() if is_ip(host) else (host.partition(".")[0],))]
+        return next((known[word.lower()] for word in identities if word.lower() in known), None)
 
-    return tuple(replace(one, instance=one.host and instance_of(one.host)) for one in told)
+    return tuple(replace(entry, instance=entry.host and instance_of(entry.host)) for entry in taskmanagers)

@@ -14,18 +14,20 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     """Return this JobManager and the TaskManagers' hosts. Raises UsageError if the servers have no fixed hosts."""
     with Rest.of(instance, timeout_s=timeout_s) as rest:
         entries = rest.get("/jobmanager/config")
-        told = parse.taskmanagers(rest.get("/taskmanagers")["taskmanagers"], None)
-    asked, values = instance.host.address, {entry["key"]: str(entry["value"]) for entry in entries}
+        taskmanagers = parse.taskmanagers(rest.get("/taskmanagers")["taskmanagers"], None)
+    address, values = instance.host.address, {entry["key"]: str(entry["value"]) for entry in entries}
     if values.get("execution.target", "").startswith(("yarn", "kubernetes")):
         raise UsageError(
             f"this Flink runs as {values['execution.target']}, so its servers have no fixed hosts",
-            where=asked,
+            where=address,
             hint="Write the inventory manually, as described in `bdops docs flink`.",
         )
     # Several TaskManagers of one host are one service.
-    hosts = sorted({reachable_address((one.host,), asked) for one in told if one.host})
+    hosts = sorted(
+        {reachable_address((taskmanager.host,), address) for taskmanager in taskmanagers if taskmanager.host}
+    )
     servers = [
-        DiscoveredServer(address=asked, roles=(JOBMANAGER,), settings={"rest_port": instance.settings.rest_port}),
+        DiscoveredServer(address=address, roles=(JOBMANAGER,), settings={"rest_port": instance.settings.rest_port}),
         *(DiscoveredServer(address=host, roles=(TASKMANAGER,)) for host in hosts),
     ]
     notes = ["Flink's jobs are not discovered. Add those that must run, with their jars, under `jobs`"]

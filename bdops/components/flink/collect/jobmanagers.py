@@ -39,10 +39,10 @@ def _is_down(error: BdopsError) -> bool:
 
 
 def read_jobmanagers(instances: Sequence[Instance], *, timeout_s: float) -> tuple[JobManager, ...]:
-    asked = {i.name: partial(read_jobmanager, i.name, partial(Rest.of, i, timeout_s=timeout_s)) for i in instances}
-    found = read_all(asked, timeout_s=timeout_s)
+    tasks = {i.name: partial(read_jobmanager, i.name, partial(Rest.of, i, timeout_s=timeout_s)) for i in instances}
+    results = read_all(tasks, timeout_s=timeout_s)
     return tuple(
-        found.values.get(name)
-        or JobManager(name=name, answers=False if name in found.late else None, error=found.unread[name])
-        for name in asked
+        results.values.get(name)
+        or JobManager(name=name, answers=False if name in results.late else None, error=results.unread[name])
+        for name in tasks
     )

@@ -24,15 +24,15 @@ PRESSED_TASKS = 3
 
 def overview(rest: Rest) -> tuple[tuple[Job, ...], float | None]:
     """Return all jobs without details, and the JobManager's clock if they show it. Raises BdopsError."""
-    told = rest.get("/jobs/overview")["jobs"]
-    now_ms = parse.clock_ms(told)
-    return tuple(parse.job(one, now_ms or time.time() * 1000) for one in told), now_ms
+    entries = rest.get("/jobs/overview")["jobs"]
+    now_ms = parse.clock_ms(entries)
+    return tuple(parse.job(entry, now_ms or time.time() * 1000) for entry in entries), now_ms
 
 
 def stuck_results(rest: Rest, setup: Setup) -> tuple[str, ...]:
     """See FlinkState. Raises BdopsError."""
-    told = rest.find("/applications/overview") if setup.ha != "none" else None
-    return parse.stuck_results(told) if told else ()
+    response = rest.find("/applications/overview") if setup.ha != "none" else None
+    return parse.stuck_results(response) if response else ()
 
 
 def with_details(
@@ -58,72 +58,76 @@ def with_details(
             job = parse.with_config(job, rest.get(f"/jobs/{job.id}/config"), restarts_by_default=restarts)
         if pressure and job.all_tasks_running and not job.batch:
             wait_until = min(began + METRICS_WAIT_S, (began + until) / 2)
-            if told := _with_metrics(rest, job.id, wait_until):
-                pages[job.id] = told
-                job = replace(job, pressure=_pressure(rest, job.id, told), vertices=metrics.vertices(told))
+            if response := _with_metrics(rest, job.id, wait_until):
+                pages[job.id] = response
+                job = replace(job, pressure=_pressure(rest, job.id, response), vertices=metrics.vertices(response))
         return job
 
-    asked = {job.id: partial(details, job) for job in jobs if not job.ended or job.id in failed}
-    found = read_all(asked, timeout_s=until - began, at_once=AT_ONCE)
+    tasks = {job.id: partial(details, job) for job in jobs if not job.ended or job.id in failed}
+    results = read_all(tasks, timeout_s=until - began, at_once=AT_ONCE)
     # Read last with a short timeout, since no alert needs these.
-    more = {id: partial(metrics.measured, rest, job, pages[id]) for id, job in found.values.items() if job.vertices}
+    more = {id: partial(metrics.measured, rest, job, pages[id]) for id, job in results.values.items() if job.vertices}
     more_s = min(metrics.REQUEST_TIMEOUT_S, (until - time.monotonic()) / 2)
-    known = {**found.values, **(read_all(more, timeout_s=more_s, at_once=AT_ONCE).values if more_s > 0 else {})}
-    return tuple(known.get(job.id) or replace(job, unread=found.unread.get(job.id)) for job in jobs)
+    known = {**results.values, **(read_all(more, timeout_s=more_s, at_once=AT_ONCE).values if more_s > 0 else {})}
+    return tuple(known.get(job.id) or replace(job, unread=results.unread.get(job.id)) for job in jobs)
 
 
 def checkpoints_of(rest: Rest, id: str, now_ms: float) -> Checkpoints:
     """Raises BdopsError, also for an unknown job."""
     try:
-        config, told = rest.get(f"/jobs/{id}/checkpoints/config"), rest.get(f"/jobs/{id}/checkpoints")
+        config, statistics = rest.get(f"/jobs/{id}/checkpoints/config"), rest.get(f"/jobs/{id}/checkpoints")
     except Rejected as e:
         if (
             e.status == 404 and "enabled" in e.response_text
         ):  # "Checkpointing is not enabled", "... has not been enabled"
             return Checkpoints()
         raise
-    return parse.checkpoints(config, told, now_ms)
+    return parse.checkpoints(config, statistics, now_ms)
 
 
-def _with_late(rest: Rest, id: str, found: Checkpoints) -> Checkpoints:
+def _with_late(rest: Rest, id: str, checkpoints: Checkpoints) -> Checkpoints:
     """Add the task that delays the current or last checkpoint. Flink keeps the details of only a few."""
-    failed, running = found.failed, found.running
+    failed, running = checkpoints.failed, checkpoints.running
     if rest.is_overloaded:
-        return found
+        return checkpoints
     with suppress(BdopsError, KeyError, TypeError):
-        if failed and "expired" in (failed.error or "") and not (found.completed and found.completed.id > failed.id):
-            found = replace(found, failed=_read_late_task(rest, id, failed))
+        if (
+            failed
+            and "expired" in (failed.error or "")
+            and not (checkpoints.completed and checkpoints.completed.id > failed.id)
+        ):
+            checkpoints = replace(checkpoints, failed=_read_late_task(rest, id, failed))
         elif running and running.age_s >= LATE_S:
-            found = replace(found, running=_read_late_task(rest, id, running))
-        if found.saving and found.saving.age_s >= LATE_S:
-            found = replace(found, saving=_read_late_task(rest, id, found.saving))
-    return found
+            checkpoints = replace(checkpoints, running=_read_late_task(rest, id, running))
+        if checkpoints.saving and checkpoints.saving.age_s >= LATE_S:
+            checkpoints = replace(checkpoints, saving=_read_late_task(rest, id, checkpoints.saving))
+    return checkpoints
 
 
-def _read_late_task(rest: Rest, id: str, one: Checkpoint) -> Checkpoint:
-    told = rest.get(f"/jobs/{id}/checkpoints/details/{one.id}")
-    return replace(one, late=parse.late_task(told, rest.get(f"/jobs/{id}")))
+def _read_late_task(rest: Rest, id: str, checkpoint: Checkpoint) -> Checkpoint:
+    response = rest.get(f"/jobs/{id}/checkpoints/details/{checkpoint.id}")
+    return replace(checkpoint, late=parse.late_task(response, rest.get(f"/jobs/{id}")))
 
 
 def _with_metrics(rest: Rest, id: str, wait_until: float) -> parse.Json | None:
     """Return `/jobs/ID`, or None if its metrics are not available in time."""
-    told: parse.Json
-    while not parse.has_metrics(told := rest.get(f"/jobs/{id}")):
+    response: parse.Json
+    while not parse.has_metrics(response := rest.get(f"/jobs/{id}")):
         if time.monotonic() > wait_until:
             return None
         time.sleep(POLL_S)
-    return told
+    return response
 
 
-def _pressure(rest: Rest, id: str, told: parse.Json) -> Pressure | None:
+def _pressure(rest: Rest, id: str, response: parse.Json) -> Pressure | None:
     """Return the backpressure for `/jobs/ID`, or None if a task does not report it."""
-    vertices = [v for v in told["vertices"] if v["status"] == "RUNNING"]
+    vertices = [v for v in response["vertices"] if v["status"] == "RUNNING"]
     # For versions without the accumulated time, the task's age is an upper bound.
     held = {
         v["id"]: s if (s := parse.spent_s(v, "backpressured")) is not None else v["duration"] / 1000 for v in vertices
     }
     busy = {parse.task_name(v): s for v in vertices if (s := parse.spent_s(v, "busy"))}
-    found = Pressure()
+    pressure = Pressure()
     for vertex in sorted((v for v in vertices if held[v["id"]] >= 1), key=lambda v: -held[v["id"]])[:PRESSED_TASKS]:
         try:
             percent = parse.pressure_percent(rest.get(f"/jobs/{id}/vertices/{vertex['id']}/backpressure"))
@@ -131,7 +135,9 @@ def _pressure(rest: Rest, id: str, told: parse.Json) -> Pressure | None:
             return None
         if percent is None:
             return None
-        if percent > found.percent:
+        if percent > pressure.percent:
             busiest = max(busy, key=busy.__getitem__, default=None)
-            found = Pressure(percent=percent, held_s=held[vertex["id"]], task=parse.task_name(vertex), busiest=busiest)
-    return found
+            pressure = Pressure(
+                percent=percent, held_s=held[vertex["id"]], task=parse.task_name(vertex), busiest=busiest
+            )
+    return pressure

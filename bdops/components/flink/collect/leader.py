@@ -15,8 +15,8 @@ ZNODES = ("leader/dispatcher/connection_info", "leader/dispatcher_lock")
 
 def leader_of(jobmanagers: Sequence[JobManager], *, timeout_s: float) -> str:
     """Return the leader's instance name. Raises StateUnknown."""
-    told = {jobmanager.setup.rpc_address: jobmanager for jobmanager in jobmanagers if jobmanager.setup}
-    setup = next((one.setup for one in told.values()), None)
+    by_address = {jobmanager.setup.rpc_address: jobmanager for jobmanager in jobmanagers if jobmanager.setup}
+    setup = next((candidate.setup for candidate in by_address.values()), None)
     if setup is None:
         raise StateUnknown("no JobManager reports its configuration")
     if len(jobmanagers) == 1:
@@ -24,15 +24,15 @@ def leader_of(jobmanagers: Sequence[JobManager], *, timeout_s: float) -> str:
     if setup.ha != "zookeeper" or setup.ha_place is None:
         raise StateUnknown("bdops can find the leader only in ZooKeeper, which this cluster does not use")
     address = address_in(_znode(setup.ha_place, timeout_s))
-    if address not in told:
+    if address not in by_address:
         raise StateUnknown(f"the leader is {address or 'not named'}, which is not a responding JobManager")
-    return told[address].name
+    return by_address[address].name
 
 
 def address_in(data: bytes) -> str | None:
     """Return `node1:6123` from a znode that contains `pekko.tcp://flink@node1:6123/user/rpc/dispatcher_0`."""
-    found = re.search(rb"://flink@([\w.:\[\]-]+:\d+)/", data)
-    return found[1].decode() if found else None
+    match = re.search(rb"://flink@([\w.:\[\]-]+:\d+)/", data)
+    return match[1].decode() if match else None
 
 
 def _znode(place: str, timeout_s: float) -> bytes:

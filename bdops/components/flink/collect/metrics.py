@@ -35,20 +35,22 @@ def vertices(details: parse.Json) -> tuple[Vertex, ...] | None:
 
 def measured(rest: Rest, job: Job, details: parse.Json) -> Job:
     """Add detailed metrics for up to two tasks: the busiest, and the first that may wait for event time."""
-    found = _running(details)
-    worked = {told["id"]: parse.spent_s(told, "busy") or 0 for told in details["vertices"] if told["id"] in found}
-    busy = [key for key, one in found.items() if worked[key] * one.parallelism > BUSY_SHARE * one.running_s]
-    timed = [key for key, one in found.items() if _EVENT_TIME.search(one.name) or (one.feeds and _emits_nothing(one))]
+    running = _running(details)
+    worked = {entry["id"]: parse.spent_s(entry, "busy") or 0 for entry in details["vertices"] if entry["id"] in running}
+    busy = [key for key, task in running.items() if worked[key] * task.parallelism > BUSY_SHARE * task.running_s]
+    timed = [
+        key for key, task in running.items() if _EVENT_TIME.search(task.name) or (task.feeds and _emits_nothing(task))
+    ]
     for key in dict.fromkeys((*sorted(busy, key=worked.__getitem__)[-1:], *timed[:1])):
         spans = _spans(rest, f"/jobs/{job.id}/vertices/{key}/subtasks/metrics", BUSY, WATERMARK)
-        found[key] = _with_spans(found[key], spans, details.get("now"), timed=key in timed)
-    return replace(job, vertices=tuple(found.values()))
+        running[key] = _with_spans(running[key], spans, details.get("now"), timed=key in timed)
+    return replace(job, vertices=tuple(running.values()))
 
 
 def _running(details: parse.Json) -> dict[str, Vertex]:
     plan = details.get("plan")
     nodes = plan.get("nodes") or () if isinstance(plan, dict) else ()
-    feeding = {one["id"] for node in nodes for one in node.get("inputs") or ()}
+    feeding = {edge["id"] for node in nodes for edge in node.get("inputs") or ()}
     return {v["id"]: _vertex(v, feeds=v["id"] in feeding) for v in details["vertices"] if v["status"] == "RUNNING"}
 
 
@@ -56,13 +58,13 @@ def _emits_nothing(vertex: Vertex) -> bool:
     return bool(vertex.read) and vertex.written == 0
 
 
-def _vertex(told: parse.Json, *, feeds: bool) -> Vertex:
+def _vertex(entry: parse.Json, *, feeds: bool) -> Vertex:
     return Vertex(
-        name=parse.task_name(told),
-        parallelism=told["parallelism"],
-        running_s=max(0, told["duration"]) / 1000,
-        read=told["metrics"].get("read-records"),
-        written=told["metrics"].get("write-records"),
+        name=parse.task_name(entry),
+        parallelism=entry["parallelism"],
+        running_s=max(0, entry["duration"]) / 1000,
+        read=entry["metrics"].get("read-records"),
+        written=entry["metrics"].get("write-records"),
         feeds=feeds,
     )
 
@@ -94,7 +96,7 @@ def _spans(rest: Rest, page: str, *names: str) -> dict[str, Span]:
     if rest.is_overloaded:
         return {}
     with suppress(BdopsError, KeyError, TypeError, ValueError):
-        told = rest.get(f"{page}?get={','.join(names)}&agg=min,max")
-        found = {one["id"]: Span(least=float(one["min"]), most=float(one["max"])) for one in told}
-        return {name: span for name, span in found.items() if math.isfinite(span.least + span.most)}
+        response = rest.get(f"{page}?get={','.join(names)}&agg=min,max")
+        spans = {entry["id"]: Span(least=float(entry["min"]), most=float(entry["max"])) for entry in response}
+        return {name: span for name, span in spans.items() if math.isfinite(span.least + span.most)}
     return {}

@@ -41,7 +41,7 @@ _UNITS_S = {"": 0.001, "ms": 0.001, "milli": 0.001, "s": 1, "sec": 1, "second": 
 
 def root_cause(stack: str) -> str:
     """Return the root cause in a Java stack trace, such as `IOException: disk full`, or else its first line."""
-    return shown(_messages(stack)[-1] or "no reason given")
+    return shorten(_messages(stack)[-1] or "no reason given")
 
 
 def _messages(stack: str) -> list[str]:
@@ -112,9 +112,9 @@ def setup(entries: Sequence[Json], features: Json) -> Setup:
 
 def _seconds(text: str | None) -> float | None:
     """Parse a duration in Flink's configuration, such as `2 s` or `10000`."""
-    found = re.fullmatch(r"(\d+)\s*([a-z]*)", (text or "").strip().lower())
-    unit = found and (_UNITS_S.get(found[2]) or _UNITS_S.get(found[2].removesuffix("s")))
-    return int(found[1]) * unit if found and unit else None
+    match = re.fullmatch(r"(\d+)\s*([a-z]*)", (text or "").strip().lower())
+    unit = match and (_UNITS_S.get(match[2]) or _UNITS_S.get(match[2].removesuffix("s")))
+    return int(match[1]) * unit if match and unit else None
 
 
 def clock_ms(overview: Sequence[Json]) -> float | None:
@@ -126,17 +126,17 @@ def _age_s(at_ms: float, now_ms: float) -> float:
     return round(max(0.0, now_ms - at_ms) / 1000, 3)
 
 
-def job(told: Json, now_ms: float) -> Job:
+def job(entry: Json, now_ms: float) -> Job:
     """Parse an entry of `/jobs/overview`."""
-    tasks = told.get("tasks", {})
+    tasks = entry.get("tasks", {})
     return Job(
-        id=told["jid"],
-        name=told["name"],
-        state=told["state"],
-        batch=told.get("jobType") == "BATCH",
-        says_streaming=told.get("jobType") == "STREAMING",
-        age_s=_age_s(told["start-time"], now_ms),
-        in_state_s=_age_s(told.get("last-modification", told["start-time"]), now_ms),
+        id=entry["jid"],
+        name=entry["name"],
+        state=entry["state"],
+        batch=entry.get("jobType") == "BATCH",
+        says_streaming=entry.get("jobType") == "STREAMING",
+        age_s=_age_s(entry["start-time"], now_ms),
+        in_state_s=_age_s(entry.get("last-modification", entry["start-time"]), now_ms),
         tasks=tasks.get("total", 0),
         tasks_running=tasks.get("running", 0),
         tasks_finished=tasks.get("finished", 0),
@@ -153,28 +153,30 @@ def looks_like_batch(job: Job) -> bool:
     return unsaved and job.state == "RUNNING" and job.tasks_created > 0 < job.tasks_running + job.tasks_finished
 
 
-def taskmanagers(told: Sequence[Json], now_ms: float | None) -> tuple[TaskManager, ...]:
+def taskmanagers(entries: Sequence[Json], now_ms: float | None) -> tuple[TaskManager, ...]:
     """Parse `/taskmanagers`. `timeSinceLastHeartbeat` is a timestamp. Without a clock, the newest one counts as now."""
-    beats = {one["id"]: at for one in told if (at := one.get("timeSinceLastHeartbeat", 0)) > 10**12}
+    beats = {entry["id"]: at for entry in entries if (at := entry.get("timeSinceLastHeartbeat", 0)) > 10**12}
     now_ms = now_ms or max(beats.values(), default=0)
     return tuple(
         TaskManager(
-            id=one["id"],
-            host=found[1].strip("[]") if (found := re.search(r"@(.+):\d+/", one.get("path", ""))) else None,
-            slots=one.get("slotsNumber"),
-            free_slots=one.get("freeSlots"),
-            silent_s=_age_s(beats[one["id"]], now_ms) if one["id"] in beats else None,
+            id=entry["id"],
+            host=match[1].strip("[]") if (match := re.search(r"@(.+):\d+/", entry.get("path", ""))) else None,
+            slots=entry.get("slotsNumber"),
+            free_slots=entry.get("freeSlots"),
+            silent_s=_age_s(beats[entry["id"]], now_ms) if entry["id"] in beats else None,
         )
-        for one in told
+        for entry in entries
     )
 
 
-def checkpoints(config: Json, told: Json, now_ms: float) -> Checkpoints:
+def checkpoints(config: Json, statistics: Json, now_ms: float) -> Checkpoints:
     """Of `/jobs/ID/checkpoints/config` and `/jobs/ID/checkpoints`."""
-    latest = {kind: _checkpoint(one, now_ms) for kind, one in told["latest"].items() if one}
-    in_hand = [_checkpoint(one, now_ms) for one in told.get("history", ()) if one["status"] == "IN_PROGRESS"]
-    oldest = {one.is_savepoint: one for one in in_hand}
-    kept, counts = config.get("externalization") or {}, told.get("counts") or {}
+    latest = {kind: _checkpoint(entry, now_ms) for kind, entry in statistics["latest"].items() if entry}
+    in_hand = [
+        _checkpoint(entry, now_ms) for entry in statistics.get("history", ()) if entry["status"] == "IN_PROGRESS"
+    ]
+    oldest = {entry.is_savepoint: entry for entry in in_hand}
+    kept, counts = config.get("externalization") or {}, statistics.get("counts") or {}
     return Checkpoints(
         interval_s=config["interval"] / 1000 if 0 < config["interval"] < NEVER_MS else None,
         timeout_s=config["timeout"] / 1000,
@@ -191,18 +193,18 @@ def checkpoints(config: Json, told: Json, now_ms: float) -> Checkpoints:
     )
 
 
-def _checkpoint(told: Json, now_ms: float) -> Checkpoint:
-    path = told.get("external_path")
-    usable = path and not path.startswith("<") and not told.get("discarded")  # <checkpoint-not-externally-addressable>
+def _checkpoint(entry: Json, now_ms: float) -> Checkpoint:
+    path = entry.get("external_path")
+    usable = path and not path.startswith("<") and not entry.get("discarded")  # <checkpoint-not-externally-addressable>
     return Checkpoint(
-        id=told["id"],
-        age_s=_age_s(told.get("restore_timestamp") or told["trigger_timestamp"], now_ms),
-        took_s=told["end_to_end_duration"] / 1000 if "end_to_end_duration" in told else None,
-        size_bytes=told.get("state_size"),
+        id=entry["id"],
+        age_s=_age_s(entry.get("restore_timestamp") or entry["trigger_timestamp"], now_ms),
+        took_s=entry["end_to_end_duration"] / 1000 if "end_to_end_duration" in entry else None,
+        size_bytes=entry.get("state_size"),
         path=path if usable else None,
-        is_savepoint=told["is_savepoint"],
-        final=told.get("checkpoint_type") == "SYNC_SAVEPOINT",
-        error=told.get("failure_message"),
+        is_savepoint=entry["is_savepoint"],
+        final=entry.get("checkpoint_type") == "SYNC_SAVEPOINT",
+        error=entry.get("failure_message"),
     )
 
 
@@ -214,45 +216,47 @@ def task_name(vertex: Json) -> str:
 def late_task(checkpoint: Json, details: Json) -> str | None:
     """Find the first late task in `/jobs/ID/checkpoints/details/N`. Downstream tasks only wait for it."""
     for vertex in details["vertices"]:
-        told = checkpoint["tasks"].get(vertex["id"])
-        if told and (late := told["num_subtasks"] - told["num_acknowledged_subtasks"]) > 0:
-            return f"{late} of {told['num_subtasks']} subtasks of {task_name(vertex)}"
+        progress = checkpoint["tasks"].get(vertex["id"])
+        if progress and (late := progress["num_subtasks"] - progress["num_acknowledged_subtasks"]) > 0:
+            return f"{late} of {progress['num_subtasks']} subtasks of {task_name(vertex)}"
     return None
 
 
-def failures(told: Json, now_ms: float) -> tuple[Failure, ...]:
+def failures(response: Json, now_ms: float) -> tuple[Failure, ...]:
     """Parse `/jobs/ID/exceptions`, newest first. Before 1.13, it has only the last exception."""
     last = (
-        [{"timestamp": told["timestamp"], "stacktrace": told["root-exception"]}] if told.get("root-exception") else []
+        [{"timestamp": response["timestamp"], "stacktrace": response["root-exception"]}]
+        if response.get("root-exception")
+        else []
     )
     return tuple(
         Failure(
-            age_s=_age_s(one["timestamp"], now_ms),
-            cause=root_cause(one["stacktrace"]),
-            outer=outer_messages(one["stacktrace"]),
-            task=re.sub(r" - execution #\d+$", "", one.get("taskName") or "") or None,
-            taskmanager=one.get("taskManagerId"),
-            planned=SHUTTING_DOWN in one["stacktrace"],
-            thrown_at=thrown_at(one["stacktrace"]),
-            calls=_calls(one["stacktrace"]),
+            age_s=_age_s(item["timestamp"], now_ms),
+            cause=root_cause(item["stacktrace"]),
+            outer=outer_messages(item["stacktrace"]),
+            task=re.sub(r" - execution #\d+$", "", item.get("taskName") or "") or None,
+            taskmanager=item.get("taskManagerId"),
+            planned=SHUTTING_DOWN in item["stacktrace"],
+            thrown_at=thrown_at(item["stacktrace"]),
+            calls=_calls(item["stacktrace"]),
         )
-        for one in told.get("exceptionHistory", {}).get("entries", last)
+        for item in response.get("exceptionHistory", {}).get("entries", last)
     )
 
 
 def _calls(stack: str) -> tuple[str, ...]:
-    every = [
+    all_calls = [
         call
         for call in dict.fromkeys(trace_frames(parse_trace(stack.splitlines())))
         if not call.startswith(("java.", "jdk."))
     ]
-    return tuple(dict.fromkeys((*every[:CALLS_KEPT], *every[-CALLS_KEPT:])))
+    return tuple(dict.fromkeys((*all_calls[:CALLS_KEPT], *all_calls[-CALLS_KEPT:])))
 
 
 def spent_s(vertex: Json, on: str) -> float | None:
     """Return a task's average `backpressured` or `busy` time per subtask, or None before 1.16."""
-    told = vertex["metrics"].get(f"accumulated-{on}-time")
-    return told / 1000 / max(1, vertex["parallelism"]) if isinstance(told, int | float) and told >= 0 else None
+    time_ms = vertex["metrics"].get(f"accumulated-{on}-time")
+    return time_ms / 1000 / max(1, vertex["parallelism"]) if isinstance(time_ms, int | float) and time_ms >= 0 else None
 
 
 def has_metrics(details: Json) -> bool:
@@ -260,17 +264,17 @@ def has_metrics(details: Json) -> bool:
     return all(v["metrics"].get("write-records-complete") for v in details["vertices"] if v["status"] == "RUNNING")
 
 
-def pressure_percent(told: Json) -> float | None:
+def pressure_percent(response: Json) -> float | None:
     """Return the highest subtask value in `/jobs/ID/vertices/ID/backpressure`."""
-    return max((round(100 * one["ratio"], 1) for one in told.get("subtasks") or ()), default=None)
+    return max((round(100 * subtask["ratio"], 1) for subtask in response.get("subtasks") or ()), default=None)
 
 
-def with_config(job: Job, told: Json, *, restarts_by_default: bool) -> Job:
+def with_config(job: Job, response: Json, *, restarts_by_default: bool) -> Job:
     """Add the settings from `/jobs/ID/config` to a job."""
-    config = told.get("execution-config", {})
+    config = response.get("execution-config", {})
     strategy = config.get("restart-strategy") or "Cluster level"
     restarts = restarts_by_default if strategy.startswith("Cluster level") else "deactivated" not in strategy
-    return replace(job, restarts=restarts, parallelism=job_parallelism(told))
+    return replace(job, restarts=restarts, parallelism=job_parallelism(response))
 
 
 def job_parallelism(config: Json) -> int | None:
@@ -278,12 +282,12 @@ def job_parallelism(config: Json) -> int | None:
     return max(0, config.get("execution-config", {}).get("job-parallelism", 0)) or None
 
 
-def stuck_results(told: Json) -> tuple[str, ...]:
+def stuck_results(response: Json) -> tuple[str, ...]:
     """Find jobs in `/applications/overview` that failed before they ran, unnoticed by their application."""
     return tuple(
-        one["id"]
-        for one in told["applications"]
-        if one["status"] == "RUNNING"
-        and one["name"].startswith("SingleJobApplication")
-        and one["jobs"] == {"FAILED": 1}
+        application["id"]
+        for application in response["applications"]
+        if application["status"] == "RUNNING"
+        and application["name"].startswith("SingleJobApplication")
+        and application["jobs"] == {"FAILED": 1}
     )

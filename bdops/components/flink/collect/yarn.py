@@ -14,7 +14,7 @@ from bdops.collect.parallel import describe_error, read_all
 from bdops.components.flink.client.rest import Rest
 from bdops.components.flink.collect.jobmanagers import instances_with_role, read_jobmanager
 from bdops.components.flink.collect.jobs import overview, stuck_results, with_details
-from bdops.components.flink.collect.parse import shown
+from bdops.components.flink.collect.parse import shorten
 from bdops.components.flink.settings import RESOURCEMANAGER, Settings
 from bdops.components.flink.state import FlinkState, Job, JobManager
 from bdops.core.model import Deployment, Instance, Tls
@@ -43,14 +43,14 @@ class Application:
         return tuple(filter(None, (self.own, self.proxy)))
 
 
-def applications(told: Mapping[str, Any], pattern: str, scheme: str) -> Iterator[Application]:
+def applications(response: Mapping[str, Any], pattern: str, scheme: str) -> Iterator[Application]:
     """Return the applications in a response whose name matches `pattern`. `scheme` is for their own ports."""
-    for app in (told["apps"] or {}).get("app", ()):
+    for app in (response["apps"] or {}).get("app", ()):
         if not fnmatchcase(app["name"], pattern):
             continue
         name = f"{app['name']} ({app['id']})"
         if app["state"] != "RUNNING":
-            why = shown(" ".join((app.get("diagnostics") or "no reason given").split()))
+            why = shorten(" ".join((app.get("diagnostics") or "no reason given").split()))
             yield Application(name=name, waits=f"it waits in YARN: {why}")
             continue
         own = app.get("amRPCAddress") or ""  # Flink registers its REST port there
@@ -63,8 +63,8 @@ def applications_of(
 ) -> list[Application]:
     """Raises BdopsError, also for a standby, which responds with a redirect."""
     with Rest.of(resourcemanager, timeout_s=timeout_s) as rest:
-        told = rest.get(f"{APPLICATIONS}&{which}&user.name={quote(settings.yarn_user)}")
-    return list(applications(told, settings.applications, "https" if settings.tls else "http"))
+        response = rest.get(f"{APPLICATIONS}&{which}&user.name={quote(settings.yarn_user)}")
+    return list(applications(response, settings.applications, "https" if settings.tls else "http"))
 
 
 def read_applications(
@@ -76,22 +76,26 @@ def read_applications(
     """
     settings: Settings = deployment.settings
     resourcemanagers = instances_with_role(deployment, RESOURCEMANAGER)
-    found = _query_yarn(resourcemanagers, settings, (until - time.monotonic()) / 3)
-    if isinstance(found, str):
-        return replace(state, unread=dict.fromkeys(("jobmanagers", "jobs", "stuck_results"), found))
+    listing = _query_yarn(resourcemanagers, settings, (until - time.monotonic()) / 3)
+    if isinstance(listing, str):
+        return replace(state, unread=dict.fromkeys(("jobmanagers", "jobs", "stuck_results"), listing))
     ask = partial(_read, settings, resourcemanagers, until=until - 0.2, gates=gates, pressure=pressure)
-    read = read_all({app.name: partial(ask, app) for app in found}, timeout_s=until - time.monotonic(), at_once=AT_ONCE)
-    told = [
+    read = read_all(
+        {app.name: partial(ask, app) for app in listing}, timeout_s=until - time.monotonic(), at_once=AT_ONCE
+    )
+    reports = [
         read.values.get(app.name)
         or _ApplicationReport(JobManager(name=app.name, answers=None, error=read.unread[app.name]))
-        for app in found
+        for app in listing
     ]
     return replace(
         state,
-        jobmanagers=tuple(one.jobmanager for one in told),
-        jobs=tuple(job for one in told for job in one.jobs or ()),
-        stuck_results=tuple(id for one in told for id in one.stuck_results),
-        unread={f"jobs/{one.jobmanager.name}": one.jobmanager.error or "" for one in told if one.jobs is None},
+        jobmanagers=tuple(report.jobmanager for report in reports),
+        jobs=tuple(job for report in reports for job in report.jobs or ()),
+        stuck_results=tuple(id for report in reports for id in report.stuck_results),
+        unread={
+            f"jobs/{report.jobmanager.name}": report.jobmanager.error or "" for report in reports if report.jobs is None
+        },
     )
 
 
@@ -104,9 +108,9 @@ class _ApplicationReport:
 
 def _query_yarn(instances: Sequence[Instance], settings: Settings, timeout_s: float) -> list[Application] | str:
     """Return the applications, or the error if no ResourceManager lists them."""
-    asked = {i.host.name: partial(applications_of, i, settings, timeout_s) for i in instances}
-    found = read_all(asked, timeout_s=timeout_s)
-    return next(iter(found.values.values()), describe_yarn_errors(found.unread))
+    tasks = {i.host.name: partial(applications_of, i, settings, timeout_s) for i in instances}
+    results = read_all(tasks, timeout_s=timeout_s)
+    return next(iter(results.values.values()), describe_yarn_errors(results.unread))
 
 
 def describe_yarn_errors(errors: Mapping[str, str]) -> str:
@@ -124,31 +128,31 @@ def _read(
 ) -> _ApplicationReport:
     if app.waits:
         return _ApplicationReport(JobManager(name=app.name, answers=False, error=app.waits), ())
-    found = JobManager(name=app.name, answers=None, error=NO_ADDRESS)
+    jobmanager = JobManager(name=app.name, answers=None, error=NO_ADDRESS)
     shut = None if app.own else NO_ADDRESS
     for url in app.urls:
         way = partial(connect, url, settings, resourcemanagers, until=until)
         patience_s = until - time.monotonic()
         if url != app.urls[-1]:
             patience_s = min(patience_s / 3, request_timeout(OWN_PORT_FOR_GATES_S) if gates else OWN_PORT_S)
-        found = read_jobmanager(app.name, partial(way, timeout_s=patience_s))
-        if found.setup is None:
-            if found.answers:  # It reports a leader election.
+        jobmanager = read_jobmanager(app.name, partial(way, timeout_s=patience_s))
+        if jobmanager.setup is None:
+            if jobmanager.answers:  # It reports a leader election.
                 break
-            shut = found.error
+            shut = jobmanager.error
             continue
-        restarts = found.setup.restarts if gates else None
+        restarts = jobmanager.setup.restarts if gates else None
         try:
             with way(timeout_s=until - time.monotonic()) as rest:
-                stuck = stuck_results(rest, found.setup)
+                stuck = stuck_results(rest, jobmanager.setup)
                 jobs = with_details(rest, *overview(rest), until=until, restarts=restarts, pressure=pressure)
         except BdopsError as e:
-            return _ApplicationReport(replace(found, error=describe_error(e)))
+            return _ApplicationReport(replace(jobmanager, error=describe_error(e)))
         return _ApplicationReport(
-            replace(found, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck
+            replace(jobmanager, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck
         )
     # YARN reports it as running, so this machine may just be unable to reach it.
-    return _ApplicationReport(replace(found, answers=found.answers or None))
+    return _ApplicationReport(replace(jobmanager, answers=jobmanager.answers or None))
 
 
 def connect(

@@ -91,7 +91,7 @@ def _cancel(lab: Lab, id: str) -> None:
 
 
 def _busy_host(lab: Lab, target: str | None) -> str:
-    busiest = min(facts.working_taskmanagers(state_of(lab)), key=lambda one: one.free_slots or 0)
+    busiest = min(facts.working_taskmanagers(state_of(lab)), key=lambda candidate: candidate.free_slots or 0)
     return lab.host_of(target, facts.short_name(busiest.instance or "node3").partition("/")[0])
 
 

@@ -180,8 +180,8 @@ def submit(lab: Lab, args: Sequence[str], parallelism: int = PARALLELISM, savepo
     """Submit the lab's job without bdops, and return its ID."""
     with rest(lab, timeout_s=120) as jobmanager:
         jar = jobmanager.upload(job_jar(lab), "counting.jar")
-        asked = {"programArgsList": args, "parallelism": parallelism, "savepointPath": savepoint}
-        id: str = jobmanager.call("POST", f"/jars/{jar}/run", asked)["jobid"]
+        request = {"programArgsList": args, "parallelism": parallelism, "savepointPath": savepoint}
+        id: str = jobmanager.call("POST", f"/jars/{jar}/run", request)["jobid"]
         jobmanager.call("DELETE", f"/jars/{jar}")
     return id
 

@@ -24,7 +24,7 @@ def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[T
     That way, jobs move to restarted TaskManagers, and the leader changes only once. YARN's servers are skipped.
     """
     serving = facts.serving(state)
-    found = []
+    ordered = []
     for server in sorted(
         (s for s in state.expected if s.name in instances and s.name in serving), key=lambda s: s.name
     ):
@@ -37,7 +37,7 @@ def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[T
             rank, note = (5, "it leads") if leads else (4, "a standby" if state.leader else "it may lead")
         else:
             rank, note = (3, f"runs {format_list((job.name for job in hit), 3)}") if hit else (2, "it is idle")
-        found.append(
+        ordered.append(
             Target(
                 name=name,
                 instance=name,
@@ -49,26 +49,28 @@ def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[T
                 note=note,
             )
         )
-    return tuple(found)
+    return tuple(ordered)
 
 
 def consequences(state: FlinkState, instances: Collection[str], verb: str) -> tuple[str, ...]:
     if verb == "start":
         return ()
-    said = []
+    effects = []
     jobs = facts.live_jobs(state)
     if moving := gates.affected_jobs(state, gates.up(state, TASKMANAGER).intersection(instances)):
-        said.append(
+        effects.append(
             f"{plural(len(moving), 'job')} ({format_list((job.name for job in moving), 4)}) will restart from a new "
             "checkpoint, once for each wave of TaskManagers with their tasks"
         )
     if jobs and (leaders := gates.may_lead(state).intersection(instances)):
         why = state.unread.get("leader", "the leader is unknown")
         often = "once" if state.leader or len(leaders) == 1 else f"up to {len(leaders)} times ({why})"
-        said.append(f"the leader changes {often}, and each time all jobs ({len(jobs)}) restart from their checkpoints")
-    if said:
-        said.append("a sink that is not exactly-once repeats its output since the checkpoint")
-    return tuple(said)
+        effects.append(
+            f"the leader changes {often}, and each time all jobs ({len(jobs)}) restart from their checkpoints"
+        )
+    if effects:
+        effects.append("a sink that is not exactly-once repeats its output since the checkpoint")
+    return tuple(effects)
 
 
 def baseline(state: FlinkState) -> dict[str, Any]:

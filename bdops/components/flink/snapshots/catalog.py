@@ -39,11 +39,13 @@ def read_statuses(deployment: Deployment, *, timeout_s: float) -> dict[str, Snap
         failed = failed_test_in_default_directory(deployment)
         return {"the default folder": SnapshotStatus(failed=failed)} if failed else {}
     folder = SnapshotDirectory(Path(settings.snapshot_dir).expanduser(), deployment.component, deployment.cluster)
-    found = read_all({"records": folder.records}, timeout_s=min(timeout_s, READ_TIMEOUT_S))  # a mounted folder may hang
-    if found.unread:
-        return dict.fromkeys(settings.jobs, SnapshotStatus(folder=str(folder.folder), error=found.unread["records"]))
+    results = read_all(
+        {"records": folder.records}, timeout_s=min(timeout_s, READ_TIMEOUT_S)
+    )  # a mounted folder may hang
+    if results.unread:
+        return dict.fromkeys(settings.jobs, SnapshotStatus(folder=str(folder.folder), error=results.unread["records"]))
     standing = partial(_status, folder=str(folder.folder), settings=settings)
-    return {job: standing(of_job(found.values["records"], job)) for job in settings.jobs}
+    return {job: standing(of_job(results.values["records"], job)) for job in settings.jobs}
 
 
 def _status(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStatus:

@@ -86,8 +86,8 @@ class Request:
             # Without `drain`: that would fire all timers and close all windows.
             self._cluster.call("POST", f"{job}/stop", {"triggerId": self._id, "targetDirectory": self._saving.folder})
         else:
-            asked = {"triggerId": self._id, "target-directory": self._saving.folder, "cancel-job": False}
-            self._cluster.call("POST", f"{job}/savepoints", asked)
+            body = {"triggerId": self._id, "target-directory": self._saving.folder, "cancel-job": False}
+            self._cluster.call("POST", f"{job}/savepoints", body)
 
     def _may_be_stale(self) -> bool:
         self._failed_at = self._failed_at or time.monotonic()

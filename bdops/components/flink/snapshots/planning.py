@@ -67,13 +67,13 @@ def _require_supported(state: FlinkState, application: str | None) -> None:
 def find_job(state: FlinkState, word: str) -> Job:
     """Return the live job with this name or ID prefix. Raises UsageError."""
     jobs = facts.live_jobs(state)
-    found = [job for job in jobs if job.name == word] or [j for j in jobs if len(word) >= 6 and j.id.startswith(word)]
-    if len(found) == 1:
-        return found[0]
-    if found:
-        ids = format_list(f"{job.id} (for {format_duration(job.age_s)})" for job in found)
+    matches = [job for job in jobs if job.name == word] or [j for j in jobs if len(word) >= 6 and j.id.startswith(word)]
+    if len(matches) == 1:
+        return matches[0]
+    if matches:
+        ids = format_list(f"{job.id} (for {format_duration(job.age_s)})" for job in matches)
         raise UsageError(
-            f"{len(found)} jobs are called {word!r}", hint=f"Choose one by its ID: {ids}", code="FLINK_NO_JOB"
+            f"{len(matches)} jobs are called {word!r}", hint=f"Choose one by its ID: {ids}", code="FLINK_NO_JOB"
         )
     sessions.require_jobs_known(state)
     near = [] if word in state.declared else get_close_matches(word, [job.name for job in jobs], n=1)
@@ -159,14 +159,14 @@ def _with_session(repository: SavepointRepository, state: FlinkState, launch: La
 
 
 def plan_savepoints(
-    repository: SavepointRepository, state: FlinkState, words: Sequence[str], name: str | None, request: RequestInfo
+    repository: SavepointRepository, state: FlinkState, job_names: Sequence[str], name: str | None, request: RequestInfo
 ) -> list[Target]:
     """Plan a savepoint of each named job. The default is the running declared jobs, or all if none is declared."""
     require_changeable(state)
-    every = [job for job in facts.streaming_jobs(state) if job.name in state.declared or not state.declared]
-    if not words and (not state.declared or set(state.declared) - {job.name for job in every}):
+    default_jobs = [job for job in facts.streaming_jobs(state) if job.name in state.declared or not state.declared]
+    if not job_names and (not state.declared or set(state.declared) - {job.name for job in default_jobs}):
         sessions.require_jobs_known(state)
-    jobs = list(dict.fromkeys(find_job(state, word) for word in words)) or every
+    jobs = list(dict.fromkeys(find_job(state, word) for word in job_names)) or default_jobs
     if not jobs:
         raise UsageError("no job is running", hint="List the ended jobs with `bdops flink jobs`.", code="FLINK_NO_JOB")
     if name and len(jobs) > 1:
@@ -257,7 +257,7 @@ def plan_start(
     """
     require_changeable(state)
     sessions.require_jobs_known(state)
-    if ending := next((one for one in facts.live_jobs(state, job) if one.state in ("CANCELLING", "FAILING")), None):
+    if ending := next((run for run in facts.live_jobs(state, job) if run.state in ("CANCELLING", "FAILING")), None):
         hint = "Try again when `bdops flink jobs` shows that it has ended."
         raise Refused(f"{job} is {ending.state}", where=ending.id, hint=hint, code="FLINK_JOB_UNSTEADY")
     launch = _launch(repository, state, job, options)
@@ -381,7 +381,7 @@ def _unseen_run(
 
 
 def _choose_run(
-    job: str, several: Mapping[str, Newest], source: str | None, newest: Newest | None
+    job: str, concurrent: Mapping[str, Newest], source: str | None, newest: Newest | None
 ) -> tuple[Newest | None, str | None]:
     """Choose among runs that shared a name. If `source` is a run's ID, return that run's state and no source.
 
@@ -389,12 +389,12 @@ def _choose_run(
     """
     if source is None:
         raise Refused(
-            f"{len(several)} jobs ran at once as {job}, each with its own state. "
-            + "; ".join(f"{id}: {one.description}" for id, one in several.items()),
+            f"{len(concurrent)} jobs ran at once as {job}, each with its own state. "
+            + "; ".join(f"{id}: {candidate.description}" for id, candidate in concurrent.items()),
             hint="Choose the run to resume with --from ID.",
             code="FLINK_WHICH_STATE",
         )
-    meant = [one for id, one in several.items() if len(source) >= 6 and id.startswith(source)]
+    meant = [candidate for id, candidate in concurrent.items() if len(source) >= 6 and id.startswith(source)]
     return (meant[0], None) if len(meant) == 1 else (newest, source)
 
 
@@ -511,9 +511,11 @@ def _slot_reasons(state: FlinkState, launch: Launch, freed: str | None = None) -
     """Check that there is a slot for each parallel task. `freed` is the job whose slots become free first."""
     setup, working = facts.setup(state), facts.working_taskmanagers(state)
     elastic = state.on_yarn or (setup and setup.elastic)
-    if elastic or any(one.free_slots is None or (freed and one.jobs is None) for one in working):
+    if elastic or any(
+        taskmanager.free_slots is None or (freed and taskmanager.jobs is None) for taskmanager in working
+    ):
         return
-    free = sum((one.free_slots or 0) + (one.jobs or ()).count(freed) for one in working)
+    free = sum((taskmanager.free_slots or 0) + (taskmanager.jobs or ()).count(freed) for taskmanager in working)
     if free < (needed := launch.parallelism or 1):
         harm = f"it needs {plural(needed, 'slot')}, and would find {free}"
         # The slots of a job that has just stopped come free within seconds.

@@ -52,12 +52,12 @@ def _problem(size_of: Callable[[str], int | None], read_metadata: Callable[[], I
 
 
 def _state_files(metadata: Iterable[bytes]) -> dict[str, int]:
-    found: dict[str, int] = {}
+    sizes: dict[str, int] = {}
     data = b""
     for chunk in metadata:
         data = data[-_HANDLE_BYTES:] + chunk
-        found |= {name.decode(): int.from_bytes(size) for name, size in _STATE_FILE.findall(data)}
-    return found
+        sizes |= {name.decode(): int.from_bytes(size) for name, size in _STATE_FILE.findall(data)}
+    return sizes
 
 
 def _problem_on_hosts(folder: str, flink: Deployment) -> str | None:

@@ -95,8 +95,8 @@ class SavepointRepository:
         return [replace(job, checkpoints=self.cluster.at(job.jobmanager).checkpoints(job.id)) for job in jobs]
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        there = {*self.cluster.settings.jobs, *(job.name for job in self.cluster.jobs() if not job.ended)}
-        return dict.fromkeys(content_of(records) - there, True)
+        existing = {*self.cluster.settings.jobs, *(job.name for job in self.cluster.jobs() if not job.ended)}
+        return dict.fromkeys(content_of(records) - existing, True)
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         def size_of(record: SnapshotRecord) -> Measurement:
@@ -136,16 +136,16 @@ class SavepointRepository:
         if self.files.created(saving.id).done:
             return
 
-        def make(asked: SnapshotRecord) -> SnapshotRecord:
+        def make(pending: SnapshotRecord) -> SnapshotRecord:
             began = time.monotonic()
             path = Request(self.cluster.at(saving.application), saving, stop=stop).wait(context)
             context.say(f"{saving.job} {'has stopped with' if stop else 'has written'} {path}")
-            state = {**asked.state, PATH: path, FINAL: stop and saving.last}
+            state = {**pending.state, PATH: path, FINAL: stop and saving.last}
             state |= {BESIDE: list(saving.beside)} if stop and saving.beside else {}
             took_s = round(time.monotonic() - began, 1)
             size = None if stop else self._size_of(saving, path)  # A stopped job must not wait for that.
             return replace(
-                asked, status="complete", what=(saving.job,), duration_s=took_s, size_bytes=size, state=state
+                pending, status="complete", what=(saving.job,), duration_s=took_s, size_bytes=size, state=state
             )
 
         state = {JOB: saving.job, JOB_ID: saving.job_id, PARALLELISM: saving.parallelism}

@@ -43,13 +43,13 @@ def sha256_of(jar: Path) -> str:
         raise unreadable_jar(jar, e) from None
 
 
-def same_place(one: str | None, other: str | None) -> bool:
+def same_place(first: str | None, second: str | None) -> bool:
     """Whether two paths name one savepoint or checkpoint. Flink writes `file:/x` for `file:///x`."""
 
     def end(path: str) -> list[str]:
         return path.rstrip("/").removesuffix("/_metadata").split("/")[-2:]
 
-    return bool(one and other and end(one) == end(other))
+    return bool(first and second and end(first) == end(second))
 
 
 def remove_jars(cluster: FlinkCluster, launch: Launch) -> None:
@@ -192,7 +192,7 @@ def submit(
         program = _program(cluster, launch)
         if launch.job_id.startswith(DRILL_MARK) and not context.accepts(DRILL_COMMITS):
             _require_no_committer(rest, jar, program, launch)
-        asked = {
+        body = {
             **program,
             "jobId": launch.job_id,
             "savepointPath": path,
@@ -203,7 +203,7 @@ def submit(
         before()
         context.waiting(f"Flink to start {launch.job}")
         try:
-            rest.call("POST", f"{jar}/run", asked)
+            rest.call("POST", f"{jar}/run", body)
         except Rejected as e:
             # An earlier run may have submitted it already, and a job can start although its request failed.
             if (
@@ -229,12 +229,12 @@ def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, cont
         job = _alive(cluster, launch)
         if job is None or not (job.all_tasks_running or job.ended):
             return None
-        found = cluster.checkpoints(job.id)
-        restored = found.restored
+        checkpoints = cluster.checkpoints(job.id)
+        restored = checkpoints.restored
         # After a restart, the job reports one of its own checkpoints as restored.
         if path is None or (restored and (same_place(restored.path, path) or not restored.is_savepoint)):
             return True
-        if restored or found.completed:
+        if restored or checkpoints.completed:
             raise OperationFailed(
                 f"{launch.job} runs with the state of {restored.path if restored else 'nothing'}, and not of {path}",
                 where=launch.job_id,
@@ -249,16 +249,16 @@ def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, cont
 
 def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> None:
     """Wait for the job's first checkpoint, if it writes any. Until then, it needs its savepoint."""
-    asked = False
+    triggered = False
 
     def poll() -> bool | None:
         nonlocal asked
         job = _alive(cluster, launch)
-        found = cluster.checkpoints(launch.job_id)
-        if (job and job.ended) or found.interval_s is None or found.completed:
+        checkpoints = cluster.checkpoints(launch.job_id)
+        if (job and job.ended) or checkpoints.interval_s is None or checkpoints.completed:
             return True
-        if not asked:
-            asked = True
+        if not triggered:
+            triggered = True
             ask_for_checkpoint(cluster, launch.job_id)
         return None
 
@@ -275,9 +275,9 @@ def ask_for_checkpoint(cluster: FlinkCluster, job_id: str) -> str | None:
         return None
 
 
-def has_worked(found: Checkpoints) -> bool:
+def has_worked(checkpoints: Checkpoints) -> bool:
     """Whether a job has completed a checkpoint. After a failover, Flink reports that only as restored."""
-    return bool(found.completed or (found.restored and not found.restored.is_savepoint))
+    return bool(checkpoints.completed or (checkpoints.restored and not checkpoints.restored.is_savepoint))
 
 
 def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:

@@ -49,18 +49,18 @@ def named(state: FlinkState, application: str | None) -> JobManager | None:
 
 def require_own_port(state: FlinkState, application: str | None) -> None:
     """Raises Refused for an application that is reachable only through YARN's proxy."""
-    if (one := named(state, application)) and one.port_shut:
+    if (jobmanager := named(state, application)) and jobmanager.port_shut:
         raise Refused(
-            f"YARN's proxy allows no changes, and the JobManager's own port is unreachable: {one.port_shut}",
-            where=one.name,
+            f"YARN's proxy allows no changes, and the JobManager's own port is unreachable: {jobmanager.port_shut}",
+            where=jobmanager.name,
             hint="Run bdops on a machine that reaches the ports of YARN's containers (Flink's `rest.bind-port`).",
             code="FLINK_ONLY_BY_PROXY",
         )
 
 
-def is_session(one: JobManager | None) -> bool:
+def is_session(jobmanager: JobManager | None) -> bool:
     """Whether jobs can be submitted to this JobManager through REST."""
-    return bool(one and one.setup and one.setup.takes_jars and not one.setup.dedicated)
+    return bool(jobmanager and jobmanager.setup and jobmanager.setup.takes_jars and not jobmanager.setup.dedicated)
 
 
 def session_for(
@@ -73,10 +73,12 @@ def session_for(
     """
     if not state.on_yarn:
         return None
-    every = [jobmanager.name for jobmanager in state.jobmanagers or () if is_session(jobmanager)]
-    found = [job.jobmanager for job in facts.live_jobs(state, launch.job) if job.jobmanager in every][:1]
-    found = found or [name for name in every if any(fnmatchcase(w, pattern or "*") for w in name_and_id(name))]
-    if not found:
+    sessions = [jobmanager.name for jobmanager in state.jobmanagers or () if is_session(jobmanager)]
+    candidates = [job.jobmanager for job in facts.live_jobs(state, launch.job) if job.jobmanager in sessions][:1]
+    candidates = candidates or [
+        name for name in sessions if any(fnmatchcase(w, pattern or "*") for w in name_and_id(name))
+    ]
+    if not candidates:
         run = run_command(launch, path, own_name(launch.job, pattern, among))
         raise Refused(
             f"no session{f' like {pattern!r}' if pattern else ''} runs on YARN, and bdops starts no application",
@@ -84,14 +86,14 @@ def session_for(
             hint=f"Start a session, or use application mode with `{run}`{THEN_ARGS}.",
             code="FLINK_NO_SESSION",
         )
-    if len(found) > 1:
+    if len(candidates) > 1:
         raise ConfigError(
-            f"{launch.job} could start in {len(found)} sessions: {format_list(map(str, found), 4)}",
+            f"{launch.job} could start in {len(candidates)} sessions: {format_list(map(str, candidates), 4)}",
             hint="Set the job's `application` in the inventory to the name or ID of one session.",
             code="FLINK_WHICH_SESSION",
         )
-    require_own_port(state, found[0])
-    return found[0]
+    require_own_port(state, candidates[0])
+    return candidates[0]
 
 
 def not_in_a_session(application: str, job_id: str, folder: str, launch: Launch | None) -> Refused:
@@ -121,7 +123,7 @@ def own_name(job: str, pattern: str | None, among: str) -> str:
 
 def run_command(launch: Launch, path: str | None, name: str) -> str:
     """Return the Flink 2 command that starts a job in an application with this name."""
-    words = [f"-Dyarn.application.name={name}"]
+    options = [f"-Dyarn.application.name={name}"]
     for option, value in (("-s", path), ("-c", launch.entry_class), ("-p", launch.parallelism)):
-        words += [option, str(value)] if value else []
-    return command("flink run -t yarn-application", *words, *(["-n"] if launch.drop_state else []), launch.jar)
+        options += [option, str(value)] if value else []
+    return command("flink run -t yarn-application", *options, *(["-n"] if launch.drop_state else []), launch.jar)

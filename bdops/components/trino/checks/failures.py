@@ -163,7 +163,8 @@ def _notice(state: TrinoState, ended: Ended) -> Hint | None:
 
 def _diagnose_in_cluster(state: TrinoState, failure: Failure) -> list[Advice | Hint]:
     """Refine the advice for a failure with the uptimes and addresses of the servers."""
-    advice, rule = diagnose_failure(failure), match_failure(failure)
+    advice: list[Advice | Hint] = diagnose_failure(failure)
+    rule = match_failure(failure)
     if rule and rule.id == "trino.no_answer":
         named = _named_workers(state, failure)
         if by_uptime := next(_diagnose_uptime(state, named), None):

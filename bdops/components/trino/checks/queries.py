@@ -153,7 +153,7 @@ def _slow_source_notice(state: TrinoState, settled: Sequence[Query]) -> Advice |
     idle = [
         query
         for query in settled
-        if (found := diagnose_query(state, query)) and found.advice.id == "trino.query.idle_read"
+        if (diagnosis := diagnose_query(state, query)) and diagnosis.advice.id == "trino.query.idle_read"
     ]
     for catalog, count in Counter(name for query in idle for name in catalogs_of(state, query)).most_common(1):
         if count >= MANY_IDLE and 2 * count > sum(catalog in catalogs_of(state, query) for query in settled):

@@ -69,12 +69,12 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
     with ThreadPoolExecutor(2) as beside:
         workers = beside.submit(read_servers, others, timeout_s * SERVERS_SHARE)
         coordinators = read_servers(named, timeout_s * SERVERS_SHARE)
-        told = beside.submit(_read_coordinator, find_coordinator(named, coordinators), wanted, until)
+        coordinator_fields = beside.submit(_read_coordinator, find_coordinator(named, coordinators), wanted, until)
         by_name = {server.name: server for server in (*coordinators, *workers.result())}
         state = replace(state, servers=tuple(by_name[i.name] for i in deployment.instances))
         if "logs" in wanted:
             state = _with_logs(state, deployment, max(0.1, until - time.monotonic()))
-        return replace(state, **told.result())
+        return replace(state, **coordinator_fields.result())
 
 
 def _expected(instance: Instance) -> ExpectedServer:
@@ -92,8 +92,8 @@ def _expected(instance: Instance) -> ExpectedServer:
 def read_servers(instances: Sequence[Instance], timeout_s: float) -> list[Server]:
     """Query the servers in parallel, and keep their order."""
     tasks = {i.name: partial(read_server, i, timeout_s * 0.9) for i in instances}
-    found = read_all(tasks, timeout_s=timeout_s, at_once=SERVERS_AT_ONCE)
-    return [found.values.get(n) or Server(name=n, failure="unreachable", error=found.unread[n]) for n in tasks]
+    results = read_all(tasks, timeout_s=timeout_s, at_once=SERVERS_AT_ONCE)
+    return [results.values.get(n) or Server(name=n, failure="unreachable", error=results.unread[n]) for n in tasks]
 
 
 def read_server(instance: Instance, timeout_s: float) -> Server:
@@ -132,16 +132,16 @@ def find_coordinator(coordinators: Sequence[Instance], servers: Sequence[Server]
 
 def _read_coordinator(coordinator: Instance | str, wanted: Collection[str], until: float) -> dict[str, Any]:
     """Return the state fields that the coordinator reports, including `unread`."""
-    asked = [name for name in COORDINATOR_FIELDS if name in wanted or (name == "catalogs" and NAMES_ONLY in wanted)]
+    requested = [name for name in COORDINATOR_FIELDS if name in wanted or (name == "catalogs" and NAMES_ONLY in wanted)]
     if isinstance(coordinator, str):
-        return {"unread": dict.fromkeys(asked, coordinator)}
+        return {"unread": dict.fromkeys(requested, coordinator)}
 
     def connect(share: float = 1.0) -> Trino:
         return Trino(coordinator, max(0.1, (until - time.monotonic() - 2 * CANCEL_TIMEOUT_S) * share))
 
     fields: dict[str, Any] = {}
     unread: dict[str, str] = {}
-    if lists := [name for name in asked if name in ("queries", "ended")]:
+    if lists := [name for name in requested if name in ("queries", "ended")]:
         # Before our own queries, which Trino would count.
         try:
             with connect(0.5) as trino:
@@ -157,10 +157,10 @@ def _read_coordinator(coordinator: Instance | str, wanted: Collection[str], unti
         tasks["ended"] = partial(_with_messages, connect, fields["ended"], wanted)
     if paths := fields.pop("groups_to_read", ()):
         tasks["groups"] = partial(_groups, partial(connect, GROUPS_SHARE), paths)
-        asked.append("groups")
-    found = read_all({n: task for n, task in tasks.items() if n in asked}, timeout_s=until - time.monotonic())
-    unread |= {name: why for name, why in found.unread.items() if name not in (*fields, "groups")}
-    return {**fields, **found.values, "unread": unread}
+        requested.append("groups")
+    results = read_all({n: task for n, task in tasks.items() if n in requested}, timeout_s=until - time.monotonic())
+    unread |= {name: why for name, why in results.unread.items() if name not in (*fields, "groups")}
+    return {**fields, **results.values, "unread": unread}
 
 
 def _window_s(coordinator: Instance, wanted: Collection[str]) -> float | None:
@@ -192,12 +192,12 @@ def _queries(trino: Trino, coordinator: Instance, *, window_s: float | None) -> 
 
 def _groups(connect: Callable[[], Trino], paths: Sequence[Sequence[str]]) -> tuple[Group, ...] | None:
     """Return the groups that can be read, which needs `read` under `system_information`."""
-    found = []
+    groups = []
     with suppress(BdopsError, KeyError, TypeError), connect() as trino:
         for path in paths:
             page = trino.get("/v1/resourceGroupState/" + "/".join(quote(part, safe="") for part in path))
-            found.append(parse.group(page))
-    return tuple(found) or None
+            groups.append(parse.group(page))
+    return tuple(groups) or None
 
 
 def _unfinished(trino: Trino) -> list[Any]:
@@ -225,8 +225,8 @@ def _with_messages(connect: Callable[[], Trino], ended: Ended, wanted: Collectio
                 break
             with suppress(BdopsError, KeyError):
                 page = trino.get(f"/v1/query/{failures[n].query}?pruned=true")
-                told = page["failureInfo"]
-                failures[n] = replace(failures[n], message=parse.message(told), calls=parse.calls(told))
+                failure_info = page["failureInfo"]
+                failures[n] = replace(failures[n], message=parse.message(failure_info), calls=parse.calls(failure_info))
     return replace(ended, failures=tuple(failures))
 
 
@@ -252,10 +252,10 @@ def _catalogs(
     connect: Callable[[], Trino], skipped: Sequence[str], until: float, *, probe: bool
 ) -> tuple[Catalog, ...]:
     rows = _rows(connect, "SELECT * FROM system.metadata.catalogs")
-    found = [Catalog(name=r["catalog_name"], connector=r.get("connector_name")) for r in rows]
-    found = sorted((c for c in found if c.name != "system"), key=lambda c: c.name)
+    catalogs = [Catalog(name=r["catalog_name"], connector=r.get("connector_name")) for r in rows]
+    catalogs = sorted((c for c in catalogs if c.name != "system"), key=lambda c: c.name)
     if not probe:
-        return tuple(found)
+        return tuple(catalogs)
     began = time.monotonic()
 
     def probed(catalog: Catalog) -> Catalog:
@@ -275,7 +275,7 @@ def _catalogs(
         return parse.probed(catalog, result)
 
     with ThreadPoolExecutor(PROBES_AT_ONCE) as threads:
-        return tuple(threads.map(probed, found))
+        return tuple(threads.map(probed, catalogs))
 
 
 def _with_logs(state: TrinoState, deployment: Deployment, timeout_s: float) -> TrinoState:
@@ -289,10 +289,10 @@ def _with_logs(state: TrinoState, deployment: Deployment, timeout_s: float) -> T
     from bdops.transport.services.actions import log_tail
     from bdops.transport.ssh.pool import SshPool
 
-    asked = [i for i in deployment.instances if i.name in draining and not i.host.ssh.none]
+    instances = [i for i in deployment.instances if i.name in draining and not i.host.ssh.none]
     with SshPool([i.host for i in deployment.instances]) as pool, ThreadPoolExecutor(1) as beside:
         logs = beside.submit(read_logs, deployment, down, LOG_RULES, timeout_s=timeout_s)
-        tails = read_all({i.name: partial(log_tail, pool, i, LOG_LINES) for i in asked}, timeout_s=timeout_s).values
+        tails = read_all({i.name: partial(log_tail, pool, i, LOG_LINES) for i in instances}, timeout_s=timeout_s).values
     now = datetime.now(UTC)
     aged = (replace(s, draining_s=parse.draining_s(tails[s.name], now)) if s.name in tails else s for s in servers)
     return replace(state, servers=tuple(aged), logs=logs.result())

@@ -110,7 +110,7 @@ def cluster_memory(bean: Mapping[str, Any]) -> Memory:
 
 def nodes(rows: Iterable[Mapping[str, Any]]) -> tuple[Node, ...]:
     """Parse the rows of `system.runtime.nodes`."""
-    found = (
+    parsed = (
         Node(
             id=row["node_id"],
             uri=row["http_uri"],
@@ -120,7 +120,7 @@ def nodes(rows: Iterable[Mapping[str, Any]]) -> tuple[Node, ...]:
         )
         for row in rows
     )
-    return tuple(sorted(found, key=lambda node: node.id))
+    return tuple(sorted(parsed, key=lambda node: node.id))
 
 
 def queries(listed: Iterable[Mapping[str, Any]]) -> tuple[Query, ...]:
@@ -169,8 +169,8 @@ def queued_in(listed: Iterable[Mapping[str, Any]]) -> tuple[tuple[str, ...], ...
 def groups_to_read(listed: Sequence[Mapping[str, Any]]) -> tuple[tuple[str, ...], ...]:
     """Return the groups with a queue, then those with the most memory, which may exceed their limit without one."""
     held: Counter[tuple[str, ...]] = Counter()
-    for one in (q for q in listed if q["state"] in UNFINISHED):
-        held[tuple(one.get("resourceGroupId") or ())] += _memory_bytes(one.get("queryStats") or {}) or 0
+    for entry in (q for q in listed if q["state"] in UNFINISHED):
+        held[tuple(entry.get("resourceGroupId") or ())] += _memory_bytes(entry.get("queryStats") or {}) or 0
     heavy = (path for path, size in held.most_common(_HEAVY_GROUPS_READ) if size >= _HEAVY_BYTES)
     return _with_parents((*queued_in(listed), *heavy))
 
@@ -205,20 +205,20 @@ def ended(listed: Iterable[Mapping[str, Any]], now: datetime, window_s: float) -
     """Summarize the ended queries in /v1/query, most frequent failure first. `now` is the coordinator's time."""
     total = 0
     failed: dict[tuple[str, str], list[Mapping[str, Any]]] = {}
-    for one in sorted(listed, key=lambda q: q["queryId"]):
-        end = (one.get("queryStats") or {}).get("endTime")
-        if not end or _is_ours(one) or (now - datetime.fromisoformat(end)).total_seconds() > window_s:
+    for entry in sorted(listed, key=lambda q: q["queryId"]):
+        end = (entry.get("queryStats") or {}).get("endTime")
+        if not end or _is_ours(entry) or (now - datetime.fromisoformat(end)).total_seconds() > window_s:
             continue
         total += 1
-        if one["state"] == "FAILED":
-            code = one.get("errorCode") or {}
-            kind = one.get("errorType") or code.get("type") or "INTERNAL_ERROR"
-            failed.setdefault((code.get("name", "UNNAMED"), kind), []).append(one)
+        if entry["state"] == "FAILED":
+            code = entry.get("errorCode") or {}
+            kind = entry.get("errorType") or code.get("type") or "INTERNAL_ERROR"
+            failed.setdefault((code.get("name", "UNNAMED"), kind), []).append(entry)
     failures = []
-    for (name, kind), those in sorted(failed.items(), key=lambda item: -len(item[1])):
-        last = query(those[-1])
+    for (name, kind), entries in sorted(failed.items(), key=lambda item: -len(item[1])):
+        last = query(entries[-1])
         failures.append(
-            Failure(name=name, type=kind, count=len(those), query=last.id, sql=last.sql, catalog=last.catalog)
+            Failure(name=name, type=kind, count=len(entries), query=last.id, sql=last.sql, catalog=last.catalog)
         )
     return Ended(total=total, failures=tuple(failures), window_s=window_s)
 
@@ -270,7 +270,7 @@ def calls(failure: Mapping[str, Any]) -> tuple[str, ...]:
     while chain[-1].get("cause"):
         chain.append(chain[-1]["cause"])
     first: dict[str, str] = {}
-    for frame in (frame for one in reversed(chain) for frame in one.get("stack") or ()):
+    for frame in (frame for cause in reversed(chain) for frame in cause.get("stack") or ()):
         call = str(frame).partition("(")[0].rpartition("/")[2]
         if not call.startswith(("java.", "jdk.")):
             first.setdefault(call.rsplit(".", 2)[0], call)
@@ -326,11 +326,11 @@ def draining_s(log: Sequence[str], now: datetime) -> float | None:
 
 
 def _short(text: str, chars: int) -> str:
-    words = redact(" ".join(text[: 4 * chars].split()))
-    return words if len(words) <= chars else f"{words[:chars]}..."
+    cleaned = redact(" ".join(text[: 4 * chars].split()))
+    return cleaned if len(cleaned) <= chars else f"{cleaned[:chars]}..."
 
 
 def _cut_middle(text: str, chars: int) -> str:
     """Cut the middle of a long message, since a path or URL comes first and the reason last."""
-    words = redact(" ".join(text.split()))
-    return words if len(words) <= chars else f"{words[: chars // 2]}...{words[-chars // 2 :]}"
+    cleaned = redact(" ".join(text.split()))
+    return cleaned if len(cleaned) <= chars else f"{cleaned[: chars // 2]}...{cleaned[-chars // 2 :]}"

@@ -42,5 +42,5 @@ def oldest_on(state: TrinoState, servers: Iterable[Server | None]) -> Query | No
     """Return the oldest query with memory on these servers. Their shutdown waits for its tasks."""
     held = {query for server in servers if server and server.memory for query in server.memory.by_query}
     queries, positions = state.queries or (), query_positions(state)
-    found = sorted(positions[query] for query in held if query in positions)
-    return max((queries[position] for position in found), key=lambda q: running_s(q) or 0, default=None)
+    indexes = sorted(positions[query] for query in held if query in positions)
+    return max((queries[position] for position in indexes), key=lambda q: running_s(q) or 0, default=None)

@@ -109,16 +109,21 @@ def members(state: TrinoState) -> tuple[Member, ...]:
     def from_inventory(entry: ExpectedServer) -> Member:
         server, node = servers.get(entry.name), matched.get(entry.name)
         is_coordinator = entry.coordinator or bool(server and server.coordinator)
-        found = _assess_own_status(server, node) or (
+        assessment = _assess_own_status(server, node) or (
             _assess_coordinator(server)
             if is_coordinator
             else _assess_worker(state, server, node, leader, bool(unmatched))
         )
-        if entry.name in duplicates and found.status is ServerStatus.ACTIVE and not is_coordinator:
+        if entry.name in duplicates and assessment.status is ServerStatus.ACTIVE and not is_coordinator:
             reason = f"it has the same node.id as {duplicates[entry.name].rpartition('/')[2]}"
-            found = _Assessment(ServerStatus.OUTSIDE, reason, Rejection.DUPLICATE_ID)
+            assessment = _Assessment(ServerStatus.OUTSIDE, reason, Rejection.DUPLICATE_ID)
         return Member(
-            name=entry.name, coordinator=is_coordinator, expected=entry, server=server, node=node, **found._asdict()
+            name=entry.name,
+            coordinator=is_coordinator,
+            expected=entry,
+            server=server,
+            node=node,
+            **assessment._asdict(),
         )
 
     others = (
@@ -143,24 +148,25 @@ def cpu_is_full(state: TrinoState) -> bool:
 
 def workers(all_members: Iterable[Member]) -> list[Member]:
     """Return the workers. A coordinator that also runs tasks does not count, since it cannot be drained."""
-    return [m for m in all_members if not m.coordinator]
+    return [member for member in all_members if not member.coordinator]
 
 
 def coordinator(all_members: Iterable[Member]) -> Member | None:
     """Return the active coordinator."""
-    return next((m for m in all_members if m.coordinator and m.status is ServerStatus.ACTIVE), None)
+    return next((member for member in all_members if member.coordinator and member.status is ServerStatus.ACTIVE), None)
 
 
 def wanted_workers(state: TrinoState, all_members: Iterable[Member]) -> int:
     """Return the expected number of workers. A draining worker outside the inventory is an intended scale-down."""
     return max(
-        state.workers or 0, sum(bool(m.expected) or m.status is not ServerStatus.DRAINING for m in workers(all_members))
+        state.workers or 0,
+        sum(bool(member.expected) or member.status is not ServerStatus.DRAINING for member in workers(all_members)),
     )
 
 
 def serving(state: TrinoState) -> dict[str, bool | None]:
     """Return whether each server of the inventory responds, or None if that is unknown."""
-    return {m.name: m.serves for m in members(state) if m.expected}
+    return {member.name: member.serves for member in members(state) if member.expected}
 
 
 def _as_expected(server: Server) -> ExpectedServer:
@@ -178,20 +184,20 @@ def _match_nodes(
         host = (urlsplit(node.uri).hostname or "").lower()
         for name in {host, host if is_ip(host) else host.partition(".")[0]}:
             by_host.setdefault(name, []).append(node)
-    found = {name: by_id[s.node_id] for name, s in servers.items() if s.node_id in by_id}
-    known = set(found.values())
-    for one in expected:
-        server = servers.get(one.name)
+    matched = {name: by_id[s.node_id] for name, s in servers.items() if s.node_id in by_id}
+    known = set(matched.values())
+    for entry in expected:
+        server = servers.get(entry.name)
         if server and server.node_id:
             continue
-        names = (one.address.lower(), one.host.lower(), *(server.addresses if server else ()))
-        there = [node for name in names for node in by_host.get(name, ()) if node not in known]
+        names = (entry.address.lower(), entry.host.lower(), *(server.addresses if server else ()))
+        candidates = [node for name in names for node in by_host.get(name, ()) if node not in known]
         # After a restart without a fixed node.id the old row stays for a while.
-        there.sort(key=lambda node: (urlsplit(node.uri).port != one.port, node.state != "active"))
-        if there:
-            found[one.name] = there[0]
-            known.add(there[0])
-    return found
+        candidates.sort(key=lambda node: (urlsplit(node.uri).port != entry.port, node.state != "active"))
+        if candidates:
+            matched[entry.name] = candidates[0]
+            known.add(candidates[0])
+    return matched
 
 
 def _duplicate_ids(servers: Iterable[Server], matched: dict[str, Node]) -> dict[str, str]:
@@ -204,11 +210,11 @@ def _duplicate_ids(servers: Iterable[Server], matched: dict[str, Node]) -> dict[
     for server in servers:
         if server.node_id:
             by_id.setdefault(server.node_id, []).append(server)
-    found: dict[str, str] = {}
-    for alike in (those for those in by_id.values() if len(those) > 1):
+    duplicates: dict[str, str] = {}
+    for alike in (group for group in by_id.values() if len(group) > 1):
         first, *rest = sorted(alike, key=lambda s: (not s.coordinator, not is_listed(s)))
-        found |= {server.name: first.name for server in rest}
-    return found
+        duplicates |= {server.name: first.name for server in rest}
+    return duplicates
 
 
 def _assess_own_status(server: Server | None, node: Node | None) -> _Assessment | None:

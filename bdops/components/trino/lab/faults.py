@@ -136,8 +136,10 @@ def break_version(lab: Lab, target: str | None) -> None:
         jar.writestr("META-INF/MANIFEST.MF", f"Implementation-Version: {int(servers.VERSION) - 1}\n")
         jar.writestr(main, real.read(main))
     lab.start(PROGRAM, host)
-    one = instance(lab, host)
-    lab.wait(f"Trino on {host}", lambda: read_server(one, 5).starting is False, servers.START_S, of=[(PROGRAM, host)])
+    server = instance(lab, host)
+    lab.wait(
+        f"Trino on {host}", lambda: read_server(server, 5).starting is False, servers.START_S, of=[(PROGRAM, host)]
+    )
 
 
 def drop_catalog(lab: Lab, target: str | None) -> None:
@@ -172,7 +174,7 @@ def fill_memory(lab: Lab, target: str | None) -> None:
     pool = [instance(lab, host) for host in WORKERS]
 
     def memories() -> list[Memory]:
-        return [memory for one in pool if (memory := read_server(one, 20).memory)]
+        return [memory for server in pool if (memory := read_server(server, 20).memory)]
 
     def is_full() -> bool:
         if any(memory.reserved_bytes > 0.83 * memory.max_bytes for memory in memories()):
@@ -197,8 +199,8 @@ def fill_queue(lab: Lab, target: str | None) -> None:
 
 def heal_drain(lab: Lab, target: str | None) -> None:
     for host in WORKERS:
-        if read_server(one := instance(lab, host), 10).state in ("DRAINING", "DRAINED"):
-            with Trino(one, 10) as trino:
+        if read_server(server := instance(lab, host), 10).state in ("DRAINING", "DRAINED"):
+            with Trino(server, 10) as trino:
                 trino.set_state("ACTIVE")
     kill_held(lab, target)
     start_all(lab, target)
@@ -207,10 +209,10 @@ def heal_drain(lab: Lab, target: str | None) -> None:
 @FAULTS.add("trino-drain-stuck", shows=("TRINO_NODE_DRAINING", "TRINO_WORKERS"), heal=heal_drain)
 def hold_drain(lab: Lab, target: str | None) -> None:
     """Drain a worker while a query on it never ends (default: trino/node4)."""
-    one = instance(lab, worker(lab, target))
+    server = instance(lab, worker(lab, target))
     held = hold(lab, CROSS_JOIN.format(rows=1000))
-    lab.wait("the query to reach it", lambda: bool((m := read_server(one, 5).memory) and held in m.by_query), 120)
-    with Trino(one, 10) as trino:
+    lab.wait("the query to reach it", lambda: bool((m := read_server(server, 5).memory) and held in m.by_query), 120)
+    with Trino(server, 10) as trino:
         trino.set_state("DRAINING")
     late = time.monotonic() + 2 * servers.GRACE_S + 6
     lab.wait("the drain to be late", lambda: time.monotonic() > late, 120)

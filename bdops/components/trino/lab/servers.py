@@ -224,7 +224,7 @@ def statuses(lab: Lab) -> dict[str, ServerStatus]:
 
 def healthy(lab: Lab) -> str | None:
     """Check that all servers are active."""
-    wrong = [f"{host} is {found.value}" for host, found in statuses(lab).items() if found is not ServerStatus.ACTIVE]
+    wrong = [f"{host} is {status.value}" for host, status in statuses(lab).items() if status is not ServerStatus.ACTIVE]
     return f"Trino: {', '.join(wrong)}" if wrong else None
 
 

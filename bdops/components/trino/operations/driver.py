@@ -34,7 +34,7 @@ class TrinoDriver(BaseDriver):
     component = "trino"
     way_back: Mapping[str, str] = MappingProxyType(
         {
-            restart.DRAIN: "A shutdown cannot be undone. After the worker has exited, start it with `bdops trino start`.",
+            restart.DRAIN: "A shutdown cannot be undone. After the worker has exited, run `bdops trino start`.",
             KILL: "A killed query cannot be brought back. Check what it wrote before it is run again.",
         }
     )
@@ -187,10 +187,10 @@ class TrinoDriver(BaseDriver):
 
     def _coordinator(self) -> Instance:
         named = [i for i in self._deployment.instances if "coordinator" in i.roles]
-        found = find_coordinator(named, read_servers(named, request_timeout(REQUEST_TIMEOUT_S)))
-        if isinstance(found, str):
-            raise Unreachable(found, hint="bdops trino status")
-        return found
+        coordinator = find_coordinator(named, read_servers(named, request_timeout(REQUEST_TIMEOUT_S)))
+        if isinstance(coordinator, str):
+            raise Unreachable(coordinator, hint="bdops trino status")
+        return coordinator
 
 
 def _remaining_work(worker: Server) -> RemainingWork:
@@ -200,9 +200,9 @@ def _remaining_work(worker: Server) -> RemainingWork:
     if worker.failure:
         return RemainingWork(None, worker.error or "")
     held = sorted(worker.memory.by_query) if worker.memory else []
-    words = f"{plural(len(held), 'query', 'queries')} ({format_list(held, 2)})" if held else "its grace period"
+    description = f"{plural(len(held), 'query', 'queries')} ({format_list(held, 2)})" if held else "its grace period"
     # Always 1, because the rate of short queries does not predict when the last one ends.
-    return RemainingWork(1, words)
+    return RemainingWork(1, description)
 
 
 def _has_ended(state: TrinoState, step: Step, baseline: Mapping[str, Any]) -> Progress:

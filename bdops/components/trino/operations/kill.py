@@ -27,7 +27,7 @@ def kill_targets(state: TrinoState, ids: Sequence[str], message: str) -> tuple[T
     if state.queries is None:
         raise StateUnknown(f"the queries are unknown: {state.unread.get('queries')}", hint="bdops trino status")
     known = {query.id: query for query in state.queries}
-    if absent := [one for one in ids if one not in known]:
+    if absent := [wanted_id for wanted_id in ids if wanted_id not in known]:
         raise UsageError(
             f"no query {', '.join(absent)} is running or waiting. It has ended, or the ID is wrong. Nothing was killed",
             hint=state.hidden or "bdops trino queries",

@@ -22,38 +22,43 @@ _DEAD_COORDINATOR, _UNREADY, _WORKER, _COORDINATOR = range(4)
 
 def targets(state: TrinoState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
     """Order the servers: a coordinator that is down, inactive workers, active workers, and a serving coordinator."""
-    found = [
+    ordered = [
         Target(
-            name=m.name,
+            name=member.name,
             # A worker that is down at planning time may be running again by its turn.
-            acts=(verb,) if m.coordinator or verb == "start" else (DRAIN, verb),
-            instance=m.name,
-            rank=_rank(m, verb),
-            rack=m.expected.rack,
-            role="coordinator" if m.coordinator else "worker",
-            note=m.reason,
+            acts=(verb,) if member.coordinator or verb == "start" else (DRAIN, verb),
+            instance=member.name,
+            rank=_rank(member, verb),
+            rack=member.expected.rack,
+            role="coordinator" if member.coordinator else "worker",
+            note=member.reason,
         )
-        for m in members(state)
-        if m.expected and m.name in instances
+        for member in members(state)
+        if member.expected and member.name in instances
     ]
-    return tuple(sorted(found, key=lambda target: target.rank))
+    return tuple(sorted(ordered, key=lambda target: target.rank))
 
 
-def _rank(m: Member, verb: str) -> int:
-    if m.coordinator:
-        return _COORDINATOR if verb == "stop" or (verb == "restart" and m.serves is not False) else _DEAD_COORDINATOR
-    return _WORKER if m.status in (ServerStatus.ACTIVE, ServerStatus.UNKNOWN) else _UNREADY
+def _rank(member: Member, verb: str) -> int:
+    if member.coordinator:
+        return (
+            _COORDINATOR if verb == "stop" or (verb == "restart" and member.serves is not False) else _DEAD_COORDINATOR
+        )
+    return _WORKER if member.status in (ServerStatus.ACTIVE, ServerStatus.UNKNOWN) else _UNREADY
 
 
 def down(state: TrinoState) -> dict[str, str]:
     """Return the servers that do not respond, each with the reason. Workers stay up without a coordinator."""
-    return {m.name: m.reason for m in members(state) if m.expected and not m.serves}
+    return {member.name: member.reason for member in members(state) if member.expected and not member.serves}
 
 
 def baseline(state: TrinoState) -> dict[str, Any]:
     """Record the inventory's active workers, and the number of other active workers."""
-    active = [m for m in workers(members(state)) if m.status is ServerStatus.ACTIVE]
-    return {"active": [m.name for m in active if m.expected], "others": sum(not m.expected for m in active)}
+    active = [member for member in workers(members(state)) if member.status is ServerStatus.ACTIVE]
+    return {
+        "active": [member.name for member in active if member.expected],
+        "others": sum(not member.expected for member in active),
+    }
 
 
 def verify_started(state: TrinoState, name: str, before: Mapping[str, Any]) -> Progress:
@@ -76,9 +81,13 @@ def _verify_coordinator(state: TrinoState, leader: Member, before: Mapping[str, 
     if state.nodes is None:
         return pending(f"{leader.short_name} to run a query: {state.unread.get('nodes', 'not read')}")
     pool = workers(members(state))
-    if late := [m.short_name for m in pool if m.name in before["active"] and m.status is ServerStatus.OUTSIDE]:
+    if late := [
+        member.short_name
+        for member in pool
+        if member.name in before["active"] and member.status is ServerStatus.OUTSIDE
+    ]:
         return pending(f"{format_list(late)} to rejoin {leader.short_name}")
-    others = sum(not m.expected and m.status is ServerStatus.ACTIVE for m in pool)
+    others = sum(not member.expected and member.status is ServerStatus.ACTIVE for member in pool)
     if before["others"] and others < (wanted := must_stay(before["others"], state.keep_percent)):
         return pending(f"{plural(wanted, 'worker')} outside the inventory to rejoin; {others} have")
     return DONE
@@ -89,26 +98,28 @@ def consequences(state: TrinoState, instances: Collection[str], verb: str) -> tu
     if verb not in ("restart", "stop"):
         return ()
     all_members = members(state)
-    going = [m for m in all_members if m.name in instances and m.status is not ServerStatus.DOWN]
-    said = []
+    going = [member for member in all_members if member.name in instances and member.status is not ServerStatus.DOWN]
+    effects = []
     if workers(going):
-        said.append(
+        effects.append(
             "each worker finishes its queries first, and takes at least "
             f"{format_duration(2 * state.grace_period_s)} to exit (twice `grace_period_s`). A requested "
             "shutdown continues even if the job is aborted"
         )
     if held := waits_for(state, workers(going)):
-        said.append(f"{held}. The job pauses if that takes longer than `restart.drain_timeout_s`")
+        effects.append(f"{held}. The job pauses if that takes longer than `restart.drain_timeout_s`")
     if workers(going) and (needed := why_needed(state)):
-        said.append(needed)
+        effects.append(needed)
     if verb == "restart" and workers(going):
-        said.append(NO_UPGRADE)
+        effects.append(NO_UPGRADE)
     if verb == "stop" and workers(going):
-        left = sum(m.status is ServerStatus.ACTIVE and m.name not in instances for m in workers(all_members))
-        said.append(f"{plural(left, 'worker')} will remain active")
-    said += [
-        f"{m.short_name} is the coordinator, so no query can start until it is back, and its query history is lost"
-        for m in going
-        if m.coordinator
+        left = sum(
+            member.status is ServerStatus.ACTIVE and member.name not in instances for member in workers(all_members)
+        )
+        effects.append(f"{plural(left, 'worker')} will remain active")
+    effects += [
+        f"{member.short_name} is the coordinator, so no query can start until it is back, and its query history is lost"
+        for member in going
+        if member.coordinator
     ]
-    return tuple(said)
+    return tuple(effects)

@@ -23,14 +23,14 @@ HEAVIEST = 10
 
 
 def _required(state: TrinoState, reading: str) -> Any:
-    found = getattr(state, reading)
-    if found is None:
+    value = getattr(state, reading)
+    if value is None:
         raise StateUnknown(
             f"the {reading} are unknown: {state.unread.get(reading, 'they are absent from the state')}",
             where=f"{state.cluster}/trino",
             hint=command("bdops doctor connect", f"{state.cluster}/trino"),
         )
-    return found
+    return value
 
 
 def status(state: TrinoState) -> Report:
@@ -38,15 +38,15 @@ def status(state: TrinoState) -> Report:
     _required(state, "servers")
     all_members = members(state)
     leader, pool, wanted = coordinator(all_members), workers(all_members), wanted_workers(state, all_members)
-    active = sum(m.status is ServerStatus.ACTIVE for m in pool)
-    found: Status = "ok" if active >= wanted else "warning"
+    active = sum(member.status is ServerStatus.ACTIVE for member in pool)
+    result: Status = "ok" if active >= wanted else "warning"
     if leader is None:
-        gone = [m for m in all_members if m.coordinator and m.status is not ServerStatus.UNKNOWN]
-        found, summary = (
+        gone = [member for member in all_members if member.coordinator and member.status is not ServerStatus.UNKNOWN]
+        result, summary = (
             ("critical", "no coordinator is serving") if gone else ("unknown", "the coordinator's status is unknown")
         )
     elif state.nodes is None:
-        found, summary = (
+        result, summary = (
             "unknown",
             f"{leader.short_name} is serving; its workers are unknown: {state.unread.get('nodes')}",
         )
@@ -69,32 +69,32 @@ def status(state: TrinoState) -> Report:
         Column("node_id", "node id", wide=True),
         Column("note"),
     )
-    rows = [_server_row(m) for m in sorted(all_members, key=lambda m: not m.coordinator)]
-    return Report(status=found, summary=summary, tables=(Table(name="servers", columns=columns, rows=rows),))
+    rows = [_server_row(member) for member in sorted(all_members, key=lambda member: not member.coordinator)]
+    return Report(status=result, summary=summary, tables=(Table(name="servers", columns=columns, rows=rows),))
 
 
-def _server_row(m: Member) -> dict[str, Any]:
-    own = m.server
+def _server_row(member: Member) -> dict[str, Any]:
+    own = member.server
     return {
-        "server": m.short_name,
-        "role": "coordinator" if m.coordinator else "worker",
-        "state": m.status.value,
-        "listed_as": m.node.state if m.node else None,
-        "version": m.version,
+        "server": member.short_name,
+        "role": "coordinator" if member.coordinator else "worker",
+        "state": member.status.value,
+        "listed_as": member.node.state if member.node else None,
+        "version": member.version,
         "uptime_s": own.uptime_s if own else None,
-        "memory_percent": round(used_percent(m.memory), 1) if m.memory else None,
-        "memory_max_bytes": m.memory.max_bytes if m.memory else None,
+        "memory_percent": round(used_percent(member.memory), 1) if member.memory else None,
+        "memory_max_bytes": member.memory.max_bytes if member.memory else None,
         "cpu_percent": own.cpu_percent if own else None,
         "heap_used_bytes": own.heap_used_bytes if own else None,
         "heap_max_bytes": own.heap_max_bytes if own else None,
-        "node_id": m.node.id if m.node else own and own.node_id,
-        "note": m.reason or (own and own.error) or ("" if m.expected else "not in the inventory"),
+        "node_id": member.node.id if member.node else own and own.node_id,
+        "note": member.reason or (own and own.error) or ("" if member.expected else "not in the inventory"),
     }
 
 
-def count_queries(found: Sequence[Query]) -> str:
-    waiting = sum(q.state in WAITING for q in found)
-    return f"{plural(len(found) - waiting, 'query', 'queries')} running, {waiting} waiting"
+def count_queries(unfinished: Sequence[Query]) -> str:
+    waiting = sum(q.state in WAITING for q in unfinished)
+    return f"{plural(len(unfinished) - waiting, 'query', 'queries')} running, {waiting} waiting"
 
 
 def _heaviest(queries: Sequence[Query]) -> list[Query]:
@@ -106,14 +106,14 @@ def _heaviest(queries: Sequence[Query]) -> list[Query]:
 
 def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) -> Report:
     """List the unfinished queries, running and oldest first. `user` is a pattern. Raises StateUnknown."""
-    found: list[Query] = [q for q in _required(state, "queries") if user is None or fnmatchcase(q.user or "", user)]
-    summary = count_queries(found)
+    shown: list[Query] = [q for q in _required(state, "queries") if user is None or fnmatchcase(q.user or "", user)]
+    summary = count_queries(shown)
     if heavy:
-        running = [query for query in found if query.state not in WAITING]
+        running = [query for query in shown if query.state not in WAITING]
         summary += f"; the {HEAVIEST} heaviest are shown" if len(running) > HEAVIEST else ""
-        found = _heaviest(running)[:HEAVIEST]
+        shown = _heaviest(running)[:HEAVIEST]
     else:
-        found.sort(key=lambda query: (query.state in WAITING, -(query.elapsed_s or 0)))
+        shown.sort(key=lambda query: (query.state in WAITING, -(query.elapsed_s or 0)))
     columns = (
         Column("query"),
         Column("state"),
@@ -130,7 +130,7 @@ def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) 
     )
     rows = [
         {"query": q.id, "running_s": running_s(q), **{c.key: getattr(q, c.key) for c in columns if hasattr(q, c.key)}}
-        for q in found
+        for q in shown
     ]
     return Report(
         status="unknown" if state.hidden else "ok",
@@ -172,15 +172,15 @@ def failures(state: TrinoState) -> Report:
 
 def catalogs(state: TrinoState, *, probed: bool = True) -> Report:
     """List the catalogs, with their probe results if `probed`. Raises StateUnknown."""
-    found = _required(state, "catalogs")
+    all_catalogs = _required(state, "catalogs")
     columns: tuple[Column, ...] = (Column("catalog"), Column("connector"))
-    rows = [{"catalog": c.name, "connector": c.connector} for c in found]
-    summary, severity = plural(len(found), "catalog"), Severity.OK
+    rows = [{"catalog": c.name, "connector": c.connector} for c in all_catalogs]
+    summary, severity = plural(len(all_catalogs), "catalog"), Severity.OK
     if probed:
         columns += (Column("probe"), Column("seconds", "took", "s"), Column("schemas"), Column("note"))
-        for row, c in zip(rows, found, strict=True):
+        for row, c in zip(rows, all_catalogs, strict=True):
             row |= {"probe": c.probe, "seconds": c.seconds, "schemas": c.schemas, "note": assess_probe(c)[1]}
-        summary = f"{sum(c.probe == 'ok' for c in found)} of {summary} responding"
-        severity = worst(assess_probe(c)[0] for c in found)
+        summary = f"{sum(c.probe == 'ok' for c in all_catalogs)} of {summary} responding"
+        severity = worst(assess_probe(c)[0] for c in all_catalogs)
     table = Table(name="catalogs", columns=columns, rows=rows, empty="")
     return Report(status=severity.value, summary=summary, tables=(table,))

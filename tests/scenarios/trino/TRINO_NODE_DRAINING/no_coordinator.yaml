@@ -1,0 +1,19 @@
+description: 'node1: it is SHUTTING_DOWN for 50 m; no query holds memory on it.'
+source: https://github.com/trinodb/trino/issues/26061
+state: healthy_3
+changes:
+  nodes: $remove
+  queries: $remove
+  ended: $remove
+  catalogs: $remove
+  unread: {nodes: no coordinator answers, queries: no coordinator answers, ended: no coordinator answers, catalogs: no
+      coordinator answers}
+  servers:
+    0: {node_id: $remove, version: $remove, environment: $remove, coordinator: $remove, starting: $remove, state: $remove,
+      memory: $remove, failure: refused, error: down}
+    1: {state: SHUTTING_DOWN, draining_s: 3000.0}
+checks:
+  TRINO_NODE_DRAINING:
+    severity: warning
+    objects: [node1]
+    causes: [trino.drain.no_coordinator]

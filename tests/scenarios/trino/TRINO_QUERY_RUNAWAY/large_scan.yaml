@@ -1,0 +1,23 @@
+description: 20260301_110000_00001_abcde of anna, running for 10 m, CPU 30 m; it has read 8.8 TiB.
+state: healthy_2
+changes:
+  servers:
+    1: {cpu_percent: 30.0}
+    2: {cpu_percent: 30.0}
+    3: {cpu_percent: 30.0}
+    4: {cpu_percent: 30.0}
+  queries:
+    1: $remove
+    2: $remove
+    3: $remove
+    4: $remove
+    5: $remove
+    6: $remove
+    7: $remove
+    8: $remove
+    0: {read_bytes: 9663676416000}
+checks:
+  TRINO_QUERY_RUNAWAY:
+    severity: ok
+    objects: []
+    causes: [trino.query.large_scan]

@@ -1,0 +1,15 @@
+description: 'q1: of an unknown user, running for 1 h 23 m, CPU 2 h 30 m; it waits for memory.'
+state: healthy_3
+changes:
+  queries:
+  - id: q1
+    state: RUNNING
+    kind: SELECT
+    elapsed_s: 5000.0
+    cpu_s: 9000.0
+    blocked: [WAITING_FOR_MEMORY]
+checks:
+  TRINO_QUERY_RUNAWAY:
+    severity: warning
+    objects: [q1]
+    causes: [trino.query.no_memory]
