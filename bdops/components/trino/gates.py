@@ -162,7 +162,7 @@ def _worker_obstacles(member: Member) -> Iterator[Obstacle]:
     elif member.server is None or member.server.failure:
         yield obstacle(NO_DRAIN, query_error(member.server), Permission.REFUSE)
     elif _may_work(member) and (member.version or "").partition("-")[0] in BROKEN_SHUTDOWN:
-        harm = f"in Trino {member.version}, a shutdown fails the worker's queries (fixed in 476). Choose a time without queries"
+        harm = f"a shutdown fails queries in Trino {member.version} (fixed in 476). Choose a time without any"
         yield obstacle(NO_DRAIN, harm, Permission.REFUSE)
     if member.status is ServerStatus.UNKNOWN:
         yield obstacle(UNREAD, member.reason, Permission.UNKNOWN)

@@ -252,7 +252,7 @@ def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionConte
     triggered = False
 
     def poll() -> bool | None:
-        nonlocal asked
+        nonlocal triggered
         job = _alive(cluster, launch)
         checkpoints = cluster.checkpoints(launch.job_id)
         if (job and job.ended) or checkpoints.interval_s is None or checkpoints.completed:

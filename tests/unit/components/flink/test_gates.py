@@ -88,7 +88,7 @@ def test_the_job_moves_once_and_the_leader_is_last() -> None:
         (cluster(job(state="CANCELED")), ""),
         (cluster(job(tasks_running=0)), "job orders: it runs 0 of 4 tasks"),
         (cluster(job(state="FAILED")), "job orders: it is FAILED"),
-        (cluster(jobs=()), "job orders: Flink does not know it any more"),
+        (cluster(jobs=()), "job orders: Flink no longer knows it"),
         (cluster(job(completed=Checkpoint(id=1, age_s=1))), "job orders: it had checkpoint 1440, and has 1"),
     ],
 )

@@ -100,7 +100,7 @@ def test_a_plan_refers_to_the_arguments_and_an_older_plan_keeps_its_own(tmp_path
     launch, jobs = from_json(target.args, Starting).launch, {"orders": JobSettings(args=ARGS)}
     assert launch_args(jobs, launch) == ARGS
     assert launch_args(jobs, from_json({**target.args["launch"], "args": []}, Launch)) == ()
-    with pytest.raises(ConfigError, match="beside the real one"):
+    with pytest.raises(ConfigError, match="next to the real job"):
         launch_args(jobs, replace(launch, job_id=DRILL_MARK))
 
 

@@ -176,7 +176,7 @@ def test_a_job_that_is_ending_does_not_count_as_started() -> None:
 def test_no_drill_writes_where_the_real_job_does(drill_args: tuple[str, ...] | None) -> None:
     declared = JobSettings(jar="orders.jar", args=("--to", "orders"), drill_args=drill_args)
     vault: Any = SimpleNamespace(cluster=SimpleNamespace(settings=Settings(jobs={"orders": declared})))
-    with pytest.raises(ConfigError, match="beside the real one"):
+    with pytest.raises(ConfigError, match="next to the real job"):
         _launch(vault, HEALTHY, "orders", StartOptions(), drill=True)
 
 
