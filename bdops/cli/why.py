@@ -12,8 +12,8 @@ from pathlib import Path
 from bdops.checks.model import CheckResult, Severity
 from bdops.cli.check_history import recent_series
 from bdops.cli.checking import saved_observation, subjects_of
+from bdops.cli.log_evidence import LOG_OPTION_HINT, LogSurvey, evidence_from_files, evidence_from_hosts, is_called
 from bdops.cli.session import Session
-from bdops.cli.why_logs import BY_HAND, Looked, by_hand, from_hosts, is_called
 from bdops.collect.survey import observe
 from bdops.core.shell import command
 from bdops.core.units import plural
@@ -49,22 +49,22 @@ def diagnose(
     if target and not scope.problems and not scope.work:
         _require_known(target, survey, instances, () if states else _inventory_hosts(session))
     explanations = survey.graph.explain(survey.graph.symptoms(scope.problems))
-    log_report = by_hand([str(log) for log in logs], observation)
+    log_report = evidence_from_files([str(log) for log in logs], observation)
     notes = []
     if not states and not no_logs:
         problems = survey.graph.problems
-        log_report += from_hosts(
+        log_report += evidence_from_hosts(
             session, observation, explanations, problems=problems, meant=scope.servers, but=log_report.read
         )
     elif not explanations and not logs:
-        notes.append(f"The server logs were not read. {BY_HAND}")
+        notes.append(f"The server logs were not read. {LOG_OPTION_HINT}")
     if states and not session.named_inventory and len(_clusters(survey)) > 1:
         notes.append("The states are from several clusters. Add -i INVENTORY to follow causes along `uses`.")
     return survey, _answer(survey, scope, explanations, log_report, notes)
 
 
 def _answer(
-    survey: Survey, scope: _Scope, explanations: Sequence[Explanation], log_report: Looked, notes: Sequence[str]
+    survey: Survey, scope: _Scope, explanations: Sequence[Explanation], log_report: LogSurvey, notes: Sequence[str]
 ) -> Answer:
     explanations, logged = with_logs(explanations, log_report.logged)
     in_scope = [result for result in survey.results if result.subject in scope.subjects]

@@ -1,4 +1,4 @@
-"""The recent ends of the logs of servers, over SSH: most causes are there, and no interface tells them."""
+"""Reads the recent end of server logs over SSH, as evidence for `bdops why`."""
 
 from __future__ import annotations
 
@@ -15,27 +15,27 @@ from bdops.transport.ssh.pool import SshPool
 
 SERVERS = 24
 BYTES = 256 << 10
-"""Of each log: some thousand lines."""
+"""This is some thousand lines of each log."""
 AT_ONCE = 8
-"""sshd drops connections when more than ten wait to be let in, also on a jump host."""
+"""sshd drops connections when more than ten are unauthenticated, also on a jump host."""
 
 
 def read_log_tails(
     instances: Sequence[Instance], hosts: Mapping[str, Iterable[Host]], *, timeout_s: float
 ) -> Collected:
-    """A `LogEnd` of each of these instances, by its name, in their order; back by `timeout_s`. Never raises.
+    """Collect a `LogTail` for each instance by name, within `timeout_s`.
 
-    `hosts` are those of each cluster: a jump host is named there.
+    `hosts` has the hosts of each cluster, among which jump hosts are named.
     """
     with ExitStack() as stack:
         pools = {name: stack.enter_context(SshPool(hosts[name])) for name in {i.cluster for i in instances}}
-        tasks = {i.name: partial(_end_of, pools[i.cluster], i, timeout_s) for i in instances}
+        tasks = {i.name: partial(_read_tail, pools[i.cluster], i, timeout_s) for i in instances}
         return read_all(tasks, timeout_s=timeout_s, at_once=AT_ONCE)
 
 
-def _end_of(pool: SshPool, instance: Instance, timeout_s: float) -> LogTail:
-    found = read_recent_log(pool, instance, size_bytes=BYTES, within_s=RECENT_S, timeout_s=timeout_s)
-    if found is None:
-        raise StateUnknown("no log that the SSH user may read was found: see `log_dir` in the inventory")
-    lines, quiet_s = found
+def _read_tail(pool: SshPool, instance: Instance, timeout_s: float) -> LogTail:
+    tail = read_recent_log(pool, instance, size_bytes=BYTES, within_s=RECENT_S, timeout_s=timeout_s)
+    if tail is None:
+        raise StateUnknown("no log that the SSH user may read was found; check `log_dir` in the inventory")
+    lines, quiet_s = tail
     return LogTail(server=instance.name, system=instance.component, lines=lines, quiet_s=quiet_s)

@@ -105,14 +105,3 @@ def advice_from_logs(causes: LogCause) -> str | None:
 
 def advice_for_each(causes: LogCause) -> str:
     return "\n".join(hint.text for hint in log_hints(causes))
-
-
-def hint_about(hint: str, servers: Collection[str], *, logged: Collection[str]) -> str:
-    own, known = set(map(_short_name, servers)), set(map(_short_name, logged))
-    lines = [(line, set(line.partition(": ")[0].split(", "))) for line in hint.split("\n")]
-    foreign = {line: names for line, names in lines if own and names <= known - own}
-    kept = [line for line, _ in lines if line not in foreign]
-    if foreign and not any(names <= known and names & own for _, names in lines):
-        others = format_list(sorted(set().union(*foreign.values())))
-        kept.insert(0, f"Read this server's log. A cause was found only in the log of {others}, and it may differ.")
-    return "\n".join(kept)

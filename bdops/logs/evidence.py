@@ -65,10 +65,10 @@ class LogTail:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogEvidence:
-    """A message in the logs of one or more servers. `rule_id` and `means` are None if no rule matches it."""
+    """A message in the logs of one or more servers. `rule_id` and `meaning` are None if no rule matches it."""
 
     servers: tuple[str, ...]
-    means: str | None
+    meaning: str | None
     line: str
     """The newest line of the first server."""
     times: int
@@ -226,7 +226,7 @@ def _from_match(log: LogTail, match: Match, age_s: float | None = None) -> LogEv
     return LogEvidence(
         servers=(log.server,),
         rule_id=match.rule.id,
-        means=match.rule.meaning,
+        meaning=match.rule.meaning,
         line=match.line,
         times=match.times,
         hint=match.rule.full_advice,
@@ -272,7 +272,7 @@ def _describe_group(log: LogTail, rules: LogRules, group: Sequence[Entry], ages:
     return LogEvidence(
         servers=(log.server,),
         rule_id=generic.id if generic else None,
-        means=generic.meaning if generic else None,
+        meaning=generic.meaning if generic else None,
         line=newest.shown,
         times=len(group),
         hint="\n".join(advice) or READ_AROUND,

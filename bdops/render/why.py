@@ -58,7 +58,7 @@ def describe_log(evidence: LogEvidence) -> str:
     """Return whose log shows what, how often and when."""
     age = "" if evidence.age_s is None else f", last {format_duration(max(1, evidence.age_s))} ago"
     source = f"log of {format_list(evidence.servers, 3)} ({plural(evidence.times, 'time')}{age})"
-    return f"{source}: {evidence.means or 'an unrecognized error'}"
+    return f"{source}: {evidence.meaning or 'an unrecognized error'}"
 
 
 def _summary(answer: Answer) -> str:
@@ -100,7 +100,7 @@ def _cause(incident: Incident, logs: Sequence[LogEvidence]) -> str:
         return f"{incidents.evidence(root)} [{root.result.code}]"
     if root.tier is not None and root.tier <= Tier.MEMBERSHIP:
         if logs and logs[0].rule_id not in (None, NO_ERROR):
-            return f"Probably what its log shows: {logs[0].means}"
+            return f"Probably what its log shows: {logs[0].meaning}"
         process = f"{incidents.evidence(root)} [{root.result.code}]. " if root is not incident.headline else ""
         return f"{process}The reason is unknown. No check or log explains it."
     if root.result.has_specific_cause:
@@ -149,7 +149,7 @@ def _plain_log(evidence: LogEvidence) -> Mapping[str, Any]:
     return {
         "servers": list(evidence.servers),
         "rule": evidence.rule_id,
-        "means": evidence.means,
+        "means": evidence.meaning,
         "line": evidence.line,
         "times": evidence.times,
         "age_s": evidence.age_s,

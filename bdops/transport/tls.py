@@ -97,7 +97,7 @@ def _show_who_we_are(context: ssl.SSLContext, tls: Tls, cert: str) -> None:
             raise stores.BadStore(f"the key is in {cert}, which is a keystore", "leave out `key`")
         own, password = stores.identity(own, password, tls.key_alias), None
     elif isinstance(tls.key, SecretRef):
-        own = stores.in_lines(_revealed(tls.key) or "").encode() + b"\n" + own
+        own = stores.rewrap_pem(_revealed(tls.key) or "").encode() + b"\n" + own
     elif tls.key:
         own = _content(tls.key) + b"\n" + own
     with _in_memory(own) as file:
@@ -130,7 +130,7 @@ def _in_memory(data: bytes) -> Iterator[str]:
 
 def _content(text_or_file: str) -> bytes:
     if stores.is_pem(text_or_file.encode()):
-        return stores.in_lines(text_or_file).encode()
+        return stores.rewrap_pem(text_or_file).encode()
     return Path(text_or_file).expanduser().read_bytes()
 
 

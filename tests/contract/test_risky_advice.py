@@ -1,16 +1,13 @@
-"""Advice about a step that can lose data includes a warning, or the condition under which it is safe."""
+"""Advice that names a step which can lose data says so, or says when the step is safe."""
 
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
-from bdops import components
-from bdops.logs.loader import load_rules
+from tests.support.log_cases import SYSTEMS, rules_of
 
-SYSTEMS = sorted(file.parent.name for file in Path(components.__file__).parent.glob("*/logs.yaml"))
 WARNINGS = {
     r"`RECOVER.*DROP TABLE.*FORCE": "ID AS new_name",
     r"(?:with|use) INSERT OVERWRITE": "copy|new folder",
@@ -29,19 +26,19 @@ WARNINGS = {
     r"\.\.\. DROP PARTITION|or drop the partition": "m=01",
     r"(?i)run a query again": "can crash",
     r"swapoff": "fits|more memory free",
-    r"rmadmin -refreshNodes`": "drains",
+    r"rmadmin -refreshNodes`": "draining",
     r"-importCheckpoint": "lost",
     r"ignore-parse-errors": "drops",
     r"sync_partition_metadata` with DROP": "sound partitions",
     r"--cascade=orphan`, and apply": "volume claim",
-    r"dataLogDir a disk": "loses",
+    r"dataLogDir a dedicated disk": "loses",
 }
-"""The warning that each risky step requires."""
+"""For each risky step, the words that must accompany it."""
 
 
 @pytest.mark.parametrize(("step", "warning"), WARNINGS.items())
 def test_a_risky_step_comes_with_its_warning(step: str, warning: str) -> None:
-    troubles = (one for system in SYSTEMS for kind in load_rules(system).values() for one in kind)
-    risky = [trouble.full_advice for trouble in troubles if re.search(step, trouble.full_advice)]
+    rules = (rule for system in SYSTEMS for group in rules_of(system).groups.values() for rule in group)
+    risky = [rule for rule in rules if re.search(step, rule.full_advice)]
     assert risky, "no advice names this step any more"
-    assert not (bare := [advice for advice in risky if not re.search(warning, advice)]), "\n".join(bare)
+    assert [rule.id for rule in risky if not re.search(warning, rule.full_advice)] == []

@@ -28,7 +28,7 @@ from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_ins
 from bdops.inventory.load import load_inventory
 from bdops.registry import component
 from bdops.transport.http_errors import untrusted_hint
-from bdops.transport.kerberos.login import NO_KEY, refusal
+from bdops.transport.kerberos.login import NO_KEY, kerberos_error
 from bdops.transport.services.managers import status_queries, statuses
 from bdops.transport.ssh import connect
 from bdops.transport.ssh.pool import SshPool
@@ -148,7 +148,7 @@ def test_a_keytab_with_keys_of_an_old_type() -> None:
     https://github.com/danielqsj/kafka_exporter/issues/371
     """
     keytab = Kerberos(principal="demouser@EXAMPLE.COM", keytab="/etc/demo.keytab")
-    found = refusal(NO_KEY, "No key table entry found for demouser@EXAMPLE.COM", keytab, "kafka/b1")
+    found = kerberos_error(NO_KEY, "No key table entry found for demouser@EXAMPLE.COM", keytab, "kafka/b1")
     assert "encryption type" in found.message
     assert "klist -ekt" in (found.hint or "")
     assert "-norandkey" in (found.hint or ""), "a new key ends the logins of all who have the old one"

@@ -25,7 +25,7 @@ from bdops.core.model import Deployment, Host, Kerberos, Ssh
 from bdops.errors import ConfigError, Unreachable
 from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_instance
 from bdops.registry import component
-from bdops.transport.kerberos.login import SERVER_UNKNOWN, refusal
+from bdops.transport.kerberos.login import SERVER_UNKNOWN, kerberos_error
 from bdops.transport.ssh.config import settings_of
 from bdops.transport.ssh.pool import SshPool
 from tests.support.answers import checks_of
@@ -156,7 +156,7 @@ def test_a_service_that_is_the_clients_own() -> None:
 
     https://github.com/edenhill/kcat/issues/410
     """
-    found = refusal(SERVER_UNKNOWN, "not found", Kerberos(), "kafka-client/192.168.0.96")
+    found = kerberos_error(SERVER_UNKNOWN, "not found", Kerberos(), "kafka-client/192.168.0.96")
     assert "kafka-client/192.168.0.96" in found.message
     for word in ("klist -kt", "sasl.kerberos_service", "server_name", "address"):
         assert word in (found.hint or "")

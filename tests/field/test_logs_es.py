@@ -11,7 +11,7 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
-from bdops.collect.server_logs import named_in, since_started
+from bdops.collect.server_logs import log_path_in_journal, since_started
 from bdops.components.es.collect.collector import with_logs
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.log_lines import LOG_RULES
@@ -216,8 +216,8 @@ def test_a_journal_may_name_the_servers_own_log() -> None:
     said = (
         "ERROR: OpenSearch did not exit normally - check the logs at /usr/share/opensearch/logs/opensearch-cluster.log"
     )
-    assert named_in(["Starting", said], LOG_RULES) == "/usr/share/opensearch/logs/opensearch-cluster.log"
-    assert named_in(["Starting"], LOG_RULES) is None
+    assert log_path_in_journal(["Starting", said], LOG_RULES) == "/usr/share/opensearch/logs/opensearch-cluster.log"
+    assert log_path_in_journal(["Starting"], LOG_RULES) is None
 
 
 def test_the_checks_say_why_a_node_is_down_and_what_to_do() -> None:

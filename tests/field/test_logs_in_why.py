@@ -10,7 +10,7 @@ import pytest
 
 from bdops.checks.engine import WORTH_A_LOOK
 from bdops.checks.model import CheckResult, Severity
-from bdops.cli.why_logs import in_order
+from bdops.cli.log_evidence import in_order
 from bdops.collect.state_file import save_state
 from bdops.components.trino.state import Query
 from bdops.core.model import Host, Instance

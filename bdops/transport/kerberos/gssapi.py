@@ -1,8 +1,7 @@
-"""GSSAPI as an initiator needs it, by the system's MIT krb5 (RFC 2744; MIT's extension gss_acquire_cred_from).
+"""The initiator side of GSSAPI (RFC 2744), on the system's MIT krb5 through ctypes.
 
-The library is wherever OpenSSH or curl is. By ctypes, as no package of Python's has it without a compiler. Its calls
-may wait for a KDC for a minute: `bdops.transport.kerberos.login` gives them a deadline. A Context is
-for one thread at a time.
+No Python package provides this without a compiler, and the library is present wherever OpenSSH or curl is. Calls can
+wait a minute for a KDC, so `login.py` adds a deadline. A Context is not thread-safe.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ LIBRARY = "libgssapi_krb5.so.2"
 DELEGATE, MUTUAL, REPLAY, SEQUENCE, CONFIDENTIAL, INTEGRITY = 1, 2, 4, 8, 16, 32
 _INITIATE, _CONTINUE, _FAILED = 1, 1, 0xFFFF0000
 _FOREVER = 0xFFFFFFFF
-_OF_GSS, _OF_MECHANISM = 1, 2
+_GSS_CODE, _MECHANISM_CODE = 1, 2
 
 
 class _Buffer(ctypes.Structure):
@@ -39,7 +38,7 @@ class _Store(ctypes.Structure):
     _fields_ = (("count", c_uint32), ("elements", POINTER(_Pair)))
 
 
-_BYTES = [  # kept, as C has only their addresses
+_BYTES = [  # These must stay alive, because C has only their addresses.
     ctypes.create_string_buffer(der, len(der))
     for der in map(
         bytes.fromhex, ("2a864886f712010202", "2b0601050502", "2a864886f71201020201", "2a864886f71201020104")
@@ -73,25 +72,25 @@ _CALLS: dict[str, tuple[Any, ...]] = {
 
 
 class GssError(Exception):
-    """What the library refuses. `code` is the mechanism's own number, which says why; its text is the message."""
+    """An error of the library. `code` is the mechanism's minor status."""
 
     def __init__(self, major: int, minor: int) -> None:
         self.major, self.code = major, minor
-        super().__init__(_text(minor, _OF_MECHANISM) if minor else _text(major, _OF_GSS))
+        super().__init__(_status_text(minor, _MECHANISM_CODE) if minor else _status_text(major, _GSS_CODE))
 
 
 @cache
 def _library() -> ctypes.CDLL:
-    """Raises OSError where there is none."""
-    found = ctypes.CDLL(LIBRARY)
+    """Load the library. Raises OSError if it is not installed."""
+    library = ctypes.CDLL(LIBRARY)
     for name, types in _CALLS.items():
-        call = getattr(found, name)
+        call = getattr(library, name)
         call.argtypes, call.restype = types, c_uint32
-    return found
+    return library
 
 
 def _call(name: str, *args: Any) -> int:
-    """The call's result. Raises GssError."""
+    """Call a function, and return its major status. Raises GssError."""
     minor = c_uint32()
     major = int(getattr(_library(), name)(byref(minor), *args))
     if major & _FAILED:
@@ -99,23 +98,23 @@ def _call(name: str, *args: Any) -> int:
     return major
 
 
-def _text(status: int, kind: int) -> str:
+def _status_text(status: int, kind: int) -> str:
     more, texts = c_uint32(0), []
     while True:
         out = _Buffer()
         _library().gss_display_status(byref(c_uint32()), status, kind, byref(KERBEROS), byref(more), byref(out))
-        texts.append(_taken(out).decode(errors="replace"))
+        texts.append(_take_buffer(out).decode(errors="replace"))
         if not more.value:
             return "; ".join(texts)
 
 
-def _taken(buffer: _Buffer) -> bytes:
+def _take_buffer(buffer: _Buffer) -> bytes:
     data = ctypes.string_at(buffer.value, buffer.length) if buffer.value else b""
     _library().gss_release_buffer(byref(c_uint32()), byref(buffer))
     return data
 
 
-def _given(data: bytes) -> _Buffer:
+def _make_buffer(data: bytes) -> _Buffer:
     raw = ctypes.create_string_buffer(data, len(data))
     buffer = _Buffer(len(data), ctypes.cast(raw, c_void_p))
     buffer.kept = raw
@@ -123,7 +122,7 @@ def _given(data: bytes) -> _Buffer:
 
 
 class _Owned:
-    """A handle of the library, released with its owner."""
+    """A library handle that is released with its owner."""
 
     release: str
     more: tuple[Any, ...] = ()
@@ -137,33 +136,34 @@ class _Owned:
 
 
 class Name(_Owned):
-    """A PRINCIPAL is `user@REALM` or `service/host@REALM`: no DNS is asked.
+    """A name of one of two kinds.
 
-    A SERVICE is `service@host`: the library finds the host's full name and realm, as krb5.conf says.
+    A PRINCIPAL is `user@REALM` or `service/host@REALM`, and needs no DNS. A SERVICE is `service@host`, whose full name
+    and realm the library finds as krb5.conf specifies.
     """
 
     release = "gss_release_name"
 
     def __init__(self, text: str, kind: Kind = PRINCIPAL) -> None:
         super().__init__()
-        _call("gss_import_name", byref(_given(text.encode())), byref(kind), byref(self.handle))
+        _call("gss_import_name", byref(_make_buffer(text.encode())), byref(kind), byref(self.handle))
 
 
 class Credential(_Owned):
-    """A principal's own: of a keytab, from which the library gets its tickets, else of the ticket cache.
+    """A principal's credential, from a keytab or from the ticket cache. `left_s` is its lifetime, or None if unlimited.
 
-    Raises GssError. One from a keytab ends with its ticket, so it is to be had anew for each connection: that costs
-    nothing while there is a ticket. `left_s`: how long it is good for; None: for ever.
+    A credential from a keytab expires with its ticket, so acquire one for each connection. That is free while the
+    ticket is valid. Raises GssError.
     """
 
     release = "gss_release_cred"
 
     def __init__(self, principal: str | None = None, *, keytab: str | None = None, cache: str | None = None) -> None:
         super().__init__()
-        told = {b"client_keytab": keytab, b"ccache": cache}
-        pairs = [_Pair(key, value.encode()) for key, value in told.items() if value]
+        sources = {b"client_keytab": keytab, b"ccache": cache}
+        pairs = [_Pair(key, value.encode()) for key, value in sources.items() if value]
         store = _Store(len(pairs), (_Pair * len(pairs))(*pairs))
-        # SPNEGO must be asked for, or it finds none.
+        # SPNEGO finds no credential unless it is requested explicitly.
         mechanisms = _OidSet(2, (_Oid * 2)(KERBEROS, SPNEGO))
         name, left_s = Name(principal) if principal else None, c_uint32()
         _call(
@@ -181,9 +181,9 @@ class Credential(_Owned):
 
 
 class Context(_Owned):
-    """A login to one server, and the protection of what is then said. `complete` when the server has proved itself.
+    """A security context with one server. It is `complete` when the server has authenticated itself.
 
-    With `delegate` the server gets our ticket too, if that may be forwarded.
+    With `delegate`, a forwardable ticket is passed to the server.
     """
 
     release = "gss_delete_sec_context"
@@ -198,7 +198,7 @@ class Context(_Owned):
         self._flags = MUTUAL | REPLAY | SEQUENCE | CONFIDENTIAL | INTEGRITY | (DELEGATE if delegate else 0)
 
     def step(self, token: bytes = b"") -> bytes:
-        """What to tell the server next, after what it said. Raises GssError."""
+        """Process the server's token, and return the next token to send. Raises GssError."""
         out = _Buffer()
         major = _call(
             "gss_init_sec_context",
@@ -209,35 +209,35 @@ class Context(_Owned):
             self._flags,
             0,
             None,
-            byref(_given(token)),
+            byref(_make_buffer(token)),
             None,
             byref(out),
             byref(c_uint32()),
             None,
         )
         self.complete = not major & _CONTINUE
-        return _taken(out)
+        return _take_buffer(out)
 
     def sign(self, data: bytes) -> bytes:
-        """What proves that the data are ours. Raises GssError."""
+        """Return a message integrity code. Raises GssError."""
         out = _Buffer()
-        _call("gss_get_mic", self.handle, 0, byref(_given(data)), byref(out))
-        return _taken(out)
+        _call("gss_get_mic", self.handle, 0, byref(_make_buffer(data)), byref(out))
+        return _take_buffer(out)
 
     def wrap(self, data: bytes, *, encrypted: bool) -> bytes:
-        """Sealed, and where it must be, encrypted. Raises GssError."""
-        out, was = _Buffer(), c_int()
-        _call("gss_wrap", self.handle, int(encrypted), 0, byref(_given(data)), byref(was), byref(out))
-        return _taken(out)
+        """Protect data for sending, with encryption if requested. Raises GssError."""
+        out, was_encrypted = _Buffer(), c_int()
+        _call("gss_wrap", self.handle, int(encrypted), 0, byref(_make_buffer(data)), byref(was_encrypted), byref(out))
+        return _take_buffer(out)
 
     def unwrap(self, data: bytes) -> tuple[bytes, bool]:
-        """What the server said, and whether it was encrypted. Raises GssError for what was changed on its way."""
-        out, was = _Buffer(), c_int()
-        _call("gss_unwrap", self.handle, byref(_given(data)), byref(out), byref(was), None)
-        return _taken(out), bool(was.value)
+        """Return the server's data, and whether it was encrypted. Raises GssError if it was altered."""
+        out, was_encrypted = _Buffer(), c_int()
+        _call("gss_unwrap", self.handle, byref(_make_buffer(data)), byref(out), byref(was_encrypted), None)
+        return _take_buffer(out), bool(was_encrypted.value)
 
     def most_bytes(self, token_bytes: int, *, encrypted: bool) -> int:
-        """How much fits into a token of this size."""
-        found = c_uint32()
-        _call("gss_wrap_size_limit", self.handle, int(encrypted), 0, token_bytes, byref(found))
-        return found.value
+        """Return how many bytes fit into a token of this size."""
+        limit = c_uint32()
+        _call("gss_wrap_size_limit", self.handle, int(encrypted), 0, token_bytes, byref(limit))
+        return limit.value

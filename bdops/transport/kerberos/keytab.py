@@ -1,4 +1,4 @@
-"""Whose keys are in a keytab (MIT's file format 2): the library does not say it when it finds none of ours."""
+"""Lists the principals in a keytab (MIT format 2), which the library's errors do not name."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ MAGIC = b"\x05\x02"
 
 
 def principals(file: Path) -> tuple[str, ...]:
-    """The names in a keytab, each once. Raises OSError, and ValueError for a file that is none."""
+    """Return the distinct principals. Raises OSError, or ValueError for an invalid file."""
     data = file.read_bytes()
     if not data.startswith(MAGIC):
-        raise ValueError("it is no keytab")
+        raise ValueError("it is not a keytab")
     try:
         return tuple(dict.fromkeys(_entries(data)))
     except (struct.error, UnicodeDecodeError) as e:
@@ -21,22 +21,22 @@ def principals(file: Path) -> tuple[str, ...]:
 
 
 def _entries(data: bytes) -> Iterator[str]:
-    at = len(MAGIC)
-    while at + 4 <= len(data):
-        (size,) = struct.unpack_from(">i", data, at)
-        at += 4
-        if size > 0:  # less than nothing is a hole, where an entry was removed
-            yield _name(data, at)
-        at += abs(size)
+    offset = len(MAGIC)
+    while offset + 4 <= len(data):
+        (size,) = struct.unpack_from(">i", data, offset)
+        offset += 4
+        if size > 0:  # A negative size marks a removed entry.
+            yield _name(data, offset)
+        offset += abs(size)
 
 
-def _name(data: bytes, at: int) -> str:
-    (parts,) = struct.unpack_from(">H", data, at)
-    at += 2
+def _name(data: bytes, offset: int) -> str:
+    (parts,) = struct.unpack_from(">H", data, offset)
+    offset += 2
     texts = []
     for _ in range(parts + 1):
-        (length,) = struct.unpack_from(">H", data, at)
-        texts.append(data[at + 2 : at + 2 + length].decode())
-        at += 2 + length
+        (length,) = struct.unpack_from(">H", data, offset)
+        texts.append(data[offset + 2 : offset + 2 + length].decode())
+        offset += 2 + length
     realm, *name = texts
     return f"{'/'.join(name)}@{realm}"

@@ -1,7 +1,6 @@
-"""Java's own key store, JKS, read as keytool writes it: alias, certificates, and keys under a password.
+"""Reads Java's JKS key stores, in the format of the JDK's `sun.security.provider.JavaKeyStore`.
 
-The format is that of the JDK's `sun.security.provider.JavaKeyStore`. The one Python library for it has had no release
-since 2020, and needs a compiler for ciphers that JKS has not.
+The only Python library for it has had no release since 2020, and needs a compiler.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ class WrongPassword(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """What an alias stands for: certificates in DER, the owner's first; `key`, if it has one, is still protected."""
+    """The DER certificates of an alias, leaf first, and its still encrypted key, if it has one."""
 
     alias: str
     certificates: tuple[bytes, ...]
@@ -32,9 +31,9 @@ class Entry:
 
 
 def entries(store: bytes, password: str | None = None) -> list[Entry]:
-    """What is in a store. With a password the store must be whole, as that proves it; certificates need none.
+    """Return the entries of a store. A password verifies its integrity, but certificates can be read without one.
 
-    Raises WrongPassword, and ValueError for what is no JKS.
+    Raises WrongPassword, or ValueError for an invalid store.
     """
     if password is not None:
         body, digest = store[:-_DIGEST], store[-_DIGEST:]
@@ -43,11 +42,11 @@ def entries(store: bytes, password: str | None = None) -> list[Entry]:
     try:
         return _Reader(store).entries()
     except (struct.error, UnicodeDecodeError) as e:
-        raise ValueError("it is cut off or damaged") from e
+        raise ValueError("it is truncated or corrupt") from e
 
 
 def private_key(protected: bytes, password: str) -> bytes:
-    """The key of an entry in PKCS#8 (DER). Raises WrongPassword."""
+    """Decrypt the key of an entry to PKCS#8 (DER). Raises WrongPassword."""
     at = protected.find(_KEY_PROTECTION)
     if at < 0:
         raise ValueError("its key is protected in a way that JKS does not have")
@@ -79,7 +78,7 @@ class _Reader:
 
     def _entry(self) -> Entry:
         kind, alias = self._number(), self._text()
-        self._bytes(8)  # when it was made
+        self._bytes(8)  # The creation time.
         if kind == 2:
             return Entry(alias, (self._certificate(),))
         if kind != 1:
@@ -99,8 +98,8 @@ class _Reader:
         return self._bytes(struct.unpack(">H", self._bytes(2))[0]).decode()
 
     def _bytes(self, size: int) -> bytes:
-        found = self._store[self._at : self._at + size]
-        if len(found) < size:
+        data = self._store[self._at : self._at + size]
+        if len(data) < size:
             raise struct.error
         self._at += size
-        return found
+        return data

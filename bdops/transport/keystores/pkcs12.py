@@ -1,7 +1,7 @@
-"""PKCS#12 stores (RFC 7292), with a choice of the key where one has several.
+"""Reads PKCS#12 stores (RFC 7292), and lists their keys by alias.
 
-`cryptography` opens them, and silently takes the first key. Which there are, and by what names, is told without a
-password: keytool and OpenSSL encrypt each key for itself, in a part of the file that is not encrypted.
+`cryptography` silently takes the first key. The aliases can be read without a password, because keytool and OpenSSL
+encrypt each key separately, in an unencrypted part of the file.
 """
 
 from __future__ import annotations
@@ -18,39 +18,39 @@ _PROTECTED_KEY = bytes.fromhex("2a864886f70d010c0a0102")
 _FRIENDLY_NAME = bytes.fromhex("2a864886f70d010914")
 
 
-def opened(store: bytes, password: str | None) -> PKCS12KeyAndCertificates:
-    """What is in a store. Raises ValueError when the password does not open it, or there is none and one is needed."""
+def open_store(store: bytes, password: str | None) -> PKCS12KeyAndCertificates:
+    """Open a store. Raises ValueError for a wrong or missing password."""
     from cryptography.hazmat.primitives.serialization.pkcs12 import load_pkcs12
 
     with warnings.catch_warnings():
-        # Of authorities whose serial numbers break the rules, as some public ones do.
+        # Some public CAs have serial numbers that violate the standard.
         warnings.simplefilter("ignore")
         if password:
             return load_pkcs12(store, password.encode())
         try:
             return load_pkcs12(store, None)
-        except ValueError:  # "none" and "empty" are two passwords to PKCS#12
+        except ValueError:  # PKCS#12 distinguishes no password from an empty one.
             return load_pkcs12(store, b"")
 
 
 def protected_keys(store: bytes) -> dict[str, bytes]:
-    """The keys by alias, each as an EncryptedPrivateKeyInfo (DER); none where they cannot be told apart."""
+    """Return each key as an EncryptedPrivateKeyInfo (DER) by alias, or nothing if the store cannot be parsed."""
     try:
         return dict(_keys(store))
-    except (ValueError, IndexError):  # not DER: `cryptography` reads more than that
+    except (ValueError, IndexError):  # The store is not DER, but `cryptography` may still read it.
         return {}
 
 
 def _keys(store: bytes) -> Iterator[tuple[str, bytes]]:
-    (whole,) = _parts(store)
-    _, content, *_ = _parts(whole)
+    (pfx,) = _parts(store)
+    _, content, *_ = _parts(pfx)
     for part in _parts(_unwrapped(_parts(content)[1])):
         kind, value = _parts(part)
         if kind != _DATA:
             continue
         for bag in _parts(_unwrapped(value)):
-            what, key, *attributes = _parts(bag)
-            if what == _PROTECTED_KEY:
+            bag_type, key, *attributes = _parts(bag)
+            if bag_type == _PROTECTED_KEY:
                 yield _name(attributes), key
 
 
@@ -63,17 +63,17 @@ def _name(attributes: list[bytes]) -> str:
 
 
 def _unwrapped(value: bytes) -> bytes:
-    """What a sequence in an octet string has in it."""
+    """Return the content of a sequence inside an octet string."""
     return _parts(_parts(value)[0])[0]
 
 
 def _parts(der: bytes) -> list[bytes]:
-    """The contents of the values that stand one after another."""
-    found, at = [], 0
-    while at < len(der):
-        size, at = der[at + 1], at + 2
+    """Return the contents of consecutive DER values."""
+    contents, offset = [], 0
+    while offset < len(der):
+        size, offset = der[offset + 1], offset + 2
         if size & 0x80:
-            size, at = int.from_bytes(der[at : at + (size & 0x7F)]), at + (size & 0x7F)
-        found.append(der[at : at + size])
-        at += size
-    return found
+            size, offset = int.from_bytes(der[offset : offset + (size & 0x7F)]), offset + (size & 0x7F)
+        contents.append(der[offset : offset + size])
+        offset += size
+    return contents

@@ -1,6 +1,6 @@
-"""Key stores and trust stores as Java's programs have them: PKCS12 and JKS, told by their content.
+"""Reads Java key stores and trust stores in the formats PKCS12 and JKS.
 
-The name says little: since Java 9 keytool writes PKCS12 into a file that is called `.jks`.
+The format is detected from the content, because since Java 9 keytool writes PKCS12 into files named `.jks`.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _CONVERT = "keytool -importkeystore -srckeystore FILE -destkeystore NEW.p12 -des
 
 
 class BadStore(ValueError):
-    """A store that cannot be used as it is wanted: why, and what to do. FILE in the hint is the store's."""
+    """An unusable store. FILE in the hint stands for its path."""
 
     def __init__(self, message: str, hint: str) -> None:
         super().__init__(message)
@@ -29,12 +29,12 @@ class BadStore(ValueError):
 
 
 def is_pem(data: bytes) -> bool:
-    """Whether it is text with certificates or a key, which OpenSSL reads itself."""
+    """Return whether the data is PEM text, which OpenSSL reads directly."""
     return b"-----BEGIN " in data
 
 
-def in_lines(pem: str) -> str:
-    """PEM text as OpenSSL wants it. In a properties file all of it may be one line, which Kafka takes."""
+def rewrap_pem(pem: str) -> str:
+    """Rewrap PEM text for OpenSSL. Kafka accepts it on one line in a properties file."""
 
     def lines(block: re.Match[str]) -> str:
         return "\n".join((block[1], *textwrap.wrap("".join(block[2].split()), 64), block[3], ""))
@@ -43,26 +43,26 @@ def in_lines(pem: str) -> str:
 
 
 def authorities(data: bytes, password: str | None) -> bytes:
-    """All certificates of a trust store, in DER. Raises BadStore."""
+    """Return all certificates of a trust store, in DER. Raises BadStore."""
     if _is_certificate(data):
         return data
     if _is_jks(data):
-        found = [each for entry in _jks_entries(data, password, "ca_password") for each in entry.certificates]
+        certificates = [each for entry in _jks_entries(data, password, "ca_password") for each in entry.certificates]
     else:
-        found = [_der(each) for each in _certificates(_opened(data, password, "ca_password"))]
-    if not found:
+        certificates = [_der(each) for each in _certificates(_open_pkcs12(data, password, "ca_password"))]
+    if not certificates:
         raise BadStore("it has no certificate", "keytool -importcert -alias ca -file CA.pem -keystore FILE")
-    return b"".join(found)
+    return b"".join(certificates)
 
 
 def identity(data: bytes, password: str | None, alias: str | None) -> bytes:
-    """A private key of a key store and its certificates, the owner's first, as PEM without a password.
+    """Return a private key and its certificate chain as unencrypted PEM.
 
-    `alias` says which key; null: the only one. Raises BadStore.
+    `alias` selects the key, and may be None if there is only one. Raises BadStore.
     """
     from cryptography.hazmat.primitives import serialization
 
-    key, certificates = (_of_jks if _is_jks(data) else _of_pkcs12)(data, password, alias)
+    key, certificates = (_key_from_jks if _is_jks(data) else _key_from_pkcs12)(data, password, alias)
     pem = serialization.Encoding.PEM
     own = key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
     chain = _chain(key, certificates)
@@ -71,13 +71,13 @@ def identity(data: bytes, password: str | None, alias: str | None) -> bytes:
     return b"".join((own, *(each.public_bytes(pem) for each in chain)))
 
 
-def _of_jks(data: bytes, password: str | None, alias: str | None) -> tuple[Any, Sequence[Certificate]]:
+def _key_from_jks(data: bytes, password: str | None, alias: str | None) -> tuple[Any, Sequence[Certificate]]:
     from cryptography.hazmat.primitives.serialization import load_der_private_key
     from cryptography.x509 import load_der_x509_certificate
 
-    # The store's password proves that it is whole, the key's opens the key: there may be two, and the key's will do.
-    found = {entry.alias: entry for entry in _jks_entries(data, None, "key_password") if entry.key}
-    entry = found[_chosen(list(found), alias)]
+    # The key may have another password than the store, and only the key's is needed.
+    by_alias = {entry.alias: entry for entry in _jks_entries(data, None, "key_password") if entry.key}
+    entry = by_alias[_select_alias(list(by_alias), alias)]
     if password is None:
         raise no_password("key_password")
     try:
@@ -87,19 +87,19 @@ def _of_jks(data: bytes, password: str | None, alias: str | None) -> tuple[Any, 
     return key, [load_der_x509_certificate(each) for each in entry.certificates]
 
 
-def _of_pkcs12(data: bytes, password: str | None, alias: str | None) -> tuple[Any, Sequence[Certificate]]:
+def _key_from_pkcs12(data: bytes, password: str | None, alias: str | None) -> tuple[Any, Sequence[Certificate]]:
     from cryptography.hazmat.primitives.serialization import load_der_private_key
 
-    content = _opened(data, password, "key_password")
+    content = _open_pkcs12(data, password, "key_password")
     name = content.cert.friendly_name if content.cert else None
     keys = pkcs12.protected_keys(data) or ({(name or b"").decode(errors="replace"): b""} if content.key else {})
-    chosen = _chosen(list(keys), alias)
+    chosen = _select_alias(list(keys), alias)
     key = load_der_private_key(keys[chosen], (password or "").encode()) if len(keys) > 1 else content.key
     return key, _certificates(content)
 
 
-def _chosen(names: Sequence[str], alias: str | None) -> str:
-    """The alias of the key that is meant. As with keytool, capitals make no difference."""
+def _select_alias(names: Sequence[str], alias: str | None) -> str:
+    """Return the alias of the selected key. As in keytool, aliases are case-insensitive."""
     if not names:
         raise BadStore("it has no private key: it is a truststore", "`ca` takes a truststore, `cert` a keystore")
     matching = [name for name in names if alias is None or name.casefold() == alias.casefold()]
@@ -107,20 +107,20 @@ def _chosen(names: Sequence[str], alias: str | None) -> str:
         return matching[0]
     known = ", ".join(names)
     if alias is None:
-        raise BadStore(f"it has {len(names)} private keys: {known}", "say which one by `key_alias`")
+        raise BadStore(f"it has {len(names)} private keys: {known}", "Select one with `key_alias`.")
     raise BadStore(f"it has no private key with the alias {alias}; it has {known}", "correct `key_alias`")
 
 
 def _chain(key: Any, certificates: Iterable[Certificate]) -> list[Certificate]:
-    """The key's own certificate, and who signed it, and so on; what else is in the store is left out."""
+    """Return the key's certificate followed by its issuers. Other certificates are left out."""
     rest = list(certificates)
     chain = [each for each in rest if each.public_key() == key.public_key()][:1]
-    while chain and (signers := [each for each in rest if each not in chain and _signed(chain[-1], each)]):
+    while chain and (signers := [each for each in rest if each not in chain and _is_issued_by(chain[-1], each)]):
         chain.append(signers[0])
     return chain
 
 
-def _signed(certificate: Certificate, by: Certificate) -> bool:
+def _is_issued_by(certificate: Certificate, by: Certificate) -> bool:
     from cryptography.exceptions import InvalidSignature
 
     try:
@@ -137,23 +137,23 @@ def _jks_entries(data: bytes, password: str | None, key: str) -> list[jks.Entry]
         raise wrong_password(key) from None
 
 
-def _opened(data: bytes, password: str | None, key: str) -> Any:
+def _open_pkcs12(data: bytes, password: str | None, key: str) -> Any:
     if not _is_pkcs12(data):
-        what = _OTHERS.get(data[:4], "no PEM, PKCS12 or JKS file") if data else "empty"
-        raise BadStore(f"it is {what}", _CONVERT)
+        description = _OTHERS.get(data[:4], "no PEM, PKCS12 or JKS file") if data else "empty"
+        raise BadStore(f"it is {description}", _CONVERT)
     try:
-        return pkcs12.opened(data, password)
+        return pkcs12.open_store(data, password)
     except ValueError:
         raise (wrong_password(key) if password else no_password(key)) from None
 
 
 def no_password(key: str) -> BadStore:
-    """`key` is the inventory's name for the password."""
-    return BadStore("it wants a password", f"set `{key}`: {{file: PATH}}")
+    """Return the error for a missing password. `key` is its name in the inventory."""
+    return BadStore("it needs a password", f"set `{key}`: {{file: PATH}}")
 
 
 def wrong_password(key: str, hint: str = "keytool -list -keystore FILE") -> BadStore:
-    """PKCS12 does not tell a wrong password from damage."""
+    """Return the error for a wrong password, which PKCS12 cannot distinguish from corruption."""
     return BadStore(f"the password in `{key}` does not open it, or it is damaged", hint)
 
 
@@ -172,10 +172,10 @@ def _is_jks(data: bytes) -> bool:
 
 
 def _is_pkcs12(data: bytes) -> bool:
-    """A sequence that begins with the version, 3."""
+    """Return whether the data is a DER sequence that starts with the version 3."""
     return data[:1] == b"\x30" and b"\x02\x01\x03" in data[2:9]
 
 
 def _is_certificate(data: bytes) -> bool:
-    """In DER: a sequence that begins with another one."""
+    """Return whether the data is a DER sequence that starts with another sequence."""
     return data[:2] == b"\x30\x82" and data[4:5] == b"\x30"

@@ -1,6 +1,6 @@
-"""Service managers: the argv that ask supervisord, systemd or plain commands, and what their answers mean. Pure.
+"""Builds the commands for supervisord, systemd and plain services, and parses their output.
 
-One question covers all units that one manager answers for, because each costs a process on the host.
+One query covers all units of a manager, because each query costs a process on the host.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ ServiceState = Literal["running", "starting", "stopping", "stopped", "failed", "
 
 @dataclass(frozen=True, slots=True)
 class ServiceStatus:
-    """What the manager says of one unit. `detail` is in its own words; `pid` where it tells."""
+    """A unit's status. `detail` quotes the manager, and `pid` is set if the manager reports it."""
 
     state: ServiceState
     detail: str
@@ -26,14 +26,14 @@ class ServiceStatus:
 
 @dataclass(frozen=True, slots=True)
 class StatusQuery:
-    """One command that tells the status of several services. `services` are by the caller's names, in order."""
+    """One command that returns the status of several services, which are keyed by the caller's names."""
 
     argv: tuple[str, ...]
     services: Mapping[str, Service]
 
 
 def status_queries(services: Mapping[str, Service]) -> tuple[StatusQuery, ...]:
-    """The fewest commands that tell the status of all these services of one host."""
+    """Return the fewest commands that query all these services on one host."""
     groups: dict[tuple[object, ...], dict[str, Service]] = {}
     for name, service in services.items():
         alone = name if service.manager == "commands" else None
@@ -48,32 +48,32 @@ def _status_argv(services: Sequence[Service]) -> tuple[str, ...]:
     if first.manager == "supervisord":
         argv = (*_supervisorctl(first), "status", *units)
     elif first.manager == "systemd":
-        shown = "Id,Names,LoadState,ActiveState,SubState,Result,MainPID"
-        argv = ("systemctl", "show", f"--property={shown}", "--", *units)
+        properties = "Id,Names,LoadState,ActiveState,SubState,Result,MainPID"
+        argv = ("systemctl", "show", f"--property={properties}", "--", *units)
     else:
         argv = first.status
     return _sudo(first, argv)
 
 
 def start_argv(service: Service) -> tuple[str, ...]:
-    """The command that starts the service."""
-    return _act(service, "start", service.start)
+
+    return _action_argv(service, "start", service.start)
 
 
 def stop_argv(service: Service) -> tuple[str, ...]:
-    """The command that stops the service."""
-    return _act(service, "stop", service.stop)
+
+    return _action_argv(service, "stop", service.stop)
 
 
 def restart_argv(service: Service) -> tuple[str, ...]:
-    """The command that stops the service, if it runs, and starts it again."""
+    """Return the command that stops the service, if it is running, and starts it again."""
     if service.manager != "commands":
-        return _act(service, "restart", ())
+        return _action_argv(service, "restart", ())
     stop, start = stop_argv(service), start_argv(service)
     return ("sh", "-c", _STOP_THEN_START, "sh", str(len(stop)), *stop, *start)
 
 
-# $1 of the words are the first command, the rest is the second. A function has positional parameters of its own.
+# The first $1 arguments are the first command, and the rest are the second. A function has its own parameters.
 _STOP_THEN_START = """\
 first() {
   n=$1; shift; others=$(($# - n))
@@ -86,8 +86,8 @@ exec "$@"
 """
 
 
-# The newest files of the first folder that has any of the server's; old ones tell nothing of today. Beside its log are
-# those of its garbage collector, of audits and slow requests. The `.out` has what a JVM says that ends before it logs.
+# Find the newest recent files in the first directory that has any, skipping GC, audit and slow logs.
+# The `.out` file has the output of a JVM that exits before it starts logging.
 _FIND_LOG = r"""
 export LC_ALL=C
 names=$1; shift
@@ -107,7 +107,7 @@ short() {{ awk '{{ n = length($0); print (n > 900 ? substr($0, 1, 600) "..." sub
 [ "$out" ] && tail -n "$more" -- "$place/$out" | short
 exit 0
 """
-# Servers in C++ (glog) call their log NAME.INFO. The file's time says how old its last line is, in whatever zone.
+# C++ servers (glog) name their log NAME.INFO. The file's mtime gives the age of its last line in any time zone.
 _RECENT_LOG = rf"""bytes=$1; shift
 {_FIND_LOG}
 [ "$log" ] || log=$(printf '%s\n' "$found" | grep -E '[.]INFO$' | head -n 1)
@@ -122,7 +122,7 @@ _OWN_LOG_PATH = rf"""{_FIND_LOG}
 
 
 def pid_argv(service: Service) -> tuple[str, ...]:
-    """The command that prints the main process's id, where the status does not tell it; empty when there is none."""
+    """Return the command that prints the main process ID, or an empty tuple if there is none or the status has it."""
     if service.manager == "supervisord":
         return _sudo(service, (*_supervisorctl(service), "pid", service.unit or ""))
     if service.manager == "commands" and service.pid:
@@ -131,18 +131,18 @@ def pid_argv(service: Service) -> tuple[str, ...]:
 
 
 def log_argv(service: Service, lines: int) -> tuple[str, ...]:
-    """The command that prints the end of the service's log, at least so many lines where there are as many."""
+    """Return the command that prints at least this many lines from the end of the service's log."""
     if service.manager == "supervisord":
         return _sudo(service, (*_supervisorctl(service), "tail", f"-{200 * lines}", service.unit or ""))
     if service.manager == "systemd":
         return _sudo(service, ("journalctl", "--no-pager", "-o", "cat", "-n", str(lines), "-u", service.unit or ""))
-    return ("echo", "plain commands have no log that bdops knows of")
+    return ("echo", "a service with plain commands has no log")
 
 
 def follow_argv(service: Service, lines: int) -> tuple[str, ...]:
-    """The command that prints the service's log as it grows; empty for plain commands.
+    """Return the command that follows the service's log, or an empty tuple for plain commands.
 
-    systemd begins with so many lines; supervisord with a line of its own, and the last kilobyte.
+    systemd starts with this many lines. supervisord starts with a header line and the last kilobyte.
     """
     if service.manager == "supervisord":
         return _sudo(service, (*_supervisorctl(service), "tail", "-f", service.unit or ""))
@@ -150,44 +150,44 @@ def follow_argv(service: Service, lines: int) -> tuple[str, ...]:
 
 
 def own_log_path_argv(places: Sequence[str], names: str) -> tuple[str, ...]:
-    """The command that prints the path of a server's own log, or nothing. Its words are those of `own_log_argv`."""
+    """Return the command that prints the path of a server's own log, if it has one."""
     return ("sh", "-c", _OWN_LOG_PATH, "sh", names, *places)
 
 
 def own_log_argv(places: Sequence[str], names: str, lines: int, more: int) -> tuple[str, ...]:
-    """The command that prints the end of a server's own log, and so many `more` lines of what its JVM said.
+    """Return the command that prints the end of a server's own log, and `more` lines of its JVM's output.
 
-    `names`: what the names of its files have in them, as an extended regular expression.
+    `names` is an extended regular expression for the file names.
     """
     return ("sh", "-c", _OWN_LOG, "sh", str(lines), str(more), names, *places)
 
 
 def recent_log_argv(places: Sequence[str], names: str, size_bytes: int) -> tuple[str, ...]:
-    """The command that prints `@log NOW WRITTEN` (seconds) and the end of a server's own log; nothing without one."""
+    """Return the command that prints `@log NOW MTIME` and the end of a server's own log, if it has one."""
     return ("sh", "-c", _RECENT_LOG, "sh", str(size_bytes), names, *places)
 
 
 def file_argv(service: Service, path: str) -> tuple[str, ...]:
-    """The command that prints one of the service's files."""
+    """Return the command that prints one of the service's files."""
     return _sudo(service, ("cat", "--", path))
 
 
 def end_of_file_argv(path: str, lines: int) -> tuple[str, ...]:
-    """The command that prints the end of a file."""
+
     return ("tail", "-n", str(lines), "--", path)
 
 
 def growing_file_argv(path: str, lines: int) -> tuple[str, ...]:
-    """The command that prints the end of a file and all that is added, also after the file was rotated."""
+    """Return the command that follows a file, also across rotations."""
     return ("tail", "-n", str(lines), "-F", "--", path)
 
 
 def stack_argv(service: Service, pid: int) -> tuple[str, ...]:
-    """The command that prints the stacks of a JVM's threads, by the jstack beside its own java, as its own user."""
+    """Return the command that dumps a JVM's threads with its own jstack, as its own user."""
     return _sudo(service, ("sh", "-c", _STACKS, "sh", str(pid)))
 
 
-# A JVM lets only its own user (or root, where that is allowed) look at it.
+# Only the JVM's own user can attach to it.
 _STACKS = """\
 jstack=$(dirname -- "$(readlink "/proc/$1/exe")")/jstack
 user=$(stat -c %U "/proc/$1") || exit
@@ -196,7 +196,7 @@ exec sudo -n -u "$user" -- "$jstack" -l "$1"
 """
 
 
-def _act(service: Service, verb: str, command: tuple[str, ...]) -> tuple[str, ...]:
+def _action_argv(service: Service, verb: str, command: tuple[str, ...]) -> tuple[str, ...]:
     if service.manager == "supervisord":
         return _sudo(service, (*_supervisorctl(service), verb, service.unit or ""))
     if service.manager == "systemd":
@@ -214,28 +214,28 @@ def _sudo(service: Service, argv: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def with_sudo(argv: tuple[str, ...]) -> tuple[str, ...]:
-    """The same command as root, without a question for a password."""
+    """Return the command to be run as root, without a password prompt."""
     return ("sudo", "-n", "--", *argv)
 
 
-def statuses(question: StatusQuery, exit_status: int, output: str) -> dict[str, ServiceStatus]:
-    """Each service's status, by the names of the question; `unknown` with the output's words where it does not tell."""
-    if _could_not_ask(exit_status, output):
-        why = _last_line(output) or f"exit status {exit_status}"
-        return {name: ServiceStatus("unknown", why) for name in question.services}
-    found: dict[str, ServiceStatus] = {}
-    for name, service in question.services.items():
+def statuses(query: StatusQuery, exit_status: int, output: str) -> dict[str, ServiceStatus]:
+    """Parse the output of a query. A service that the output does not mention is `unknown`."""
+    if _query_failed(exit_status, output):
+        reason = _last_line(output) or f"exit status {exit_status}"
+        return {name: ServiceStatus("unknown", reason) for name in query.services}
+    results: dict[str, ServiceStatus] = {}
+    for name, service in query.services.items():
         if service.manager == "supervisord":
-            found[name] = _of_supervisord(service.unit or "", output)
+            results[name] = _parse_supervisord(service.unit or "", output)
         elif service.manager == "systemd":
-            found[name] = _of_systemd(service.unit or "", output)
+            results[name] = _parse_systemd(service.unit or "", output)
         else:
-            found[name] = _of_command(exit_status, output)
-    return found
+            results[name] = _parse_status_command(exit_status, output)
+    return results
 
 
-def _could_not_ask(exit_status: int, output: str) -> bool:
-    """The shell's own 126 and 127, and sudo without a right to."""
+def _query_failed(exit_status: int, output: str) -> bool:
+    """Return whether the shell could not run the command (126, 127), or sudo refused it."""
     return exit_status in (126, 127) or _NO_SUDO.search(output) is not None
 
 
@@ -244,7 +244,7 @@ _NO_SUDO = re.compile(
     r"Sorry, user \S+ (is not allowed|may not run))",
     re.MULTILINE,
 )
-"""What sudo says that runs nothing (its plugins/sudoers/logging.c). Those left out are warnings: it goes on."""
+"""The messages with which sudo refuses (plugins/sudoers/logging.c). The excluded ones are only warnings."""
 
 
 # supervisor.states.ProcessStates, as supervisorctl prints them.
@@ -260,8 +260,8 @@ _SUPERVISORD: dict[str, ServiceState] = {
 }
 
 
-def _of_supervisord(unit: str, output: str) -> ServiceStatus:
-    """A line `kafka  RUNNING   pid 123, uptime 0:00:12`, or `kafka: ERROR (no such process)`."""
+def _parse_supervisord(unit: str, output: str) -> ServiceStatus:
+    """Parse a line such as `kafka  RUNNING   pid 123, uptime 0:00:12`, or `kafka: ERROR (no such process)`."""
     for line in output.splitlines():
         name, _, rest = line.partition(" ")
         if name.rstrip(":") not in (unit, f"{unit}:{unit}"):
@@ -273,7 +273,7 @@ def _of_supervisord(unit: str, output: str) -> ServiceStatus:
         pid = re.search(r"\bpid (\d+)", detail)
         state = _SUPERVISORD.get(word, "unknown")
         return ServiceStatus(state, f"{word} {detail.strip()}".strip(), int(pid[1]) if pid else None)
-    return ServiceStatus("unknown", _last_line(output) or "supervisorctl says nothing")
+    return ServiceStatus("unknown", _last_line(output) or "supervisorctl printed nothing")
 
 
 # systemd's unit states, org.freedesktop.systemd1(5).
@@ -287,8 +287,8 @@ _SYSTEMD: dict[str, ServiceState] = {
 }
 
 
-def _of_systemd(unit: str, output: str) -> ServiceStatus:
-    """A block of `Key=value` lines per unit, blocks separated by an empty line."""
+def _parse_systemd(unit: str, output: str) -> ServiceStatus:
+    """Parse blocks of `Key=value` lines, one block per unit."""
     wanted = unit if "." in unit else f"{unit}.service"
     for block in output.strip().split("\n\n"):
         values = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
@@ -304,13 +304,13 @@ def _of_systemd(unit: str, output: str) -> ServiceStatus:
         pid = int(values.get("MainPID", "0") or 0)
         detail = f"{active} ({sub})" + (f", result {result}" if result not in ("", "success") else "")
         return ServiceStatus(state, detail, pid or None)
-    return ServiceStatus("unknown", _last_line(output) or "systemctl says nothing")
+    return ServiceStatus("unknown", _last_line(output) or "systemctl printed nothing")
 
 
-def _of_command(exit_status: int, output: str) -> ServiceStatus:
-    """Exit 0 is running; 3 is what the LSB says of a program that does not run; others as well are not running."""
-    said = _last_line(output)
-    detail = f"the status command exits {exit_status}" + (f": {said}" if said else "")
+def _parse_status_command(exit_status: int, output: str) -> ServiceStatus:
+    """Interpret a status command. Exit status 0 means running, and any other means stopped."""
+    message = _last_line(output)
+    detail = f"the status command exits {exit_status}" + (f": {message}" if message else "")
     return ServiceStatus("running" if exit_status == 0 else "stopped", detail)
 
 

@@ -1,4 +1,4 @@
-"""How long a service manager waits after its SIGTERM before it kills. A server that drains on SIGTERM needs to know."""
+"""Reads how long a service manager waits after SIGTERM before it kills a server, which limits a drain."""
 
 from __future__ import annotations
 
@@ -20,36 +20,36 @@ SUPERVISORD_DEFAULT_S = 10.0
 _SUPERVISORD_FILES = ("/etc/supervisord.conf", "/etc/supervisor/supervisord.conf")
 _SPAN_S = {"us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400, "w": 604800}
 """The units in which `systemctl show` prints a time: systemd.time(7)."""
-# The shell expands the patterns, and splits none of them.
+# The shell expands the patterns without splitting them.
 _PRINT_FILES = 'IFS=; for pattern; do for f in $pattern; do [ -f "$f" ] && cat -- "$f" && echo; done; done; exit 0'
 
 
 @dataclass(frozen=True, slots=True)
 class StopTimeout:
-    """`seconds` is infinite where it never kills, None where it is not told. `source`: the setting, or why not told."""
+    """A stop timeout, which is infinite if the manager never kills. If it is None, `source` has the reason."""
 
     seconds: float | None
     source: str
 
 
 def stop_timeout(pool: SshPool, instance: Instance) -> StopTimeout:
-    """What the instance's service manager says. Raises ConfigError for an instance without a service."""
+    """Return an instance's stop timeout. Raises ConfigError if the instance has no service."""
     service, output = service_of(instance), partial(_output, pool, instance)
     try:
         if service.manager == "systemd":
-            asked = "--property=LoadState,TimeoutStopUSec"
-            return of_systemd(output("systemctl", "show", asked, "--", service.unit or ""))
+            properties = "--property=LoadState,TimeoutStopUSec"
+            return parse_systemd_timeout(output("systemctl", "show", properties, "--", service.unit or ""))
         if service.manager == "supervisord":
             if texts := supervisord_files(pool, instance):
-                return of_supervisord(service.unit or "", texts)
+                return parse_supervisord_timeout(service.unit or "", texts)
             return StopTimeout(None, "the configuration of supervisord cannot be read")
     except BdopsError as e:
         return StopTimeout(None, e.message)
-    return StopTimeout(None, "plain commands do not tell")
+    return StopTimeout(None, "a service with plain commands has no stop timeout")
 
 
-def of_systemd(output: str) -> StopTimeout:
-    """By the lines of `systemctl show`: `TimeoutStopUSec=1min 30s`."""
+def parse_systemd_timeout(output: str) -> StopTimeout:
+    """Parse the output of `systemctl show`, such as `TimeoutStopUSec=1min 30s`."""
     values = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
     span = values.get("TimeoutStopUSec", "").strip()
     # systemd prints its default for a unit that it does not have.
@@ -63,10 +63,10 @@ def of_systemd(output: str) -> StopTimeout:
     return StopTimeout(sum(float(part[1]) * _SPAN_S[part[2]] for part in parts if part), "TimeoutStopSec")
 
 
-def of_supervisord(unit: str, texts: Sequence[str]) -> StopTimeout:
-    """By the texts of its configuration files. `unit` is `program` or `group:program`."""
+def parse_supervisord_timeout(unit: str, texts: Sequence[str]) -> StopTimeout:
+    """Read the timeout from supervisord's configuration files. `unit` is `program` or `group:program`."""
     if (program := supervisord_program(unit, texts)) is None:
-        return StopTimeout(None, f"no file of supervisord that can be read has [program:{unit}]")
+        return StopTimeout(None, f"no readable supervisord file has [program:{unit}]")
     if (value := program.get("stopwaitsecs")) is None:
         return StopTimeout(SUPERVISORD_DEFAULT_S, "stopwaitsecs")
     if value.isdecimal():
@@ -76,7 +76,7 @@ def of_supervisord(unit: str, texts: Sequence[str]) -> StopTimeout:
 
 def supervisord_program(unit: str, texts: Sequence[str]) -> Mapping[str, str] | None:
     """Return the settings of a program, or None if the configuration files do not have it."""
-    config = _parsed(texts)
+    config = _parse_config(texts)
     sections = (f"program:{name}" for name in reversed(unit.split(":")))
     return next((config[section] for section in sections if config.has_section(section)), None)
 
@@ -87,7 +87,7 @@ def supervisord_files(pool: SshPool, instance: Instance) -> list[str]:
     for path in (config,) if config else _SUPERVISORD_FILES:
         if main := _output(pool, instance, "cat", "--", path):
             folder = posixpath.dirname(path)
-            named = _parsed([main]).get("include", "files", fallback="").split()
+            named = _parse_config([main]).get("include", "files", fallback="").split()
             patterns = [posixpath.join(folder, pattern.replace("%(here)s", folder)) for pattern in named]
             return [main, _output(pool, instance, "sh", "-c", _PRINT_FILES, "sh", *patterns) if patterns else ""]
     return []
@@ -95,13 +95,13 @@ def supervisord_files(pool: SshPool, instance: Instance) -> list[str]:
 
 def _output(pool: SshPool, instance: Instance, *command: str) -> str:
     for argv in log_commands(instance, command):
-        done = pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S)
-        if done.exit_status == 0 and done.stdout.strip():
-            return done.stdout
+        result = pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S)
+        if result.exit_status == 0 and result.stdout.strip():
+            return result.stdout
     return ""
 
 
-def _parsed(texts: Sequence[str]) -> configparser.RawConfigParser:
+def _parse_config(texts: Sequence[str]) -> configparser.RawConfigParser:
     config = configparser.RawConfigParser(strict=False, inline_comment_prefixes=(";", "#"))
     try:
         for text in texts:

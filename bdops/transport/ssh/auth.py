@@ -1,4 +1,4 @@
-"""Being let in: by Kerberos, the keys of the inventory or the usual ones, the agent's, then the password."""
+"""SSH authentication with Kerberos, key files, the agent and a password."""
 
 from __future__ import annotations
 
@@ -21,16 +21,18 @@ from bdops.transport.ssh.results import PhaseTimeout, describe_host
 if TYPE_CHECKING:
     import paramiko
 
-# Of the common public keys, those that are tried when the inventory names none.
+# These keys are tried if the inventory names none.
 _DEFAULT_KEYS = ("~/.ssh/id_ed25519", "~/.ssh/id_ecdsa", "~/.ssh/id_rsa")
 
 _CERTIFICATE = "-cert.pub"
+_LockedKey = tuple[str, bytes, str]
+"""The path of a key that cannot be opened, its public key, and the reason."""
 
 
 def authenticate(transport: paramiko.Transport, host: Host, timeout_s: float) -> None:
-    """Try Kerberos, the inventory's keys (or the usual ones), the agent's, then the password, until one is accepted.
+    """Try Kerberos, the configured or default keys, the agent and the password, until one is accepted.
 
-    Kerberos is tried where the inventory says so, and a KDC that is silent leaves half of the time to the others.
+    Kerberos is tried only if the inventory enables it, and may take half of the timeout.
     """
     user = host.ssh.user or getpass.getuser()
     deadline = time.monotonic() + timeout_s
@@ -44,11 +46,15 @@ def authenticate(transport: paramiko.Transport, host: Host, timeout_s: float) ->
     if not transport.is_authenticated():
         attempt = command("ssh -v -p", host.ssh.port, f"{user}@{host.address}")
         raise NotAuthorised(
-            f"user {user} is not let in; "
+            f"authentication failed for user {user}; "
             + ("; ".join(tried) if tried else "there is no key, agent or password to try"),
             where=describe_host(host),
-            hint=f"try: {attempt}; set ssh.user and ssh.keys in the inventory"
-            + ("" if host.ssh.gssapi or not _takes_kerberos(transport, user) else ", or ssh.gssapi: it takes Kerberos"),
+            hint=f"Test it with `{attempt}`. Set ssh.user and ssh.keys in the inventory"
+            + (
+                ""
+                if host.ssh.gssapi or not _offers_kerberos(transport, user)
+                else ", or ssh.gssapi, because the server offers Kerberos"
+            ),
             code="SSH_AUTH",
         )
 
@@ -63,16 +69,16 @@ def _try_kerberos(transport: paramiko.Transport, host: Host, user: str, timeout_
     except BdopsError as e:
         tried.append(f"Kerberos: {e.message}" + (f": {e.hint}" if e.hint else ""))
     except paramiko.BadAuthenticationType as e:
-        tried.append(f"Kerberos: the server takes only {', '.join(e.allowed_types)}")
+        tried.append(f"Kerberos: the server accepts only {', '.join(e.allowed_types)}")
     except (paramiko.SSHException, OSError, EOFError) as e:
         tried.append(f"Kerberos: the server closed the connection ({e})")
     else:
         if wanted:
-            tried.append(f"Kerberos: accepted; {_also(wanted)}")
+            tried.append(f"Kerberos: accepted; {_describe_further_methods(wanted)}")
 
 
-def _takes_kerberos(transport: paramiko.Transport, user: str) -> bool:
-    """Whether a server that did not let us in has that way too. A login by nothing is refused with all that it has."""
+def _offers_kerberos(transport: paramiko.Transport, user: str) -> bool:
+    """Return whether the server offers Kerberos. It lists its methods when it rejects the method `none`."""
     import paramiko
 
     try:
@@ -87,7 +93,7 @@ def _takes_kerberos(transport: paramiko.Transport, user: str) -> bool:
 def _try_keys(
     transport: paramiko.Transport, host: Host, user: str, deadline: float, timeout_s: float, tried: list[str]
 ) -> None:
-    """Until the deadline (monotonic), of the phase's `timeout_s`."""
+    """Offer keys until one is accepted or the monotonic deadline passes."""
     import paramiko
 
     for offered, (name, key) in enumerate(_keys(host.ssh, tried, timeout_s / 2), start=1):
@@ -96,14 +102,14 @@ def _try_keys(
         try:
             wanted = transport.auth_publickey(user, key)
         except paramiko.BadAuthenticationType as e:
-            tried.append(f"{name}: the server takes only {', '.join(e.allowed_types)}")
+            tried.append(f"{name}: the server accepts only {', '.join(e.allowed_types)}")
             break
         except (paramiko.SSHException, OSError, EOFError) as e:
             if not transport.is_active():
                 tried.append(
                     f"{name}: the server closed the connection ({e})"
                     if offered == 1
-                    else f"{name}: the server closed the connection after {offered} keys, and may take no more "
+                    else f"{name}: the server closed the connection after {offered} keys, and may allow no more "
                     "(MaxAuthTries): name the right one in ssh.keys"
                 )
                 break
@@ -113,17 +119,17 @@ def _try_keys(
         else:
             if transport.is_authenticated():
                 return
-            tried.append(f"{name}: accepted; {_also(wanted)}")
+            tried.append(f"{name}: accepted; {_describe_further_methods(wanted)}")
             if "publickey" not in wanted:
                 return
 
 
-def _also(wanted: Sequence[str]) -> str:
-    """What a server wants after a login that it has accepted."""
+def _describe_further_methods(wanted: Sequence[str]) -> str:
+    """Describe the further methods that a server requires after it has accepted one."""
     code = "keyboard-interactive" in wanted
-    return f"the server also wants {' or '.join(wanted)}" + (
-        ", and nobody is here to type a code: `AuthenticationMethods publickey` below `Match User` in its sshd_config "
-        "lets this user in by the key alone"
+    return f"the server also requires {' or '.join(wanted)}" + (
+        ", and bdops cannot type a code: `AuthenticationMethods publickey` under `Match User` in its sshd_config "
+        "allows this user to log in with only the key"
         if code
         else ""
     )
@@ -142,77 +148,85 @@ def _try_password(transport: paramiko.Transport, host: Host, user: str, tried: l
 
 
 def why_no_password(error: Exception) -> str:
-    """Why a password does not let us in, by paramiko's error. Pure."""
+    """Describe why password authentication failed."""
     import paramiko
 
-    if "Illegal info request" in str(error):  # so it takes SSH_MSG_USERAUTH_PASSWD_CHANGEREQ (RFC 4252, 8)
-        return "it has expired: log in by hand once, and change it"
+    if "Illegal info request" in str(error):  # paramiko's reaction to SSH_MSG_USERAUTH_PASSWD_CHANGEREQ (RFC 4252, 8)
+        return "it has expired; log in by hand once to change it"
     return "not accepted" if isinstance(error, paramiko.AuthenticationException) else str(error)
 
 
 def _keys(ssh: Ssh, tried: list[str], timeout_s: float) -> Iterable[tuple[str, paramiko.PKey]]:
-    """Keys with a name for people. A named key that nobody can use is told in `tried` and passed over.
-
-    As with ssh, the agent signs for the named ones first: a server takes few keys before it hangs up.
-    """
+    """Yield each usable key with a label. The reasons for skipping others are added to `tried`."""
     import paramiko
 
-    named = ssh.keys or tuple(k for k in _DEFAULT_KEYS if Path(k).expanduser().exists())
     offered: set[bytes] = set()
-    locked: list[tuple[str, bytes, str]] = []
-    for path in named:
+    locked: list[_LockedKey] = []
+    for path in ssh.keys or tuple(path for path in _DEFAULT_KEYS if Path(path).expanduser().exists()):
+        # The path of a certificate stands for the key beside it.
+        file = Path(path.removesuffix(_CERTIFICATE)).expanduser()
         try:
-            # Who names a certificate means the key that it is for: it is read from beside that.
-            file = Path(path.removesuffix(_CERTIFICATE)).expanduser()
-            status = file.stat()
-            key = _key(file, _stamp(file))  # First: who names a public key is not to be told `chmod`.
-            if status.st_uid == os.getuid() and status.st_mode & 0o077:
-                mode = stat.S_IMODE(status.st_mode)
-                tried.append(
-                    f"key {path}: its mode {mode:04o} lets others use it, and ssh refuses it: "
-                    + command("chmod 600", path)
-                )
+            # The key is read first, so that a public key file does not get the advice to change its mode.
+            key = _key(file, _version_stamp(file))
+            if problem := _mode_problem(file, path):
+                tried.append(problem)
                 continue
-            offered.add(key.asbytes())
-            signed = f"{file}{_CERTIFICATE}"
-            until = (
-                f" with its certificate (`ssh-keygen -Lf {quote(str(signed))}` shows its end)"
-                if Path(signed).exists()
-                else ""
-            )
-            yield f"key {path}{until}", key
         except (paramiko.PasswordRequiredException, TypeError):
-            locked.append((path, _public_half(file), "has a passphrase, which only an agent can give"))
+            locked.append((path, _public_key(file), "has a passphrase, so it must be loaded into an agent"))
         except OSError as e:
             tried.append(f"key {path}: {e.strerror}")
         except (paramiko.SSHException, ValueError, paramiko.pkey.UnknownKeyType):
-            why = "not a private key that can be used (ed25519, ecdsa, rsa)"
-            locked.append((path, _public_half(file), why))
+            locked.append((path, _public_key(file), "not a private key that can be used (ed25519, ecdsa, rsa)"))
+        else:
+            offered.add(key.asbytes())
+            yield _key_label(file, path), key
+    yield from _agent_keys(ssh, locked, offered, tried, timeout_s)
+
+
+def _mode_problem(file: Path, path: str) -> str | None:
+    status = file.stat()
+    if status.st_uid != os.getuid() or not status.st_mode & 0o077:
+        return None
+    mode = stat.S_IMODE(status.st_mode)
+    return f"key {path}: its mode {mode:04o} lets others use it, and ssh refuses it: {command('chmod 600', path)}"
+
+
+def _key_label(file: Path, path: str) -> str:
+    certificate = f"{file}{_CERTIFICATE}"
+    if not Path(certificate).exists():
+        return f"key {path}"
+    return f"key {path} with its certificate (`ssh-keygen -Lf {quote(certificate)}` shows its expiry)"
+
+
+def _agent_keys(
+    ssh: Ssh, locked: Sequence[_LockedKey], offered: set[bytes], tried: list[str], timeout_s: float
+) -> Iterable[tuple[str, paramiko.PKey]]:
+    """Yield the agent's keys. As with ssh, configured ones come first, because a server allows only a few attempts."""
     agent = _agent(tried, timeout_s) if ssh.agent else None
     try:
         held = {key.asbytes(): key for key in agent.get_keys()} if agent else {}
-        for path, half, why in locked:
-            if half in held:
-                offered.add(half)
-                yield f"key {path}, by the agent", held[half]
+        for path, public_key, reason in locked:
+            if public_key in held:
+                offered.add(public_key)
+                yield f"key {path}, from the agent", held[public_key]
             else:
-                tried.append(f"key {path}: {why}")
-        for half, key in held.items():
-            if half not in offered and not ssh.identities_only:
+                tried.append(f"key {path}: {reason}")
+        for public_key, key in held.items():
+            if public_key not in offered and not ssh.identities_only:
                 yield f"agent key {key.comment or key.fingerprint}", key
     finally:
         if agent:
             agent.close()
 
 
-def _stamp(file: Path) -> int:
-    """Another one when a key or its certificate was renewed: those of an authority often last for minutes."""
+def _version_stamp(file: Path) -> int:
+    """Return a value that changes when a key or its certificate is renewed. Certificates often last only minutes."""
     certificate = file.with_name(file.name + _CERTIFICATE)
     return file.stat().st_mtime_ns + (certificate.stat().st_mtime_ns if certificate.exists() else 0)
 
 
 def _agent(tried: list[str], timeout_s: float) -> paramiko.Agent | None:
-    """The running agent, with its keys; None, and why in `tried`, for one that gives none."""
+    """Return the running agent. If it is unusable, add the reason to `tried`."""
     import paramiko
 
     try:
@@ -224,10 +238,11 @@ def _agent(tried: list[str], timeout_s: float) -> paramiko.Agent | None:
     return None
 
 
-def _public_half(file: Path) -> bytes:
-    """The public key, as the wire has it, of a private one that we cannot open, or of a file that has it alone.
+def _public_key(file: Path) -> bytes:
+    """Return the public key, in wire format, of a private key that cannot be opened or of a public key file.
 
-    OpenSSH's files have it in clear (its PROTOCOL.key), older ones in a file beside them. Nothing for any other file.
+    OpenSSH files contain it unencrypted (PROTOCOL.key), and older formats have a `.pub` file. Other files yield
+    nothing.
     """
     import paramiko
 
@@ -249,7 +264,7 @@ def _public_half(file: Path) -> bytes:
 
 @lru_cache(maxsize=64)
 def _key(file: Path, stamp: int) -> paramiko.PKey:
-    """A private key, read once for all hosts, and again when its file has another `stamp`. Raises as paramiko does."""
+    """Return a private key. It is read once for all hosts, and again when `stamp` changes."""
     import paramiko
 
     return paramiko.PKey.from_path(file)

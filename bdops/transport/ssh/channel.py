@@ -1,7 +1,7 @@
-"""A channel that sends nothing after its CLOSE, as RFC 4254, 5.3 asks.
+"""A channel that sends nothing after its CLOSE, as RFC 4254, section 5.3 requires.
 
-paramiko answers the server's CLOSE in a thread of its own, so our data or EOF can come after that answer. sshd then
-ends the whole connection, or gives them to the next channel that has got the same number.
+paramiko answers the server's CLOSE in its own thread, so data or an EOF can follow that answer. sshd then closes the
+whole connection, or delivers them to the next channel with the same number.
 """
 
 from __future__ import annotations
@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 _CLOSE = 97
 
 
-def in_order(channel: paramiko.Channel) -> paramiko.Channel:
-    """The same channel, made safe. Call it before anything is sent."""
+def stop_sending_after_close(channel: paramiko.Channel) -> paramiko.Channel:
+    """Make a channel drop messages after its CLOSE. Call this before anything is sent."""
     channel.transport = cast("paramiko.Transport", _UntilClosed(channel.transport))
     return channel
 

@@ -1,4 +1,4 @@
-"""One command over one connection: its streams, bounded or handed on as they come, its deadline and its end."""
+"""Runs one command over an SSH connection, with a deadline and a limit on its output."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Literal
 from bdops.core.model import Host
 from bdops.core.units import format_duration
 from bdops.errors import OperationFailed, Unreachable
-from bdops.transport.ssh.channel import in_order
+from bdops.transport.ssh.channel import stop_sending_after_close
 from bdops.transport.ssh.results import CommandTimeout, Completed, describe_host
 
 if TYPE_CHECKING:
@@ -22,12 +22,12 @@ if TYPE_CHECKING:
 Stream = Literal["stdout", "stderr"]
 OnOutput = Callable[[Stream, bytes], None]
 
-# After a command's exit its output is waited for this long: a child of it may keep the pipe open for ever.
+# After a command exits, its output is awaited only this long, because a child may keep the pipe open.
 _LINGER_S = 0.5
 _SLICE_S = 0.2
 _BREAKING_S = 0.2
-# Inside quotes a backslash means something else to csh and fish than to sh, and csh takes no new line and no `!`.
-_READ_OTHERWISE = "\\!\n"
+# Inside quotes, csh and fish treat a backslash differently from sh, and csh rejects a newline and `!`.
+_SHELL_SPECIFIC = "\\!\n"
 
 
 def run_command(
@@ -41,18 +41,18 @@ def run_command(
     limit: int,
     on_output: OnOutput | None = None,
 ) -> Completed:
-    """Run `argv` until `end` (monotonic); `limit` bytes of both its streams are kept.
+    """Run `argv` until the monotonic time `end`, and keep up to `limit` bytes of output.
 
-    Without `stdin` its input stays open until the connection ends. Raises what SshPool.run does.
+    Without `stdin`, the command's input stays open until the connection ends. Errors are those of `SshPool.run`.
     """
     import paramiko
 
     try:
-        channel = in_order(transport.open_session(timeout=max(0.01, end - time.monotonic())))
+        channel = stop_sending_after_close(transport.open_session(timeout=max(0.01, end - time.monotonic())))
     except (paramiko.SSHException, OSError, EOFError) as e:
         raise Unreachable(f"no session for a command: {e}", where=describe_host(host), code="SSH_SESSION") from None
     try:
-        # Before any data comes: it makes the channel one that poll() can wait for.
+        # This must precede any data, so that poll() can wait for the channel.
         channel.fileno()
         channel.settimeout(max(0.01, end - time.monotonic()))
         sent_at = time.time()
@@ -87,10 +87,12 @@ def run_command(
     if not ended:
         raise CommandTimeout(argv, host, timeout_s, completed)
     if completed.exit_status < 0:
-        # A connection that breaks takes its commands with it a moment before it is seen to be broken.
+        # Commands end slightly before their broken connection is marked as inactive.
         transport.join(_BREAKING_S)
         if transport.is_active():
-            raise OperationFailed(f"a signal ended {argv[0]}", where=describe_host(host), code="SSH_COMMAND_SIGNALLED")
+            raise OperationFailed(
+                f"{argv[0]} was killed by a signal", where=describe_host(host), code="SSH_COMMAND_SIGNALLED"
+            )
         raise Unreachable(f"the connection was lost while {argv[0]} ran", where=describe_host(host), code="SSH_LOST")
     return completed
 
@@ -99,31 +101,37 @@ def _feed(channel: paramiko.Channel, stdin: bytes) -> None:
     try:
         channel.sendall(stdin)
     except OSError:
-        # A command may end before it has read all. Its exit status tells why.
+        # A command may exit before it has read all input. Its exit status has the reason.
         if channel.exit_status < 0:
             raise
     channel.shutdown_write()
 
 
 def command_line(argv: Sequence[str]) -> str:
-    """The words for the login shell, which sshd has read them: sh, or one that reads quotes in its own way. Pure."""
+    """Return a command line that any login shell, including csh and fish, parses into these arguments."""
     line = shlex.join(argv)
-    if not any(sign in line for sign in _READ_OTHERWISE):
+    if not any(sign in line for sign in _SHELL_SPECIFIC):
         return line
-    return f"""sh -c 'eval "exec $(printf %b "{" ".join(map(_told, argv))}")"'"""
+    return f"""sh -c 'eval "exec $(printf %b "{" ".join(map(_portable_word, argv))}")"'"""
 
 
-def _told(word: str) -> str:
-    """A word for sh, in signs that all shells read alike. In the shorter quotes: Linux takes 128 KiB as a command."""
+def _portable_word(word: str) -> str:
+    """Encode a word for sh with characters that all shells read alike.
+
+    The shorter quoting is used, because Linux limits a command to 128 KiB.
+    """
     doubled = '"' + re.sub(r'(["$`\\])', r"\\\1", word) + '"'
-    said = (re.sub(r"[\\!'\"$`]", lambda sign: f"\\0{ord(sign[0]):03o}", each) for each in (shlex.quote(word), doubled))
-    return min(said, key=len).replace("\n", "\\n")
+    candidates = (
+        re.sub(r"[\\!'\"$`]", lambda character: f"\\0{ord(character[0]):03o}", quoted)
+        for quoted in (shlex.quote(word), doubled)
+    )
+    return min(candidates, key=len).replace("\n", "\\n")
 
 
 def _collect(
     channel: paramiko.Channel, end: float, limit: int, on_output: OnOutput | None
 ) -> tuple[tuple[bytearray, bytearray, bool], float | None, bool]:
-    """Read both streams to their end, or to the deadline `end`: the last value tells whether the command had ended."""
+    """Read both streams until they end or the deadline passes. The last value is whether the command has exited."""
     kept = (bytearray(), bytearray())
     sources: tuple[tuple[Stream, bytearray, Callable[[], bool], Callable[[int], bytes]], ...] = (
         ("stdout", kept[0], channel.recv_ready, channel.recv),
@@ -136,16 +144,16 @@ def _collect(
     readable = select.poll()
     readable.register(channel, select.POLLIN)
     while True:
-        # What is left to read of an ended command is here already: it is read to its end, late or not.
+        # The remaining output of a finished command has already arrived, and is read even after the deadline.
         complete = channel.eof_received or channel.closed
         for name, stream, ready, receive in sources:
-            # One that never falls silent does not outrun its deadline.
+            # A command that prints continuously must not outrun its deadline.
             while ready() and (complete or time.monotonic() < end):
                 data = receive(65536)
                 answered_at = answered_at or time.time()
-                room = limit - len(kept[0]) - len(kept[1])
-                truncated = truncated or len(data) > room
-                stream += data[: max(0, room)]
+                free_bytes = limit - len(kept[0]) - len(kept[1])
+                truncated = truncated or len(data) > free_bytes
+                stream += data[: max(0, free_bytes)]
                 if on_output:
                     on_output(name, data)
         now = time.monotonic()
@@ -160,8 +168,8 @@ def _collect(
         if now >= end:
             return (*kept, truncated), answered_at, False
         if channel.eof_received:
-            # The channel stays readable from here on; the status is an event.
+            # The channel stays readable from now on, so wait for the status event instead.
             channel.status_event.wait(end - now)
         else:
-            # In slices: the exit status of a command whose output stays open makes nothing readable.
+            # Poll in slices, because an exit status does not make a channel with open output readable.
             readable.poll(1000 * min(end - now, _SLICE_S))

@@ -1,7 +1,7 @@
-"""What an ssh_config file says of a host, in a declared subset of ssh_config(5). Pure but for reading the file.
+"""Reads a host's settings from an ssh_config file, for a declared subset of ssh_config(5).
 
-An option that would change the connection and that bdops does not have is an error with its line when its block
-applies to the host: a connection made otherwise than the file says is worse than none.
+An unsupported option in a block that applies is an error, because connecting differently from what the file says is
+worse than not connecting.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ SUPPORTED = (
     "GSSAPIServerIdentity", "GSSAPITrustDns",
 )  # fmt: skip
 
-# What cannot matter to a command without a terminal or forwarding, on a connection of our own.
+# These options cannot affect a command without a terminal or forwarding on a private connection.
 _IGNORED = frozenset({
     "addkeystoagent", "batchmode", "checkhostip", "clearallforwardings", "compression", "connectionattempts",
     "controlmaster", "controlpath", "controlpersist", "dynamicforward", "enableescapecommandline", "escapechar",
@@ -34,10 +34,10 @@ _IGNORED = frozenset({
     "serveraliveinterval", "sessiontype", "stdinnull", "streamlocalbindmask", "streamlocalbindunlink",
     "syslogfacility", "tcpkeepalive", "updatehostkeys", "usekeychain", "visualhostkey", "xauthlocation",
 })  # fmt: skip
-# Without it ssh looks up the host's key in known_hosts, as bdops does always.
+# Without these, ssh looks up the host key in known_hosts, as bdops always does.
 _IGNORED |= {"gssapikeyexchange", "gssapikexalgorithms", "gssapirenewalforcesrekey"}
-# Options that bdops does not have, at a value that says what it does anyway.
-_AS_WE_DO = {
+# These options are unsupported, except with values that describe what bdops does anyway.
+_COMPATIBLE_VALUES = {
     "stricthostkeychecking": {"yes", "ask"},
     "pubkeyauthentication": {"yes"},
     "proxycommand": {"none"},
@@ -52,10 +52,13 @@ _AS_WE_DO = {
     "tunnel": {"no"},
 }
 _SWITCHES = {
+    "identitiesonly": "identities_only",
     "gssapiauthentication": "gssapi",
     "gssapidelegatecredentials": "gssapi_delegate",
     "gssapitrustdns": "gssapi_trust_dns",
 }
+_PATH_OPTIONS = ("identityfile", "certificatefile", "userknownhostsfile")
+_CERTIFICATE = "-cert.pub"
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,112 +69,122 @@ class _Line:
 
     @property
     def name(self) -> str:
-        """The option as people write it."""
+        """The option's name with its usual capitals."""
         return next((each for each in SUPPORTED if each.lower() == self.key), self.key)
 
 
 @dataclass(frozen=True, slots=True)
 class _Block:
-    """The lines under one `Host` or `Match`, which is its head; None: what stands before the first of either."""
+    """The lines under one `Host` or `Match` line. `head` is None for the lines before the first block."""
 
     head: _Line | None
     lines: tuple[_Line, ...]
 
 
 def settings_of(path: Path, word: str) -> Mapping[str, Any]:
-    """What the file says of `ssh WORD`: `address`, and fields of `bdops.core.model.Ssh`; only what is said.
+    """Return the settings that the file has for `ssh WORD`: `address`, and fields of `bdops.core.model.Ssh`.
 
-    Raises ConfigError (code SSH_CONFIG) with file and line for a file that cannot be read or is wrong, and for
-    what is not supported in a block that applies.
+    Raises ConfigError (SSH_CONFIG) with the file and line if the file is unreadable, invalid or unsupported.
     """
-    found: dict[str, Any] = {}
-    keys: list[tuple[_Line, str]] = []
-    known: _Line | None = None
-    only_keys: bool | None = None
-    for line in _applying(path, word):
+    settings: dict[str, Any] = {}
+    paths: list[_Line] = []
+    for line in _applicable_lines(path, word):
         if line.key in _IGNORED:
             continue
-        if line.key in _AS_WE_DO:
-            if not (line.words and line.words[0].lower() in _AS_WE_DO[line.key]):
-                raise _unsupported(path, line)
-            if line.key == "globalknownhostsfile":
-                found.setdefault("known_hosts", str(Path("~/.ssh/known_hosts").expanduser()))  # and not the system's
-            continue
-        value = _value(path, line)
-        match line.key:
-            case "hostname":
-                found.setdefault("address", _filled(path, line, value, {"h": word}).lower())
-            case "user":
-                found.setdefault("user", value)
-            case "port":
-                found.setdefault("port", _number(path, line, value, 65535))
-            case "identityfile":
-                keys.append((line, value))
-            case "certificatefile" if value.endswith("-cert.pub"):
-                keys.append((line, value.removesuffix("-cert.pub")))  # it is read from beside its key
-            case "identitiesonly":
-                only_keys = _flag(path, line, value) if only_keys is None else only_keys
-            case "identityagent":
-                if value not in ("none", "SSH_AUTH_SOCK", "$SSH_AUTH_SOCK"):
-                    raise _unsupported(path, line, "only none and SSH_AUTH_SOCK are: export SSH_AUTH_SOCK instead")
-                found.setdefault("agent", value != "none")
-            case "proxyjump":
-                if "," in value:
-                    raise _unsupported(path, line, "name the nearest jump host, and give it a ProxyJump of its own")
-                found.setdefault("jump", None if value == "none" else value.removeprefix("ssh://"))
-            case "userknownhostsfile":
-                if len(line.words) > 1:
-                    raise _unsupported(path, line, "one file is")
-                known = known or line
-            case "gssapiserveridentity":
-                found.setdefault("server_name", value)
-            case "gssapiauthentication" | "gssapidelegatecredentials" | "gssapitrustdns":
-                found.setdefault(_SWITCHES[line.key], _flag(path, line, value))
-            case "connecttimeout":
-                if value != "none":
-                    found.setdefault("connect_timeout_s", float(_number(path, line, value, 600)))
-            case _:
-                raise _unsupported(path, line)
-    words = {
-        "h": found.get("address", word),
+        # As in ssh, the first value of an option counts.
+        settings = dict(_parse_option(path, line, word)) | settings
+        if line.key in _PATH_OPTIONS:
+            paths.append(line)
+    if not settings.get("identities_only"):
+        settings.pop("identities_only", None)
+    tokens = {
+        "h": settings.get("address", word),
         "n": word,
-        "r": found.get("user", "") or getpass.getuser(),
-        "p": str(found.get("port", 22)),
+        "r": settings.get("user", "") or getpass.getuser(),
+        "p": str(settings.get("port", 22)),
     }
-    if keys:
-        named = [(line, value) for line, value in keys if value != "none"]
-        found["keys"] = tuple(dict.fromkeys(_filled(path, line, value, words) for line, value in named))
-    if known:
-        found["known_hosts"] = _filled(path, known, known.words[0], words)
-    if only_keys:
-        found["identities_only"] = True
-    return found
+    return settings | _path_settings(path, paths, tokens)
 
 
-def _applying(path: Path, word: str) -> Iterator[_Line]:
-    """The lines of the blocks that apply to the host, in the file's order: of one option the first counts."""
-    for block in _read(path, _stamp(path)):
+def _parse_option(path: Path, line: _Line, word: str) -> Iterator[tuple[str, Any]]:
+    """Validate one line, and yield its setting. Paths are left to `_path_settings`, because they can have tokens."""
+    if line.key in _COMPATIBLE_VALUES:
+        if line.words[0].lower() not in _COMPATIBLE_VALUES[line.key]:
+            raise _unsupported(path, line)
+        if line.key == "globalknownhostsfile":
+            yield "known_hosts", str(Path("~/.ssh/known_hosts").expanduser())
+        return
+    value = _value(path, line)
+    _require_supported(path, line, value)
+    match line.key:
+        case "hostname":
+            yield "address", _expand_tokens(path, line, value, {"h": word}).lower()
+        case "user":
+            yield "user", value
+        case "port":
+            yield "port", _number(path, line, value, 65535)
+        case "identityagent":
+            yield "agent", value != "none"
+        case "proxyjump":
+            yield "jump", None if value == "none" else value.removeprefix("ssh://")
+        case "gssapiserveridentity":
+            yield "server_name", value
+        case "connecttimeout" if value != "none":
+            yield "connect_timeout_s", float(_number(path, line, value, 600))
+        case key if key in _SWITCHES:
+            yield _SWITCHES[key], _flag(path, line, value)
+
+
+def _require_supported(path: Path, line: _Line, value: str) -> None:
+    if line.name not in SUPPORTED and not (line.key == "certificatefile" and value.endswith(_CERTIFICATE)):
+        raise _unsupported(path, line)
+    if line.key == "identityagent" and value not in ("none", "SSH_AUTH_SOCK", "$SSH_AUTH_SOCK"):
+        raise _unsupported(path, line, "Only none and SSH_AUTH_SOCK are supported, so export SSH_AUTH_SOCK instead.")
+    if line.key == "proxyjump" and "," in value:
+        raise _unsupported(path, line, "Name only the nearest jump host, and give it a ProxyJump of its own.")
+    if line.key == "userknownhostsfile" and len(line.words) > 1:
+        raise _unsupported(path, line, "Only one file is supported.")
+
+
+def _path_settings(path: Path, lines: Sequence[_Line], tokens: Mapping[str, str]) -> dict[str, Any]:
+    settings: dict[str, Any] = {}
+    if keys := [line for line in lines if line.key != "userknownhostsfile"]:
+        # A certificate is read from beside its key.
+        files = (
+            (line, line.words[0].removesuffix(_CERTIFICATE if line.key == "certificatefile" else "")) for line in keys
+        )
+        settings["keys"] = tuple(
+            dict.fromkeys(_expand_tokens(path, line, file, tokens) for line, file in files if file != "none")
+        )
+    if known_hosts := next((line for line in lines if line.key == "userknownhostsfile"), None):
+        settings["known_hosts"] = _expand_tokens(path, known_hosts, known_hosts.words[0], tokens)
+    return settings
+
+
+def _applicable_lines(path: Path, word: str) -> Iterator[_Line]:
+    """Yield the lines of the blocks that apply to a host, in the order of the file."""
+    for block in _read(path, _version_stamp(path)):
         if block.head is None or (block.head.key == "host" and _matches(block.head.words, word)):
             yield from block.lines
         elif block.head.key == "match":
             if tuple(w.lower() for w in block.head.words) != ("all",):
-                raise _unsupported(path, block.head, "only `Match all` is: write it as a `Host` block")
+                raise _unsupported(path, block.head, "Only `Match all` is supported. Write it as a `Host` block.")
             yield from block.lines
 
 
 def _matches(patterns: Sequence[str], word: str) -> bool:
-    """ssh_config(5), PATTERNS: * and ?; one that is negated and matches rules the block out."""
-    found = False
+    """Match as in the section PATTERNS of ssh_config(5). A matching negated pattern excludes the block."""
+    is_match = False
     for pattern in patterns:
         literal = pattern.removeprefix("!").replace("[", "[[]")
         if fnmatchcase(word, literal):
             if pattern.startswith("!"):
                 return False
-            found = True
-    return found
+            is_match = True
+    return is_match
 
 
-def _stamp(path: Path) -> tuple[int, int]:
+def _version_stamp(path: Path) -> tuple[int, int]:
     try:
         stat = path.stat()
     except OSError as e:
@@ -181,7 +194,7 @@ def _stamp(path: Path) -> tuple[int, int]:
 
 @lru_cache(maxsize=16)
 def _read(path: Path, stamp: tuple[int, int]) -> tuple[_Block, ...]:
-    """The file's blocks; read again only when its `stamp` is another."""
+    """Return the blocks of a file. It is read again only when `stamp` changes."""
     try:
         text = path.read_text()
     except OSError as e:
@@ -190,7 +203,7 @@ def _read(path: Path, stamp: tuple[int, int]) -> tuple[_Block, ...]:
         raise ConfigError("the ssh_config is not UTF-8 text", where=str(path), code="SSH_CONFIG") from None
     blocks: list[tuple[_Line | None, list[_Line]]] = [(None, [])]
     for number, raw in enumerate(text.splitlines(), start=1):
-        line = _parsed(path, number, raw)
+        line = _parse_line(path, number, raw)
         if line is None:
             continue
         if line.key in ("host", "match"):
@@ -204,8 +217,8 @@ _OPTION = re.compile(r"\s*([A-Za-z0-9]+)(?:\s*=\s*|\s+)(.*)")
 _WORD = re.compile(r'"([^"]*)"|([^\s"]+)')
 
 
-def _parsed(path: Path, number: int, raw: str) -> _Line | None:
-    """`Option value ...` or `Option=value`; values may be quoted. None for an empty line or a comment."""
+def _parse_line(path: Path, number: int, raw: str) -> _Line | None:
+    """Parse `Option value ...` or `Option=value`, with optional quotes. Return None for a blank line or a comment."""
     text = raw.strip()
     if not text or text.startswith("#"):
         return None
@@ -215,7 +228,7 @@ def _parsed(path: Path, number: int, raw: str) -> _Line | None:
     while rest := rest.strip():
         word = _WORD.match(rest)
         if word is None:
-            raise ConfigError(f"no end of the quotation: {text}", where=f"{path}:{number}", code="SSH_CONFIG")
+            raise ConfigError(f"unterminated quote: {text}", where=f"{path}:{number}", code="SSH_CONFIG")
         if word[2] and word[2].startswith("#"):
             break
         words.append(word[1] if word[2] is None else word[2])
@@ -231,10 +244,10 @@ def _value(path: Path, line: _Line) -> str:
     return line.words[0]
 
 
-def _number(path: Path, line: _Line, value: str, most: int) -> int:
-    if not value.isascii() or not value.isdigit() or not 1 <= int(value) <= most:
+def _number(path: Path, line: _Line, value: str, maximum: int) -> int:
+    if not value.isascii() or not value.isdigit() or not 1 <= int(value) <= maximum:
         raise ConfigError(
-            f"{line.name} {value}: expected a number from 1 to {most}",
+            f"{line.name} {value}: expected a number from 1 to {maximum}",
             where=f"{path}:{line.number}",
             code="SSH_CONFIG",
         )
@@ -250,15 +263,15 @@ def _flag(path: Path, line: _Line, value: str) -> bool:
 _TOKEN = re.compile(r"%(.?)|\$\{")
 
 
-def _filled(path: Path, line: _Line, value: str, words: Mapping[str, str]) -> str:
-    """The value with its %-tokens and ~ filled in: those that we know, of ssh_config(5), TOKENS."""
+def _expand_tokens(path: Path, line: _Line, value: str, words: Mapping[str, str]) -> str:
+    """Expand `~` and the supported tokens of ssh_config(5)."""
     known = {"%": "%", "d": str(Path.home()), "u": getpass.getuser(), **words}
 
     def token(match: re.Match[str]) -> str:
         if match[1] is None or match[1] not in known:
             where = f"{path}:{line.number}"
             hint = f"known: {' '.join(f'%{each}' for each in sorted(known))}"
-            raise ConfigError(f"{line.name}: {match[0]} cannot be filled in", where=where, hint=hint, code="SSH_CONFIG")
+            raise ConfigError(f"{line.name}: {match[0]} cannot be expanded", where=where, hint=hint, code="SSH_CONFIG")
         return known[match[1]]
 
     filled = _TOKEN.sub(token, value)
@@ -267,7 +280,7 @@ def _filled(path: Path, line: _Line, value: str, words: Mapping[str, str]) -> st
 
 def _unsupported(path: Path, line: _Line, hint: str | None = None) -> ConfigError:
     if line.name.lower() == "proxycommand" and line.words[0] == "ssh" and "-W" in line.words:
-        hint = "`ProxyJump USER@HOST:PORT` says the same, for ssh too (since 7.3), and so does `jump` of the inventory"
+        hint = "Use `ProxyJump USER@HOST:PORT` (OpenSSH 7.3 or later), or `jump` in the inventory."
     return ConfigError(
         f"the ssh_config says {line.name} {' '.join(line.words)}, which bdops does not support",
         where=f"{path}:{line.number}",

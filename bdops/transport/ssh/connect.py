@@ -1,4 +1,4 @@
-"""One connection to one host: socket, key exchange, the host's strict key. Every phase has a deadline."""
+"""Opens an SSH connection: socket, key exchange and strict host key check. Each phase has a deadline."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from bdops.core.model import Host, Ssh
 from bdops.errors import ConfigError, NotAuthorised, Unreachable
 from bdops.transport.ssh import known_hosts
 from bdops.transport.ssh.auth import authenticate
-from bdops.transport.ssh.channel import in_order
+from bdops.transport.ssh.channel import stop_sending_after_close
 from bdops.transport.ssh.results import PhaseTimeout, describe_host
 
 if TYPE_CHECKING:
@@ -28,10 +28,10 @@ _RSA_ALGORITHMS = ("rsa-sha2-512", "rsa-sha2-256")
 
 
 def open_socket(host: Host, timeout_s: float) -> socket.socket:
-    """A TCP connection to the host's sshd. Raises Unreachable."""
+    """Open a TCP connection to the host's sshd. Raises Unreachable."""
     try:
         sock = socket.create_connection((host.address, host.ssh.port), timeout=timeout_s)
-        # A command is several small packets: each would wait for the answer to the one before, 40 ms (RFC 896, 1122).
+        # A command is several small packets, and Nagle's algorithm would delay each by 40 ms (RFC 896, RFC 1122).
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return sock
     except TimeoutError:
@@ -49,18 +49,20 @@ def open_socket(host: Host, timeout_s: float) -> socket.socket:
 
 
 def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s: float) -> paramiko.Channel:
-    """A channel to the host's sshd through a jump host's connection. Raises Unreachable SSH_JUMP."""
+    """Open a channel to the host's sshd through a jump host. Raises Unreachable (SSH_JUMP)."""
     import paramiko
 
     try:
         target = (host.address, host.ssh.port)
-        return in_order(through.open_channel("direct-tcpip", target, ("127.0.0.1", 0), timeout=timeout_s))
+        return stop_sending_after_close(
+            through.open_channel("direct-tcpip", target, ("127.0.0.1", 0), timeout=timeout_s)
+        )
     except paramiko.ChannelException as e:
         raise Unreachable(
             f"the jump host {jump.name} cannot connect to it: {e.text}",
             where=describe_host(host),
-            hint=f"`AllowTcpForwarding yes` in sshd_config of {jump.name}: a bastion that records sessions often "
-            "has it off, and then no tool gets through it"
+            hint=f"Set `AllowTcpForwarding yes` in the sshd_config of {jump.name}. Bastions that record sessions often "
+            "disable it, and then no tool can connect through them."
             if e.code == paramiko.common.OPEN_FAILED_ADMINISTRATIVELY_PROHIBITED
             else None,
             code="SSH_JUMP",
@@ -72,17 +74,14 @@ def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s:
 
 
 def connect(host: Host, sock: Any, timeout_s: float) -> paramiko.Transport:
-    """Key exchange, the host's key, authentication: a transport that is ready for commands.
-
-    Raises Unreachable and NotAuthorised; see docs/errors.md for their codes.
-    """
+    """Exchange keys, verify the host key and authenticate. Raises Unreachable or NotAuthorised."""
     import paramiko
 
-    silence()
+    disable_paramiko_logging()
     path = Path(host.ssh.known_hosts).expanduser()
     known = known_hosts.known_keys(path, host.address, host.ssh.port)
     if host.ssh.known_hosts == Ssh().known_hosts:
-        # As ssh does, where nobody names a file: one that we may not read is none.
+        # Like ssh, use the system's file too unless a file is configured, and ignore it if it is unreadable.
         with suppress(ConfigError):
             known += known_hosts.known_keys(SYSTEM_KNOWN_HOSTS, host.address, host.ssh.port)
     transport = paramiko.Transport(sock)
@@ -90,7 +89,7 @@ def connect(host: Host, sock: Any, timeout_s: float) -> paramiko.Transport:
         transport.daemon = True
         wait_s = min(host.ssh.connect_timeout_s, timeout_s)
         transport.banner_timeout = transport.handshake_timeout = transport.auth_timeout = wait_s
-        _prefer(transport, known)
+        _prefer_known_key_types(transport, known)
         _negotiate(transport, host, wait_s)
         _check_host_key(transport.get_remote_server_key(), known, host, path)
         authenticate(transport, host, wait_s)
@@ -104,14 +103,14 @@ def hang_up(transport: paramiko.Transport) -> None:
     """Close without waiting for the transport's thread, which takes up to 0.1 s to see it."""
     import paramiko
 
-    # Over a jump host closing sends a message, which may find the connection gone.
+    # Through a jump host, closing sends a message, and that connection may be gone.
     with suppress(paramiko.SSHException, OSError, EOFError):
         transport.packetizer.close()
         transport.sock.close()
 
 
-def _prefer(transport: paramiko.Transport, known: Sequence[known_hosts.KnownKey]) -> None:
-    """Ask first for a key of a type that is known, as OpenSSH does: a host has several."""
+def _prefer_known_key_types(transport: paramiko.Transport, known: Sequence[known_hosts.KnownKey]) -> None:
+    """Prefer the key types that known_hosts has, as OpenSSH does."""
     options = transport.get_security_options()
     types = {t for k in known for t in (_RSA_ALGORITHMS if k.type == "ssh-rsa" else (k.type,))}
     options.key_types = tuple(sorted(options.key_types, key=lambda t: t not in types))
@@ -130,7 +129,7 @@ def _negotiate(transport: paramiko.Transport, host: Host, timeout_s: float) -> N
             raise Unreachable(
                 f"what listens there is not an sshd, or it closed the connection: {e}",
                 where=describe_host(host),
-                hint="check the port; sshd also does so when MaxStartups is reached",
+                hint="Check the port. sshd also closes connections when it reaches MaxStartups.",
                 code="SSH_BANNER",
             ) from None
         if time.monotonic() - started >= 0.9 * timeout_s:
@@ -139,14 +138,14 @@ def _negotiate(transport: paramiko.Transport, host: Host, timeout_s: float) -> N
         raise Unreachable(
             f"the key exchange failed: {why}",
             where=describe_host(host),
-            hint=_other_algorithms(why, transport.remote_version),
+            hint=_algorithm_hint(why, transport.remote_version),
             code="SSH_KEX",
         ) from None
     if not transport.initial_kex_done:
         raise PhaseTimeout(host, "key exchange" if transport.remote_version else "ssh banner", timeout_s)
 
 
-# paramiko's words for what it has not in common with the server, the option of sshd_config, and what bdops has.
+# By paramiko's name for a kind of algorithm: the sshd_config option, and a value that bdops supports.
 _ALGORITHMS = {
     "kex": ("KexAlgorithms", "curve25519-sha256@libssh.org"),
     "ciphers": ("Ciphers", "aes256-gcm@openssh.com"),
@@ -155,18 +154,20 @@ _ALGORITHMS = {
 }
 
 
-def _other_algorithms(why: str, server: str) -> str | None:
-    """What to do about a server with which we have no algorithm in common: it is old, or was hardened. Pure."""
-    option = next((found for word, found in _ALGORITHMS.items() if f"no acceptable {word}" in why), None)
+def _algorithm_hint(error: str, server: str) -> str | None:
+    """Return advice for an old or hardened server that has no algorithm in common with bdops."""
+    option = next((setting for word, setting in _ALGORITHMS.items() if f"no acceptable {word}" in error), None)
     version = re.search(r"OpenSSH_(\d+)\.(\d+)", server)
     if option is None:
         return None
     if version and (int(version[1]), int(version[2])) >= (7, 2):
-        return f"add {option[1]} to `{option[0]}` in its sshd_config: it allows none that bdops has"
+        return (
+            f"The server allows no algorithm that bdops supports, so add {option[1]} to `{option[0]}` in its "
+            f"sshd_config."
+        )
     return (
-        "OpenSSH before 7.2 and Dropbear before 2020.79 sign with SHA-1 alone, which bdops never takes: update "
-        "openssh-server there. "
-        "Until then `ssh: none` for this host leaves out what needs a login, and checks the rest"
+        "OpenSSH before 7.2 and Dropbear before 2020.79 sign only with SHA-1, which bdops rejects. Update "
+        "openssh-server there. Until then, `ssh: none` for this host skips everything that needs a login."
     )
 
 
@@ -180,7 +181,7 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
         raise NotAuthorised(
             f"the host key {shown} is revoked in {path}",
             where=describe_host(host),
-            hint="the host needs a new host key",
+            hint="Give the host a new host key.",
             code="HOST_KEY_REVOKED",
         )
     if any(k.blob == blob for k in known):
@@ -188,7 +189,8 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
     if any(k.type == kind and not k.revoked for k in known):
         forget = known_hosts.forgetting_command(path, address, port)
         raise NotAuthorised(
-            f"the host key has changed: it is now {shown}; somebody may be in between, or the host is new",
+            f"the host key has changed: it is now {shown}; the host was reinstalled, or somebody is "
+            f"intercepting the connection",
             where=describe_host(host),
             hint=f"only if you know why: {forget} && {add}",
             code="HOST_KEY_CHANGED",
@@ -198,7 +200,7 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
         f"the host key is not known: {shown}" + (f" (known are: {others})" if others else ""),
         where=describe_host(host),
         hint=(
-            "ssh trusts it by the @cert-authority in known_hosts, and bdops only by its own key: "
+            "bdops does not use the @cert-authority in known_hosts, and needs the host's own key: "
             if known_hosts.has_authority(path, address, port)
             else ""
         )
@@ -207,8 +209,8 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
     )
 
 
-def silence() -> None:
-    """paramiko logs what it also raises, and its threads log what nobody waits for any more."""
+def disable_paramiko_logging() -> None:
+    """Disable paramiko's logging. It logs errors that it also raises, and errors of abandoned threads."""
     logger = logging.getLogger("paramiko")
     logger.setLevel(logging.CRITICAL + 1)
     logger.propagate = False

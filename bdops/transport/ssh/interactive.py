@@ -1,6 +1,6 @@
-"""A person's login on a host: the words for OpenSSH's `ssh` that say what the inventory says. Pure.
+"""Builds the OpenSSH command for an interactive login with the inventory's settings.
 
-bdops' own client is for commands. A person gets `ssh`, which knows terminals, and can ask for a passphrase or a code.
+Unlike the client in bdops, `ssh` supports terminals and can prompt for a passphrase or a code.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ from bdops.core.model import Host, Ssh
 
 
 def login_argv(way: Sequence[Host], *more: str) -> list[str]:
-    """The command for the first host; each of the others is the jump host of the one before it.
+    """Return the command for the first host of `way`. Each further host is the jump host of the previous one.
 
-    `more` are further options. No ssh_config is read: what the inventory's says is in the hosts already.
+    `more` are additional options. No ssh_config is read, because the hosts already include its settings.
     """
     host, ssh = way[0], way[0].ssh
     argv = ["ssh", "-F", "/dev/null", "-p", str(ssh.port), *(("-l", ssh.user) if ssh.user else ())]
@@ -30,7 +30,7 @@ def login_argv(way: Sequence[Host], *more: str) -> list[str]:
     if ssh.gssapi:
         options |= _kerberos(ssh)
     if way[1:]:
-        # Not -J: it gives the jump host none of these options. A hop that asks for a code would run into the deadline.
+        # -J would not pass these options to the jump host. A hop that prompts for a code would exceed the timeout.
         del options["ConnectTimeout"]
         through = login_argv(way[1:], "-W", f"[{host.address}]:{ssh.port}")
         options["ProxyCommand"] = shlex.join(through).replace("%", "%%")
@@ -40,7 +40,7 @@ def login_argv(way: Sequence[Host], *more: str) -> list[str]:
 
 
 def _kerberos(ssh: Ssh) -> dict[str, str]:
-    """The last two are known only to the ssh of Debian and Red Hat, so they are given only where they are needed."""
+    """Return the GSSAPI options. Only Debian's and Red Hat's ssh know the last two, so they are set only if needed."""
     options = {
         "GSSAPIAuthentication": "yes",
         "GSSAPIDelegateCredentials": "yes" if ssh.gssapi_delegate else None,
@@ -51,8 +51,8 @@ def _kerberos(ssh: Ssh) -> dict[str, str]:
 
 
 def _path(path: str) -> str:
-    """As ssh_config(5) reads it: `%` begins a token, and a space ends the word."""
-    whole = str(Path(path).expanduser()).replace("%", "%%")
-    if not any(sign in whole for sign in " \t\"'\\"):
-        return whole
-    return '"' + whole.replace("\\", "\\\\").replace('"', '\\"') + '"'
+    """Escape a path for ssh_config(5), where `%` starts a token and a space ends the word."""
+    escaped = str(Path(path).expanduser()).replace("%", "%%")
+    if not any(character in escaped for character in " \t\"'\\"):
+        return escaped
+    return '"' + escaped.replace("\\", "\\\\").replace('"', '\\"') + '"'

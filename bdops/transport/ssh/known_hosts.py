@@ -1,6 +1,6 @@
-"""known_hosts: read once, and of its lines only those that may be about the host in question.
+"""Reads known_hosts once, and decodes only the lines that can concern a host.
 
-Format: sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT". paramiko's own loader is quadratic: 7 s for 4,000 lines.
+The format is in sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT". paramiko's loader is quadratic, and takes 7 s for 4,000 lines.
 """
 
 from __future__ import annotations
@@ -22,61 +22,60 @@ from bdops.errors import ConfigError
 
 @dataclass(frozen=True, slots=True)
 class KnownKey:
-    """One line: a key (type and blob, as the wire has them) that is a host's, or `revoked`."""
+    """A host key in wire format, which may be marked as revoked."""
 
     type: str
     blob: bytes
     revoked: bool = False
 
 
-def marked_name(address: str, port: int) -> str:
-    """What known_hosts calls a server: the address, or `[address]:port` off the standard port."""
+def entry_name(address: str, port: int) -> str:
+    """Return a server's name in known_hosts: the address, or `[address]:port` for another port than 22."""
     return address if port == 22 else f"[{address}]:{port}"
 
 
 def known_keys(path: Path, address: str, port: int) -> tuple[KnownKey, ...]:
-    """The keys that the file has for this server; none when the file does not exist.
+    """Return the keys of a server. A missing file has none, and an unreadable one raises ConfigError.
 
-    Raises ConfigError when it cannot be read. Lines that are damaged or about others are passed over;
-    certificate authorities (`@cert-authority`) are not supported and vouch for nothing.
+    Invalid lines are skipped. `@cert-authority` lines are not supported, and are skipped too.
     """
-    keys = (_key_of(line) for line in _lines_about(path, address, port))
+    keys = (_parse_key(line) for line in _lines_for_host(path, address, port))
     return tuple(k for k in keys if k)
 
 
 def has_authority(path: Path, address: str, port: int) -> bool:
-    """Whether the file has a certificate authority for this server, which lets ssh in where we are not."""
-    return any(line.startswith(b"@cert-authority") for line in _lines_about(path, address, port))
+    """Return whether the file has a CA for this server, with which ssh can connect where bdops cannot."""
+    return any(line.startswith(b"@cert-authority") for line in _lines_for_host(path, address, port))
 
 
-def _lines_about(path: Path, address: str, port: int) -> list[bytes]:
-    name = marked_name(address, port).lower()
+def _lines_for_host(path: Path, address: str, port: int) -> list[bytes]:
+    name = entry_name(address, port).lower()
     raw = name.encode()
     # One thread reads the file for all that connect at the same time.
     with _READING:
-        file = _read(path, _stamp(path))
+        file = _read(path, _version_stamp(path))
         _unhash(file, raw)
-    lines = [*file.by_name.get(raw, ()), *(each for each in file.others if _is_about(each[1], name))]
+    lines = [*file.by_name.get(raw, ()), *(each for each in file.others if _applies_to(each[1], name))]
     return [line for _, line in sorted(lines)]
 
 
 def fingerprint(blob: bytes) -> str:
-    """`SHA256:...` as OpenSSH prints it."""
+    """Return `SHA256:...`, as OpenSSH prints it."""
     return "SHA256:" + base64.b64encode(hashlib.sha256(blob).digest()).decode().rstrip("=")
 
 
 def accepting_command(path: Path, address: str, port: int) -> str:
-    """The command that adds the server's present keys."""
+    """Return the command that adds the server's current keys."""
     option = "" if port == 22 else f"-p {port} "
     return f"ssh-keyscan {option}{shlex.quote(address)} >> {shlex.quote(str(path))}"
 
 
 def forgetting_command(path: Path, address: str, port: int) -> str:
-    """The command that removes the keys that are known of the server."""
-    return command("ssh-keygen -R", marked_name(address, port), "-f", path)
+    """Return the command that removes the server's known keys."""
+    return command("ssh-keygen -R", entry_name(address, port), "-f", path)
 
 
-def _stamp(path: Path) -> tuple[int, int] | None:
+def _version_stamp(path: Path) -> tuple[int, int] | None:
     try:
         stat = path.stat()
     except FileNotFoundError:
@@ -87,12 +86,12 @@ def _stamp(path: Path) -> tuple[int, int] | None:
 
 
 Line = tuple[int, bytes]
-"""A line with its number, which keeps the order."""
+"""A line with its number."""
 
 
 @dataclass(frozen=True, slots=True)
 class _File:
-    """A file's lines by how to find those of a host: by its name as it is, by a hash of it, or by a closer look."""
+    """The lines of a file, indexed by plain name or by hash. `others` have patterns or markers."""
 
     by_name: dict[bytes, list[Line]]
     hashed: list[tuple[bytes, bytes, Line]]
@@ -104,7 +103,7 @@ _READING = threading.Lock()
 
 @lru_cache(maxsize=16)
 def _read(path: Path, stamp: tuple[int, int] | None) -> _File:
-    """The file; read again only when its `stamp` is another."""
+    """Return the indexed file. It is read again only when `stamp` changes."""
     if stamp is None:
         return _File({}, [], [])
     try:
@@ -130,15 +129,15 @@ def _read(path: Path, stamp: tuple[int, int] | None) -> _File:
 
 
 def _unhash(file: _File, name: bytes) -> None:
-    """Move the hashed lines of this host to those with a name: each is one host's, and not compared again."""
-    mine = [each for each in file.hashed if hmac.digest(each[0], name, "sha1") == each[1]]
-    for each in mine:
-        file.hashed.remove(each)
-        file.by_name.setdefault(name, []).append(each[2])
+    """Move a host's hashed lines into the index by name, so that they are not compared again."""
+    matching = [entry for entry in file.hashed if hmac.digest(entry[0], name, "sha1") == entry[1]]
+    for entry in matching:
+        file.hashed.remove(entry)
+        file.by_name.setdefault(name, []).append(entry[2])
 
 
 def _salt_and_digest(names: bytes) -> tuple[bytes, bytes] | None:
-    """`|1|salt|digest`: the digest is the HMAC-SHA1 of the name."""
+    """Parse `|1|salt|digest`, where the digest is the HMAC-SHA1 of the name."""
     try:
         _, _, salt, digest = names.split(b"|")
         return base64.b64decode(salt), base64.b64decode(digest)
@@ -146,8 +145,8 @@ def _salt_and_digest(names: bytes) -> tuple[bytes, bytes] | None:
         return None
 
 
-def _is_about(line: bytes, name: str) -> bool:
-    """Whether the names of a line with patterns or a marker are this host's."""
+def _applies_to(line: bytes, name: str) -> bool:
+    """Return whether a line with patterns or a marker applies to a host."""
     fields = line.decode("utf-8", "replace").split()
     names = fields[1] if fields[0].startswith("@") and len(fields) > 1 else fields[0]
     if names.startswith("|1|"):
@@ -156,8 +155,8 @@ def _is_about(line: bytes, name: str) -> bool:
     return _names_match(names.lower(), name)
 
 
-def _key_of(line: bytes) -> KnownKey | None:
-    """The key of a line; None when it is damaged, or a certificate authority's."""
+def _parse_key(line: bytes) -> KnownKey | None:
+    """Return the key of a line, or None for an invalid line or a CA."""
     fields = line.decode("utf-8", "replace").split()
     marker = fields.pop(0) if fields[0].startswith("@") else None
     if len(fields) < 3 or marker not in (None, "@revoked"):
@@ -170,8 +169,8 @@ def _key_of(line: bytes) -> KnownKey | None:
 
 
 def _names_match(names: str, name: str) -> bool:
-    """Patterns with * and ?; one that is negated (`!`) and matches rules the line out."""
-    found = False
+    """Match patterns with `*` and `?`. A matching negated pattern excludes the line."""
+    is_match = False
     for pattern in names.split(","):
         negated = pattern.startswith("!")
         # fnmatch would take the brackets of [address]:port for a set of characters.
@@ -179,5 +178,5 @@ def _names_match(names: str, name: str) -> bool:
         if fnmatchcase(name, literal):
             if negated:
                 return False
-            found = True
-    return found
+            is_match = True
+    return is_match

@@ -1,7 +1,7 @@
-"""Commands on hosts over SSH: one connection a host, kept and shared. Modules called ssh... alone use paramiko.
+"""Runs commands over SSH, with one shared connection per host. Only this package uses paramiko.
 
-Host keys are strict: a key that known_hosts does not have, or has otherwise, refuses with the command that
-would accept it. Every phase has a deadline, and every failure says which phase it was in.
+Host keys are strict. An unknown or changed key is refused, with the command that would accept it. Each phase has a
+deadline, and a timeout names its phase.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ __all__ = ["MAX_OUTPUT_BYTES", "CommandTimeout", "Completed", "PhaseTimeout", "S
 
 MAX_OUTPUT_BYTES = 1 << 20
 NONE = "SSH_NONE"
-"""The error code of a host that takes no logins, on purpose."""
-# sshd's MaxStartups (10:30:100) drops connections that are not let in yet, a jump host's sshd those to it and, as a
-# rule, those to the hosts behind it too, where they meet in one firewall.
+"""The error code of a host with `ssh: none`."""
+# sshd's MaxStartups (10:30:100) drops unauthenticated connections. Behind a jump host, that usually also affects
+# the connections through it.
 MAX_CONNECTS = 32
 MAX_CONNECTS_PER_JUMP = 8
-# sshd's MaxSessions is 10; a push may want one beside the commands.
+# sshd's MaxSessions is 10, and a file transfer may need one beside the commands.
 MAX_SESSIONS_PER_HOST = 8
 FOLLOW_S = 365 * 86400.0
 KEEPALIVE_S = 15
@@ -43,14 +43,14 @@ _UNTIL_HANG_UP = 'exec 3<&0; { cat <&3; kill $$; } >/dev/null 2>&1 & exec "$@" <
 
 
 def queue_time_s(hosts: int, timeout_s: float) -> float:
-    """How long hosts that have `timeout_s` each may take turns, in s: that for each hundred of them, 0 for a few."""
+    """Return how long hosts may wait for a connection slot: `timeout_s` per hundred hosts, or 0 for a few."""
     return timeout_s * max(1.0, hosts / 100) if hosts > MAX_CONNECTS else 0.0
 
 
 class SshPool:
-    """The connections of one run of bdops, by host. Safe to use from several threads; close it at the end.
+    """The connections of one bdops run, by host. The pool is thread-safe, and must be closed.
 
-    `hosts` are those that a `jump` may name. `min_timeout_s` extends the deadline of every command.
+    `hosts` are the hosts that a `jump` may name. `min_timeout_s` is a lower bound for every command's timeout.
     """
 
     def __init__(self, hosts: Iterable[Host] = (), *, min_timeout_s: float = 0.0) -> None:
@@ -71,25 +71,25 @@ class SshPool:
         self.close()
 
     def close(self) -> None:
-        """Close every connection. Their threads see it and end by themselves."""
+        """Close all connections. Their threads then exit by themselves."""
         with self._lock:
             self._closed = True
-            # Those that came through a jump host before the jump host's own.
+            # Connections through a jump host are closed before the jump host's own.
             for transport in reversed(self._transports.values()):
                 hang_up(transport)
             self._transports.clear()
 
     def drop(self, host: Host) -> None:
-        """Forget the connection to a host, which may be dead without saying so: the next command makes a new one."""
+        """Discard a connection that may be dead, so that the next command reconnects."""
         with self._lock:
             transport = self._transports.pop(_key(host), None)
         if transport is not None:
             hang_up(transport)
 
     def release(self, host: Host) -> None:
-        """Close the connection to a host whose work is done, unless it is the way to others.
+        """Close the connection to a finished host, unless it is a jump host.
 
-        An idle one costs a thread that looks at it ten times a second, and a file descriptor of 1,024 as a rule.
+        An idle connection costs a polling thread and one of usually 1,024 file descriptors.
         """
         with self._lock:
             transport = None if _key(host) in self._connects_by_jump else self._transports.pop(_key(host), None)
@@ -106,13 +106,11 @@ class SshPool:
         max_output_bytes: int = MAX_OUTPUT_BYTES,
         on_output: OnOutput | None = None,
     ) -> Completed:
-        """Run a command on a host and wait for its end, connecting first where that is still to do.
+        """Run a command and wait for it, connecting first if necessary. A non-zero exit status is not an error.
 
-        With `on_output` each piece goes there as it comes, all of it; what Completed keeps is bounded all the same.
-        Raises Unreachable (SSH_REFUSED, SSH_NO_ROUTE, SSH_LOST, or SSH_TIMEOUT with the phase in the
-        message), NotAuthorised (SSH_AUTH, HOST_KEY_UNKNOWN, HOST_KEY_CHANGED, HOST_KEY_REVOKED),
-        CommandTimeout (SSH_COMMAND_TIMEOUT) when the command does not end by its deadline; it may then
-        still run on the host. An exit status other than 0 is not an error here.
+        `on_output` receives all output as it arrives, while the result keeps at most `max_output_bytes`. Raises
+        Unreachable (SSH_REFUSED, SSH_NO_ROUTE, SSH_LOST, SSH_TIMEOUT), NotAuthorised (SSH_AUTH, HOST_KEY_UNKNOWN,
+        HOST_KEY_CHANGED, HOST_KEY_REVOKED), or CommandTimeout, after which the command may still be running.
         """
         timeout_s = max(timeout_s, self._min_timeout_s)
         end = time.monotonic() + timeout_s
@@ -129,41 +127,39 @@ class SshPool:
             )
 
     def follow(self, host: Host, argv: Sequence[str], on_output: OnOutput, *, timeout_s: float) -> Completed:
-        """Run a command that has no end of its own, until the pool is closed or bdops dies: then it is ended too.
+        """Run an endless command until the pool is closed or bdops dies, which also stops the command.
 
-        `timeout_s` is for the way there. Raises what `run` does; SSH_LOST also when the pool is closed.
+        `timeout_s` applies to connecting. Errors are those of `run`, and closing the pool raises SSH_LOST.
         """
         with self.session(host, timeout_s=timeout_s) as transport:
-            # A silent connection is dropped by firewalls, and a dead one would never be noticed.
+            # Firewalls drop idle connections, and a dead one would never be noticed.
             transport.set_keepalive(KEEPALIVE_S)
             bound = ("sh", "-c", _UNTIL_HANG_UP, "sh", *argv)
             end = time.monotonic() + FOLLOW_S
             return run_command(transport, host, bound, None, end=end, timeout_s=FOLLOW_S, limit=0, on_output=on_output)
 
     def way_to(self, host: Host) -> tuple[Host, ...]:
-        """The host, its jump host, that one's, and so on. Raises ConfigError when they go in a circle."""
-        way = [host]
-        while at := self._jump_host(way[-1]):
-            way.append(at)
-            if any(at.name == passed.name for passed in way[:-1]):
-                raise ConfigError(f"the jump hosts go in a circle: {' -> '.join(h.name for h in way)}", code="SSH_JUMP")
-        return tuple(way)
+        """Return the host followed by its chain of jump hosts. Raises ConfigError for a cycle."""
+        route = [host]
+        while jump := self._jump_host(route[-1]):
+            route.append(jump)
+            if any(jump.name == passed.name for passed in route[:-1]):
+                raise ConfigError(f"the jump hosts form a cycle: {' -> '.join(h.name for h in route)}", code="SSH_JUMP")
+        return tuple(route)
 
     @contextmanager
     def session(self, host: Host, *, timeout_s: float) -> Iterator[paramiko.Transport]:
-        """The host's connection, with room for one more session on it. Raises what `run` does on its way there."""
+        """Yield the host's connection when it has a free session slot. Connection errors are those of `run`."""
         end = time.monotonic() + timeout_s
         transport = self._transport(host, timeout_s)
         with self._lock:
-            room = self._sessions.setdefault(_key(host), threading.BoundedSemaphore(MAX_SESSIONS_PER_HOST))
-        with _room(room, host, "waiting for a session", max(0.0, end - time.monotonic()), timeout_s):
+            slots = self._sessions.setdefault(_key(host), threading.BoundedSemaphore(MAX_SESSIONS_PER_HOST))
+        with _acquired(slots, host, "waiting for a session", max(0.0, end - time.monotonic()), timeout_s):
             yield transport
 
     def _transport(self, host: Host, timeout_s: float) -> paramiko.Transport:
         if host.ssh.none:
-            raise Unreachable(
-                "the inventory says that this host takes no logins (`ssh: none`)", where=host.name, code=NONE
-            )
+            raise Unreachable("the inventory disables SSH for this host (`ssh: none`)", where=host.name, code=NONE)
         key = _key(host)
         with self._lock:
             transport = self._transports.get(key)
@@ -171,7 +167,7 @@ class SshPool:
         if transport is not None and transport.is_active():
             return transport
         # Another thread may be connecting to the same host; it has deadlines of its own.
-        with _room(lock, host, "waiting for its connection", timeout_s, timeout_s):
+        with _acquired(lock, host, "waiting for its connection", timeout_s, timeout_s):
             transport = self._transports.get(key)
             if transport is None or not transport.is_active():
                 transport = self._connect(host, time.monotonic() + timeout_s, timeout_s)
@@ -179,30 +175,30 @@ class SshPool:
             return transport
 
     def _connect(self, host: Host, end: float, timeout_s: float) -> paramiko.Transport:
-        """A new connection, in its turn. A jump host's comes first: who waits for it keeps no place from it."""
+        """Connect when a slot is free. A jump host is connected first, so that its waiters do not hold its slot."""
 
         def left_s() -> float:
             return max(0.01, end - time.monotonic())
 
         jump = next(iter(self.way_to(host)[1:]), None)
-        with ExitStack() as places:
+        with ExitStack() as slots:
             through = None
             if jump is not None:
-                # Before its connection is made or found: from here on nobody releases it.
+                # Register the jump host before connecting to it, so that nobody releases it from now on.
                 with self._lock:
                     limit = threading.BoundedSemaphore(MAX_CONNECTS_PER_JUMP)
-                    of_jump = self._connects_by_jump.setdefault(_key(jump), limit)
+                    jump_slots = self._connects_by_jump.setdefault(_key(jump), limit)
                 through = self._transport(jump, left_s())
-                waiting = f"waiting for a place among those that connect through {jump.name}"
-                places.enter_context(_room(of_jump, host, waiting, left_s(), timeout_s))
-            waiting = "waiting for a place among those that connect"
-            places.enter_context(_room(self._connects, host, waiting, left_s(), timeout_s))
+                waiting = f"waiting for a slot to connect through {jump.name}"
+                slots.enter_context(_acquired(jump_slots, host, waiting, left_s(), timeout_s))
+            waiting = "waiting for a slot to connect"
+            slots.enter_context(_acquired(self._connects, host, waiting, left_s(), timeout_s))
             sock = self._socket(host, jump, through, left_s())
             return connect(host, sock, left_s())
 
     def _keep(self, key: tuple[str, int, str], transport: paramiko.Transport, host: Host) -> None:
         with self._lock:
-            # Whoever asked may have given up while this thread was connecting.
+            # The caller may have given up while this thread was connecting.
             if self._closed:
                 hang_up(transport)
                 raise Unreachable("the connections were closed", where=describe_host(host), code="SSH_LOST")
@@ -211,14 +207,14 @@ class SshPool:
     def _socket(
         self, host: Host, jump: Host | None, through: paramiko.Transport | None, timeout_s: float
     ) -> socket.socket | paramiko.Channel:
-        """A connected socket to the host's sshd, or a channel through its jump host."""
+        """Return a socket to the host's sshd, or a channel through its jump host."""
         wait_s = min(host.ssh.connect_timeout_s, timeout_s)
         if jump is None or through is None:
             return open_socket(host, wait_s)
         return open_channel(host, jump, through, wait_s)
 
     def _jump_host(self, host: Host) -> Host | None:
-        """The host that `jump` names: another one of the inventory, else `[user@]address[:port]`."""
+        """Return the host that `jump` names, either in the inventory or as `[user@]address[:port]`."""
         text = host.ssh.jump
         if not text or text == host.name:
             return None
@@ -228,18 +224,18 @@ class SshPool:
         address, _, port = rest.partition(":")
         if not address or (port and not port.isdigit()):
             raise ConfigError(f"the jump host {text!r} of {host.name} is not user@host:port", code="SSH_JUMP")
-        said: dict[str, Any] = {"user": user or host.ssh.user}
+        explicit: dict[str, Any] = {"user": user or host.ssh.user}
         if port:
-            said["port"] = int(port)
-        # Its own settings, else those of the host behind it.
+            explicit["port"] = int(port)
+        # The jump host's own settings override those of the host behind it.
         configured = dict(settings_of(Path(host.ssh.config).expanduser(), address)) if host.ssh.config else {}
         if "user" in configured and not user:
-            said.pop("user")
+            explicit.pop("user")
         name, address = address, configured.pop("address", address)
         if configured.get("jump") in (name, address):
             configured.pop("jump")
         ssh = replace(
-            host.ssh, **{"port": 22, "jump": None, "password": None, "server_name": None, **configured, **said}
+            host.ssh, **{"port": 22, "jump": None, "password": None, "server_name": None, **configured, **explicit}
         )
         return Host(name=name, address=address, ssh=ssh)
 
@@ -249,10 +245,10 @@ def _key(host: Host) -> tuple[str, int, str]:
 
 
 @contextmanager
-def _room(
+def _acquired(
     lock: threading.Lock | threading.Semaphore, host: Host, phase: str, wait_s: float, timeout_s: float
 ) -> Iterator[None]:
-    """Hold the lock, or a place of the semaphore. Raises PhaseTimeout."""
+    """Hold a lock or a semaphore slot. Raises PhaseTimeout."""
     if not lock.acquire(timeout=wait_s):
         raise PhaseTimeout(host, phase, timeout_s)
     try:

@@ -1,4 +1,4 @@
-"""How a command on a host ends: it completes, it does not in time, or a phase of reaching the host is too slow."""
+"""The results of a remote command: completion, a command timeout, or a timeout while connecting."""
 
 from __future__ import annotations
 
@@ -12,10 +12,9 @@ from bdops.errors import OperationFailed, Unreachable
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Completed:
-    """A command that has ended. `sent_at` and `answered_at` (its first output) are this machine's clock, in s.
+    """A finished command. `sent_at` and `answered_at` (its first output) are Unix times on this machine.
 
-    `truncated`: there was more output than was asked for, and it was dropped. `stdout_bytes` is the output as it
-    came, for what is counted in bytes.
+    `truncated` means that output beyond the limit was dropped. `stdout_bytes` is the undecoded output.
     """
 
     exit_status: int
@@ -28,12 +27,12 @@ class Completed:
 
     @property
     def last_line(self) -> str:
-        """The answer of a script that says one line: a login shell may have said things of its own before it."""
+        """The answer of a script that prints one line. A login shell may print its own lines before it."""
         return (self.stdout.strip().splitlines() or [""])[-1].strip()
 
 
 class CommandTimeout(OperationFailed):
-    """A command did not end by its deadline. `partial` is what it had said by then; its exit status is -1."""
+    """A command did not finish by its deadline. `partial` has its output so far, with the exit status -1."""
 
     def __init__(self, argv: Sequence[str], host: Host, timeout_s: float, partial: Completed) -> None:
         super().__init__(
@@ -45,10 +44,7 @@ class CommandTimeout(OperationFailed):
 
 
 class PhaseTimeout(Unreachable):
-    """A host did not answer in time. `phase`: connect, ssh banner, key exchange, authentication, or waiting for ...
-
-    `code` is SSH_TIMEOUT.
-    """
+    """A host did not answer in time during a phase such as `connect`, `key exchange` or `authentication`."""
 
     def __init__(self, host: Host, phase: str, timeout_s: float) -> None:
         super().__init__(
@@ -60,5 +56,5 @@ class PhaseTimeout(Unreachable):
 
 
 def describe_host(host: Host) -> str:
-    """The address and port that a host's errors are about."""
+    """Return `address:port`, for use in errors."""
     return f"{host.address}:{host.ssh.port}"

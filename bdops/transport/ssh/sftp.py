@@ -1,4 +1,4 @@
-"""SFTP on a host's connection: the few calls that files need, with deadlines and errors of ours."""
+"""SFTP over a pooled connection, with deadlines and bdops errors."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Literal
 from bdops.core.model import Host
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed, Unreachable
-from bdops.transport.ssh.channel import in_order
+from bdops.transport.ssh.channel import stop_sending_after_close
 from bdops.transport.ssh.pool import SshPool
 from bdops.transport.ssh.results import PhaseTimeout, describe_host
 
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     import paramiko
 
 PIECE_BYTES = 32768
-# Requests under way: 2 MiB of a file, whatever its size.
-_AHEAD = 64
-_ANSWER_S = 30.0
+# This many requests are outstanding at a time, which is 2 MiB.
+_WINDOW_REQUESTS = 64
+_RESPONSE_TIMEOUT_S = 30.0
 
 
 Kind = Literal["file", "folder", "link", "other"]
@@ -33,7 +33,7 @@ _KINDS: tuple[tuple[Callable[[int], bool], Kind], ...] = (
 
 @dataclass(frozen=True, slots=True)
 class RemoteStat:
-    """What a path is. `mode` are its permission bits."""
+    """The metadata of a path. `mode` has only the permission bits."""
 
     kind: Kind
     size_bytes: int
@@ -43,68 +43,70 @@ class RemoteStat:
 
 
 class SftpSession:
-    """The files of one host. Every call raises OperationFailed (FILE_FAILED), or Unreachable when the host is gone."""
+    """The files of one host. Each method raises OperationFailed (FILE_FAILED) or Unreachable."""
 
     def __init__(self, host: Host, client: paramiko.SFTPClient) -> None:
         self.host = host
         self._client = client
 
     def status(self, path: str, *, follow: bool = False) -> RemoteStat | None:
-        """What is there, a link itself unless it is followed; None for nothing."""
-        with self._told(path):
+        """Return the metadata of a path, or None if it does not exist."""
+        with self._translating_errors(path):
             try:
-                found = self._client.stat(path) if follow else self._client.lstat(path)
+                attributes = self._client.stat(path) if follow else self._client.lstat(path)
             except FileNotFoundError:
                 return None
-        mode = found.st_mode or 0
+        mode = attributes.st_mode or 0
         kind: Kind = next((kind for test, kind in _KINDS if test(mode)), "other")
-        return RemoteStat(kind, found.st_size or 0, stat.S_IMODE(mode), found.st_uid or 0, found.st_gid or 0)
+        return RemoteStat(
+            kind, attributes.st_size or 0, stat.S_IMODE(mode), attributes.st_uid or 0, attributes.st_gid or 0
+        )
 
     def link(self, path: str) -> str:
-        """Where a link leads."""
-        with self._told(path):
+        """Return the target of a link."""
+        with self._translating_errors(path):
             return self._client.readlink(path) or "nowhere"
 
     def size(self, path: str) -> int:
-        """The size of a file, in bytes."""
-        with self._told(path):
+        """Return the size of a file in bytes."""
+        with self._translating_errors(path):
             return self._client.stat(path).st_size or 0
 
     def chmod(self, path: str, mode: int) -> None:
-        """Set the permission bits."""
-        with self._told(path):
+
+        with self._translating_errors(path):
             self._client.chmod(path, mode)
 
     def take_owner(self, path: str, other: RemoteStat) -> None:
-        """Give the file the owner and group of another one, where they differ."""
-        with self._told(path):
-            mine = self._client.stat(path)
-            if (mine.st_uid, mine.st_gid) != (other.uid, other.gid):
+        """Give a file the owner and group of another one."""
+        with self._translating_errors(path):
+            current = self._client.stat(path)
+            if (current.st_uid, current.st_gid) != (other.uid, other.gid):
                 self._client.chown(path, other.uid, other.gid)
 
     def remove(self, path: str) -> None:
-        """Remove a file."""
-        with self._told(path):
+
+        with self._translating_errors(path):
             self._client.remove(path)
 
     def write(self, path: str, pieces: Iterable[bytes], *, deadline: float) -> None:
-        """Write a new file, 0600; an error when it is there. `deadline` is by time.monotonic."""
-        with self._told(path), self._client.open(path, "wx") as file:
+        """Create a file with the mode 0600, and fail if it exists. `deadline` is a monotonic time."""
+        with self._translating_errors(path), self._client.open(path, "wx") as file:
             self._client.chmod(path, 0o600)
-            # Acknowledgements are read as they come, and not one by one.
+            # Do not wait for each acknowledgement.
             file.set_pipelined(True)
             for piece in pieces:
-                self._check(deadline)
+                self._check_deadline(deadline)
                 file.write(piece)
 
     def read(self, path: str, size_bytes: int, *, deadline: float) -> Iterator[bytes]:
-        """The first bytes of a file, in pieces."""
-        with self._told(path), self._client.open(path, "rb") as file:
-            # Not the whole file at once: paramiko would keep all that comes faster than it is taken.
-            for start in range(0, size_bytes, _AHEAD * PIECE_BYTES):
-                end = min(size_bytes, start + _AHEAD * PIECE_BYTES)
+        """Yield the first `size_bytes` of a file in pieces."""
+        with self._translating_errors(path), self._client.open(path, "rb") as file:
+            # Request a window at a time, because paramiko buffers everything that arrives.
+            for start in range(0, size_bytes, _WINDOW_REQUESTS * PIECE_BYTES):
+                end = min(size_bytes, start + _WINDOW_REQUESTS * PIECE_BYTES)
                 wanted = [(at, min(PIECE_BYTES, end - at)) for at in range(start, end, PIECE_BYTES)]
-                self._check(deadline)
+                self._check_deadline(deadline)
                 for piece in file.readv(wanted):
                     if not piece:
                         return
@@ -113,33 +115,33 @@ class SftpSession:
     def read_all(self, path: str, max_bytes: int, *, deadline: float) -> bytes:
         """Read to the end of a file whose size is not known."""
         content = bytearray()
-        with self._told(path), self._client.open(path, "rb") as file:
+        with self._translating_errors(path), self._client.open(path, "rb") as file:
             while piece := file.read(PIECE_BYTES):
-                self._check(deadline)
+                self._check_deadline(deadline)
                 content += piece
                 if len(content) > max_bytes:
                     raise OSError(f"the file reports no size, and has more than {format_size(max_bytes)}")
         return bytes(content)
 
-    def _check(self, deadline: float) -> None:
+    def _check_deadline(self, deadline: float) -> None:
         if time.monotonic() > deadline:
             raise OperationFailed(
-                "the file did not get there in time", where=describe_host(self.host), code="FILE_TIMEOUT"
+                "the transfer did not finish in time", where=describe_host(self.host), code="FILE_TIMEOUT"
             )
 
     @contextmanager
-    def _told(self, path: str) -> Iterator[None]:
+    def _translating_errors(self, path: str) -> Iterator[None]:
         import paramiko
 
         try:
             yield
         except TimeoutError:
-            raise PhaseTimeout(self.host, "file transfer", _ANSWER_S) from None
+            raise PhaseTimeout(self.host, "file transfer", _RESPONSE_TIMEOUT_S) from None
         except (paramiko.SSHException, EOFError, ConnectionError) as e:
             raise _lost(self.host, e) from None
         except OSError as e:
-            words = e.strerror or str(e) or type(e).__name__
-            raise OperationFailed(f"{path}: {words}", where=describe_host(self.host), code="FILE_FAILED") from None
+            reason = e.strerror or str(e) or type(e).__name__
+            raise OperationFailed(f"{path}: {reason}", where=describe_host(self.host), code="FILE_FAILED") from None
 
 
 def _lost(host: Host, error: Exception) -> Unreachable:
@@ -151,13 +153,13 @@ def _lost(host: Host, error: Exception) -> Unreachable:
 
 @contextmanager
 def open_sftp(pool: SshPool, host: Host, *, timeout_s: float) -> Iterator[SftpSession]:
-    """The files of a host, over its one connection. Raises what SshPool.run does on the way there."""
+    """Open an SFTP session on the host's connection. Connection errors are those of `SshPool.run`."""
     import paramiko
 
     with pool.session(host, timeout_s=timeout_s) as transport:
-        wait_s = min(timeout_s, _ANSWER_S)
+        wait_s = min(timeout_s, _RESPONSE_TIMEOUT_S)
         try:
-            channel = in_order(transport.open_session(timeout=wait_s))
+            channel = stop_sending_after_close(transport.open_session(timeout=wait_s))
             channel.settimeout(wait_s)
             channel.invoke_subsystem("sftp")
             client = paramiko.SFTPClient(channel)
@@ -166,7 +168,7 @@ def open_sftp(pool: SshPool, host: Host, *, timeout_s: float) -> Iterator[SftpSe
         except (paramiko.SSHException, EOFError, OSError) as e:
             if not transport.is_active():
                 raise _lost(host, e) from None
-            hint = "`Subsystem sftp internal-sftp` in its sshd_config"
+            hint = "Add `Subsystem sftp internal-sftp` to its sshd_config."
             raise OperationFailed(
                 "the host has no SFTP", where=describe_host(host), hint=hint, code="FILE_NO_SFTP"
             ) from None

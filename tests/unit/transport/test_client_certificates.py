@@ -73,5 +73,5 @@ def test_what_servers_in_java_say(ask: Callable[[int, Tls], object], alert: int)
         connection.sendall(bytes([21, 3, 3, 0, 2, 2, alert]))
 
     handler: Handler = refuses
-    with serving(handler) as port, pytest.raises(NotAuthorised, match="wants a client certificate"):
+    with serving(handler) as port, pytest.raises(NotAuthorised, match="requires a client certificate"):
         ask(port, Tls())

@@ -21,7 +21,7 @@ from bdops.lab.lab import Lab
 from bdops.transport.kerberos import gssapi
 from bdops.transport.kerberos import login as kerberos
 from bdops.transport.kerberos.keytab import principals
-from bdops.transport.kerberos.login import KerberosLogin, host_names, kdc_endpoint, refusal
+from bdops.transport.kerberos.login import KerberosLogin, host_names, kdc_endpoint, kerberos_error
 from tests.support.labs import kinit
 from tests.support.realm import running_realm
 
@@ -57,7 +57,7 @@ def test_a_keytab_gets_a_ticket_for_a_server(realm: Lab) -> None:
             "node1.lab.test",
             ConfigError,
             "the keytab has keys of operator@LAB.TEST, and not of somebody@LAB.TEST",
-            "names one of them",
+            "to one of them",
         ),
         (
             {"keytab": None},
@@ -157,8 +157,8 @@ def test_another_clusters_krb5_conf_comes_first(realm: Lab, tmp_path: Path, monk
 def test_the_systems_krb5_conf_is_still_read(monkeypatch: pytest.MonkeyPatch) -> None:
     """By clusters without a file of their own, and by ssh."""
     monkeypatch.setenv("KRB5_CONFIG", "")
-    kerberos._use("/one")
-    kerberos._use("/two")
+    kerberos._add_config("/one")
+    kerberos._add_config("/two")
     assert os.environ["KRB5_CONFIG"] == "/two:/one:/etc/krb5.conf"
 
 
@@ -213,7 +213,7 @@ def test_a_resolver_that_hangs_takes_no_more_than_the_logins_time(realm: Lab, mo
 def test_who_is_in_a_keytab(realm: Lab, tmp_path: Path) -> None:
     assert principals(kdc.keytab(realm, "node1")) == ("hdfs/node1.lab.test@LAB.TEST",)
     (tmp_path / "none").write_bytes(b"ticket?")
-    with pytest.raises(ValueError, match="no keytab"):
+    with pytest.raises(ValueError, match="not a keytab"):
         principals(tmp_path / "none")
 
 
@@ -221,7 +221,7 @@ def test_who_is_in_a_keytab(realm: Lab, tmp_path: Path) -> None:
     ("code", "words"), [(32, "expired"), (18, "locked"), (37, "clocks"), (999, "Kerberos refuses: said")]
 )
 def test_every_code_has_words(code: int, words: str) -> None:
-    assert words in refusal(code, "said", Kerberos(), "hdfs/x").message
+    assert words in kerberos_error(code, "said", Kerberos(), "hdfs/x").message
 
 
 def test_a_realm_of_an_older_bdops_gets_the_services_that_are_new(realm: Lab) -> None:

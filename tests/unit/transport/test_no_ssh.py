@@ -53,7 +53,7 @@ def test_hosts_without_logins_are_left_out_and_no_check_is_about_them(tmp_path: 
 
 def test_who_needs_one_is_told(tmp_path: Path) -> None:
     cluster = cluster_of(tmp_path, INVENTORY)
-    with SshPool(cluster.hosts) as pool, pytest.raises(Unreachable, match="takes no logins") as raised:
+    with SshPool(cluster.hosts) as pool, pytest.raises(Unreachable, match="disables SSH") as raised:
         pool.run(cluster.hosts[0], ["true"], timeout_s=5)
     assert raised.value.code == NONE
     with pytest.raises(ConfigError, match="cannot be restarted from here") as refused:
@@ -72,7 +72,7 @@ def test_what_cannot_be_read_is_not_said_to_be_no_restart(tmp_path: Path) -> Non
             collect_diagnostics(pool, c.deployments[0].instances[0], lines=5, stacks=True) for c in (managed, unnamed)
         ]
     assert [e.missing for e in seen] == [
-        {"log.txt": "cannot be read: its host takes no logins (`ssh: none`)"},
+        {"log.txt": "cannot be read: its host disables SSH (`ssh: none`)"},
         {"log.txt": "cannot be read: the inventory has no `service` of it"},
     ]
 
@@ -82,7 +82,7 @@ def test_a_job_that_asks_for_a_log_gets_a_line_and_no_error(tmp_path: Path) -> N
     (kafka,) = cluster_of(tmp_path, INVENTORY).deployments
     with SshPool([kafka.instances[0].host]) as pool:
         (line,) = log_tail(pool, kafka.instances[0])
-    assert "takes no logins" in line
+    assert "disables SSH" in line
 
 
 def test_a_host_that_says_how_to_log_in_takes_logins(tmp_path: Path) -> None:

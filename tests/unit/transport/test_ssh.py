@@ -152,7 +152,7 @@ def test_who_waits_too_long_for_a_place_is_told_so() -> None:
             thread.start()
         for thread in (*first, *late):
             thread.join(60)
-    assert phases.count("waiting for a place among those that connect") == len(late)
+    assert phases.count("waiting for a slot to connect") == len(late)
     assert phases.count("ssh banner") == len(first)
 
 

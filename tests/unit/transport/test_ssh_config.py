@@ -155,10 +155,10 @@ def test_a_match_block_is_an_error_for_every_host_because_nobody_knows_whether_i
         ("IdentitiesOnly maybe", "expected yes or no"),
         ("GSSAPIAuthentication maybe", "expected yes or no"),
         ("Port", "expected an option and its value"),
-        ('User "me', "no end of the quotation"),
+        ('User "me', "unterminated quote"),
         ("User a b", "takes one value"),
-        ("IdentityFile /k/%i", "%i cannot be filled in"),
-        ("IdentityFile ${HOME}/k", "cannot be filled in"),
+        ("IdentityFile /k/%i", "%i cannot be expanded"),
+        ("IdentityFile ${HOME}/k", "cannot be expanded"),
     ],
 )
 def test_what_is_wrong_is_told_with_its_line(tmp_path: Path, line: str, words: str) -> None:

@@ -146,10 +146,10 @@ def test_a_silent_kdc_leaves_time_for_the_keys(realm: Lab) -> None:
             {"server_name": "nn9.lab.test"},
             "of this host (Server host/nn9.lab.test@LAB.TEST not found",
         ),
-        ("node1", {"kerberos": "stranger"}, f"the ticket is good, but not for {ME}"),
-        ("node2", {}, "the server takes only publickey"),
-        ("node3", {}, "accepted; the server also wants publickey"),
-        ("node4", {}, "the host does not take the ticket: Key version is not available: compare the server"),
+        ("node1", {"kerberos": "stranger"}, f"the ticket is valid, but not for {ME}"),
+        ("node2", {}, "the server accepts only publickey"),
+        ("node3", {}, "accepted; the server also requires publickey"),
+        ("node4", {}, "the host rejects the ticket: Key version is not available: Compare the"),
     ],
 )
 def test_who_is_not_let_in_is_told_why_and_keys_are_tried_then(

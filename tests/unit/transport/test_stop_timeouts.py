@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.core.model import Instance, Service
-from bdops.transport.services.stop_timeouts import of_supervisord, of_systemd, stop_timeout
+from bdops.transport.services.stop_timeouts import parse_supervisord_timeout, parse_systemd_timeout, stop_timeout
 from bdops.transport.ssh.pool import SshPool
 from tests.support.sshd import own_address, running_sshd
 
@@ -19,12 +19,12 @@ from tests.support.sshd import own_address, running_sshd
     [("1min 30s", 90), ("1h", 3600), ("1.500000s", 1.5), ("500ms", 0.5), ("infinity", math.inf), ("0", math.inf)],
 )
 def test_systemd_prints_a_time_span(span: str, seconds: float) -> None:
-    assert of_systemd(f"TimeoutStopUSec={span}\nLoadState=loaded\n").seconds == seconds
+    assert parse_systemd_timeout(f"TimeoutStopUSec={span}\nLoadState=loaded\n").seconds == seconds
 
 
 @pytest.mark.parametrize("output", ["", "TimeoutStopUSec=3 moons", "TimeoutStopUSec=1min 30s\nLoadState=not-found"])
 def test_what_systemd_does_not_tell_is_not_told(output: str) -> None:
-    assert of_systemd(output).seconds is None
+    assert parse_systemd_timeout(output).seconds is None
 
 
 @pytest.mark.parametrize(
@@ -32,7 +32,7 @@ def test_what_systemd_does_not_tell_is_not_told(output: str) -> None:
 )
 def test_supervisord_has_it_by_program(unit: str, seconds: float | None) -> None:
     text = "[program:a]\nstopwaitsecs = 300 ; long\n[program:b]\ncommand=b\n[program:c]\nstopwaitsecs=%(ENV_WAIT)s\n"
-    assert of_supervisord(unit, [text]).seconds == seconds
+    assert parse_supervisord_timeout(unit, [text]).seconds == seconds
 
 
 def test_the_included_files_of_supervisord_are_read_on_the_host(

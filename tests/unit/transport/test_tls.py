@@ -125,7 +125,7 @@ WRONG: dict[str, tuple[Callable[[dict[str, str], SecretRef, SecretRef], Tls], st
     ),
     "no password of a PKCS12 truststore": (
         lambda s, right, wrong: Tls(ca=s["trust-of-today.jks"]),
-        "it wants a password",
+        "it needs a password",
         "ca_password",
     ),
     "a wrong password of a JKS key": (
@@ -133,7 +133,7 @@ WRONG: dict[str, tuple[Callable[[dict[str, str], SecretRef, SecretRef], Tls], st
         r"key\.jks: the password in file .*wrong does not open it",
         "keytool -list",
     ),
-    "no password of a key": (lambda s, *_: Tls(cert=s["key.jks"]), "it wants a password", "key_password"),
+    "no password of a key": (lambda s, *_: Tls(cert=s["key.jks"]), "it needs a password", "key_password"),
     "several keys": (
         lambda s, right, wrong: Tls(cert=s["two.p12"], key_password=right),
         "it has 2 private keys: other, client",
@@ -171,7 +171,7 @@ def test_what_is_wrong_with_a_pem_key_is_told(world: World) -> None:
     locked.write_bytes(key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, lock))
     assert world.said(Tls(ca=str(world.ca), cert=cert, key=str(locked), key_password=world.secret)) == b"welcome"
     for wrong, why in (
-        (Tls(cert=cert, key=str(locked)), "locked.key: it wants a password"),
+        (Tls(cert=cert, key=str(locked)), "locked.key: it needs a password"),
         (Tls(cert=cert, key=str(locked), key_password=SecretRef(command=("echo", "x"))), "does not open it"),
         (Tls(cert=cert), "client.crt: it has no private key in PEM"),
         (Tls(cert=str(world.ca), key=str(world.client.key)), "client.key: it is not the key of the certificate"),
@@ -187,7 +187,7 @@ def test_what_is_wrong_with_a_pem_key_is_told(world: World) -> None:
         (b"", "it is empty"),
         (b"something", "no PEM, PKCS12 or JKS"),
         (b"\xce\xce\xce\xce\0\0\0\2", "a JCEKS store"),
-        (b"\xfe\xed\xfe\xed\0\0\0\2\0\0\0\5", "cut off"),
+        (b"\xfe\xed\xfe\xed\0\0\0\2\0\0\0\5", "truncated"),
     ],
 )
 def test_what_is_no_store_is_told(content: bytes, why: str, tmp_path: Path) -> None:
@@ -230,7 +230,7 @@ def test_a_key_is_in_memory_for_a_moment_only(world: World, monkeypatch: pytest.
 
 
 def test_a_key_in_the_inventory_itself_is_refused_and_not_repeated(world: World) -> None:
-    with pytest.raises(ValueError, match="let `key` name its file") as caught:
+    with pytest.raises(ValueError, match="set `key` to its file") as caught:
         Tls(cert=str(world.client.certificate), key=world.client.key.read_text())
     assert "BEGIN" not in str(caught.value)
 

@@ -55,6 +55,8 @@ fragments:
 # Why a process ends, the surest first.
 fatal:
 - include: jvm.heap_too_small
+  examples:
+  - Too small initial heap
 - id: doris.folder_server_nfs
   contains: [/.nfs0]
   pattern: busy.*/\.nfs0|/\.nfs0.*busy
@@ -77,6 +79,8 @@ fatal:
   advice: >-
     Run `sysctl -w vm.max_map_count=2000000` on the host, put it into /etc/sysctl.d, and start it. A container has its
     host's value: set it on each node of Kubernetes, or in the virtual machine of Docker Desktop.
+  examples:
+  - Please set vm.max_map_count to be 2000000 under root using 'sysctl -w ...'.
 - id: doris.file_descriptors_limit_too_small
   contains:
   - file descriptors limit is too small
@@ -87,6 +91,9 @@ fatal:
   advice: >-
     Set `LimitNOFILE=655350` in its unit, or `ulimit -n` where it is started, and start it. Docker takes `--ulimit
     nofile=655350:655350`. In Kubernetes, raise the limit of the container runtime on the node.
+  source: https://github.com/apache/doris/issues/19263
+  examples:
+  - fail to open StorageEngine, res=file descriptors limit is too small
 - id: doris.config_field_error
   contains: ['config field error: ']
   meaning: A value in be.conf cannot be read.
@@ -99,25 +106,36 @@ fatal:
   advice: >-
     See in `free -h` that what is in swap fits into the available memory, or the kernel may kill other servers there.
     Run `swapoff -a` on the host, take the swap out of /etc/fstab, and start it.
+  source: https://github.com/apache/doris/issues/39033
+  examples:
+  - Please disable swap memory before installation.
 - id: doris.home_environment_variable
   contains: [JAVA_HOME environment variable is not, 'libjvm.so: cannot open']
   meaning: The start script finds no Java.
   advice: >-
     Set `JAVA_HOME` in fe.conf and be.conf to a JDK, 8 up to 2.1 and 17 from 3.0. A service does not read your profile.
+  examples:
+  - The JAVA_HOME environment variable is not defined correctly
 - id: doris.need_unset_using
   contains: [need unset it using]
   meaning: The start script refuses to run while a proxy is set.
   advice: Unset `http_proxy`, `https_proxy` and the same in capitals, in the shell or unit that starts it.
+  examples:
+  - env 'http_proxy' = 'http://host1:3128', need unset it using 'unset http_proxy'
 - id: doris.need_set_doris_home
   contains: [you need set DORIS_HOME, you need set PID_DIR, env DORIS_HOME is not set, env PID_DIR is not set]
   meaning: The server was not started by its script.
   advice: Start it with `bin/start_fe.sh` or `bin/start_be.sh`, also in a unit or a container. They set what it needs.
+  examples:
+  - env DORIS_HOME is not set.
 - id: doris.illegal_option_pipefail
   contains: [Illegal option -o pipefail, '_fe.sh: ', '_be.sh: ']
   pattern: 'Illegal option -o pipefail|_[fb]e\.sh: [^\n]*(?:[Ss]yntax error|\\r''|\^M)'
   resolved_by: 'tart time: '
   meaning: The start script is run by the wrong shell, or a file has the line ends of Windows.
   advice: Run it with `bash`, not with `sh`. If the error shows `\r` or `^M`, run `dos2unix` on the script and the conf.
+  examples:
+  - 'bin/start_fe.sh: 19: set: Illegal option -o pipefail'
 - id: doris.permission_denied
   contains: [Permission denied]
   pattern: '_[fb]e\.sh: [^\n]*Permission denied|(?:\.jdb|je\.lck|je\.info\S*|/fe\.\S*log|/image/\S+) \(Permission denied'
@@ -126,12 +144,16 @@ fatal:
   advice: >-
     If it was once started or unpacked as root, give its user the path in the line, with `log`, `bin` and its data
     directories (`chown -R`). `lib/doris_be` must be executable. Delete nothing.
+  examples:
+  - 'bin/start_be.sh: line 340: /opt/doris/be/log/be.out: Permission denied'
 - id: doris.fail_create_pid_file
   contains: [fail to create pid file, fail to save pid into pid file]
   meaning: The BE cannot write its pid file.
   advice: >-
     Check that its user may write be.pid in `bin`, or in `PID_DIR` of be.conf, and that the disk has free space. If it
     was once started as root, root may own that file.
+  examples:
+  - fail to create pid file.
 - id: doris.error_loading_shared_libraries
   contains: [error while loading shared libraries, version `GLIBC, cannot execute binary file, symbol lookup error]
   meaning: The BE does not fit the libraries or the CPU of its host.
@@ -142,17 +164,24 @@ fatal:
   contains: [Unsupported system page size]
   meaning: The BE's allocator was built for smaller pages of memory than the kernel has.
   advice: '`getconf PAGESIZE` shows them, 64 kB on many ARM hosts. Use a build for that size, or a kernel with 4 kB.'
+  examples:
+  - '<jemalloc>: Unsupported system page size'
 - include: jvm.invalid_option
   also_contains: [Could not create the Java Virtual Machine, Could not reserve enough space for, Invalid -Xlog option]
   advice: >-
     The line before names the option. Compare `JAVA_OPTS` in fe.conf or be.conf (`JAVA_OPTS_FOR_JDK_17` for that Java)
     with `java -version`, and `-Xmx` against the host's memory. An old conf does not fit a newer Java.
+  source: https://github.com/dataease/dataease/issues/1134
+  examples:
+  - Invalid -Xlog option '-Xlog:gc*:/log/gc:time', see error log
 - include: jvm.heap_unavailable
   contains: [insufficient memory for the Java Runtime, 'os::commit_memory']
   resolved_by: 'tart time: '
   advice: >-
     Compare `-Xms` and `-Xmx` in fe.conf or be.conf with `free -h`. Lower them, or the `mem_limit` of a BE on that host,
     or add memory. If enough is free, see `ulimit -u`, `vm.max_map_count`, and that `vm.overcommit_memory` is not 2.
+  examples:
+  - "OpenJDK 64-Bit Server VM warning: INFO: os::commit_memory(0x00000005c0000000, 8589934592, 0) failed; error='Cannot allocate memory' (errno=12)\n# There is insufficient memory for the Java Runtime Environment to continue."
 - id: doris.jdk_built_another_kind_cpu
   contains: [Failed to initialize JNI]
   pattern: Failed to initialize JNI[^\n]*(?:incompatible architecture|wrong ELF class)
@@ -166,15 +195,21 @@ fatal:
   advice: >-
     See `JAVA_HOME` and `JAVA_OPTS` in be.conf, and that all of `lib` is of this release. 1.2 needs the jar for Java
     UDFs there, which is a download of its own. be.out has Java's error.
+  examples:
+  - 'Exception in thread "main" java.lang.NoClassDefFoundError: org/apache/doris/udf/JniUtil'
 - id: doris.mem_limit_larger_than_total_memory
   contains: [mem_limit is larger than the total memory, mem_limit is larger than whole memory]
   meaning: The BE's `mem_limit` is more than its host has.
   advice: Lower it in be.conf, and start it.
+  examples:
+  - mem_limit is larger than whole memory of the server. 65536 > 31000.
 - id: doris.opts_jdk_not_set
   contains: [JAVA_OPTS_FOR_JDK_17 is not set, JAVA_OPTS_FOR_JDK_9 is not set]
   meaning: The FE's conf has no options for the Java that starts it.
   advice: >-
     The conf is of an older release. Take that line from the fe.conf of this one, put in your own `-Xmx`, and start it.
+  examples:
+  - JAVA_OPTS_FOR_JDK_9 is not set in fe.conf
 - id: doris.error_read_config_file
   contains: [error read config file, error read custom config file]
   meaning: The BE cannot read its be.conf.
@@ -190,44 +225,61 @@ fatal:
   advice: >-
     Compare `priority_networks` in fe.conf with `ip addr`. If the FE has run before, give the host its old address back:
     the metadata know the FE by that one.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) ip address range configured for priority_networks does not include the current IP address
 - id: doris.wrong_cidr_format
   contains: [wrong cidr format]
   meaning: The BE cannot read its `priority_networks`.
   advice: Write each network in be.conf as in `10.0.0.0/24`, with `;` between them and no comment behind.
+  examples:
+  - E20240506 15:19:57.553396 266457 wrong cidr format. cidr_str=192.0.2.1/33
 - id: doris.try_get_fqdn
   contains: [when try to get FQDN, when try to parse FQDN, The FQDN of the parsed address, to start fe by using fqdn]
   meaning: The FE cannot match the name of its host with one of its addresses.
   advice: >-
     With `enable_fqdn_mode`, `hostname -f` must resolve to an address of this host, and that address back to the same
     name. Try both with `getent hosts`, and correct DNS or /etc/hosts.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) Got a UnknownHostException when try to get FQDN
 - id: doris.do_not_specify_helper_node_fe
   contains: [Do not specify the helper node to FE itself]
   meaning: The FE was given itself as its helper.
   advice: >-
     `--helper` takes the master's address and `edit_log_port`. Leave it out only for the very first FE, or one that has
     joined before. With an empty `meta_dir` and no helper, an FE makes a cluster of its own.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) Do not specify the helper node to FE itself. Please specify it to the existing running Master or Follower FE
 - id: doris.switch_deploy_mode
   contains: [switch deploy mode from]
   meaning: The `deploy_mode` in fe.conf is not the one that the metadata were made for.
   advice: >-
     The line names the old mode first: set `deploy_mode` back to it. A cluster cannot change between local and shared
     storage.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) You can't switch deploy mode from local to cloud, maybe you need to check fe.conf
 - id: doris.lower_case_table_names
   contains: ['''lower_case_table_names'' does not support modification']
   meaning: The FE has another `lower_case_table_names` than its cluster.
   advice: >-
     Set it to the value that the line expects, on every FE. It is fixed at the cluster's first start: another value
     needs a new cluster.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) The configuration of 'lower_case_table_names' does not support modification, the expected value is 0, but the actual value is 1
 - id: doris.set_exec_version_interval
   contains: [please set be_exec_version in interval]
   meaning: The `be_exec_version` of the FE does not fit its release.
   advice: >-
     Look for it in fe.conf and fe_custom.conf: it may be left from an upgrade. Take it out, or set it within the range
     that the line names.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) be_exec_version=3 is not supported, please set be_exec_version in interval [4, 8]
 - id: doris.exceeds_max_permissible_delta
   contains: [exceeds max permissible delta]
   meaning: The FE's clock differs from the master's by more than 5 s.
   advice: Set the clocks right (`timedatectl`, `chronyc tracking`), and start it. Its metadata is intact.
+  source: https://github.com/apache/doris/issues/11071
+  examples:
+  - 'Clock delta: 28667 ms. between Feeder: a and this Replica exceeds max permissible delta: 5000'
 - id: doris.represent_different_environment_instances
   contains:
   - represent different environment instances
@@ -236,23 +288,32 @@ fatal:
   meaning: The FE's metadata is that of another cluster.
   advice: Its first start may have been without `--helper`, so that it made a cluster of its own. {ANEW}.
   advice_without_quorum: '{COPY_FIRST}. Find out which FE has your tables before you continue.'
+  source: https://github.com/apache/doris/issues/25141
+  examples:
+  - 'The environments have the same name: PALO_JOURNAL_GROUP but represent different environment instances.'
 - id: doris.cluster_id_not_equal_config_item
   contains: [cluster id is not equal with config item, does not match stored cluster_id]
   meaning: '`cluster_id` in fe.conf is not that of the metadata.'
   advice: >-
     Compare it with `clusterId` in `meta_dir/image/VERSION`. If that is the right `meta_dir`, correct fe.conf, or take
     the setting out. The BEs follow only a master with their own id.
+  examples:
+  - 'java.io.IOException: cluster id is not equal with config item cluster_id. will exit.'
 - id: doris.fail_check_cluster_id_token_helper
   contains: [fail to check cluster_id and token with helper node]
   meaning: The FE could not compare its cluster id and token with its helper's.
   advice: >-
     The `Caused by` below it shows why. From this host, try the helper's `http_port` (8030): all FEs must have the same
     one.
+  examples:
+  - "java.io.IOException: fail to check cluster_id and token with helper node.\nCaused by: java.net.SocketTimeoutException: connect timed out"
 - id: doris.role_file_version_must_both_exist
   contains: [role file and version file must both exist]
   meaning: The FE's metadata lacks one of the files ROLE and VERSION.
   advice: Look into `meta_dir/image`, and whether that disk was full. {ANEW}.
   advice_without_quorum: '{COPY_FIRST}. Take the missing file from a copy of this FE, or start the other followers.'
+  examples:
+  - 'IOException: role file and version file must both exist or both not exist.'
 - id: doris.not_match_frontend_recorded_role
   contains: [not match with frontend recorded role]
   meaning: The FE has another role than the cluster lists.
@@ -267,10 +328,14 @@ fatal:
     {COPY_FIRST}. Compare the numbers of `meta_dir/image/image.N` on all FEs, observers too: the journal is cut once the
     master has written a newer image. Put the newest image into that directory of the others, and start them. If there
     is none newer, restore a copy of `meta_dir`, and try that first cut off from the BEs.
+  examples:
+  - ERROR (leaderCheckpointer|1) Can not find the key:81, fail to get journal cursor. will exit.
 - id: doris.fencing_failed_exit
   contains: [fencing failed. will exit]
   meaning: The FE was elected, and could not make sure that it is the only master.
   advice: '`bdops doris status` shows whether a majority of the followers runs. Start these, then this one.'
+  examples:
+  - ERROR (stateListener|2) fencing failed. will exit.
 - id: doris.conflicts_socket_already_used
   contains: [conflicts with the socket already used]
   meaning: The journal's group has an older member at this FE's address.
@@ -279,6 +344,9 @@ fatal:
     {ADDRESS}. Otherwise, it is left from an earlier start or drop of this FE. {ANEW}. In newer releases the ADD removes
     the older member. If the error comes again, add it with another `edit_log_port`.
   advice_without_quorum: '{COPY_FIRST}. Give each FE the address that it had, and start them all.'
+  source: https://github.com/apache/doris/issues/4949
+  examples:
+  - 'It conflicts with the socket already used by the member: fe3_9010_1'
 - id: doris.address_associated_node
   contains: [the address associated with this node]
   pattern: associated with this node[^\n]*loopback
@@ -293,6 +361,8 @@ fatal:
   advice: >-
     If `ip addr` still shows the second address of the line, set `priority_networks` in fe.conf to it. Otherwise, give
     it back to the host or container. Do not empty `meta_dir`: that loses all tables.
+  examples:
+  - 'java.io.IOException: the self host 192.0.2.1 does not equal to the host in ROLE file 192.0.2.2. You need to set ''priority_networks'' config in fe.conf to match the host 192.0.2.2'
 - id: doris.not_added_cluster
   contains: [is not added to the cluster]
   meaning: The FE is not in the cluster by the address that it has now.
@@ -303,6 +373,8 @@ fatal:
     master. If it is new, check that `SHOW FRONTENDS` on the master lists it, and that all FEs name the same master.
     With host names (`enable_fqdn_mode`), each must resolve on all hosts. A container that is recreated may get another
     address: give it the old one as a fixed address.
+  examples:
+  - ERROR current node 192.0.2.1:9010 is not added to the cluster, will exit.
 - id: doris.insufficient_log
   contains: [InsufficientLogException, needs network restore]
   meaning: The FE's journal is too far behind the master's, or has changes that it cannot roll back.
@@ -313,6 +385,9 @@ fatal:
     that cannot wait, a copy of the master's metadata has helped, with all loads stopped and without
     `metadata_failure_recovery`: try that on a test cluster first.
   advice_without_quorum: '{COPY_FIRST}. Start the FE with the newest metadata first.'
+  source: https://github.com/apache/doris/issues/5292
+  examples:
+  - 'com.sleepycat.je.rep.InsufficientLogException: (JE 7.3.7) INSUFFICIENT_LOG'
 - id: doris.failed_rollback_txn
   contains: [failed to rollback txn]
   pattern: failed to rollback txn.{0,120}not found
@@ -326,10 +401,15 @@ fatal:
   advice: >-
     {COPY_FIRST}. If the master has all your tables, raise `txn_rollback_limit` in this FE's fe.conf and start it: these
     changes are lost. A master that crashed, or a rescue with an older FE, leads to this.
+  examples:
+  - 'com.sleepycat.je.rep.RollbackProhibitedException: (JE 18.3.12) Node a must rollback 200'
 - id: doris.rep_rollback
   contains: [rep.RollbackException, HARD_RECOVERY]
   meaning: The FE rolled back changes that no majority had, and must start again.
   advice: Start it once more. That is usual for a former master. If it ends so again, it needs new metadata. {ANEW}.
+  source: https://github.com/apache/doris/issues/17475
+  examples:
+  - 'com.sleepycat.je.rep.RollbackException: (JE 18.1.11) Node fe1 must rollback 1 total commits HARD_RECOVERY'
 - id: doris.current_node_not_electable_nodes_list
   contains: [Current node is not in the electable_nodes list]
   meaning: An observer was started for a rescue, which only a follower can do.
@@ -337,12 +417,17 @@ fatal:
     Take `metadata_failure_recovery` out of its fe.conf or its command, and start it. It is for one follower alone: take
     it out of all FEs. If a follower was started with it, all other FEs must join that one again. {COPY_FIRST}, and
     check that this master has all your tables. {ANEW}.
+  source: https://github.com/apache/doris/issues/5905
+  examples:
+  - ERROR Current node is not in the electable_nodes list. will exit
 - id: doris.environment_locked
   contains: [EnvironmentLockedException, ENV_LOCKED, FE process has been started]
   meaning: Another process has the FE's metadata open.
   advice: >-
     `fuser meta_dir/bdb/je.lck meta_dir/process.lock` shows which. Wait for an FE that is still stopping. Two FEs cannot
     share a `meta_dir`.
+  examples:
+  - 'java.lang.RuntimeException: FE process has been started, please do not start multiple FE processes at the same time'
 - id: doris.log_checksum
   contains: [LOG_CHECKSUM, LOG_FILE_NOT_FOUND, LOG_INTEGRITY, je.log.ChecksumException, .jdb (No such file]
   meaning: The FE's journal is damaged on its disk.
@@ -351,6 +436,9 @@ fatal:
     {COPY_FIRST}. Start the other followers. Without one, take a copy of `meta_dir` or an observer's, and follow Doris's
     manual on `metadata_failure_recovery`. Try it cut off from the BEs, and check that it has all your tables: they
     delete the tablets that it does not know.
+  source: https://github.com/apache/doris/issues/5082
+  examples:
+  - 'EnvironmentFailureException: LOG_CHECKSUM: Checksum invalid on read'
 - id: doris.meta_data_version_out_date
   contains:
   - current meta version
@@ -364,6 +452,9 @@ fatal:
     {COPY_FIRST}. If this FE is older than the master, or an upgrade was rolled back, run the newer release. If a
     release was skipped, upgrade a copy from before through each one, and let each write an image. If a RESTORE caused
     it, only that backup does not fit.
+  source: https://github.com/apache/doris/pull/8816
+  examples:
+  - 'java.lang.IllegalArgumentException: Could not set meta version to 93 since it is lower than minimum required version 100'
 - id: doris.recovery_tracker_should_overlap_follow_disk
   contains: [recoveryTracker should overlap or follow on disk last VLSN]
   meaning: The FE's journal has a gap, by a fault of BDB JE.
@@ -372,6 +463,9 @@ fatal:
     {COPY_FIRST}. Start the other followers. Only where none can start, follow Doris's manual on
     `metadata_failure_recovery`, with the FE that has the newest metadata. Try it cut off from the BEs first: they
     delete the tablets that it does not know.
+  source: https://github.com/apache/doris/issues/1362
+  examples:
+  - bdb recoveryTracker should overlap or follow on disk last VLSN of 99,937,900
 - id: doris.fe_cannot_replay_journal_without
   contains: [compute driver checksum from url]
   pattern: loadJournal[^\n]*Operation Type \d+{THROWN}compute driver checksum from url
@@ -388,6 +482,9 @@ fatal:
     first method of the stack. If this FE is older than the others, upgrade it. Some releases can leave the entry out
     (`force_skip_journal_ids`), or all of its type that fail (`skip_operation_types_on_replay_exception`). Their changes
     are lost: try that on a copy, cut off from the BEs.
+  source: https://github.com/apache/doris/issues/4673
+  examples:
+  - "ERROR (stateListener|67) [EditLog.loadJournal():804] Operation Type 29\nNullPointerException"
 - id: doris.fail_read_journal_entity
   contains: [fail to read journal entity, JournalEntity.readFields(JournalEntity.java]
   meaning: The FE cannot read an entry of its journal.
@@ -395,6 +492,8 @@ fatal:
     {COPY_FIRST}, and restart no FE that still serves: it may end at the same entry. If this FE is older than the
     master, or an upgrade was rolled back, run the newer release. Otherwise, Doris may have written what it cannot read:
     look for a release that fixes the first class of Doris in the stack.
+  examples:
+  - "2021-04-27 20:05:02,233 ERROR (replayer|80) [BDBJournalCursor.next():117] fail to read journal entity key=34, will exit\njava.io.EOFException: null\n\tat org.apache.doris.journal.JournalEntity.readFields(JournalEntity.java:525)"
 - id: doris.fatal_error_write_stream
   contains: ['Fatal Error : write stream Exception']
   pattern: '\(replayer\|\d+\)[^\n]*Fatal Error : write stream Exception'
@@ -402,6 +501,8 @@ fatal:
   advice: >-
     {COPY_FIRST}, and restart no FE that still serves: it may end at the same entry. Only the master may write. The
     stack names the job, such as a restore of a table with dynamic partitions: run no more of those. {NEWER}.
+  examples:
+  - '2023-03-02 11:07:50,050 ERROR (replayer|65) [EditLog.logEdit():872] Fatal Error : write stream Exception'
 - id: doris.disk_limit
   contains: [DiskLimitException, Disk usage is not within je.maxDisk]
   meaning: The disk of the FE's metadata is nearly full.
@@ -409,6 +510,9 @@ fatal:
     Free more than 5 GB on the disk of `meta_dir`, but nothing inside that directory, and start it. Old logs often fill
     it. If `meta_dir/bdb` is itself large, enlarge the disk, and see DORIS_FE_IMAGE: the journal is cut only when all
     FEs have a new image.
+  source: https://github.com/dataease/dataease/issues/4940
+  examples:
+  - 'com.sleepycat.je.DiskLimitException: (JE 18.3.12) Disk usage is not within je.maxDisk'
 - id: doris.insufficient_replicas
   contains: [InsufficientReplicasException, InsufficientAcksException]
   meaning: The master could not store a change at a majority of the followers.
@@ -419,18 +523,25 @@ fatal:
     `meta_dir`, then start that one with `--helper`. Add followers one by one, each once the last is alive. An upgrade
     needs no drop: each FE keeps its `meta_dir`. A slow or full disk of `meta_dir` on a follower does this too. Where
     only two FEs vote, both must run: take three.
+  source: http://hk.pswp.cn/web/76121.shtml
+  examples:
+  - 'InsufficientAcksException: Insufficient acks for policy:SIMPLE_MAJORITY.'
 - id: doris.need_create_before_starting_fe
   contains: [You need to create it before starting FE, 'does not exist, will exit']
   meaning: The FE has no directory for its metadata.
   advice: >-
     Check whether the disk is of `meta_dir` mounted. Make the directory only for a new FE, and start that one with
     `--helper`. The very first FE of a new cluster takes no helper.
+  examples:
+  - 2025-01-01 10:00:00,000 WARN (main|1) [Env.run():100] Doris' meta dir /data/meta does not exist. You need to create it before starting FE
 - id: doris.try_lock_process_failed
   contains: [Try to lock process failed]
   meaning: The FE cannot write into its `meta_dir`.
   advice: >-
     Check whether the disk of `meta_dir` is mounted, and the FE's user owns the directory and its process.lock. Make the
     directory only for a new FE. Start that one with `--helper`, unless it is the very first.
+  examples:
+  - "java.lang.RuntimeException: Try to lock process failed\nCaused by: java.nio.file.NoSuchFileException: /meta/process.lock"
 - id: doris.out_memory_error
   contains: ['OutOfMemoryError: ']
   pattern: '(?:jni[-_]\w+\.cpp|\[INTERNAL_ERROR\]|\[JNI_ERROR\]|UdfRuntimeException)[^\n]*OutOfMemoryError: (?:Java heap|GC overhead)'
@@ -439,6 +550,8 @@ fatal:
     JDBC catalogs, Java UDFs and some lake formats run there. Raise `-Xmx` in `JAVA_OPTS` of be.conf, not of fe.conf
     (`JAVA_OPTS_FOR_JDK_17` with Java 17), and restart the BEs one by one. A smaller `batch_size` of the session needs
     less. A catalog of MySQL needs `useCursorFetch=true` in its `jdbc_url`, or the driver fetches all rows at once.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = (be1)[INTERNAL_ERROR]OutOfMemoryError: Java heap space'
 - include: jvm.metaspace_full
   also_contains: ['OutOfMemoryError: Compressed class space']
   advice: >-
@@ -452,6 +565,8 @@ fatal:
   advice: >-
     Give the TaskManager or executor more heap, or make the connector's batches smaller: `sink.buffer-flush.max-bytes`
     in Flink, `doris.sink.batch.size` in Spark. Each table and each parallel writer has its own.
+  examples:
+  - "java.lang.OutOfMemoryError: Java heap space\n\tat org.apache.doris.flink.sink.batch.BatchRecordBuffer.ensureCapacity(BatchRecordBuffer.java:70)"
 - include: jvm.out_of_memory
   advice: >-
     Raise `-Xmx` in fe.conf on all FEs, and start it. The master needs free space for its metadata twice, to write an
@@ -460,11 +575,17 @@ fatal:
     If it grows for days, and the metadata do not, that may be a leak in Doris, as of the ids of sessions in 3.1.4. More
     heap then only buys time: restart the FEs in turn before they are full, and see the release notes of newer versions.
     With Java 17, the `-Xmx` in `JAVA_OPTS_FOR_JDK_17` counts. Keep it well below a container's limit.
+  source: https://github.com/apache/doris/issues/67198
+  examples:
+  - 'java.lang.OutOfMemoryError: Java heap space'
 - id: doris.get_new_image
   contains: [.getNewImage(]
   pattern: \.getNewImage\((?!\))
   meaning: The FE could not fetch the image from another FE.
   advice: From this host, try the `http_port` of its helper, and see the free space in `meta_dir`. {LARGE_IMAGE}.
+  source: https://github.com/apache/doris/issues/25764
+  examples:
+  - "java.io.IOException: java.net.SocketTimeoutException: Read timed out\n\tat org.apache.doris.catalog.Env.getNewImage(Env.java:1664)"
 - id: doris.no_enum_constant_doris
   contains: [No enum constant org.apache.doris., .readFields(]
   pattern: No enum constant org\.apache\.doris\.[^\n]*\n(?:[ \t]+at [^\n]*\n){0,9}?[ \t]+at \S*\.readFields\(
@@ -483,6 +604,8 @@ fatal:
     Otherwise, the file may be cut off, as by a full disk: compare it with that of the other FEs. {ANEW}. If it is the
     only FE, do not empty `meta_dir`. Try an earlier copy of it cut off from the BEs: they delete the tablets that it
     does not know.
+  examples:
+  - 2025-01-01 10:00:00,000 WARN (main|1) [Env.run():100] Load image failed
 # An entry for a table that is gone has this stack too, and the FE continues.
 - id: doris.edit_log_load_journal
   contains: [EditLog.loadJournal(, exception when replay journal, INCONSISTENT META]
@@ -491,18 +614,25 @@ fatal:
   advice: >-
     {COPY_FIRST}, and restart no FE that still serves: it may end at the same entry. If this FE is older than the
     master, upgrade it. Otherwise, look for a release that fixes the first method of the stack.
+  examples:
+  - "java.lang.NullPointerException\n\tat org.apache.doris.transaction.TransactionState.replay(T.java:7)\n\tat org.apache.doris.persist.EditLog.loadJournal(E.java:7)"
 - include: jvm.thread_limit
   also_contains: [Could not create thread, thread_resource_error]
   advice: >-
     Compare `ps -o nlwp PID` with `Max processes` in /proc/PID/limits, `TasksMax` of its unit and `vm.max_map_count`. If
     the number only grows, `top -H -p PID` shows which pool it is. A larger heap does not help. A container has a limit
     of its own: see `pids.max` of its cgroup.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] Could not create thread. (error 11) Resource temporarily unavailable
 - id: doris.write_bdb_failed_exit
   contains: [write bdb failed. will exit]
   meaning: The master could not write to its journal, and exited.
   advice: >-
     The exception before this line shows why. Usual: no majority answered, a long pause (fe.gc.log), or a slow or full
     disk of `meta_dir`. Start the followers that are down, then this one.
+  source: https://github.com/apache/doris/issues/9273
+  examples:
+  - 'ERROR (heartbeat mgr|22) write bdb failed. will exit. journalId: 200667'
 - id: doris.broken_disk_found
   contains: [a broken disk is found]
   meaning: The BE has noted one of its disks as broken, and does not start with it.
@@ -510,6 +640,9 @@ fatal:
     Look at `dmesg -T`, and for `Too many open files` in be.WARNING: a BE takes that for a broken disk too. If the disk
     is healthy or repaired, take it out of `broken_storage_path` in be_custom.conf. Otherwise, `ignore_broken_disk =
     true` starts the BE without it: only if its tablets have replicas elsewhere.
+  source: https://github.com/apache/doris/issues/30120
+  examples:
+  - a broken disk is found /data/1
 - id: doris.multiple_cluster_ids_not_equal
   contains: [multiple cluster ids is not equal, you have different cluster ids]
   meaning: The data directories of the BE are of different clusters.
@@ -527,6 +660,9 @@ fatal:
   advice: >-
     be.INFO has RocksDB's reason. `LOCK`: another BE still runs on that path. `No space` or `Permission denied`: fix the
     disk or its owner. `Corruption`: start without that path, if its tablets have replicas elsewhere.
+  source: https://github.com/apache/doris/issues/14721
+  examples:
+  - 'rocks db open failed, reason:Corruption: Sst file size mismatch: /d/meta/009105.sst'
 - id: doris.load_tablets_header_failed
   contains: [load tablets from header failed, load tablets encounter failure]
   meaning: The BE cannot load some of its tablets, and does not start without them.
@@ -534,6 +670,8 @@ fatal:
     The lines before name them. If they have replicas elsewhere (`SHOW TABLET id`), start it once with
     `ignore_load_tablet_failure = true` in be.conf, and Doris re-replicates them. Otherwise, copy the data directories
     first.
+  examples:
+  - 'F0101 01:01:01.1 1 data_dir.cpp:1] load tablets from header failed, failed tablets size: 1'
 - id: doris.opendir_failed_path
   contains: ['opendir failed, path=', Store load failed, 'init path failed, error=']
   meaning: The BE cannot open one of its data directories.
@@ -541,12 +679,17 @@ fatal:
     The line names the path. Check whether it is mounted, and may the BE's user write there. `dmesg -T` shows a broken
     disk. Take that out of `storage_root_path` only if its tablets have replicas elsewhere. Keep the disk as it is until
     they are repaired.
+  source: https://github.com/apache/doris/issues/2754
+  examples:
+  - "W0108 11:58:00.975823 42841 storage_engine.cpp:95] opendir failed, path=/data10/olap\nW0108 11:58:00.975823 42841 storage_engine.cpp:95] engine open failed, res=-222"
 - id: doris.parse_config_spill_storage_path_failed
   contains: [parse config spill storage path failed, All spill disks are broken]
   meaning: The BE has no directory that queries can spill to.
   advice: >-
     Each path of `spill_storage_root_path` in be.conf must be absolute, exist, and be the BE's own. Without that setting
     it takes `storage_root_path`.
+  examples:
+  - E20240506 15:19:57.553396 266457 All spill disks are broken, exit.
 - id: doris.read_write_test_file_failed
   contains: [read write test file failed, All disks are broken, meet too many error disks]
   meaning: A disk of the BE cannot be used.
@@ -561,18 +704,25 @@ fatal:
     twice. The line before shows which is wrong. What follows a dot in a directory's name counts as its medium: if that
     is not HDD or SSD, add `,medium:HDD`. Check whether a directory is missing. For a new BE or disk, make it, and give
     it to the BE's user. If it had data, mount that disk or volume instead.
+  examples:
+  - parse config storage path failed, path=/data/doris.storage
 - id: doris.parse_config_file_cache_path_failed
   contains: [parse config file cache path failed, failed to init file cache]
   meaning: The BE cannot set up its cache of remote files.
   advice: >-
     `file_cache_path` in be.conf must be a JSON list, with a `path` and a `total_size` in bytes for each directory.
     Check that each is mounted, and that the BE's user may write there.
+  examples:
+  - E20240506 15:19:57.553396 266457 parse config file cache path failed, path=/cache
 - id: doris.transfer_fe_type_master
   contains: [transfer FE type from MASTER to]
   meaning: The master lost touch with the other followers, and exited.
   advice: >-
     Start it: it joins as a follower, and may need a second start to roll back. If there is a gap in fe.log before this
     line, it stalled: look for a long pause in fe.gc.log, and for a slow disk. Otherwise, look at the network.
+  source: https://github.com/apache/doris/issues/2357
+  examples:
+  - ERROR 65 [Catalog$4.runOneCycle():2252] transfer FE type from MASTER to UNKNOWN. exit
 - id: doris.fe_found_no_master_journal
   contains: [ReplicaWriteException]
   pattern: 'ReplicaWriteException[^\n]*The current state is: ?UNKNOWN'
@@ -583,6 +733,8 @@ fatal:
     a new container, set `priority_networks` in fe.conf so that it takes the first one again: `meta_dir/bdb/je.info.0`
     names it. Otherwise, start a majority of the followers, and try their `edit_log_port` (9010) from here.
     {COPY_FIRST}.
+  examples:
+  - 'com.sleepycat.je.rep.ReplicaWriteException: (JE 18.3.12) Problem closing transaction 3. The current state is:UNKNOWN.'
 - id: doris.fe_not_master_tried_write
   contains: [ReplicaWriteException]
   pattern: 'ReplicaWriteException[^\n]*The current state is: ?REPLICA'
@@ -590,6 +742,8 @@ fatal:
   advice: >-
     Start it. If it was the master until then, look for a long pause in fe.gc.log. Otherwise, it is a bug in Doris: the
     stack names the statement. Send that one to the master, until an upgrade.
+  examples:
+  - 'com.sleepycat.je.rep.ReplicaWriteException: (JE 18.3.12) Problem closing transaction 20. The current state is:REPLICA.'
 - id: doris.did_not_start_correctly
   contains: [did not start correctly, ' already in use']
   pattern: 'did not start correctly|(?:Address|[Pp]ort \d+)(?: was| is)? already in use'
@@ -598,6 +752,9 @@ fatal:
     `ss -ltnp` on the host shows who has it. A BE needs 8040, 8060, 9050 and 9060 by default. YARN takes 8030 and 8040
     too. Check whether this server is already running. An FE that has run before must keep its `edit_log_port` (9010).
     If Docker prints this without a port, another container may have its fixed IP address: see `docker network inspect`.
+  source: https://github.com/apache/doris/issues/1804
+  examples:
+  - E0913 14:20:01.0 1 main.cpp:190] Doris Be http service did not start correctly, exiting
 - id: doris.backend_running_process
   contains:
   - Backend running as process
@@ -607,6 +764,8 @@ fatal:
   - pid file is already locked
   meaning: The server runs already, or its pid file is old.
   advice: Look at that process with `ps -p PID`. If it is no Doris, remove the pid file in `bin`, and start it.
+  examples:
+  - 'java.io.IOException: pid file is already locked.'
 - id: doris.illegal_instruction
   contains: [Illegal instruction, '*** SIGILL', trap invalid opcode, 非法指令, Instruction check fail]
   pattern: Illegal instruction|Instruction check fail|非法指令|\*\*\* SIGILL|(?:doris|palo)_be\[\d+\] trap invalid opcode
@@ -615,6 +774,9 @@ fatal:
     If `grep -c avx2 /proc/cpuinfo` on its host prints 0, take Doris's build without AVX2, or another machine. A virtual
     machine may need the CPU type of its host. If it is that build already, a library in it still needs AVX2, as that
     for bitmaps did: use a newer release. Each build for x86 needs SSE4.2 at least.
+  source: https://github.com/apache/doris/issues/23042
+  examples:
+  - './bin/start_be.sh: line 325: 17334 Illegal instruction'
 - id: doris.std_bad_alloc
   contains: ['std::bad_alloc', Cannot allocate memory]
   pattern: '(?:terminate called[^\n]*std::bad_alloc|what\(\):[^\n]*Cannot allocate memory)(?![^\n]*\n(?:[^\n]*\n){0,40}?(?:[^\n]*(?:Compaction|Merger)::|\*\*\* tablet id: [1-9]))'
@@ -622,6 +784,8 @@ fatal:
   advice: >-
     Compare `mem_limit` in be.conf with what is free beside other programs. If memory is free, see `vm.max_map_count`,
     `ulimit -v`, and that `vm.overcommit_memory` is not 2. A query id below the line leads to fe.audit.log.
+  examples:
+  - terminate called after throwing an instance of 'std::bad_alloc'
 - id: doris.crashed_compaction
   contains: ['Compaction::', 'Merger::']
   pattern: '{CRASH}(?P<frame>(?:Compaction|Merger)::)'
@@ -631,6 +795,8 @@ fatal:
     `disable_auto_compaction = true` in be.conf only for so long as it takes to fix that one. Drop a replica only where
     another is intact. With `Vertical` in the stack, try `enable_vertical_compaction = false` first. With `bad_alloc`,
     also compare `mem_limit` with the free memory. {NEWER}.
+  examples:
+  - "*** Check failure stack trace: ***\n    @ 0xf2eee5  doris::BaseCompaction::compact()"
 - id: doris.doris_schema_change
   contains: ['doris::SchemaChange', 'doris::VSchemaChange', 'doris::LinkedSchemaChange']
   pattern: '{CRASH}(?P<frame>doris::\w*SchemaChange)'
@@ -638,6 +804,8 @@ fatal:
   advice: >-
     The master sends that task again after each start. Find the job with `SHOW ALTER TABLE COLUMN` or `ROLLUP`, cancel
     it (`CANCEL ALTER TABLE`), and start the BE. {NEWER}.
+  examples:
+  - "*** Check failure stack trace: ***\n    @ 0x1  doris::SchemaChangeHandler::process()"
 - id: doris.load_cache_info_into_memory
   contains: [load_cache_info_into_memory]
   pattern: '{CRASH}(?P<frame>load_cache_info_into_memory)'
@@ -668,6 +836,9 @@ fatal:
     Find that id in fe.audit.log of the FEs, and have its owner hold the statement back: it may crash other BEs too. If
     it is not there, it may be a load's: look in be.INFO. Start the BE. {NEWER}. If the stack names a Java other than 8
     (from 3.0: 17), try that first.
+  source: https://github.com/apache/doris/issues/46432
+  examples:
+  - "*** Query id: 77d1-b07b ***\n*** SIGSEGV address not mapped to object (@0x2e0) ***"
 - id: doris.not_electable_fe_service_group
   contains: [is not in electable fe service group]
   meaning: The FE's deploy manager does not find this FE among the hosts, and ends it.
@@ -675,6 +846,9 @@ fatal:
     Compare the host in the line with the list in Ambari or Kubernetes. If it is `null`, an old release asked before it
     knew its own address: upgrade. With `enable_deploy_manager = disable` in fe.conf it starts, and servers must be
     added by hand.
+  source: https://github.com/apache/doris/issues/2243
+  examples:
+  - 2019-11-19 10:00:01,324 WARN 25 self host null is not in electable fe service group FE. Exit now.
 - id: doris.ended_query_put_over_gb
   contains: [string column length is too large]
   pattern: ^F\d{4}[^\n]*string column length is too large
@@ -682,6 +856,9 @@ fatal:
   advice: >-
     Start it. fe.audit.log has the query that failed then: it ends the BE again. Lower `batch_size` for it, and do not
     sort or join by very long texts. Newer releases only fail the query.
+  source: https://github.com/apache/doris/issues/19919
+  examples:
+  - "F0519 22:01:45.518649 71394 column_string.h:66] string column length is too large: total_length=4297083314\n*** Check failure stack trace: ***"
 - id: doris.check_failed_type_cloud
   contains: ['Check failed: _type == Type::CLOUD', 'Check failed: _type == Type::LOCAL']
   meaning: The BE got work of the other `deploy_mode`, and exited.
@@ -696,6 +873,8 @@ fatal:
   advice: >-
     That is a bug in Doris, or a damaged file. Start it. If the line names a tablet and recurs, proceed as follows.
     {BAD_REPLICA}. Otherwise, look for the line's file and words in the release notes of newer versions.
+  examples:
+  - '*** Check failure stack trace: ***'
 - id: doris.tablet_id
   contains: ['*** tablet id: ']
   pattern: '\*\*\* tablet id: [1-9](?![\s\S]*\*\*\* tablet id: )'
@@ -704,6 +883,8 @@ fatal:
     Start it. If it crashes again with the same id, `SHOW TABLET id` names the table. Most often it is a compaction: set
     `disable_auto_compaction = true` in be.conf only for so long as it takes to fix that tablet. With `bad_alloc`, also
     compare `mem_limit` with the free memory. {NEWER}.
+  examples:
+  - "*** Query id: 0-0 ***\n*** tablet id: 34414 ***\n*** SIGABRT unknown detail explain received by PID 8"
 - id: doris.olap_table_partition
   contains: [OlapTablePartition, OlapTableSink, TabletWriter, TabletsChannel, MemTable, DeltaWriter, StreamLoad]
   pattern: '{CRASH}(?P<frame>OlapTablePartition|OlapTableSink|TabletWriter|TabletsChannel|MemTable|DeltaWriter|StreamLoad)'
@@ -769,6 +950,8 @@ fatal:
     cause. Check `JAVA_HOME`, or the path of libjvm.so in the stack: it needs JDK 8 up to 2.1, and 17 from 3.0. If it
     crashes at each start, also look for a broken disk in `dmesg -T`, and for a slip in be.conf, such as a `;` at the
     end of `priority_networks`.
+  examples:
+  - Thread 3 "doris_be" received signal SIGSEGV, Segmentation fault.
 - id: doris.kernel_killed_host_container_had
   contains: [(doris_be), (palo_be)]
   pattern: Kill(?:ed)? process \d+ \((?:doris|palo)_be\)
@@ -780,6 +963,8 @@ fatal:
     compacted in the recycle bin; if one is not needed, `RECOVER TABLE name ID AS new_name`, with the id in `SHOW
     CATALOG RECYCLE BIN`: other tables may have that name. Look at it. `DROP TABLE new_name FORCE` deletes it
     permanently.
+  examples:
+  - 'Out of memory: Killed process 7187 (doris_be) total-vm:9kB'
 - id: doris.driver_function_own_built_newer
   contains: [UnsupportedClassVersionError]
   pattern: 'detailMessage = [^\n]*UnsupportedClassVersionError: (?!org/apache/doris/)'
@@ -787,6 +972,8 @@ fatal:
   advice: >-
     Take its jar for Doris's Java, 8 up to 2.1 and 17 from 3.0. After a change of the jar, recreate the catalog or
     function.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Can not connect to jdbc: java.lang.UnsupportedClassVersionError: com/microsoft/sqlserver/jdbc/SQLServerDriver has been compiled by a more recent version of the Java Runtime (class file version 55.0)'
 - include: jvm.wrong_java_version
   also_contains:
   - 'NoSuchMethodError: java.nio.ByteBuffer'
@@ -796,6 +983,8 @@ fatal:
   advice: >-
     Set `JAVA_HOME` in fe.conf and be.conf to the Java of this release, 8 up to 2.1 and 17 from 3.0, and start it. If it
     is that already, its jars were built with a newer one: take the official build.
+  examples:
+  - 'java.lang.IllegalArgumentException: Java version doesn''t match'
 - id: doris.remove_dropped_frontends_env
   contains: [.removeDroppedFrontends(Env.java]
   meaning: The FE failed to become master, as it could not take dropped FEs out of its journal's group.
@@ -804,13 +993,19 @@ fatal:
     with `metadata_failure_recovery` still asks the old address: give the FE that address again, or use a release with
     the fix of January 2025. `Cannot remove an active master` was fixed in July 2024. Try a newer release on a copy
     first.
+  examples:
+  - "2025-01-06 10:00:00,000 ERROR (stateListener|29) [Env.transferToMaster():17] failed to transfer to master.\ncom.sleepycat.je.rep.UnknownMasterException: Could not determine master from helpers\n\tat org.apache.doris.catalog.Env.removeDroppedFrontends(Env.java:3184)"
 - id: doris.bind_cannot_assign_requested_address
   contains: ['BindException: Cannot assign requested address']
   meaning: The FE is to listen on an address that its host does not have.
   advice: >-
     Compare `ip addr` with `priority_networks` and /etc/hosts. If the address has changed, give the host the old one
     back: the metadata know the FE by it, and are intact.
+  examples:
+  - 'com.sleepycat.je.EnvironmentFailureException: (JE 18.3.12) java.net.BindException: Cannot assign requested address'
 - include: jvm.cgroups_unreadable
+  examples:
+  - "java.lang.NullPointerException: Cannot invoke \"jdk.internal.platform.CgroupInfo.getMountPoint()\" because \"anyController\" is null\n\tat java.base/jdk.internal.platform.cgroupv2.CgroupV2Subsystem.getInstance(CgroupV2Subsystem.java:81)"
 - id: doris.fe_journal_failed_cause_host
   contains: [EnvironmentFailureException]
   pattern: EnvironmentFailureException{THROWN}(?:No space left|Permission denied|Too many open files|Read-only file system|OutOfMemoryError|NoClassDefFoundError|UnsatisfiedLinkError)
@@ -818,6 +1013,8 @@ fatal:
   advice: >-
     Fix what its last `Caused by` names: free space, privileges, open files, memory or a class. Then start it. Remove
     nothing from `meta_dir`: new metadata would fail in the same way.
+  examples:
+  - "com.sleepycat.je.EnvironmentFailureException: LOG_WRITE\nCaused by: java.io.IOException: Permission denied"
 - id: doris.already_active_feeder
   contains: [is already active with the Feeder]
   meaning: The master still holds this FE's old connection, and refuses a new one.
@@ -834,6 +1031,8 @@ fatal:
   advice_without_quorum: >-
     {COPY_FIRST}. Start the other followers. `metadata_failure_recovery` is the last resort: it loses the changes that
     this FE lacks.
+  examples:
+  - 'com.sleepycat.je.EnvironmentFailureException: (JE 7.3.7) UNEXPECTED_STATE: odd'
 - id: doris.failed_transfer_master
   contains: [failed to transfer to master, failed to transfer to non-master]
   is_wrapper: true
@@ -841,6 +1040,8 @@ fatal:
   advice: >-
     {COPY_FIRST}. The exception below this line shows why. If it was just upgraded, look for the stack's first method in
     the release notes of newer versions.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) failed to transfer to non-master.
 - id: doris.kernel_killed_process_want_memory
   contains: [(java)]
   pattern: Kill(?:ed)? process \d+ \(java\)
@@ -848,6 +1049,8 @@ fatal:
   advice: >-
     If that was the FE's pid, its `-Xmx` and the `mem_limit` of a BE on that host must together stay well below the
     memory: a BE takes most of it by default. Lower one, and start the FE.
+  examples:
+  - 'Mar  1 10:00:00 fe1 kernel: Out of memory: Killed process 3121 (java) total-vm:28000000kB, anon-rss:17000000kB'
 # The shell of its start script says so.
 - include: os.killed
   contains: [' Killed ', OOMKilled]
@@ -857,6 +1060,8 @@ fatal:
     `dmesg -T` on the host shows whether the kernel did it. Then keep `-Xmx` of an FE, or `mem_limit` of a BE, well
     below what its host or container has. An FE also kills itself when its heap is full: see fe.out and fe.gc.log.
     Otherwise, a person, a script or a probe did it: an FE that replays a long journal needs time to start.
+  examples:
+  - '/opt/fe/bin/start_fe.sh: line 265:   162 Killed    "${JAVA}" -XX:OnOutOfMemoryError="kill -9 %p" DorisFE'
 - id: doris.rule_error
   contains: [rule error]
   pattern: '\[Entrypoint\]: [A-Z_]+ rule error'
@@ -880,6 +1085,8 @@ not_joining:
     If its `replayed journal id` grows, or `jstack PID` shows it in `replayJournal`, wait, and let no probe restart it.
     An old image in `meta_dir/image` makes that long (DORIS_FE_IMAGE). Otherwise, look at fe.gc.log, and compare its
     clock with the master's.
+  examples:
+  - '2024-12-07 09:32:37,370 INFO (main|1) [Env.waitForReady():1102] wait catalog to be ready. FE type: INIT. is ready: false'
 - id: doris.fe_finds_no_master
   contains: [wait catalog to be ready]
   pattern: 'wait catalog to be ready\. (FE type|feType): ?UNKNOWN'
@@ -891,6 +1098,9 @@ not_joining:
     `meta_dir/bdb/je.info.0`. If its address has changed, as in a new container, proceed as follows. {ADDRESS}. If it is
     the only FE, `status` gets no answer: `meta_dir/bdb/je.info.0` has its old address. Give it that back, and check
     that the disk of `meta_dir` has free space. Do not empty that directory.
+  source: https://github.com/apache/doris/issues/34821
+  examples:
+  - 'wait catalog to be ready. feType:UNKNOWN isReady:false, counter:101 reason:'
 # Each start passes through UNKNOWN. It counts while no other role, and no wait that says more, has followed.
 - id: doris.notify_new_fe_type_transfer
   contains: ['notify new FE type transfer: ']
@@ -900,6 +1110,8 @@ not_joining:
     For some seconds of a start or an election that is normal. If it lasts, start a majority of the followers, and try
     their `edit_log_port` (9010) from here. Check whether its address has changed. The journal knows it by the old one,
     which `name` in `meta_dir/image/ROLE` may show: give it that back, and see `priority_networks`. {COPY_FIRST}.
+  examples:
+  - '[2024-05-20 13:02:15] notify new FE type transfer: UNKNOWN'
 - id: doris.failed_get_fe_node_type_helper
   contains: [failed to get fe node type from helper node, fail to download version file]
   meaning: A new FE gets no answer from its helper.
@@ -909,12 +1121,17 @@ not_joining:
     member before. A helper answers only once there is a master, so restarted FEs may wait for each other. If `meta_dir`
     has its `image/ROLE` and `bdb`, start it without `--helper`. Never do so with an empty one: it would make a cluster
     of its own.
+  source: https://github.com/apache/doris/issues/26377
+  examples:
+  - 'failed to get fe node type from helper node: fe1:9010.'
 - id: doris.group_reset
   contains: [group has been reset]
   meaning: The FE was started for a rescue, and has left the other FEs.
   advice: >-
     `metadata_failure_recovery` is for one FE alone, and for one start. Take it out of fe.conf or the command. If
     several were started that way, each is a master: stop all but the one with the newest metadata. {COPY_FIRST}.
+  examples:
+  - WARN [BDBEnvironment.setup():110] metadata recovery mode, group has been reset.
 - id: doris.unknown_master
   contains: [UnknownMasterException, Could not determine master from helpers, ReplicaConsistencyException]
   min_count: 3
@@ -928,6 +1145,8 @@ not_joining:
   advice: >-
     Add it on the master, with `ALTER SYSTEM ADD FOLLOWER` or `OBSERVER`, by the address that its log names. If it was
     added, by another address, or the helper is down, or its `http_port` (8030) is not reached.
+  examples:
+  - WARN current node is not added to the group. please add it first.
 - id: doris.meta_out_date
   contains: [meta out of date]
   min_count: 3
@@ -935,6 +1154,8 @@ not_joining:
   advice: >-
     `bdops doris status` shows whether there is a master. If not, start a majority of the followers. If so, look at the
     clocks and at fe.gc.log.
+  examples:
+  - '2024-12-07 09:32:37,370 ERROR (main|1) meta out of date. current time: 1, synchronized time: 0, has log: false, fe type: UNKNOWN'
 # Up to 1.2 a BE writes these words too, and goes on with `. ignore`.
 - id: doris.invalid_cluster_id
   contains: ['invalid cluster id: ']
@@ -955,12 +1176,16 @@ not_joining:
     the BE is new here and its old data is not needed, give it an empty `storage_root_path`. If it is a new FE that says
     this, its first start lacked `--helper MASTER:9010`: stop it, move its `meta_dir` aside, and start it with that
     option.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] invalid cluster id. ignore.
 - id: doris.we_cannot_found_local_ip
   contains: [we cannot found the local ip]
   meaning: The BE's name leads to an address that its host does not have.
   advice: >-
     On that BE, compare `getent hosts NAME` with `ip addr`, and fix DNS or /etc/hosts. In Kubernetes it must be the name
     of the pod, not of a service. For a new pod, DNS may lag a little.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] the host recorded in master is host1.example.com, but we cannot found the local ip that mapped to that host. backend=192.0.2.1
 - id: doris.actual_backend_local_ip
   contains: [actual backend local ip, not equal to to backend localhost, does not equal to backend local ip]
   resolved_by: update localhost done
@@ -970,6 +1195,8 @@ not_joining:
     it. If that is address gone, give it back to the host or container. Check whether a new BE was added under a wrong
     address, such as 127.0.0.1. If it has no tablets, drop it and add it under the right one. Drop none that has
     tablets.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] host1.example.com not equal to to backend localhost 192.0.2.1
 - id: doris.invalid_token_local
   contains: [invalid token. local_token]
   meaning: The BE has another token than the master that calls it.
@@ -977,18 +1204,24 @@ not_joining:
     Compare `token` in `meta_dir/image/VERSION` on all FEs. If this master was started with new or other metadata, stop
     it, unless it has all your tables. Restart the BE only after that: it takes the new token, and deletes tablets that
     the master does not know.
+  examples:
+  - E20240506 15:19:57.553396 266457 invalid token. local_token:5f1c. token:77aa
 - id: doris.fail_set_cluster_id
   contains: [fail to set cluster id]
   meaning: The BE cannot note the cluster's id on its disks.
   advice: >-
     Check that its user may write to each path of `storage_root_path`, and that none is full. The next heartbeat tries
     again.
+  examples:
+  - E20240506 15:19:57.553396 266457 fail to set cluster id. status=IO error
 - id: doris.non_loopback_address_use
   contains: ['non-loopback address, use loopback address']
   meaning: The BE has taken the loopback address as its own.
   advice: >-
     No other address of the host is in `priority_networks` of be.conf: compare it with `ip addr`, and restart the BE. If
     the whole cluster is on this host, that does no harm.
+  examples:
+  - E20240506 15:19:57.553396 266457 fail to find one valid non-loopback address, use loopback address.
 - id: doris.epoch_not_greater_than_local
   contains: [epoch is not greater than local]
   meaning: The BE follows a newer master than the FE that calls it.
@@ -1006,6 +1239,8 @@ not_joining:
     A BE that has just started takes loads before the master's first heartbeat tells it whom to ask. Send the load again
     when `SHOW BACKENDS` has it alive, or send loads to an FE. If it lasts, `ErrMsg` there shows why the heartbeat
     fails, or the BE was never added.
+  examples:
+  - 'Message": "[E-240]Have not get FE Master heartbeat yet'
 - id: doris.waiting_receive_first_heartbeat_frontend
   contains: [waiting to receive first heartbeat from frontend, Have not get FE Master heartbeat yet]
   min_count: 10
@@ -1014,12 +1249,16 @@ not_joining:
   advice: >-
     Check whether it is in `SHOW BACKENDS`. Otherwise, add it, with its `heartbeat_service_port` (9050). If it is,
     `ErrMsg` there shows why the call fails: try that port from the master, and see `priority_networks`.
+  examples:
+  - W0101 10:00:00.1 7 olap_server.cpp:710] Have not get FE Master heartbeat yet
 - id: doris.invalid_method_name_heartbeat
   contains: ['Invalid method name: ''heartbeat''']
   meaning: A BE was added by the wrong port.
   advice: >-
     It must be added by its `heartbeat_service_port` (9050), not 9060. Add it so. Drop the wrong entry only if `SHOW
     BACKENDS` shows no tablets for it.
+  examples:
+  - 'WARN (heartbeat mgr|25) [HeartbeatMgr.runAfterCatalogReady():139] get bad heartbeat response: type: BACKEND, status: BAD, msg: Invalid method name: ''heartbeat'', beId: 10003'
 - id: doris.get_bad_heartbeat_response
   contains: [get bad heartbeat response, backend heartbeat got exception]
   pattern: (?:get bad heartbeat response|backend heartbeat got exception)(?![^\n]*UnknownHostException)
@@ -1029,17 +1268,29 @@ not_joining:
     `bdops doris check` shows whether it is still so. `Connection refused`: no process at that port, read its be.out or
     fe.out. `timed out`: it is stalled, or a firewall is between. `No route to host`: the host is down, or its firewall
     refuses the port (9050 of a BE, 9020 of an FE). A broker that you no longer need can be dropped.
+  examples:
+  - 'WARN (heartbeat mgr|25) [HeartbeatMgr.runAfterCatalogReady():139] get bad heartbeat response: type: BACKEND, status: BAD, msg: java.net.NoRouteToHostException: No route to host (Host unreachable), beId: 10003'
 
 rejecting:
 - include: os.conntrack_full
+  examples:
+  - '[Wed Feb 20 16:38:36 2019] nf_conntrack: table full, dropping packet'
 - include: jvm.full_gc
+  examples:
+  - "[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms"
 - include: os.system_file_limit
+  source: https://github.com/apache/doris/issues/62392
+  examples:
+  - '[IO_ERROR]failed to open /d/0.dat: Too many open files in system'
 - include: os.too_many_open_files
   advice: >-
     `ls -l /proc/PID/fd` shows whether they are files or sockets. Sockets: `ss -tnp` names the other end. Many in
     CLOSE-WAIT are a leak, often of a proxy's probes: stop those. Files: a BE needs some for each version of each
     tablet, so see DORIS_COMPACTION. Its cache keeps files open too: `segment_cache_capacity` must be below the limit.
     Then {MORE_FILES}. A BE may have noted sound disks as broken for this: see DORIS_DISK.
+  source: https://github.com/apache/doris/issues/30120
+  examples:
+  - '[IO_ERROR]failed to open /data/1/.testfile: Too many open files'
 - include: os.disk_full
   advice: >-
     `df -h` and `df -i` for the path in the line: logs and spilled queries fill disks too. `SHOW TRASH` shows what
@@ -1057,17 +1308,23 @@ rejecting:
     other replicas. If the disk stays online, Doris may never repair that replica: {REPLICAS}. {BAD_REPLICA}. Replace
     the disk only when `bdops doris tablets --problems` shows none unrecoverable. If it says `Read-only`, and `dmesg`
     has no error, see how the path is mounted: a container needs volumes that it may write to.
+  examples:
+  - 'W20250101 10:00:00.000000 1234 status.h:100] failed to create directory /opt/apache-doris/be/storage/data: Read-only file system'
 - id: doris.test_file_occur_io_error
   contains: [test file occur IO Error]
   meaning: A disk has failed the BE's own test.
   advice: >-
     The BE may take it offline (DORIS_DISK). See `df -h`, `df -i`, the path's owner and `dmesg -T`. Once it is fixed,
     take it out of `broken_storage_path` in be_custom.conf, run `bdops doris can-stop`, and restart the BE.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] store read/write test file occur IO Error. path=/data1
 - id: doris.bad_page
   contains: [Bad page, Bad segment file, checksum mismatch (actual, '[CORRUPTION]', E-208]
   pattern: Bad (?:page|segment file)|\[CORRUPTION\][^\n]*\.dat\b|checksum mismatch \(actual|E-208\b
   meaning: A file of a tablet is damaged.
   advice: 'The path has the tablet''s id: `data/SHARD/ID/`. Look at `dmesg -T` on that BE. {REPLICAS}. {BAD_REPLICA}.'
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = failed to initialize storage reader. res=[CORRUPTION]Bad page: checksum mismatch'
 - id: doris.no_such_file
   contains: [No such file, NOT_FOUND, E-6003, not exist, not found]
   pattern: /data/\d+/\d+/\d+//?\w+\.(?:dat|idx)\b[^\n]{0,60}(?:No such file|not exist|not found)|(?:NOT_FOUND|No such file|E-6003)[^\n]{0,200}/data/\d+/\d+/\d+//?\w+\.(?:dat|idx)\b
@@ -1075,6 +1332,9 @@ rejecting:
   advice: >-
     Once, it may have just been moved or merged: try again. If it stays, check whether the disk is mounted, and who
     removes files there. The path has the tablet's id: `data/SHARD/ID/`. {BAD_REPLICA}.
+  source: https://github.com/apache/doris/issues/7764
+  examples:
+  - 'failed to open segment: Not found: /s/data/7/56/94//02fa_0.dat: No such file or directory'
 - id: doris.compaction_did_not_get_memory
   contains: [MEM_LIMIT_EXCEEDED, Memory limit exceeded, MEM_ALLOC_FAILED]
   pattern: to do (?:\w+ )?compaction[^\n]*(?:MEM_LIMIT_EXCEEDED|Memory limit exceeded|MEM_ALLOC_FAILED)
@@ -1083,6 +1343,8 @@ rejecting:
     If `Process Memory Summary` in be.INFO shows that compaction uses most, lower `max_cumu_compaction_threads` and
     `max_base_compaction_threads` in be.conf, and load that table less often. Wide tables need less with
     `enable_vertical_compaction`. Otherwise, hold back the queries or loads that have it.
+  examples:
+  - W0301 10:00:00.1 22 tablet.cpp:1800] failed to do base compaction. res=[MEM_LIMIT_EXCEEDED]PreCatch std::bad_alloc, Memory limit exceeded:<consuming tracker:<BaseCompaction:15375>, failed alloc size 4.00 GB>, tablet=15375
 - id: doris.memory_limitation_per_thread_schema_change
   contains:
   - memory_limitation_per_thread_for_schema_change
@@ -1095,6 +1357,8 @@ rejecting:
   advice: >-
     Raise `memory_limitation_per_thread_for_schema_change_bytes` (in old releases without `_bytes`, in GB) in be.conf of
     all BEs, as far as they have free space, and run the `ALTER` again.
+  examples:
+  - 'errCode = 2, detailMessage = schema change task failed after try three times: task type: ALTER, status_code: MEM_LIMIT_EXCEEDED, Memory limitation is too small for Schema Change. _memory_limitation=2147483648'
 # A healthy BE logs its memory with some of these words.
 - id: doris.rocess_memory_not_enough
   contains:
@@ -1114,6 +1378,9 @@ rejecting:
     queries, loads, compaction or caches. `less than low water mark`: see what else runs on the host. A higher
     `exec_mem_limit` does not help. If it counts more than `top` shows for the BE, the count is wrong, as in releases of
     2022: upgrade.
+  source: https://github.com/apache/doris/issues/31637
+  examples:
+  - '[INTERNAL_ERROR]cancelled: Process has no memory available, cancel top memory used load: load memory tracker <Load#Id=9f448e1aefe9d246-9a7f4d671b5aeeb6> consumption 11.09'
 - id: doris.process_full_gc
   contains: [process full gc, process minor gc, '[MemoryGC] start minor GC', '[MemoryGC] start full GC']
   meaning: A BE was short of memory, and tried to free some.
@@ -1135,12 +1402,16 @@ rejecting:
     `SHOW WORKLOAD GROUPS` has its limit. If the line names one query that took most of it, make that smaller.
     Otherwise, run fewer queries in it at once (`max_concurrency`), or give it a larger share. be.INFO of that BE shows
     which query had the memory.
+  examples:
+  - (192.0.2.1)[E-258]reserve memory failed
 - id: doris.memory_tracker_limit_exceeded
   contains: [memory tracker limit exceeded, 'exceeded tracker:<', '[E-257]']
   meaning: A query or load needed more memory than one may have.
   advice: >-
     Find it by its id in fe.audit.log. If `EXPLAIN` shows a large table on the right of a join, `ANALYZE TABLE`.
     Otherwise, set `enable_spill`, or raise `exec_mem_limit` for that session, as far as the BEs have free space.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = [MEM_LIMIT_EXCEEDED]PreCatch: memory tracker limit exceeded, tracker label:<Query#Id=1>'
 - id: doris.without_exceeding_limit
   contains: [MEM_LIMIT_EXCEEDED, Memory limit exceeded, without exceeding limit, Memory exceed limit, MEM_ALLOC_FAILED]
   meaning: A query or load needed more memory than it may have.
@@ -1155,6 +1426,8 @@ rejecting:
     Its rows are gone, and queries miss them without an error. `SHOW TABLET id` names the partition: restore or load it
     into a new table. In place, a restore loses later loads, and a load may double the rows of its other tablets. Turn
     `recover_with_empty_tablet` off first: it empties each further tablet that is lost.
+  examples:
+  - "tablet 20 has only one replica 21 on backend 1 and it is lost. create an empty replica to recover it\ntablet 20 has only one replica 21 on backend 1 and it is lost. create an empty replica to recover it\ntablet 20 has only one replica 21 on backend 1 and it is lost. create an empty replica to recover it"
 - id: doris.few_replica
   contains: ['has few replica[']
   meaning: A BE no longer has a replica that is the last of its tablet.
@@ -1162,6 +1435,8 @@ rejecting:
     Check whether a disk of that BE is offline or not mounted (DORIS_DISK), or its `storage_root_path` was changed.
     Bring the data back, and copy its `trash` elsewhere: it may have them, and a BE empties it automatically. Otherwise,
     restore or load the partition into a new table. A restore in place loses all loads since the backup. {REPLICAS}.
+  examples:
+  - "backend [10002] invalid situation. tablet[10023] has few replica[1], replica num setting is [1]\nbackend [10002] invalid situation. tablet[10023] has few replica[1], replica num setting is [1]\nbackend [10002] invalid situation. tablet[10023] has few replica[1], replica num setting is [1]"
 - id: doris.not_user_resource_tag
   contains: [not in user's resource tag]
   meaning: A user may not use the BEs that have the replicas.
@@ -1169,6 +1444,8 @@ rejecting:
     If a BE is of the user's own group down (DORIS_BE_DOWN), start it. Otherwise, compare `resource_tags.location` in
     `SHOW PROPERTY FOR user` with the table's `replication_allocation`. Give the user that tag, or the table a replica
     in the user's group.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = tablet 1521 has no queryable replicas. err: Replica on backend 10002 with tag {"location" : "default"}, which is not in user''s resource tags: [{"location" : "etl"}]'
 - id: doris.no_queryable_replica
   contains: [no queryable replica, 'Failed to get scan range, no replica']
   meaning: A tablet has no replica that can be read.
@@ -1177,6 +1454,9 @@ rejecting:
     query works at the master, the tablet is intact, and this FE's metadata is behind (DORIS_FE_LAG) or differs: send
     clients to the master, keep that running, and compare the tablet's replicas at both. If an ALTER is running on the
     table (DORIS_JOBS), try again after it. {NONE_DOWN}.
+  source: https://github.com/apache/doris/issues/812
+  examples:
+  - 'ERROR 1064 (HY000): Failed to get scan range, no replica!'
 - id: doris.state_alter
   contains: [state=ALTER]
   pattern: succ replica num \d+ <(?!.*(?:backendAlive=false|state=(?!ALTER))).*write data failed
@@ -1210,6 +1490,9 @@ rejecting:
     old releases the balance may drop a replica under a load. If the table was restored with `reserve_replica`, its
     `replication_allocation` may ask for more than this cluster gives. If the error names a BE by its id, read
     be.WARNING there, and check whether it has just started again (DORIS_RESTARTED).
+  source: https://github.com/apache/doris/issues/1580
+  examples:
+  - 'tablet 7 has few replicas: 1'
 - id: doris.unspported_filed_type
   contains: [Unspported filed type]
   meaning: The old storage format V1 cannot hold the type of a column.
@@ -1225,18 +1508,25 @@ rejecting:
     again, and set `disable_balance` on the master while long loads run. If a schema change has just ended (`SHOW ALTER
     TABLE COLUMN`), that drops the old tablets too: load it again. If DORIS_COMPACTION is high, load less often, in
     larger batches.
+  examples:
+  - tablet writer write failed, res = -215
 - id: doris.few_healthy_replica
   contains: ['has few healthy replica: ']
   meaning: A schema change or a rollup finds too few healthy replicas of a tablet.
   advice: >-
     It needs a majority of them. Start any BE that is down (DORIS_BE_DOWN). `SHOW TABLET id` leads to the replicas. Wait
     for their repair (`bdops doris tablets --problems`), then run the ALTER again.
+  source: https://github.com/apache/doris/issues/19776
+  examples:
+  - 'errCode = 2, detailMessage = tablet 2061984 has few healthy replica: 1'
 - id: doris.few_healthy_replicas
   contains: [has few healthy replicas]
   meaning: A schema change or a rollup was cancelled, as too few of its new replicas are intact.
   advice: >-
     A BE was down meanwhile, or loads failed on its new replica: search each be.WARNING for the tablet's id. The table
     is as before. Run the ALTER again once `bdops doris check` finds the BEs and tablets healthy.
+  examples:
+  - shadow tablet 17 has few healthy replicas
 - id: doris.no_available_disk_capacity
   contains: [no available disk capacity or no available BE, has no available capacity]
   meaning: The cluster has no BE that is alive and has free space.
@@ -1245,6 +1535,9 @@ rejecting:
     "HOST:9050"`. If it had BEs before, add none: the FE may run on an empty `meta_dir`. Otherwise, see DORIS_BE_DOWN
     and DORIS_DISK. If a BE is being decommissioned, old releases then take all that is on its disks from the free
     space, also other programs' files: `CANCEL DECOMMISSION BACKEND`, or upgrade.
+  source: https://github.com/apache/doris/issues/4888
+  examples:
+  - 'ERROR 1064 (HY000): errCode = 2, detailMessage = Cluster default_cluster has no available capacity'
 - id: doris.here_no_scan_node_backend
   contains:
   - here is no scanNode Backend
@@ -1260,17 +1553,25 @@ rejecting:
     read its be.out. `in black list` means that calls to it failed: try its `brpc_port` (8060) from the FE. If none is
     listed, a new cluster needs `ALTER SYSTEM ADD BACKEND` first. If all are alive, compare the user's
     `resource_tags.location` with the tags of the BEs, and see DORIS_SETTINGS_LEFT.
+  source: https://github.com/apache/doris/issues/3840
+  examples:
+  - type:LOAD_RUN_FAIL; msg:there is no scanNode Backend
 - id: doris.no_backend_alive
   contains: [No backend alive]
   meaning: The FE has found no living BE for a load.
   advice: >-
     Start any BE that is down (DORIS_BE_DOWN). If only some loads fail, old releases may pick a dead BE that shares its
     host with a living one.
+  source: https://github.com/apache/doris/issues/7783
+  examples:
+  - errCode = 2, detailMessage = No backend alive.
 - id: doris.backend_node_not_found
   contains: [Backend node not found, does not exist or not alive]
   pattern: Backend node not found|[Bb]ackend \d+ does not exist or not alive
   meaning: A statement needs a BE that is down, or that the cluster no longer lists.
   advice: '`bdops doris status -v` shows whether one is down or has just started: then read its be.out. {NONE_DOWN}.'
+  examples:
+  - "detailMessage = Backend node not found. Check if any backend node is down\ndetailMessage = Backend node not found. Check if any backend node is down\ndetailMessage = Backend node not found. Check if any backend node is down"
 - id: doris.black_list
   contains: [to black list]
   pattern: add backend \d+ to black list
@@ -1337,18 +1638,25 @@ rejecting:
     table's `dynamic_partition.replication_allocation` or `default.replication_allocation`: set these too. A RESTORE
     asks for 3 replicas with the default tag, unless its own PROPERTIES have `reserve_replica` or `replication_num`.
     Last, you can lower `replication_num`: with 1, a lost disk loses data.
+  source: https://github.com/apache/doris/issues/18241
+  examples:
+  - 'detailMessage = Failed to find 3 backends for policy: tags|medium'
 - id: doris.no_proper_tag_chose_tablet
   contains: [no proper tag is chose for tablet]
   meaning: The scheduler finds no group of BEs in which a tablet has too few or too many replicas.
   advice: >-
     Compare the table's `replication_allocation` with the tags in `SHOW BACKENDS`. If they fit, and a decommission is
     stalled, that is a bug in releases before 1.0: cancel it, and upgrade. Do not drop the BE.
+  examples:
+  - 'remove the tablet 10657. because: no proper tag is chose for tablet 10657'
 - id: doris.no_available_disk_can_used_create
   contains: [no available disk that can be used to create]
   meaning: A BE has no disk for a new tablet.
   advice: >-
     Its disks are full or offline (DORIS_DISK), at least those of the table's `storage_medium`. `SHOW PROC
     '/backends/ID'` lists them. Free disk space or add a disk, and try again.
+  examples:
+  - W20250101 10:00:00.000000 1234 status.h:100] there is no available disk that can be used to create tablet.
 - id: doris.failed_create_partition
   contains: [Failed to create partition]
   pattern: Failed to create partition[^\n]{0,200}Timeout
@@ -1358,6 +1666,9 @@ rejecting:
     raise `max_create_table_timeout_second` and `tablet_create_timeout_second`. If even a small table fails, the BE's
     answer may not arrive: the master needs a `priority_networks` that gives it an address that BEs reach. If only a
     table with materialized views fails, that was a bug in Doris 0.13 (issue 4462).
+  source: https://github.com/apache/doris/issues/2745
+  examples:
+  - 'Failed to create partition[t]. Timeout. Unfinished mark: 10016=467190'
 # These fields carry an error of the FE, which is the cause.
 - id: doris.unrecognized_field
   contains: [Unrecognized field]
@@ -1372,6 +1683,8 @@ rejecting:
   advice: >-
     Run fewer large queries at once. `spill_storage_limit` in be.conf shows how much of the disks in
     `spill_storage_root_path` they may take: see with `df -h` whether there is free space for more.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = (192.0.2.1)[E-232]spill data total size exceed limit, path: /data/spill'
 - id: doris.reach_capacity_limit
   contains:
   - reach capacity limit
@@ -1386,6 +1699,9 @@ rejecting:
     frees no space soon. `ADMIN CLEAN TRASH` frees what `SHOW TRASH` lists, and that cannot be rolled back. A dropped
     table or partition keeps its free space while it is in the recycle bin, a day by default
     (`catalog_trash_expire_second`). See with `du` whether logs or other programs fill that disk.
+  source: https://github.com/apache/doris/issues/49252
+  examples:
+  - detailMessage = disk /data/1 on backend 10001 exceed limit usage
 - id: doris.cannot_replay_group_commit_tablet
   contains: [failed to replay wal]
   pattern: failed to replay wal[^\n]*{CODE}235\b
@@ -1393,6 +1709,8 @@ rejecting:
   advice: >-
     The BE tries again automatically, also with all clients stopped, and each try takes a transaction. {WAL_STAYS}.
     {ONE_COMPACTS}. Otherwise, see DORIS_COMPACTION, and failed compactions in be.WARNING.
+  examples:
+  - 'W20250701 15:06:52.9 38 wal_table.cpp:106] failed to replay wal=/data/wal/1/2/1_3_4_group_commit_f2_58, st=[INTERNAL_ERROR]tablet error: [E-235]failed to init rowset builder. version count: 4003, exceed limit: 4000, tablet: 17'
 - id: doris.abort_task_reason
   contains: [abort task with reason]
   pattern: abort task with reason[^\n]*{CODE}235\b
@@ -1401,6 +1719,8 @@ rejecting:
     Raise the job's `max_batch_interval`, so that it loads larger batches. Releases before 2.1.8 and 3.0.4 also commit
     whenever they reach a partition's end: pause the job, and set `property.enable.partition.eof` to false. If
     DORIS_COMPACTION stays high, look for failed compactions in be.WARNING.
+  examples:
+  - 'ErrorReason{code=errCode = 104, msg=''be 10004 abort task with reason: [E-235]failed to init rowset builder''}'
 - id: doris.version_count
   contains: ['-235', 'version count: ', TOO_MANY_VERSION]
   pattern: '{CODE}235\b|version count: \d+, exceed limit|TOO_MANY_VERSION'
@@ -1411,6 +1731,9 @@ rejecting:
     the loads until that ends. Otherwise, see the table's `disable_auto_compaction`, and failed compactions in
     be.WARNING. If the score is low, and loads still fail, compaction passes that tablet over, which may be a bug in
     Doris: `/api/compaction/show?tablet_id=ID` on its BE lists its rowsets. {ONE_COMPACTS}.
+  source: https://github.com/apache/doris/issues/5936
+  examples:
+  - tablet writer write failed, tablet_id=15, txn_id=38, err=-235
 - id: doris.version_already_merged
   contains:
   - '-230'
@@ -1427,6 +1750,9 @@ rejecting:
     DORIS_FE_LAG. If every query of a table fails, the FEs may be behind the BEs. If their directories were moved,
     copied or restored, or `metadata_failure_recovery` was used, stop the loads, keep the old directories, and compare
     `VisibleVersion` in `SHOW PARTITIONS` with `Version` in `SHOW TABLETS`. See also DORIS_LOADS_STUCK.
+  source: https://www.modb.pro/db/1900001934577250304
+  examples:
+  - fail to initialize storage reader. tablet=1234, res=[E-230]
 - id: doris.error_log
   contains: [/error_log/]
   pattern: canonicalize[^\n]{0,200}/error_log/[^\n]*No such file
@@ -1440,6 +1766,9 @@ rejecting:
   pattern: '{CODE}214\b|missed version for version|fail to find path in version_graph'
   meaning: A replica lacks a version of its tablet.
   advice: "{REPLICAS}. Doris repairs it only from an intact one, and it may count as healthy meanwhile. \"fail to find path\" alone does not prove it: with -230 or \"missed_versions is empty\" beside it, the version was merged, and nothing is lost. Old releases say -214 for that too, just after a compaction of the tablet: run the query again first. In releases of 2023 or before, a BE could hide an error from the master (pull requests 17409, 28425): look for \"failed to publish\" in be.WARNING. It was also reported of a tablet that was being moved: look for its id in `SHOW PROC '/cluster_balance/history_tablets'`.\nThe `CompactionStatus` link of each replica shows what it lacks. Mark one as bad only where another has all versions.\nIf no replica has them, as after a kill or a power loss, restore or load the partition into a new table. A restore in place loses all loads since the backup. Before that, `SET skip_missing_version = true` lets one session copy what is left: rows of the lost versions are missing, and rows that they deleted are back."
+  source: https://github.com/apache/doris/issues/42021
+  examples:
+  - 'fail to find path in version_graph. spec_version: 0-44'
 - id: doris.failed_register_task
   contains: [failed to register task]
   pattern: failed to register task\W+type=PUBLISH_VERSION
@@ -1479,6 +1808,9 @@ rejecting:
     Doris may count this replica as healthy, and then never repairs it. Check whether its disk is mounted, or was
     swapped. Look in `trash`, and copy it from there now: a BE empties that automatically. If it is gone permanently:
     {REPLICAS}. {BAD_REPLICA}.
+  source: https://github.com/apache/doris/issues/4400
+  examples:
+  - failed to initialize storage reader. tablet=12.1.a-b, res=-3109
 - id: doris.failed_read_next_block_not_implemented
   contains: ['failed to read next block: [NOT_IMPLEMENTED_ERROR]']
   meaning: A BE has no code for the way in which it was told to read.
@@ -1489,11 +1821,16 @@ rejecting:
   contains: [failed to initialize storage reader]
   meaning: A BE cannot read a tablet.
   advice: "Look for the tablet's id in be.INFO of the BE that the line names. `SHOW TABLET id` names its table. {MAY_BE_WHOLE}.\nIf every query of that tablet has failed since a compaction, the BE may have lost sight of a version that is still on its disk, as 0.12 did with -702. Run `bdops doris can-stop`, and restart that BE, before you mark a replica as bad."
+  source: https://reibang.com/p/8e535bf7d46c
+  examples:
+  - Failed to initialize storage reader, tablet=10.1.a
 - id: doris.oo_many_segments_rowset
   contains: ['-238', oo many segments in rowset]
   pattern: '{CODE}238\b|oo many segments in rowset'
   meaning: One load makes too many files in one tablet.
   advice: Load less at once, or give the table more buckets, by a key that spreads its rows evenly.
+  examples:
+  - '[E-238]too many segments in rowset'
 - id: doris.wait_publishing_partition
   contains: [wait for publishing partition]
   meaning: A load waits for an earlier version of its partition.
@@ -1507,6 +1844,8 @@ rejecting:
   advice: >-
     Look at the CPU, disks and network of the BE that receives, and run fewer large loads and queries at once. If they
     have free space, raise `brpc_socket_max_unwritten_bytes` in be.conf.
+  examples:
+  - '[E1011]The server is overcrowded'
 - id: doris.e11_resource_temporarily_unavailable
   contains: ['[E11]Resource temporarily unavailable']
   meaning: The BEs exchange more rows at once than their connections take.
@@ -1515,6 +1854,8 @@ rejecting:
     once with a workload group. If it is always one BE that receives, look at its CPU and network. If it comes under
     little load too, that may be a bug of brpc. A patch of July 2024 was meant to end it, but it is still reported on
     2.1.11.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = failed to send brpc when exchange, error=Resource temporarily unavailable, error_text=[E11]Resource temporarily unavailable @192.0.2.1:8060'
 - id: doris.backend_process_epoch_changed
   contains:
   - Backend process epoch changed
@@ -1538,6 +1879,8 @@ rejecting:
   advice: >-
     Try `getent hosts NAME` on that BE. Each BE must resolve all FEs and BEs, itself too: fix DNS or /etc/hosts. In
     Kubernetes, check whether the named pod and CoreDNS run.
+  examples:
+  - 'W20250101 10:00:00.000000 1234 status.h:100] failed to get ip from host host1.example.com: Name or service not known'
 - id: doris.not_connected
   contains:
   - 'Not connected to '
@@ -1555,6 +1898,8 @@ rejecting:
     `brpc_port` (8060) from the other BEs, and from its own host: a firewall or a guard against scans may have banned an
     address, even 127.0.0.1. If that works, look in be.WARNING for `overcrowded`, or for a message larger than
     `brpc_max_body_size`, as with huge strings or bitmaps.
+  examples:
+  - '[E112]Not connected to 192.0.2.1:8060 yet, server_id=384'
 - id: doris.get_client_cache_failed
   contains:
   - get client from cache failed
@@ -1569,6 +1914,9 @@ rejecting:
     it yet. If it is an address of a bridge or of loopback, the master lacks `priority_networks`. Its metadata hold the
     address that it has: save them, and follow Doris's steps for a change of an FE's address. If the call timed out, the
     master is slow: look at its fe.gc.log, and at `jstack` for threads that wait.
+  source: https://github.com/apache/doris/issues/236
+  examples:
+  - 'get client from cache failed.host: 192.0.2.1, port: 9020'
 - id: doris.retrying_report_exec_status
   contains: [Retrying ReportExecStatus, ouldn't get a client for]
   min_count: 3
@@ -1582,12 +1930,17 @@ rejecting:
   advice: >-
     Drop what you no longer need, or raise it with `ALTER DATABASE name SET DATA QUOTA` or `SET REPLICA QUOTA`
     (DORIS_QUOTA).
+  examples:
+  - Database[shop] data size exceeds quota[1.000 TB]
 - id: doris.offset_out_range
   contains: [Offset out of range, is greater than kafka latest offset]
   meaning: A routine load asks for an offset that Kafka does not have.
   advice: >-
     Kafka has deleted these records, or the topic was recreated. Compare the job's `Progress` with the topic's offsets,
     and set `kafka_partitions` and `kafka_offsets` with `ALTER ROUTINE LOAD`. What lies between is not loaded.
+  source: https://github.com/apache/doris/issues/1757
+  examples:
+  - 'kafka consume failed: b2-8a, msg: Broker: Offset out of range'
 - id: doris.kafka_offset_fallback
   contains: [Kafka offset fallback]
   meaning: A partition in Kafka ends at a lower offset than a routine load has seen there.
@@ -1596,6 +1949,9 @@ rejecting:
     the offsets of the old one, and wait for them. Compare its `Progress` with the topic's offsets. Note those that you
     want, stop the job, and create it again with these `kafka_offsets`: lower ones load rows twice, higher ones skip
     rows. {ALL_PARTITIONS}.
+  source: https://github.com/apache/doris/pull/38474
+  examples:
+  - 'Kafka offset fallback. partition: 0, cache offset: 5 get latest offset: 1, task 1-a, job 16615'
 - id: doris.missing_gssapi_module
   contains: [is missing a GSSAPI module, No worthy mechs found]
   meaning: A BE lacks the Kerberos plugin of SASL, so a routine load cannot log in to Kafka.
@@ -1610,12 +1966,16 @@ rejecting:
   advice: >-
     Every BE needs `kinit`, /etc/krb5.conf and the keytab. Try `kinit -kt KEYTAB PRINCIPAL` there, as the BE's user.
     Then compare `property.sasl.kerberos.service.name` with the brokers' principal.
+  examples:
+  - 'I1117 05:05:55.118296 23348 data_consumer.h:94] kafka log-3-FAIL, event: [thrd:b:9092/bootstrap]: Kerberos ticket refresh failed: kinit -k doris: exited with code 127'
 - id: doris.no_such_configuration_property
   contains: ['No such configuration property: "', for configuration property "]
   meaning: A `property.` setting of a routine load is wrong.
   advice: >-
     The error names it. Doris takes the names and values of librdkafka, not those of Kafka's Java client. `SHOW ROUTINE
     LOAD` has them under `CustomProperties`.
+  examples:
+  - 'I1117 05:05:55.118296 23348 data_consumer.h:94] kafka log-3-FAIL, event: [thrd:b:9092/bootstrap]: No such configuration property: "sasl.jaas"'
 - id: doris.location_failed
   contains: [.location failed, SSL handshake failed]
   pattern: ssl\.\w+\.location failed|\[thrd:[^\n]*SSL handshake failed
@@ -1624,6 +1984,8 @@ rejecting:
     `openssl s_client -connect BROKER:PORT` shows whether that port speaks TLS, and whether its certificate has expired
     or is for another name. The job needs the brokers' CA as PEM: add it by `CREATE FILE`, and set
     `property.ssl.ca.location` to `FILE:name`. A client's certificate and key are given in the same way.
+  examples:
+  - 'I1117 05:05:55.118296 23348 data_consumer.h:94] kafka log-3-FAIL, event: [thrd:b:9092/bootstrap]: SSL handshake failed: certificate verify failed'
 - id: doris.incorrect_security_protocol_configuration
   contains:
   - incorrect security.protocol configuration
@@ -1633,12 +1995,16 @@ rejecting:
   advice: >-
     Compare the job's `property.security.protocol` and `property.sasl.mechanism` with a client that works on that port.
     A broker that is restarting can give a few such lines too.
+  examples:
+  - 'I1117 05:05:55.118296 23348 data_consumer.h:94] kafka log-3-FAIL, event: [thrd:b:9092/bootstrap]: Disconnected: verify that security.protocol is correctly configured'
 - id: doris.decompression_codec
   contains: [Decompression (codec]
   meaning: A BE cannot unpack the records of a topic.
   advice: >-
     Codec 0x4 is zstd. "Not implemented" means that this build of Doris lacks the codec: upgrade it. Another
     `compression.type` helps only for new records.
+  examples:
+  - 'I1117 05:05:55.118296 23348 data_consumer.h:94] kafka log-3-FAIL, event: [thrd:b:9092/bootstrap]: Decompression (codec 0x4) of message at 12 of 100 bytes failed: Local: Not implemented'
 - id: doris.topic_authorization_failed
   contains:
   - Topic authorization failed
@@ -1653,6 +2019,8 @@ rejecting:
   advice: >-
     Compare `kafka_topic` and the job's `property.` settings with a client that works. Its user needs to read the topic
     and the group (`property.group.id`). A keytab must be on every BE.
+  examples:
+  - 'failed to get partition meta: Broker: Topic authorization failed'
 - id: doris.message_size_too_large
   contains: [Message size too large, Invalid response size]
   meaning: A record in Kafka is larger than a routine load fetches.
@@ -1660,6 +2028,8 @@ rejecting:
     Raise the job's `property.fetch.message.max.bytes` and `property.receive.message.max.bytes` with `ALTER ROUTINE
     LOAD`. If the line names a size of hundreds of MB, the port may speak TLS, or be no Kafka: see
     `property.security.protocol`.
+  examples:
+  - 'ErrorReason{code=errCode = 105, msg=''kafka consume failed: Broker: Message size too large''}'
 - id: doris.local_bad_message_format
   contains: ['Local: Bad message format', Required feature not supported by broker, probably due to broker version]
   meaning: A routine load and Kafka do not agree on the protocol.
@@ -1667,6 +2037,9 @@ rejecting:
     Check whether the brokers are older than 0.10. For those before 0.10 set `kafka_api_version_request=false` in
     be.conf, and the job's `property.broker.version.fallback` to their version. Otherwise, compare
     `property.security.protocol` with the port's.
+  source: https://github.com/apache/doris/issues/7629
+  examples:
+  - 'I0105 10:53:46.8 2 c.h:86] ApiVersionRequest failed: Local: Bad message format'
 # The same words come when a broker closes an idle connection.
 - id: doris.failed_get_all_partitions_kafka_topic
   contains:
@@ -1682,6 +2055,9 @@ rejecting:
     Check whether the topic exists and the credentials are correct. Each BE must reach every broker by the name that the
     broker advertises. Check the spelling of `property.security.protocol` and the like in `SHOW ROUTINE LOAD`. Before
     2.1.9 and 3.0.5 such a job slows all other routine loads: keep it paused until it is fixed.
+  source: https://github.com/apache/doris/issues/9066
+  examples:
+  - 'I0417 18:57:55.6674 12664 data_consumer.h:86] kafka error: Local: Broker transport failure, event: host1:9092/1: Connect to ipv4#192.0.2.1:9092 failed (after 1ms in state CONNECT)'
 - id: doris.routine_load_begun_one_own
   contains: ['] has already been used']
   pattern: failed to allocate task[^\n]*\] has already been used
@@ -1698,6 +2074,9 @@ rejecting:
     must start from its last checkpoint, or with a new `sink.label-prefix`, which may load rows twice. If it has other
     rows, give it a label of its own. If a new prefix collides too, two writers of one job share it, as when several
     sources go to one table: give each its own sink and prefix.
+  source: https://github.com/apache/doris/issues/17572
+  examples:
+  - errCode = 2, detailMessage = Label [user_1_23] has already been used, relate to txn [50985]
 - id: doris.not_found
   contains: ['] not found']
   pattern: transaction \[\d+\] not found
@@ -1705,12 +2084,17 @@ rejecting:
   advice: >-
     Its job stalled for longer than the load's timeout or `streaming_label_keep_max_second`. Check whether its rows are
     in the table before you go on without it.
+  source: https://github.com/apache/doris/issues/13341
+  examples:
+  - '    "msg": "errCode = 2, detailMessage = transaction [19650] not found"'
 - id: doris.table_empty_partition
   contains: [table with empty partition]
   meaning: The table has no partition at all.
   advice: >-
     `SHOW PARTITIONS FROM name` confirms it. Add one with `ALTER TABLE name ADD PARTITION`. A CREATE TABLE AS SELECT
     must name its partitions too. If Doris should create them, `SHOW DYNAMIC PARTITION TABLES` shows why it has not.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = data cannot be inserted into table with empty partition. Use `SHOW PARTITIONS FROM orders` to see the currently partitions of this table.'
 - id: doris.no_partition_tuple
   contains: [no partition for this tuple]
   meaning: A load has rows for which the table has no partition.
@@ -1722,6 +2106,9 @@ rejecting:
     those added by hand: move that back first. If it is not made, though it is due, the scheduler can skip a table
     without an error: see its `LastSchedulerTime`, and the release notes of newer versions. Meanwhile add partitions by
     hand, with the table's `dynamic_partition.enable` off, and turn that on again.
+  source: https://github.com/apache/doris/issues/66936
+  examples:
+  - 'Reason: no partition for this tuple. tuple='
 - id: doris.src_line_unable_display
   contains: ['src line [Unable to display', 'Reason: Unable to display']
   meaning: A load reads its file as text, and that is not UTF-8.
@@ -1780,6 +2167,8 @@ rejecting:
     VARCHAR, or hold the separator. If nearly all are bad, the load's format, compression or separator does not fit its
     files, or the keys of its JSON are not the columns' names: case can count, see `jsonpaths`. A higher
     `max_filter_ratio` drops these rows: raise it only for a few that may be lost.
+  examples:
+  - '[DATA_QUALITY_ERROR]too many filtered rows'
 - id: doris.rejected_mysql_nio_pool
   contains: [rejected from mysql-nio-pool]
   meaning: The FE has no thread free for a login or a statement.
@@ -1794,6 +2183,8 @@ rejecting:
     property `max_user_connections` (100; `SET PROPERTY FOR 'user'`), which is mostly the first to be reached. If they
     are idle and their clients are gone, `KILL id`, and lower `wait_timeout` (8 hours). If the clients are alive, their
     pools together are too large: make them smaller, or raise the limit.
+  examples:
+  - 'ERROR 1203 (42000): Reach limit of connections. Total: 1024, User: 100'
 - id: doris.wrong_precision
   contains: ['Wrong precision ']
   meaning: A DECIMAL of a statement has too many digits.
@@ -1815,6 +2206,8 @@ rejecting:
     `max_running_txn_num_per_db`. A database with a limit of its own needs `ALTER DATABASE name SET TRANSACTION QUOTA`
     instead. If the list is far shorter than the count, also while loads are refused, the master counts wrongly (issue
     3673): a higher limit only buys time, so use a newer release.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = current running txns on db 10002 is 1000, larger than limit 1000'
 - id: doris.failed_add_meta
   contains: [failed add to meta]
   pattern: failed add to meta[^\n]*db\[-1\] does not exist
@@ -1824,6 +2217,9 @@ rejecting:
     stop that FE, and copy the BEs' `trash` now. If the number of tablets keeps growing, look for a job that drops or
     replaces tables often: they stay for `catalog_trash_expire_second` (`SHOW CATALOG RECYCLE BIN`). If that is empty,
     an old release may have lost count of them: restart the FEs one by one.
+  source: https://github.com/apache/doris/issues/5626
+  examples:
+  - WARN failed add to meta. tablet[61], backend[28]. errCode = 2, detailMessage = db[-1] does not exist
 - id: doris.exceed_checkpoint_memory_threshold
   contains: [exceed the checkpoint memory threshold, memory is not enough to do checkpoint]
   meaning: The master's heap is too full to write an image.
@@ -1835,6 +2231,9 @@ rejecting:
     The last `Caused by` below it shows why (DORIS_FE_IMAGE). If `meta_dir` and the heap have free space, it is a bug in
     Doris, as after an upgrade: see the release notes of newer versions. The journal grows until then. Copy `meta_dir`
     before any restart.
+  source: https://github.com/apache/doris/issues/14977
+  examples:
+  - 'WARN (leaderCheckpointer|144) failed to write meta module: db'
 - id: doris.checkpoint_version_should
   contains: ['checkpoint version should be 0,']
   meaning: The master tried to write an image with no finished journal.
@@ -1862,6 +2261,8 @@ rejecting:
     Look at the free space in `meta_dir`, and whether all FEs are up and have the same `http_port` (DORIS_FE_IMAGE). If
     the exception below it is from a replay, the FEs may not start again: copy `meta_dir`, and restart none. If it is a
     NullPointerException, that is a bug in this release: look for a fix in newer ones. {LARGE_IMAGE}.
+  examples:
+  - 'WARN Save image failed: odd'
 
 # What is beneath a catalog, a broker load, an export or a backup.
 external_systems:
@@ -1869,19 +2270,27 @@ external_systems:
   advice: >-
     `klist -kt FILE` must list the very principal that the catalog or job names. Every FE and BE needs the keytab at the
     same path: try `kinit -kt` there as Doris's user. If that works, its Java may lack the keytab's cipher.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Unable to obtain password from user'
 - id: doris.cannot_locate_default_realm
   contains: [Cannot locate default realm, Can't get Kerberos realm]
   meaning: The Java that reads for Doris finds no realm of Kerberos.
   advice: >-
     Every FE, BE and broker needs /etc/krb5.conf with a `default_realm`. If the file is elsewhere, add
     `-Djava.security.krb5.conf=PATH` to `JAVA_OPTS`, for a broker in start_broker.sh.
+  examples:
+  - type:ETL_RUN_FAIL; msg:Cannot locate default realm
 - include: kerberos.clock_skew
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = javax.security.sasl.SaslException: GSS initiate failed [Caused by GSSException: No valid credentials provided (Mechanism level: Clock skew too great (37))]'
 - include: kerberos.authentication_failed
   also_contains: [No valid credentials provided, Client cannot authenticate via]
   advice: >-
     Every FE and BE needs /etc/krb5.conf, and the keytab at the same path: try `kinit -kt` there as Doris's user. If it
     begins a day after a start, the ticket is not renewed. Java 17 refuses old ciphers without `allow_weak_crypto`. A
     Hive catalog needs `hive.metastore.kerberos.principal` too.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = GSS initiate failed'
 - id: doris.invalid_key_illegal_size
   contains: ['InvalidKeyException: Illegal key size']
   meaning: Java may not use keys as long as those of Kerberos or an encryption zone.
@@ -1976,6 +2385,8 @@ external_systems:
     places, as with the bucket's name twice in one path, compare the endpoint, the location and `use_path_style` of the
     repository that wrote it with this one's, and copy the files to where the restore looks. If they are nowhere, keep
     the source table and take a new backup, or try an older one.
+  examples:
+  - 'get nothing from remote path: s3://host1/copies/__palo_repository_r/__ss_b1/__ss_content/__db_1'
 # The checksum of no bytes.
 - id: doris.restore_got_empty_file_backup
   contains: [invalid md5 of downloaded file]
@@ -1984,11 +2395,15 @@ external_systems:
   advice: >-
     A backup can end well though an upload has left an empty file. {NEW_BACKUP}. Doris's manual names another cause: the
     RESTORE asks for another `replication_num` than the table had.
+  examples:
+  - '[19: invalid md5 of downloaded file: /d/snapshot/1/2/3/0_68.dat, expected: 4a4a4a4a4a4a4a4a4a4a4a4a4a4a4a4a, get: d41d8cd98f00b204e9800998ecf8427e]'
 - id: doris.restore_got_file_not_what
   contains: [invalid md5 of downloaded file]
   pattern: 'invalid md5 of downloaded file(?![^\n]*get: d41d8cd98f00b204e9800998ecf8427e)'
   meaning: A restore got a file that is not what the backup wrote.
   advice: '{NEW_BACKUP}. If it is intact, look at `dmesg -T` on that BE, and restore again.'
+  examples:
+  - '[19: invalid md5 of downloaded file: /d/snapshot/1/2/3/0_68.dat, expected: 4a4a4a4a4a4a4a4a4a4a4a4a4a4a4a4a, get: 5b5b5b5b5b5b5b5b5b5b5b5b5b5b5b5b]'
 - id: doris.curl_could_not_resolve_host
   contains: ['curl: (6) Could not resolve host']
   meaning: Curl cannot resolve a name, perhaps that of the BE that the FE has sent it to.
@@ -2003,6 +2418,8 @@ external_systems:
   advice: >-
     Try `getent hosts NAME` where the job runs. The FE names BEs as `SHOW BACKENDS` does, and names within Kubernetes
     are not known outside. Give the job addresses that it reaches (`benodes`, with `auto-redirect` off).
+  examples:
+  - 'org.apache.doris.flink.exception.DorisRuntimeException: java.net.UnknownHostException: host1.example.com'
 - id: doris.could_not_resolve_host
   contains: [UnknownHostException, Couldn't resolve host, Failed to resolve ', Could not resolve host for client socket]
   pattern: UnknownHostException|Couldn't resolve host|Failed to resolve '|\S:\d+ \(Could not resolve host for client socket
@@ -2013,6 +2430,8 @@ external_systems:
     HDFS, the catalog, table or load needs its `dfs.nameservices` settings. If it is a bucket in front of an endpoint,
     set `use_path_style`. Check whether a client printed it with a BE's name. The FE sends loads on to the BEs: give the
     job addresses that it reaches (`benodes`, with `auto-redirect` off).
+  examples:
+  - Couldn't open transport for fe1:9020 (Could not resolve host for client socket.)
 - id: doris.problem_ssl_ca_cert
   contains:
   - Problem with the SSL CA cert
@@ -2024,12 +2443,17 @@ external_systems:
     A BE reads /etc/ssl/certs/ca-certificates.crt: install the system's certificates, link them there, and restart it.
     FEs and JDBC drivers use the trust store of their Java: renew it, as by `update-ca-trust`, and restart. For SQL
     Server, `trustServerCertificate=true` in `jdbc_url` leaves the check out.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = S3 list path failed. java.security.InvalidAlgorithmParameterException: the trustAnchors parameter must be non-empty'
 - id: doris.internal_temporary_file
   contains: [internal temporary file]
   meaning: A BE cannot write the local file in which it gathers an upload.
   advice: >-
     Old releases write a whole file to the BE's own disk before it goes to S3. See free space and privileges of /tmp and
     the BE's directory (`df -h`). Write smaller files (`max_file_size`), or upgrade.
+  source: https://github.com/apache/doris/issues/9420
+  examples:
+  - 'Error 1105: errCode = 2, detailMessage = Could not append to the internal temporary file. at'
 - include: object_store.access_denied
   also_contains:
   - SignatureDoesNotMatch
@@ -2044,6 +2468,8 @@ external_systems:
   contains: ['Invalid method name: ''get_']
   meaning: The Hive metastore is of another version than the catalog expects.
   advice: Set `hive.version` in the catalog to that of the metastore.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Invalid method name: ''get_table_req'''
 - id: doris.torage_schema_reading_not_supported
   contains: [torage schema reading not supported]
   meaning: The Hive metastore cannot tell the columns of a table.
@@ -2057,32 +2483,44 @@ external_systems:
   advice: >-
     The line names user and table. An INSERT also changes the table's statistics: give that user the privilege to alter
     it, beside the privilege to update it.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = HiveAccessControlException Permission denied: user [user1] does not have [UPDATE] privilege on [db/t]'
 - include: hdfs_client.unknown_scheme
   advice: >-
     The line names the scheme. For an object store, give the catalog its endpoint and keys. Otherwise, put that file
     system's jar on the class path of every FE and BE (`custom_lib`), set `fs.SCHEME.impl` in the catalog, and restart
     them one by one.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = get file split failed for table: t, err: org.apache.hadoop.fs.UnsupportedFileSystemException: No FileSystem for scheme "jfs"'
 - id: doris.disk_space_quota
   contains: [The DiskSpace quota of, The NameSpace quota]
   meaning: A directory of HDFS is at its quota.
   advice: >-
     `hdfs dfs -count -q -h PATH` shows it: each replica counts. Have it raised, or remove what you no longer need. Doris
     removes no old backups or exports automatically.
+  examples:
+  - '[12: The DiskSpace quota of /backup is exceeded: quota = 1 TB]'
 - id: doris.lzo_codec_not_found
   contains: [lzo.LzoCodec not found]
   meaning: Doris lacks the codec for files in LZO.
   advice: Copy hadoop-lzo-*.jar from Hadoop into `custom_lib` of every FE (`lib` before 2.0.2), and restart them.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = java.lang.ClassNotFoundException: Class com.hadoop.compression.lzo.LzoCodec not found'
 - id: doris.no_such_field_error_types
   contains: ['NoSuchFieldError: types']
   pattern: 'NoSuchFieldError: types\b'
   meaning: The FE fails to split files of ORC.
   advice: Set `hive.exec.orc.split.strategy` to `BI` in the catalog. The FE then does not open the files.
+  examples:
+  - 'Caused by: java.lang.NoSuchFieldError: types'
 - id: doris.cannot_open_usr_share_zoneinfo
   contains: [Can't open /usr/share/zoneinfo]
   meaning: A BE has no file for the time zone in which it is to read ORC.
   advice: >-
     Set the session's `time_zone` to a name such as `Asia/Shanghai`, not to CST or an offset. If it stays, the file was
     written with that zone: link the missing name to an equal zone in /usr/share/zoneinfo of every BE.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Orc row reader nextBatch failed. reason = Can''t open /usr/share/zoneinfo/+08:00'
 - id: doris.unknown_incorrect_time_zone
   contains: [Unknown or incorrect time zone]
   meaning: Doris does not take this name of a time zone.
@@ -2131,16 +2569,22 @@ external_systems:
     For a JDBC catalog, every FE and BE must find the same jar at `driver_url`, or in `jdbc_drivers`. See
     `driver_class`, and its case. After a change of the jar, recreate the catalog. If Spark, Flink or another client
     wrote it without `errCode`, that program needs MySQL's driver on its own class path (`--jars`).
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = failed to load driver class com.mysql.jdbc.driver in either of hikariconfig class loader'
 - id: doris.public_key_retrieval_not_allowed
   contains: [Public Key Retrieval is not allowed]
   meaning: MySQL's driver may not fetch the key for its login.
   advice: >-
     Turn TLS on in `jdbc_url`. Or add `allowPublicKeyRetrieval=true`, only in a network that you trust: a false server
     could then learn the password.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Can not connect to jdbc due to error: Public Key Retrieval is not allowed'
 - id: doris.unsupported_type
   contains: [UNSUPPORTED_TYPE, type UNSUPPORTED is unsupported]
   meaning: A table of a catalog has a type that Doris cannot read.
   advice: '`DESC table` shows the column. Leave it out of the query, or cast it to text in a view at the source.'
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Unsupported type ''UNSUPPORTED_TYPE'' in ''`geom`''.'
 - id: doris.connection_not_available_request_timed_out
   contains: ['Connection is not available, request timed out', GetConnectionTimeoutException]
   meaning: A JDBC catalog gets no connection to its database, or an application none from its pool.
@@ -2149,6 +2593,8 @@ external_systems:
     `connection_pool_max_size`, or run fewer queries at once. If the login is only slow, raise
     `connection_pool_max_wait_time`. If it is an application's error, without `errCode`, it is that one's own pool: see
     `SHOW PROCESSLIST` and the user's `max_user_connections`.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = HikariPool-2 - Connection is not available, request timed out after 5000ms'
 - id: doris.jdbc_catalog_lost_connection_my
   contains: [Communications link failure]
   pattern: '(?:detailMessage = [^\n]*Failed to initialize pool|CAUSED BY: CommunicationsException): Communications link failure'
@@ -2157,6 +2603,8 @@ external_systems:
     Try `jdbc_url` from every FE and BE. If the error or be.out mentions SSL, set up TLS, or add `useSSL=false` to the
     URL, which sends the data in clear. If it comes only in large queries, check whether MySQL ran out of memory or
     restarted.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = PoolInitializationException: Failed to initialize pool: Communications link failure'
 - id: doris.account_locked
   contains: [account is locked, Account is locked, Login is locked out]
   pattern: ORA-28000|(?:datasource failed|initialize pool|JDBC executor|CAUSED BY)[^\n]*(?:[Aa]ccount is locked|Login is locked out)
@@ -2164,6 +2612,8 @@ external_systems:
   advice: >-
     If its password was changed, Doris's pools may go on trying the old password. Put the new one into the catalog,
     restart FEs and BEs one by one, and then unlock the user.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Initialize datasource failed: ORA-28000: the account is locked'
 - id: doris.database_behind_jdbc_catalog_refused
   contains: [can not connect to jdbc due to error]
   pattern: can not connect to jdbc due to error[^\n]*(?:error in your SQL syntax|-009(?:00|23)\b)
@@ -2199,10 +2649,14 @@ external_systems:
   contains: [Zero date value prohibited]
   meaning: A JDBC driver has met the date 0000-00-00.
   advice: Add `zeroDateTimeBehavior=convertToNull` to the catalog's `jdbc_url`. Such dates are then read as NULL.
+  examples:
+  - "ERROR 1105 (HY000): errCode = 2, detailMessage = (192.0.2.1)[INTERNAL_ERROR]UdfRuntimeException: get next block failed:\nCAUSED BY: SQLException: Zero date value prohibited"
 - id: doris.add_orai18n_jar_classpath
   contains: [add orai18n.jar in your classpath]
   meaning: Oracle's driver lacks the character set of its database.
   advice: Put orai18n.jar into `custom_lib` of every FE and BE, and restart them one by one.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Non supported character set (add orai18n.jar in your classpath): ZHS16GBK'
 - id: doris.notification_events_missing
   contains: [Notification events are missing]
   meaning: Hive's metastore has deleted events that a catalog has not read yet.
@@ -2214,6 +2668,8 @@ external_systems:
   contains: [ONS configuration failed]
   meaning: Oracle's driver fails to set up its notifications.
   advice: Add `-Doracle.jdbc.fanEnabled=false` to `JAVA_OPTS` in be.conf, and use a driver of 19.23 or newer.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = ONS configuration failed'
 - id: doris.odbc_scan_node
   contains: [ODBC_SCAN_NODE]
   pattern: Unsupported exec type[^\n]{0,30}ODBC_SCAN_NODE
@@ -2225,6 +2681,8 @@ external_systems:
   advice: >-
     `ldd` on the driver shows which. Doris has OpenSSL 1.1 from 1.0 on: use a driver that is built for it, such as the
     generic Linux build of 8.0.28.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = driver connect Error: HY000 [MySQL][ODBC 8.0(w) Driver]SSL connection error: Failed to set ciphers to use (2026)'
 - id: doris.file_not_found
   contains: [FileNotFoundException, File does not exist, NoSuchKey]
   pattern: 'File does not exist: (?:/|hdfs:)|NoSuchKey|FileNotFoundException[^\n]{0,60}(?:hdfs|s3a?|oss)://'
@@ -2252,18 +2710,26 @@ external_systems:
   advice: >-
     If the path has very many files, raise `broker_timeout_ms` in fe.conf and restart the FE, or load fewer at once.
     Otherwise, read apache_hdfs_broker.log.
+  examples:
+  - 'type:ETL_RUN_FAIL; msg:TTransportException: java.net.SocketException: Broken pipe (Write failed)'
 - id: doris.fd_not_owned_client
   contains: [the fd is not owned by client]
   meaning: A broker has forgotten a client whose file was open.
   advice: >-
     A busy broker misses the pings of its clients, and then closes their files. Run fewer loads and exports at once, or
     add brokers. Releases from before February 2023 do so even while data flow: upgrade the brokers.
+  source: https://github.com/apache/doris/issues/16348
+  examples:
+  - 'org.apache.doris.broker.hdfs.BrokerException: the fd is not owned by client null'
 - id: doris.current_outputstream_offset
   contains: [current outputstream offset is]
   meaning: A write through a broker came twice.
   advice: >-
     A busy broker answers late, and the BE sends the piece again. Export again, with fewer jobs at once. Brokers from
     August 2023 on pass over the second piece.
+  source: https://github.com/apache/doris/issues/26087
+  examples:
+  - 'current outputstream offset is 423597 not equal to request 421590, cause by: null'
 - id: doris.unknown_broker_name
   contains: [Unknown broker name]
   meaning: A statement names a broker that Doris does not have.
@@ -2299,6 +2765,8 @@ loads:
     alone makes it worse. Or lower `desired_concurrent_number` of the jobs. If it stays with few tasks (`SHOW ROUTINE
     LOAD TASK`), old ones keep the threads, or its queue is too short. Both are bugs in old releases: restart that BE
     once `bdops doris can-stop` allows it, and upgrade.
+  examples:
+  - 'failed to send task: errCode = 2, detailMessage = failed to submit task. error code: TOO_MANY_TASKS'
 # A job that is paused or stopped leaves a few.
 - id: doris.task_abandoned_scheduling
   contains: [task has been abandoned when scheduling task]
@@ -2308,6 +2776,8 @@ loads:
     They ran out of time in its queue, or their jobs were paused. If `BeId` is -1 in `SHOW ROUTINE LOAD TASK`, compare
     the tasks of all jobs with `max_routine_load_task_num_per_be`. With free space left it is a bug in the scheduler:
     upgrade.
+  examples:
+  - WARN 37 ROUTINE_LOAD_TASK=fa-b6, error_msg={task has been abandoned when scheduling task}
 - id: doris.transaction_already_exist
   contains: ['-911', TRANSACTION_ALREADY_EXIST]
   pattern: '{CODE}911\b|TRANSACTION_ALREADY_EXIST'
@@ -2322,6 +2792,8 @@ loads:
   advice: >-
     Each partition of each open load counts. Load fewer partitions at once, and check whether loads end
     (DORIS_LOADS_STUCK). The limit is `max_runnings_transactions_per_txn_map` in be.conf.
+  examples:
+  - tablet writer write failed, tablet_id=2, txn_id=3, err=-233
 - id: doris.already_committed_visible_could_not_abort
   contains: ['already committed or visible, could not abort']
   meaning: A load could not be rolled back, as it is already stored.
@@ -2337,12 +2809,17 @@ loads:
     Do not load it again. `SHOW TRANSACTION WHERE id = N` shows when it is VISIBLE: keep its source until then. If it
     stays so, see DORIS_LOADS_STUCK: a BE is down or slow, or a replica lacks an earlier version. If the BEs are
     healthy, the master may be behind with many small loads: load less often.
+  examples:
+  - Transaction commit successfully, BUT data will be visible later
 - id: doris.errors_publish_version_all_backends
   contains: [errors while publish version to all backends]
   meaning: The master fails while it makes loads visible.
   advice: >-
     If it comes again and again, loads stay COMMITTED (DORIS_LOADS_STUCK), and queries may fail with -230. Do not load
     them again. It is a bug in Doris, as in 2.1.3: upgrade to the last release of that line.
+  source: https://github.com/apache/doris/issues/3980
+  examples:
+  - ERROR 27 errors while publish version to all backends
 - id: doris.version_not_continuous
   contains: ['-3115', version not continuous]
   pattern: '{CODE}3115\b|version not continuous'
@@ -2357,6 +2834,8 @@ loads:
     Check whether that BE restarted during the load, or the tablet was just copied or moved. Doris repairs it from a
     replica that has them, and cannot where none has. If loads stay COMMITTED, see DORIS_LOADS_STUCK, and do not load
     them again. {REPLICAS}.
+  examples:
+  - "could not find related rowset for tablet 10023 txn id 44\ncould not find related rowset for tablet 10023 txn id 44\ncould not find related rowset for tablet 10023 txn id 44"
 - id: doris.body_exceed_max_size
   contains: [body exceed max size, size of this batch exceed, streaming_load_max_mb, streaming_load_json_max_mb]
   pattern: body exceed max size|size of this batch exceed|exceed[^\n]{0,80}streaming_load_(?:json_)?max_mb
@@ -2364,22 +2843,32 @@ loads:
   advice: >-
     Split the file, or send JSON as one object a line (`read_json_by_line`). The limits are `streaming_load_max_mb` and
     `streaming_load_json_max_mb` in be.conf.
+  source: https://github.com/apache/doris/issues/1793
+  examples:
+  - 'Message": "body exceed max size, max_body_bytes=10737418240'
 - id: doris.bytes_per_broker_scanner
   contains: [bytes per broker scanner, bytes per file scanner]
   meaning: A broker load is larger than its BEs may scan.
   advice: Load it in parts, or raise `max_bytes_per_broker_scanner` in fe.conf.
+  source: https://github.com/apache/doris/issues/1416
+  examples:
+  - 'ETL_SUBMIT_FAIL; msg:create job request fail. scan bytes per broker scanner limit: 3221225472.'
 - id: doris.there_no_space_group_commit
   contains: [There is no space for group commit, wal disk space usage reach max limit]
   meaning: A BE has no free space for the log of a group commit.
   advice: >-
     Send large loads without `group_commit`. If they are small, the log is not worked off: look for failing loads in
     be.WARNING, and at the disk of `group_commit_wal_path`. Delete nothing there: it has rows that are not in yet.
+  examples:
+  - There is no space for group commit stream load async WAL.
 - id: doris.can_not_get_block_queue_table
   contains: [can not get a block queue for table_id]
   meaning: A BE could not begin a group commit.
   advice: >-
     Its be.WARNING has the reason, at "create group commit load error". If the database has reached its transaction
     limit (`max_running_txn_num_per_db`), look there for "failed to replay wal": each try takes one.
+  examples:
+  - 'can not get a block queue for table_id: 2'
 - id: doris.which_already_exists
   contains: ['] which already exists']
   pattern: \(thrift-server-pool[^\n]*add partition\[[^\n]*\] which already exists
@@ -2403,6 +2892,8 @@ loads:
   advice: >-
     Check whether the values of the partition column are correct, and its unit is not too fine. Only then raise
     `max_auto_partition_num` in fe.conf.
+  examples:
+  - partition numbers 2001 exceeded limit of variable max_auto_partition_num 2000
 - id: doris.single_replica_load_disabled
   contains: [single replica load is disabled on BE]
   meaning: The FE asks for a load to one replica, and a BE does not take that.
@@ -2427,6 +2918,8 @@ loads:
   advice: >-
     `SHOW LOAD` in each database has those that are PENDING or LOADING (DORIS_JOBS). If they end, send fewer at once, or
     raise `desired_max_waiting_jobs`. Otherwise, cancel the ones that hang.
+  examples:
+  - There are more than 100 unfinished load jobs, please retry later.
 - id: doris.routine_load_jobs_running_exceed_limit
   contains: [routine load jobs are running. exceed limit]
   meaning: The cluster has as many routine loads as it may.
@@ -2452,6 +2945,8 @@ loads:
     That BE is most likely busy: run fewer loads at once, each into fewer partitions, and send this one again. Look at
     its CPU and disks, and whether it has restarted (DORIS_RESTARTED). The limit is `tablet_writer_open_rpc_timeout_sec`
     in be.conf.
+  examples:
+  - E20240506 15:19:57.553396 266457 failed to open tablet writer, error=RPC call is timeout, error_text=[E1008] Reached timeout=60000 ms
 - id: doris.add_batch_unknown_id
   contains: [add batch with unknown id, 'msg:failed to send batch']
   meaning: The rows of a load did not get through to a BE.
@@ -2459,6 +2954,8 @@ loads:
     The load may have been so slow that the BE gave it up. Run fewer or smaller loads at once, or raise
     `streaming_load_rpc_max_alive_time_sec` in be.conf and `query_timeout`. Otherwise, the BE has restarted
     (DORIS_RESTARTED), or its be.WARNING has an earlier error of that load.
+  examples:
+  - type:LOAD_RUN_FAIL; msg:failed to send batch
 - id: doris.no_http_response
   contains: [NoHttpResponseException]
   meaning: An HTTP port closed a connection without an answer.
@@ -2481,6 +2978,8 @@ loads:
     Compare the load's columns with the names in the file. Files from before an ADD COLUMNS lack the new ones: load them
     apart. Some releases of Hive write `_col0`, `_col1` and so on there: list these in the load, and map them with
     `SET`. If the names are right, leave out files without rows: those may have no columns at all.
+  examples:
+  - type:LOAD_RUN_FAIL; msg:Invalid Column Name:user_id
 - id: doris.no_source_file_table
   contains: [No source file in this table]
   meaning: A load finds no file.
@@ -2501,6 +3000,8 @@ loads:
     more than a UNIQUE table has, that is `__DORIS_DELETE_SIGN__`, which Flink's connector adds: send it, or set
     `sink.enable-delete=false` if the source deletes no rows. If the row has one more, because it includes that sign,
     add it to `columns`.
+  examples:
+  - 'Reason: actual column number in csv file is less than schema column number'
 - id: doris.coordinator_could_not_finished_before_job
   contains: [coordinator could not finished before job timeout]
   meaning: The BEs did not finish a load within its timeout.
@@ -2534,6 +3035,9 @@ loads:
     NULL: see the order of `columns`, and the form of dates. Fix the data, or widen the column. If the quoted value
     belongs to another column, strict mode checks the wrong one, as in 1.2: upgrade, or turn `strict_mode` off, which
     loads bad values as NULL.
+  source: https://github.com/apache/doris/issues/17903
+  examples:
+  - 'Reason: column(v6) value is incorrect while strict mode is true, src value is af. src line [2023-03-02 test 3'
 - id: doris.need_specify_sequence_column
   contains:
   - need to specify the sequence column
@@ -2545,6 +3049,8 @@ loads:
     Compare the load's `columns` with `SHOW CREATE TABLE`, because the table may have changed. A NOT NULL column without
     a default needs a value. So does a sequence column: `function_column.sequence_col` names it in a stream load, `ORDER
     BY` in a routine load. A partial update needs all keys.
+  examples:
+  - 'Message": "[ANALYSIS_ERROR]TStatus: errCode = 2, detailMessage = Partial update should include all key columns, missing: dt'
 - id: doris.too_long_than_vec_schema
   contains: [too long than vec schema, string_type_length_soft_limit_bytes]
   pattern: too long than vec schema|(?:exceed|larger|increase)[^\n]{0,120}string_type_length_soft_limit_bytes
@@ -2552,18 +3058,24 @@ loads:
   advice: >-
     The limit is 1 MB by default. Cut the value, or raise `string_type_length_soft_limit_bytes` in be.conf of all BEs.
     Long values cost memory in loads and compaction.
+  examples:
+  - 'Reason: column_name[body], the length of input string is too long than vec schema. first 32 bytes of input str: [abc] schema length: 2147483643; limit length: 1048576; actual length: 2211000; . src line [];'
 - id: doris.support_csv_data_utf8_codec
   contains: [support csv data in utf8 codec, data is not encoded by UTF-8]
   meaning: The text of a load is not in UTF-8.
   advice: >-
     `file NAME` shows what it is. Convert it, as with `iconv -f GBK -t UTF-8`. If it is compressed, or Parquet or ORC,
     give the load its `compress_type` or `format`.
+  examples:
+  - 'Message": "[INTERNAL_ERROR]Only support csv data in utf8 codec'
 - id: doris.all_fields_null
   contains: [All fields is null, There is no column matching jsonpaths, JSON Root not found]
   meaning: No field of a JSON record fits a column of the load.
   advice: >-
     Compare the record's keys with `columns` and `jsonpaths`: their case counts. Nested fields, as from Canal or
     Debezium, need `json_root` or their whole path.
+  examples:
+  - 'Reason: All fields is null, this is a invalid row.. src line [{"data":{"id":1}}];'
 - id: doris.request_header_fields_too_large
   contains: [Request Header Fields Too Large, Header is too large, Request Header Or Cookie Too Large]
   meaning: The headers of a request are too long.
@@ -2591,6 +3103,8 @@ loads:
   advice: >-
     Raise `client_max_body_size` of nginx (`proxy-body-size` of an ingress), or send smaller loads. If tiny loads fail
     too, it is not the size: send one by `curl` straight to a BE, with and without `Expect: 100-continue`.
+  examples:
+  - Stream load failed. <html><head><title>413 Request Entity Too Large</title></head><center>nginx</center>
 - id: doris.unable_flush_data_doris_unknown_result
   contains: ['Unable to flush data to Doris: unknown result status']
   meaning: A stream load got an HTTP error in place of a result.
@@ -2612,42 +3126,56 @@ loads:
     `fenodes` (`loadUrl` in DataX) takes the FE's `http_port` (8030), not 9030. Try that with `curl` from each worker.
     If it answers, see the login, and the names of database and table. Check whether the FE has `enable_https`. Old
     connectors speak only HTTP.
+  examples:
+  - 'java.io.IOException: load_url cannot be empty, or the host cannot connect.Please check your configuration.'
 - id: doris.unrecognized_doris_type
   contains: [Unrecognized Doris type, but arrow type is]
   meaning: A connector does not know a type of the table.
   advice: >-
     Most often it is older than Doris: use the newest connector for your Flink or Spark. Otherwise, compare the job's
     columns, their order and types, with `DESC table`.
+  examples:
+  - 'org.apache.doris.spark.exception.DorisException: Unrecognized Doris type DATETIMEV2'
 - id: doris.require_function_return_type_bitmap
   contains: [require the function return type is BITMAP, HLL column must use]
   meaning: A load gives plain values to a BITMAP or HLL column.
   advice: >-
     Convert them in `columns` or in the SELECT: `to_bitmap(id)` for whole numbers from 0, `hll_hash(id)` for HLL.
     `bitmap_hash` takes texts, and may count two as one.
+  examples:
+  - 'Message": "[ANALYSIS_ERROR]errCode = 2, detailMessage = bitmap column uv require the function return type is BITMAP'
 - id: doris.unknown_reference_column
   contains: [unknown reference column]
   meaning: A load computes a column from one that it does not read.
   advice: >-
     List each field of the source in `columns`, before the expressions that use it: `ts, dt = to_date(ts)`. If a column
     of the table was dropped or renamed, change the load too.
+  examples:
+  - 'ErrorReason{code=errCode = 104, msg=''failed to create task: errCode = 2, detailMessage = unknown reference column, column=dt, reference=ts''}'
 - id: doris.factory_identifier_doris
   contains: [factory for identifier 'doris', 'data source: doris']
   meaning: A Flink or Spark job lacks the connector for Doris.
   advice: >-
     Put the connector's jar for that version into Flink's `lib` or Spark's `jars` on all hosts, and start again. A jar
     that bundles it must merge `META-INF/services`.
+  examples:
+  - 'org.apache.flink.table.api.ValidationException: Could not find any factory for identifier ''doris'' that implements ''org.apache.flink.table.factories.DynamicTableFactory'' in the classpath.'
 - id: doris.exist_label_abort_finished
   contains: [Exist label abort finished]
   meaning: A Flink job has aborted the loads that its last run left open.
   advice: >-
     It then fails once on purpose, and needs a restart strategy to continue. If it comes again and again, check that no
     other job has the same `sink.label-prefix`.
+  examples:
+  - 'org.apache.doris.flink.exception.LabelAlreadyExistsException: Exist label abort finished, retry'
 - id: doris.merge_delete_only_supported
   contains: [MERGE or DELETE is only supported]
   meaning: A load is set to delete rows, and its table has no unique key.
   advice: >-
     If the source sends deletes or updates, load into a UNIQUE KEY table: any other would take each as one more row.
     Only if it sends none, take `merge_type` out of the load, or set `sink.enable-delete` to false in Flink.
+  examples:
+  - load by MERGE or DELETE is only supported in unique tables
 - id: doris.all_partitions_no_load_data
   contains: [all partitions have no load data]
   pattern: '(?:msg:|detailMessage = |"Message": ?"|HY000\): |load error: )[^\n]{0,40}all partitions have no load data'
@@ -2662,6 +3190,8 @@ loads:
   meaning: A stream load has lost its login on the way from the FE to a BE.
   advice: >-
     The FE sends the client on to a BE. `curl` needs `--location-trusted`, other clients must send the login again.
+  examples:
+  - 'Message": "no valid Basic authorization'
 - id: doris.temporary_redirect
   contains: [Temporary Redirect, no 100-continue header, NonRepeatableRequestException]
   pattern: (?:rror|ailed|Exception)[^\n]{0,200}Temporary Redirect|no 100-continue header|NonRepeatableRequestException
@@ -2704,6 +3234,9 @@ loads:
     `SHOW ALL ROUTINE LOAD` has its state: a PAUSE or RESUME may have come twice. If `replay` is in the stack, the
     master has left a change out of its journal, by a bug in Doris. Look at the job again after a change of master, and
     use a newer release.
+  source: https://github.com/apache/doris/pull/40728
+  examples:
+  - "DdlException: Could not transform PAUSED to PAUSED\n\tat org.apache.doris.persist.EditLog.loadJournal(EditLog.java:717)"
 - id: doris.sender_gone
   contains: [Broken pipe, sender is gone, caught when processing request]
   pattern: 'SocketException: Broken pipe \(Write failed|Connection aborted\.'', BrokenPipeError|sender is gone|SocketException\) caught when processing request[^\n]{0,200}(?:Broken pipe|Connection reset)'
@@ -2715,6 +3248,9 @@ loads:
     at a proxy between them, and at the client's own limits. If it goes to an FE (port 8030), that answers with a
     redirect and may close: wait for `100-continue` before the rows, or send them to a BE. Flink sends all rows of a
     checkpoint as one load: `sink.enable.batch-mode` makes smaller ones, and may write rows twice after a failure.
+  source: https://github.com/apache/doris/issues/63325
+  examples:
+  - 'requests.exceptions.ConnectionError: (''Connection aborted.'', BrokenPipeError(32, ''Broken pipe''))'
 - id: doris.connect_doris_http
   contains: [Connect to doris http]
   pattern: Connect to doris https?://\S+/(?:backends|_schema|_query_plan)\S* failed
@@ -2757,16 +3293,23 @@ loads:
     addresses of `SHOW BACKENDS`. Open 8040 and 9060 to it, or give it addresses that it reaches (`benodes`). If the
     address is 127.0.0.1, only clients on that host can follow the FE. `priority_networks` in be.conf sets the address
     of a new BE.
+  source: https://github.com/dataease/dataease/issues/1135
+  examples:
+  - 'curl: (28) Failed to connect to 192.0.2.1 port 8040 after 21032 ms: Timed out'
 - id: doris.fail_abort_transaction
   contains: [Fail to abort transaction]
   meaning: A Flink job could not roll back one of its open loads.
   advice: >-
     Look for `abort transaction response` in the TaskManager's log: it has Doris's answer. `SHOW TRANSACTION WHERE id =
     N` shows whether that load is still open.
+  examples:
+  - 'DorisRuntimeException: Fail to abort transaction 26153 with url http://192.0.2.1:8040/api/t/_stream_load_2pc'
 - id: doris.get_next_failed_out_sequence_response
   contains: ['get_next failed: out of sequence response']
   meaning: A connector got the answers of a BE out of order.
   advice: That is a bug in Thrift in older connectors. Use the newest connector for your Flink or Spark.
+  examples:
+  - 'TApplicationException: get_next failed: out of sequence response: expected 4 but got 3'
 - id: doris.client_commits_load_aborted
   contains: [is already aborted]
   pattern: is already aborted[^\n]{0,40}User Abort
@@ -2788,6 +3331,9 @@ loads:
     a broker load waits for its turn: start fewer at once. A BE that went: read its be.out, and check that the client
     writes again. A Flink job in batch mode can stay RUNNING and write nothing, until it is restarted from its last
     checkpoint.
+  source: https://github.com/apache/doris/issues/8362
+  examples:
+  - 'ErrorMsg: type:LOAD_RUN_FAIL; msg:timeout by txn manager'
 - id: doris.get_table_list_write_lock_timeout
   contains:
   - get tableList write lock timeout
@@ -2828,6 +3374,9 @@ statements:
     waits for loads that began before it. If all its jobs are FINISHED or CANCELLED and the state persists for minutes,
     one has left the state behind. Only then: `ADMIN SET TABLE name STATUS PROPERTIES ("state" = "NORMAL")`, which old
     releases lack.
+  source: https://github.com/apache/doris/issues/66177
+  examples:
+  - Table[t]'s state(WAITING_STABLE) is not NORMAL. Do not allow doing ALTER ops
 - id: doris.not_under_schema_change
   contains: [is not under SCHEMA_CHANGE]
   meaning: A change of a table cannot be cancelled, as the table is not marked as being changed.
@@ -2850,6 +3399,8 @@ statements:
     balance of their own, whose moves can hold up those of other tables: check whether a group in `SHOW PROC
     '/colocation_group'` is never stable. Check whether a tablet stays REDUNDANT. Old releases can fail to choose the
     replica to drop: upgrade.
+  examples:
+  - errCode = 2, detailMessage = table is unstable
 - id: doris.replicas_failed_error
   contains: ['replicas failed. Error: Error replicas', Failed to create replicas for restore]
   meaning: BEs did not make the tablets for a restore or a change of a table in time.
@@ -2857,6 +3408,8 @@ statements:
     The table is as it was. If it has many tablets, raise `max_create_table_timeout_second` and
     `tablet_create_timeout_second` on the master, and run it again. Otherwise, look for a tablet that the line names in
     be.INFO of its BE, which may be down or slow. If the master FE restarted meanwhile, just run it again.
+  examples:
+  - 'Create replicas failed. Error: Error replicas: 10001=501, 10001=502'
 - id: doris.failed_obtain_schema_change_lock
   contains: [failed to obtain schema change lock]
   meaning: An earlier change of the table still runs on this BE.
@@ -2881,6 +3434,8 @@ statements:
   advice: >-
     The table is as it was. Look for the tablet's id in be.WARNING of the BE that the line names: usual are a value that
     does not fit the new type, memory, a full disk, or too many versions.
+  examples:
+  - 'Create replicas failed. Error: no room'
 - id: doris.get_fs_failed
   contains: [get fs failed]
   meaning: A BE does not know the remote storage of rows that have cooled down.
@@ -2898,6 +3453,8 @@ statements:
     same DELETE always fails, the BEs may refuse its condition, which older FEs report as a timeout (pull request
     37363). Check its values against their types, and by `DESC table ALL` that each rollup and materialized view has its
     columns.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = failed to delete replicas from job: 123, Unfinished replicas:10003=1'
 - id: doris.operation_timed_out_after
   contains: [Operation timed out after]
   pattern: detailMessage = [^\n]{0,60}Operation timed out after \d+ milliseconds with \d+ (?:out of \d+ )?bytes received
@@ -2947,6 +3504,8 @@ statements:
     Names are case-sensitive unless `lower_case_table_names` is set. If it is of a catalog, write
     `catalog.database.table`, or `SWITCH` to it. If it is new there, `REFRESH CATALOG`. If another FE knows it, see
     DORIS_FE_LAG. If it was dropped, `RECOVER` brings it back while it is in the recycle bin.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Unknown table ''x'''
 - id: doris.can_only_run_one_backup_restore
   contains: [Can only run one backup or restore job]
   meaning: A database has a backup or restore at work already.
@@ -2959,6 +3518,8 @@ statements:
   advice: >-
     No new backup was begun. Give each one a name of its own, as with the date. `SHOW SNAPSHOT ON repository` lists
     those that are there.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Snapshot with name ''daily'' already exist in repository'
 - id: doris.do_not_support_backup_table
   contains: [Do not support backup table]
   pattern: Do not support backup table (?:\S+ )?with temp partitions
@@ -2966,18 +3527,24 @@ statements:
   advice: >-
     `SHOW TEMPORARY PARTITIONS FROM table` lists them. If an `INSERT OVERWRITE` is running, wait for it. Otherwise, ask
     who made them. In newer releases, `ignore_backup_tmp_partitions` of the FE allows a backup without their rows.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Do not support backup table orders with temp partitions'
 - id: doris.num_involved_tablets
   contains: [the num involved tablets]
   meaning: A backup has more tablets than one job may have.
   advice: >-
     Back up fewer tables or partitions in each job. Raise `max_backup_tablets_per_job` only if the FEs' heap has free
     space.
+  examples:
+  - '[COMMON_ERROR, msg: the num involved tablets 400000 exceeds the limit 300000, which might cause the FE OOM, change config `max_backup_tablets_per_job` to change this limitation]'
 - id: doris.failed_get_info_snapshot
   contains: [Failed to get info of snapshot, Missing backup_timestamp]
   meaning: A restore does not find its backup.
   advice: >-
     `SHOW SNAPSHOT ON repository` has the name and the `backup_timestamp` to give. If the list is empty, the repository
     needs the same name and location as in the cluster that wrote it.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Failed to get info of snapshot ''snap1'' because: Failed to list file. Maybe specified wrong backup timestamp'
 - id: doris.not_found_msg
   contains: ['[NOT_FOUND, msg']
   pattern: '\[NOT_FOUND, msg: (?:table|partition) [^\n]*(?:not exist|dropped)'
@@ -2985,6 +3552,8 @@ statements:
   advice: >-
     If it was dropped, truncated or overwritten meanwhile, also as a dynamic partition, run the job again while nothing
     does that. Otherwise, see the names in its statement.
+  examples:
+  - '[NOT_FOUND, msg: partition p1 does not exist in table orders]'
 - id: doris.already_exist_different_schema
   contains: [already exist but with different schema, already exists but with different schema]
   pattern: already exists? but with different schema(?!, will force replace)
@@ -2992,6 +3561,8 @@ statements:
   advice: &already_exist_different_schema >-
     Restore it under another name (`AS`), and copy the missing rows. A swap by `ALTER TABLE ... REPLACE WITH TABLE`
     takes all later loads, and partitions that were not restored, out of use. {AFTER_A_SWAP}.
+  examples:
+  - Table t already exist but with different schema
 - id: doris.backup_release_restore_cannot_read
   contains: [Could not set meta version, current meta version]
   pattern: 'msg: {OTHER_META}|{OTHER_META}(?={IN_RESTORE})'
@@ -3000,10 +3571,15 @@ statements:
     The FE's own metadata are not at fault. If the job stays PENDING, `CANCEL RESTORE`: it has overwritten nothing. Try
     again with the property `meta_version`, set to the lowest version that the line allows. If that fails, restore it on
     the release that wrote it, upgrade that cluster, and take a new backup.
+  source: https://github.com/apache/doris/pull/8816
+  examples:
+  - "java.lang.IllegalArgumentException: Could not set meta version to 93 since it is lower than minimum required version 100\n\tat org.apache.doris.backup.BackupMeta.fromFile(A.java:1)"
 - id: doris.restoring_table_temp_partitions
   contains: [restoring table with temp partitions, Not support to restore to local table]
   meaning: Doris does not restore into a table that is colocated or has temporary partitions.
   advice: *already_exist_different_schema
+  examples:
+  - '[COMMON_ERROR, msg: Do not support restoring table with temp partitions]'
 - id: doris.restore_job_label
   contains: ['restore job with label: ']
   pattern: 'restore job with label: \S+ +timeout'
@@ -3011,6 +3587,8 @@ statements:
   advice: >-
     `TaskErrMsg` in `SHOW RESTORE` shows whether tasks failed. If it was only slow, raise its `timeout`, or restore
     fewer partitions at once. A table that it was overwriting may be damaged until a restore ends well.
+  examples:
+  - '[TIMEOUT, msg: restore job with label: snap1  timeout.]'
 - id: doris.cannot_assign_hash_distribution_different
   contains: [Cannot assign hash distribution with different distribution cols, distributed column not found]
   meaning: The bucket columns of a partition are not those of its table.
@@ -3018,12 +3596,17 @@ statements:
     If a statement named other columns than `DISTRIBUTED BY` in `SHOW CREATE TABLE`, use those. Otherwise, one of them
     may have got a new comment, length or name: older releases then keep two forms of it, and make no new partition or
     refuse loads. Upgrade, or copy the rows into a new table and keep this one until you have compared them.
+  examples:
+  - 'WARN dynamic add partition failed: errCode = 2, detailMessage = Cannot assign hash distribution with different distribution cols.'
 - id: doris.colocate_tables
   contains: [Colocate tables must have]
   meaning: A table does not fit its colocation group.
   advice: >-
     `SHOW PROC '/colocation_group'` has the group's buckets, replicas and types of columns. Give it the same. Dynamic
     partitions take theirs from `dynamic_partition.buckets` and `dynamic_partition.replication_allocation`.
+  source: https://github.com/apache/doris/issues/14999
+  examples:
+  - 'dynamic add partition failed: errCode = 2, detailMessage = Colocate tables must have same bucket num: 21'
 - id: doris.error_gen_add_partition_key_range
   contains: [Error in gen addPartitionKeyRange]
   pattern: Error in gen addPartitionKeyRange[^\n]*date literal \[[+-]?\d{5,}-
@@ -3053,6 +3636,8 @@ statements:
     `SHOW DYNAMIC PARTITION TABLES` has the reason. Usual: `dynamic_partition.replication_allocation` or
     `storage_medium` asks for BEs that are not there, a range overlaps, or more than `max_dynamic_partition_num` are
     due.
+  examples:
+  - 'WARN dynamic add partition failed: odd, db: shop, table: orders'
 - id: doris.not_key_column_storage_model
   contains:
   - is not key column or storage model
@@ -3064,12 +3649,17 @@ statements:
     rows, and delete by them. Conditions are plain comparisons joined by AND, and none on FLOAT or DOUBLE. First count
     the rows with the very same WHERE: rows of a DUPLICATE table share keys, and two lists with IN hit every pair of
     them.
+  examples:
+  - Where clause only supports compound predicate
 - id: doris.exceed_maximal_row_size
   contains: [exceed the maximal row size]
   meaning: The columns of a table are too wide together.
   advice: >-
     Their declared lengths count. Declare shorter VARCHARs, or raise the FE's `max_layout_length_per_row`: wide rows
     cost memory in loads and compaction.
+  source: https://github.com/apache/doris/issues/4789
+  examples:
+  - 'java.sql.SQLSyntaxErrorException: errCode = 2, detailMessage =  The size of a row (157200) exceed the maximal row size: 100000'
 - id: doris.key_columns_should_ordered_prefix
   contains:
   - Key columns should be a ordered prefix
@@ -3085,6 +3675,8 @@ statements:
     Keys come first among the columns, in the order of the KEY clause. None may be FLOAT, DOUBLE, STRING or a nested
     type: take DECIMAL or VARCHAR. In a UNIQUE or AGGREGATE table the columns of partitions and buckets must be keys. A
     further key changes which rows count as the same.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Key columns should be a ordered prefix of the schema. KeyColumns[1] (starts from zero) is dt, but corresponding column is name in the previous columns declaration.'
 - id: doris.only_unique_table_could_updated
   contains:
   - Only unique table could be updated
@@ -3097,6 +3689,8 @@ statements:
     `SHOW CREATE TABLE` has its model. UPDATE needs a UNIQUE KEY table, a partial update also
     `enable_unique_key_merge_on_write`. No ALTER changes these: make a new table, and copy the rows. Of rows with the
     same key it keeps one.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Only unique table could be updated.'
 - id: doris.not_dynamic_partition_table
   contains: [is not a dynamic partition table]
   meaning: The table has no dynamic partitions yet, and this ALTER cannot turn them on.
@@ -3127,12 +3721,16 @@ statements:
   advice: >-
     Set its `dynamic_partition.enable` to false, change the partitions, and turn it on again. Doris then drops all that
     are older than `dynamic_partition.start`, also yours: move that back first.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Cannot add/drop partition on a Dynamic Partition Table, Use command `ALTER TABLE tbl_name SET ("dynamic_partition.enable" = "false")` firstly.'
 - id: doris.read_only_variable
   contains: [is a read only variable, is not mutable, is not support to modify]
   meaning: A setting cannot be changed while Doris runs.
   advice: >-
     If it is a key of fe.conf or be.conf, set it there, and restart the servers one by one (`bdops doris can-stop`).
     `lower_case_table_names` is fixed at the cluster's first start: another value needs a new cluster.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Variable ''lower_case_table_names'' is a read only variable'
 - id: doris.intersected_range
   contains: [is intersected with range, is conflict with current partitionKeys]
   meaning: A new partition overlaps one that is there.
@@ -3141,6 +3739,8 @@ statements:
     partition before. If `dynamic_partition.time_unit` was changed, add the missing range by hand, with
     `dynamic_partition.enable` off meanwhile. If a CREATE TABLE fails this way, its dynamic or history partitions may
     reach into one that it names.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Range [types: [DATEV2]; keys: [2023-01-01]; ..types: [DATEV2]; keys: [2023-02-01]; ) is intersected with range: [types: [DATEV2]; keys: [2023-01-15]; ..types: [DATEV2]; keys: [2023-01-16]; )'
 - id: doris.num_element_information_corrupted
   contains: [num of element information corrupted]
   meaning: A BE cannot decode a page of a segment.
@@ -3181,6 +3781,8 @@ statements:
     names a column that you did not change, and a rollup as its `index`, that is a bug (issue 6790): drop the rollup,
     and add it again after the ALTER. Otherwise, make a new table, pause the loads, and copy the rows with `INSERT INTO
     ... SELECT`. Compare both, then swap them with `ALTER TABLE ... REPLACE WITH TABLE`. {AFTER_A_SWAP}.
+  examples:
+  - Can not modify distribution column[id]
 - id: doris.does_not_exists
   contains: ['] does not exists']
   pattern: detailMessage = Column\[[^]]+\] does not exists
@@ -3214,6 +3816,8 @@ statements:
     Take letters, digits and `_`, with a letter first. Names in Chinese and other scripts need `SET GLOBAL
     enable_unicode_name_support = true`, from 2.0 on. A load's label may have 128 letters: see the connector's
     `sink.label-prefix`.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Incorrect column name ''姓名''. Column name regex is ''^[_a-zA-Z@0-9\s<>/][.a-zA-Z0-9_+-/><?@#$%^&*"\s,:]{0,255}$'''
 - id: doris.missing_required_fields_request
   contains: [Missing required fields in request]
   meaning: A server refuses a call that lacks a field.
@@ -3241,12 +3845,16 @@ statements:
     Its `PARTITION BY` column must be the partition column of one table, as it is or in `date_trunc`. It must be in any
     GROUP BY, and not on the side of an outer join that may be NULL. Without `PARTITION BY`, each refresh is an intact
     one.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Unable to find a suitable base table for partitioning, the fail reason is can''t not find valid partition track column'
 - id: doris.only_supports_modification_paused_jobs
   contains: [Only supports modification of PAUSED jobs, There is not operable routine load job]
   meaning: A routine load is not in the state that the statement needs.
   advice: >-
     `SHOW ALL ROUTINE LOAD` in its database has the state. To change a job, `PAUSE ROUTINE LOAD`, alter it, and resume
     it. One that is STOPPED or CANCELLED must be recreated, from the offsets after its `Progress`. {ALL_PARTITIONS}.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Only supports modification of PAUSED jobs'
 - id: doris.column_reader_nullptr
   contains: [column reader is nullptr, different type between schema and column reader]
   meaning: A BE finds other columns in a file than its schema has.
@@ -3260,6 +3868,8 @@ statements:
   advice: >-
     From 2.0 on, `ALTER TABLE name SET ("light_schema_change" = "true")` turns it on, permanently. Before that, make a
     new table with it, and copy the rows.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = not implemented for table without column unique id, which are created with property ''light_schema_change''.'
 - id: doris.keyword_maybe
   contains: ['is keyword, maybe']
   meaning: A statement has a keyword where Doris expects none.
@@ -3318,22 +3928,30 @@ statements:
     If you typed it, `SHOW VARIABLES` has those of this release, and keys of fe.conf take `ADMIN SET FRONTEND CONFIG`.
     Otherwise, the driver or tool sends it. If it is `have_query_cache` or another name that MySQL 8 has dropped, use a
     newer driver. Otherwise, use an older driver of MySQL, such as 5.1, or upgrade Doris.
+  examples:
+  - 'java.sql.SQLException: errCode = 2, detailMessage = Unknown system variable ''transaction_read_only'''
 - id: doris.transaction_only
   contains: ['This is in a transaction, only']
   meaning: A session has a transaction open, which takes only writes.
   advice: >-
     End it with COMMIT, or with ROLLBACK, which drops its rows. A driver or framework may send BEGIN by itself: turn its
     transactions off for Doris.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = This is in a transaction, only insert, commit, rollback is acceptable.'
 - id: doris.should_specify_aggregate_type
   contains: [should specify aggregate type]
   meaning: A column of an AGGREGATE table is neither a key nor aggregated.
   advice: Put it into the keys, or give it SUM, MIN, MAX or REPLACE. To keep each row as it is, take DUPLICATE KEY.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = AGG_KEYS table should specify aggregate type for non-key column[city]'
 - id: doris.multi_partitions_too_much
   contains: [Multi partitions too much]
   meaning: A statement would make too many partitions at once.
   advice: >-
     Take a shorter range or a wider INTERVAL. `max_multi_partition_num` of the FE is the limit: each partition costs
     tablets and heap.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = The number of Multi partitions too much, should not exceed:4096'
 - id: doris.no_matching_function_signature
   contains:
   - No matching function with signature
@@ -3343,16 +3961,22 @@ statements:
   advice: >-
     `SHOW FULL BUILTIN FUNCTIONS IN database LIKE 'name'` shows whether this release has it. See the number of
     arguments, and CAST them. A function of your own belongs to one database, unless it is GLOBAL.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = No matching function with signature: date_format(bigint(20), varchar(-1), int).'
 - id: doris.not_produced_aggregation_output
   contains: [not produced by aggregation output, not in aggregate's output]
   meaning: A query selects a column that it neither groups nor aggregates.
   advice: Doris does not pick a row, as MySQL may. Add the column to GROUP BY, or wrap it in `max` or `any_value`.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = select list expression not produced by aggregation output (missing from GROUP BY clause?): `name`'
 - id: doris.after_decommission_partition
   contains: ['After decommission, partition', available backends to meet replication num]
   meaning: Doris does not decommission a BE, as the others could not hold all replicas.
   advice: >-
     Each replica needs a host of its own with the table's tag. Add a BE first, or lower the table's replicas. If the
     table is of another logical cluster, old releases count those too, by mistake: upgrade.
+  examples:
+  - detailMessage = After decommission, partition p1 of table shop.orders 's replication
 - id: doris.cause_insufficient_disk_space
   contains: [cause insufficient disk space]
   meaning: Doris does not decommission a BE, as the others have too little free space.
@@ -3368,11 +3992,15 @@ statements:
   contains: ['OBSERVER does not exist[', 'FOLLOWER does not exist[']
   meaning: An FE was to be dropped by the wrong role.
   advice: '`Role` in `SHOW FRONTENDS` shows whether it takes `DROP FOLLOWER` or `DROP OBSERVER`.'
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = OBSERVER does not exist[192.0.2.1:9010]'
 - id: doris.unable_drop_alive_follower
   contains: [Unable to drop this alive follower]
   meaning: Doris does not drop a follower, as too few living ones would stay.
   advice: >-
     Start the followers that are down, or first drop those that are gone permanently. `bdops doris status` shows them.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Unable to drop this alive follower, because the quorum requirements are not met after this command execution.'
 - id: doris.can_not_drop_current_master_node
   contains: [can not drop current master node]
   meaning: The master cannot be dropped.
@@ -3402,6 +4030,8 @@ statements:
   advice: >-
     `SHOW SQL_BLOCK_RULE` shows rules, `SHOW WORKLOAD GROUPS` the limits of queues and what runs in them. Slow queries
     that keep the places are in `SHOW PROCESSLIST`.
+  examples:
+  - 'sql hits sql block rule: big, reach tablet_num : 200'
 - id: doris.value_already_present
   contains: ['value already present: ']
   pattern: 'value already present: -?\d{10,}'
@@ -3430,12 +4060,16 @@ statements:
     catalog was slow to list its files. The limit of time is `nereids_timeout_second`. With a Hive catalog, check
     whether DNS is slow on the FE. If it occurs only after an idle period, set `hive.metastore.client.socket.lifetime`
     below a firewall's limit for idle connections.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Nereids cost too much time ( > 30s )'
 - id: doris.command_may_succeed
   contains: [the command may be succeed]
   meaning: The master has done a statement, and the FE that was queried has not caught up with it in time.
   advice: >-
     See on the master whether it took effect before you send it again. Then find why this FE is behind: DORIS_FE_LAG,
     its fe.gc.log, and the disk of its `meta_dir`.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = Execute timeout, the command may be succeed, you''d better retry'
 - id: doris.query_timeout
   contains: [Query timeout, query timeout, query is timeout, Execute timeout]
   pattern: '(?:detailMessage = |\]|: )(?:[Qq]uery (?:is )?timeout|Execute timeout(?!, the command))'
@@ -3443,6 +4077,8 @@ statements:
   advice: >-
     If all queries are slow, see DORIS_COMPACTION, and the CPU and disks of the BEs. If it is this one, its profile
     (`enable_profile`) shows where the time goes. The limits are `query_timeout` and `insert_timeout`.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = query timeout'
 - id: doris.arithmetic_overflow
   contains: [Arithmetic overflow]
   meaning: A number does not fit the type of its result.
@@ -3462,6 +4098,9 @@ statements:
   advice: >-
     No setting of a session helps. Lower `vertical_compaction_max_segment_size` in be.conf. The table's property
     `disable_auto_compaction` ends the retries, but versions then pile up until loads fail: pause these too.
+  source: https://github.com/apache/doris/issues/66298
+  examples:
+  - 'W20260730 10:01:02.727793  8210 tablet.cpp:1850] failed to do cumulative compaction, tablet=11046 : [E-3113][E-3113] string column length is too large: total_length=4297700928'
 - id: doris.3113
   contains: [string column length is too large, E-3113]
   meaning: A column of one block has more text than a BE can hold.
@@ -3490,6 +4129,9 @@ statements:
     `iostat -x` on that BE whether it works. If it is idle, take a `pstack`, and restart it once `bdops doris can-stop`
     allows it. If it comes back under little load, it may be a bug, as in 2.1.5: use the last patch release of your
     version.
+  source: https://github.com/apache/doris/issues/5499
+  examples:
+  - 'ROUTINE LOAD failed,error code: TOO_MANY_TASKS'
 - id: doris.failed_send_brpc_batch
   contains: [failed to send brpc batch]
   pattern: tablet_(?:sink|writer)[^\n]{0,40}failed to send brpc batch[^\n]{0,100}\[E1008\]
@@ -3497,6 +4139,9 @@ statements:
   advice: >-
     The BE at the line's end is most likely busy with writes: run fewer loads at once, and send this one again with the
     same label. Look at its disks, memory and compaction (`bdops doris check`), and at the load's `timeout`.
+  source: https://github.com/apache/doris/issues/26587
+  examples:
+  - W1105 02:36:40.112347 5350 vtablet_sink.h:172] failed to send brpc batch, error=RPC call is timed out, error_text=[E1008]Reached timeout=20000ms @192.0.2.1:8060
 - id: doris.unavailable_io
   contains: ['UNAVAILABLE: io exception']
   pattern: '^(?![^\n]*(?:meta.?service|rowset meta|:5000\b))[^\n]*?UNAVAILABLE: io exception'
@@ -3521,6 +4166,8 @@ statements:
     `brpc_port` (8060). If it happens with any BE, look for pauses in fe.gc.log, and for too many queries at once: their
     fragments then wait for a thread of each BE (`fragment_pool_thread_num_max` in old releases). Run fewer, or with
     less parallelism.
+  examples:
+  - timeout when waiting for send fragment rpc, query timeout:900
 - id: doris.make_snapshot_failed
   contains: [make snapshot failed]
   pattern: make snapshot failed[^\n]{0,80}failed to get tablet
@@ -3538,6 +4185,8 @@ statements:
     (DORIS_DISK), or this FE is behind (DORIS_FE_LAG). {REPLICAS}. If they are all healthy and only a query with joins
     sometimes fails, its plan may send the scan to a BE without a replica, as in 0.14 and 0.15: try `SET
     disable_colocate_plan = true`.
+  examples:
+  - 'errCode = 2, detailMessage = failed to get tablet: 22'
 - id: doris.exec_version
   contains: [be_exec_version, Invalid method name]
   pattern: Received be_exec_version is not|Wrong be_exec_version|Invalid method name
@@ -3553,6 +4202,9 @@ statements:
     During an election or a start this is normal. Check whether `bdops doris status` shows another master than the error
     names. If the error stays, the FE that your client asked is mistaken: restart that one, after `bdops doris
     can-stop`. Otherwise, look for pauses in the fe.gc.log of the FE in the error, which may have stalled.
+  source: https://github.com/apache/doris/issues/67297
+  examples:
+  - The statement has been forwarded to master FE(fe1) and failed to execute because Master FE is not ready
 - id: doris.failed_get_master_client
   contains: [Failed to get master client, Node catalog is not ready, orward to master FE]
   pattern: Failed to get master client|Node catalog is not ready|orward to master FE[^\n]{0,80}failed
@@ -3567,6 +4219,8 @@ statements:
     Check whether the FE answers (`bdops doris status`). Check whether root was given a password after the first start.
     The script may log in without one at each start. Give it the password, or skip that step if `SHOW BACKENDS` lists
     the BE. Do not empty the BE's data.
+  examples:
+  - '[Warn] [Entrypoint]: BE failed registered to FE!'
 - id: doris.using_password
   contains: ['using password: NO']
   pattern: '^(?![^\n]*(?:connect to jdbc|JDBC executor|JdbcClient|Jdbc\w*Executor|datasource))[^\n]*?Access denied for [^\n]*using password: NO'
@@ -3575,6 +4229,8 @@ statements:
     If that user was recently given a password, give it to all that log in from the address in the line: also a health
     check, or the start script of a container. Otherwise, `SHOW ALL GRANTS` shows whether there is such a user for that
     host.
+  examples:
+  - 'ERROR 1045 (28000): Access denied for user ''default_cluster:root@192.0.2.1'' (using password: NO)'
 - id: doris.jdbc_executor_sql_error
   contains: [JDBC executor sql has error]
   pattern: JDBC executor sql has error[^\n]{0,300}?(?:denied to user \S+ for routine|FUNCTION \S+ does not exist)
@@ -3590,6 +4246,8 @@ statements:
   advice: >-
     The line names it. Compare that with `SHOW GRANTS FOR user`, with the catalog and the host. After `JDBC executor`,
     it is the user in the catalog's own database.
+  examples:
+  - 'ERROR 1044 (42000): errCode = 2, detailMessage = Access denied for user ''ana''@''%'' to database ''shop'''
 - id: doris.doris_does_not_let_root
   contains: [Access denied for]
   pattern: '^(?![^\n]*(?:connect to jdbc|JDBC executor|JdbcClient|Jdbc\w*Executor|datasource))[^\n]*?Access denied for user ''(?:default_cluster:)?root[''@][^\n]*using password: YES'
@@ -3599,6 +4257,8 @@ statements:
     password. `SHOW ALL GRANTS` shows its hosts. If the password is lost, run `bdops doris can-stop`, restart an FE with
     `skip_localhost_auth_check = true` in fe.conf, log in from 127.0.0.1, and `SET PASSWORD`. Then set it to false and
     restart: until then anybody on that host gets in.
+  examples:
+  - 'ERROR 1045 (28000): Access denied for user ''root@127.0.0.1'' (using password: YES)'
 - id: doris.default_cluster
   contains: ['default_cluster:default_cluster@']
   meaning: A load's login has lost the name of its user.
@@ -3614,6 +4274,8 @@ statements:
     A user is a name and a host: `SHOW ALL GRANTS` shows which there are, and the most exact host counts. Behind a proxy
     Doris sees the proxy's address. Too many wrong passwords may lock an account. Most often the password is wrong.
     `ALTER USER name ACCOUNT_UNLOCK` ends a lock.
+  examples:
+  - 'Access denied for user ''ana@192.0.2.1'' (using password: YES)'
 - id: doris.plugin_mysql_native_password_cannot_loaded
   contains: [plugin 'mysql_native_password' cannot be loaded]
   meaning: A client of MySQL 9 lacks the way to log in that Doris asks for.
@@ -3624,12 +4286,16 @@ statements:
   advice: >-
     Start `mysql` with `--enable-cleartext-plugin`; other clients have an option like it. Without TLS the password then
     crosses the network in clear.
+  examples:
+  - 'ERROR 2059 (HY000): Authentication plugin ''mysql_clear_password'' cannot be loaded: plugin not enabled'
 - id: doris.ssl_connection_error_protocol_version
   contains: ['SSL connection error: protocol version mismatch', 'SSL connection error:protocol version mismatch']
   meaning: A client and the FE do not agree on a version of TLS.
   advice: >-
     Use a newer client or driver. Or turn TLS off, in the client or with `enable_ssl` in fe.conf: the data then cross
     the network in clear.
+  examples:
+  - 'ERROR 2026 (HY000): SSL connection error: protocol version mismatch'
 - id: doris.switch_ssl_mode
   contains: [switch to ssl mode]
   pattern: (\(\S+\|\d+\)) \S+ switch to ssl mode[^\n]*\n[^\n]*?\1 \S+ connect processor exception
@@ -3648,15 +4314,21 @@ statements:
   advice: >-
     Turn that off in the driver: `useServerPrepStmts=false` for JDBC, `interpolateParams=true` for Go. For Tableau,
     Doris's manual advises MySQL's driver 5.1.
+  examples:
+  - Unsupported command(COM_STMT_PREPARE)
 - id: doris.utf8mb3_not_supported
   contains: ['''utf8mb3'' is not supported by']
   meaning: The MySQL driver of Power BI does not know a character set that Doris names.
   advice: Upgrade the driver to 8.0.32.
+  examples:
+  - Character set 'utf8mb3' is not supported by .Net Framework.
 - id: doris.given_key_not_present_dictionary
   contains: [given key was not present in the dictionary]
   pattern: data from the provider[^\n]{0,20}given key was not present
   meaning: Power BI misses a collation that this release of Doris does not list.
   advice: If `SHOW COLLATION` lacks the id 33, upgrade Doris to 2.1.5 or newer.
+  examples:
+  - 'An error happened while reading data from the provider: ''The given key was not present in the dictionary.'''
 - id: doris.reading_authorization_packet
   contains: [reading authorization packet]
   meaning: A client was greeted, and then got no answer to its login.
@@ -3701,6 +4373,9 @@ statements:
     (DORIS_RESTARTED), and `query_timeout`; a proxy must wait longer than that (`proxy_timeout` of nginx). In a JDBC
     catalog it is the other database. If the FE runs, and still no connection is made, see the firewall, and whether its
     container or service publishes that port.
+  source: https://github.com/apache/doris/issues/10752
+  examples:
+  - 'java.sql.SQLException: No operations allowed after statement closed.'
 - id: doris.fragment_mgr_cancel_worker_going
   contains: [FragmentMgr cancel worker going to cancel]
   meaning: A BE has cancelled a query or a load whose time was up.
@@ -3708,6 +4383,8 @@ statements:
     Its client may be told only `cancelled`. For a query raise `query_timeout`. For a load raise its `timeout`, or load
     less at once. If a stream load ends at the same time regardless of its header, old releases pass over that: raise
     `stream_load_default_timeout_second` on the FEs.
+  examples:
+  - I1114 12:41:32.4 83 fragment_mgr.cpp:516] FragmentMgr cancel worker going to cancel fragment b2-78
 
 maintenance:
 - id: doris.report_queue_size_exceeds_limit
@@ -3716,6 +4393,8 @@ maintenance:
   advice: >-
     Usual are too many tablets (DORIS_TABLET_COUNTS), pauses (fe.gc.log), or a lock that is held: `jstack` of the master
     shows where its report thread waits. A larger `report_queue_size` only takes more heap.
+  examples:
+  - 'WARN the report queue size exceeds the limit: 100. current: 101'
 - id: doris.out_date_report_version
   contains: [out of date report version]
   min_count: 20
@@ -3767,6 +4446,8 @@ maintenance:
     Doris tries again. If it is always one tablet, its source may lack them too: compare `Version` and
     `LstFailedVersion` of its replicas, and read be.WARNING of source and target. Stop none of their BEs. Pause the
     table's loads, and `ADMIN REPAIR TABLE name` puts it first.
+  examples:
+  - 'the clone replica''s version is stale. 8, task visible version: 14'
 - id: doris.because_timeout
   contains: ['. because: timeout']
   pattern: 'remove the tablet \d+\. because: timeout'
@@ -3776,6 +4457,8 @@ maintenance:
     Look for the tablet's id in be.INFO of the target. Check whether the copy begins. If not, try `be_port` (9060) and
     `webserver_port` (8040) of the source from there. If it is slow, see the tablet's size, `max_download_speed_kbps` in
     be.conf and `max_clone_task_timeout_sec` of the FE.
+  examples:
+  - "INFO (tablet scheduler|62) [TabletScheduler.removeTabletCtx():1425] remove the tablet 7. because: timeout\nINFO (tablet scheduler|62) [TabletScheduler.removeTabletCtx():1425] remove the tablet 7. because: timeout\nINFO (tablet scheduler|62) [TabletScheduler.removeTabletCtx():1425] remove the tablet 7. because: timeout"
 - id: doris.tablet_already_specified
   contains: [tablet is already on specified]
   min_count: 3
@@ -3785,6 +4468,8 @@ maintenance:
     check whether its reports arrive (DORIS_BE_DOWN), and compare the media in `SHOW PROC '/backends/ID'` with its
     `storage_root_path`. If both are right, look in the release notes of newer versions. For a disk that fills, see
     DORIS_DISK.
+  examples:
+  - 'WARN (pool-1|8) finish task reports bad. TFinishTaskRequest(backend:TBackend(host:192.0.2.1, be_port:9060, http_port:8040), task_type:STORAGE_MEDIUM_MIGRATE, error_msgs:[tablet is already on specified path: /ssd2])'
 - id: doris.available_storage_medium_type_count_less
   contains: [available storage medium type count is less than 1]
   min_count: 3
@@ -3792,12 +4477,16 @@ maintenance:
   advice: >-
     Compare `storage_medium` and the cooldown time of its partition (`SHOW PARTITIONS`) with `storage_root_path` in
     be.conf. A disk counts as HDD unless it is marked there, as by `medium:SSD`.
+  examples:
+  - WARN (pool-1|8) finish task reports bad. TFinishTaskRequest(backend:TBackend(host:192.0.2.1, be_port:9060, http_port:8040), task_type:STORAGE_MEDIUM_MIGRATE, error_msgs:[available storage medium type count is less than 1])
 - id: doris.reach_capacity_limit_path
   contains: [reach the capacity limit of path]
   min_count: 3
   meaning: A tablet cannot move to another disk of its BE, as that is too full.
   advice: >-
     The line names the disk and the tablet's size. Free disk space there (DORIS_DISK), or add a disk of that medium.
+  examples:
+  - WARN (pool-1|8) finish task reports bad. TFinishTaskRequest(backend:TBackend(host:192.0.2.1, be_port:9060, http_port:8040), task_type:STORAGE_MEDIUM_MIGRATE, error_msgs:[reach the capacity limit of path /ssd1, tablet_size=9])
 - id: doris.task_type_storage_medium_migrate
   contains: ['task_type:STORAGE_MEDIUM_MIGRATE', failed to migrate storage medium]
   pattern: reports bad[^\n]*task_type:STORAGE_MEDIUM_MIGRATE|failed to migrate storage medium
@@ -3821,6 +4510,9 @@ maintenance:
     The tablet keeps its rows, but its versions pile up (DORIS_COMPACTION). Old releases leave the files of each try
     behind, which fills the disk (DORIS_DISK): delete none by hand. If it fails on every replica, that is a bug in
     Doris: upgrade. If only one replica is affected, proceed as follows. {BAD_REPLICA}.
+  source: https://github.com/apache/doris/issues/4963
+  examples:
+  - row_num does not match between cumulative input and output! input_row_num=4, output_row_num=0
 - id: doris.fail_do
   contains: [fail to do, failed to do]
   pattern: fail(?:ed)? to do (?:base |cumulative |full )?compaction(?![^\n]*(?:-(?:808|2000|2008|2010|216)\b|NO_SUITABLE))
@@ -3830,6 +4522,9 @@ maintenance:
     The line has the tablet and the reason. Its versions pile up until loads fail (DORIS_COMPACTION). A full disk, or
     too little memory, does not make a replica bad. If all replicas fail, mark none, pause the loads, and see the
     release notes of newer versions. If only one replica is affected, proceed as follows. {BAD_REPLICA}.
+  source: https://github.com/apache/doris/issues/58523
+  examples:
+  - "W20251128 15:19:49.4 3 tablet.cpp:1858] failed to do cumulative compaction, tablet=7 : [INVALID_ARGUMENT]\nW20251128 15:19:49.4 3 tablet.cpp:1858] failed to do cumulative compaction, tablet=7 : [INVALID_ARGUMENT]\nW20251128 15:19:49.4 3 tablet.cpp:1858] failed to do cumulative compaction, tablet=7 : [INVALID_ARGUMENT]"
 - id: doris.failed_do_single_replica_compaction
   contains: [failed to do single replica compaction]
   pattern: failed to do single replica compaction(?![^\n]*(?:no matched version|CANCELLED))
@@ -3838,6 +4533,8 @@ maintenance:
   advice: >-
     Its versions pile up until loads fail (DORIS_COMPACTION). `SHOW TABLET id` names the table: turn its
     `enable_single_replica_compaction` off, and each replica compacts by itself.
+  examples:
+  - "W1130 12:14:24.8 39 tablet.cpp:1812] failed to do single replica compaction. res=[INTERNAL_ERROR]failed to get peer\nW1130 12:14:24.8 39 tablet.cpp:1812] failed to do single replica compaction. res=[INTERNAL_ERROR]failed to get peer\nW1130 12:14:24.8 39 tablet.cpp:1812] failed to do single replica compaction. res=[INTERNAL_ERROR]failed to get peer"
 - id: doris.fails_again_replay_group
   contains: [failed to replay wal]
   min_count: 3
@@ -3858,6 +4555,8 @@ maintenance:
   advice: >-
     That may follow a drop, and the FE continues. If it answers otherwise than the master for that table, it needs new
     metadata. Run `bdops doris can-stop` first: the master may need its vote. {ANEW}.
+  examples:
+  - "2024-09-11 20:04:00,001 WARN (replayer|105) [INCONSISTENT META] replay failed\norg.apache.doris.common.MetaNotFoundException: unknown table\n\tat org.apache.doris.persist.EditLog.loadJournal(EditLog.java:717)"
 - id: doris.begin_loading_tablet_meta
   contains: [begin loading tablet from meta]
   resolved_by: load tablet from meta finished
@@ -3865,6 +4564,8 @@ maintenance:
   advice: >-
     If its process is running, wait: it opens its ports only afterwards, and a restart begins again. With very many
     tablets that takes minutes, so give a liveness probe the time. If it is gone, read be.out and `dmesg -T`.
+  examples:
+  - I0107 20:26:00.8 35 data_dir.cpp:675] begin loading tablet from meta
 - id: doris.load_tablet_meta_finished
   contains: [load tablet from meta finished]
   pattern: 'load tablet from meta finished, loaded tablet: \d{6}'
@@ -3872,6 +4573,8 @@ maintenance:
   advice: >-
     The BE counts as dead until it has loaded all: allow for that in each restart. Give new partitions fewer buckets,
     drop old ones, or add disks and BEs.
+  examples:
+  - "I0107 20:26:00.8 35 data_dir.cpp:675] begin loading tablet from meta\nI0107 20:40:53.2 35 data_dir.cpp:714] load tablet from meta finished, loaded tablet: 225803, error tablet: 0"
 - id: doris.unknown_node_id
   contains: ['unknown node id, id=']
   meaning: A load was to write to a replica on a BE that it was not told of.
@@ -3880,6 +4583,8 @@ maintenance:
     tablet still lists a replica there. `bdops doris tablets --problems` shows whether Doris still clears those: load
     again afterwards. If it lasts, it is a bug in the FE, as in old releases. If the BE is listed, check whether it is
     alive.
+  examples:
+  - '{"Status": "Fail", "Message": "unknown node id, id=10009"}'
 
 harmless:
 - id: doris.status_success
@@ -3903,6 +4608,8 @@ harmless:
   advice: >-
     At even intervals it is the health check of a load balancer. That does no harm unless sockets pile up. If a real
     client fails, look at its timeout and its settings of TLS.
+  examples:
+  - "WARN (mysql-nio-pool-3|301) [AcceptListener.lambda$handleEvent$1():111] connect processor exception because\njava.io.IOException: Connection reset by peer"
 - id: doris.could_not_find_tablet_id
   contains: [could not find tablet id]
   pattern: could not find tablet id[^\n]*skip th
@@ -3916,10 +4623,14 @@ harmless:
   meaning: The FE has closed a connection that was idle.
   advice: >-
     No harm to Doris. If clients fail after a rest, let their pool renew its connections sooner than `wait_timeout`.
+  examples:
+  - '2025-01-01 10:00:00,000 WARN (main|1) [Env.run():100] kill wait timeout connection, remote: 192.0.2.1:53112, wait timeout: 28800'
 - id: doris.close_previously_opened_bdb_database_ignore
   contains: [close previously opened bdb database. ignore it]
   meaning: The FE could not close a handle of its journal, and opens a new one.
   advice: That does no harm. If the FE fails, the cause is in another line.
+  examples:
+  - 2024-12-07 09:32:37,370 ERROR (main|1) get exception when try to close previously opened bdb database. ignore it
 - id: doris.no_matched_version_fetch
   contains: [no matched version to fetch, 'need to fetch, no matched version']
   meaning: A replica found no compaction of another to fetch.
@@ -3937,6 +4648,9 @@ harmless:
   contains: [base compaction. res=-808]
   meaning: A tablet had nothing to compact.
   advice: No versions were fit for a merge, and old releases log that as a warning. It does no harm.
+  source: https://github.com/apache/doris/issues/4963
+  examples:
+  - failed to init base compaction. res=-808, table=7.1.4-3
 
 # Where the threads of a BE wait, in the output of `pstack`.
 thread_waits:
@@ -3976,6 +4690,8 @@ generic:
   advice: >-
     If it comes at each round, repairs may stall too: drop no BE meanwhile. `disable_balance` keeps the master out of
     that code, until `tablet_rebalancer_type` in fe.conf is `BeLoad` again, which takes a restart. {NEWER}.
+  examples:
+  - "java.lang.IllegalStateException: fromBe has no replica in the map, can't move\n\tat org.apache.doris.clone.TwoDimensionalGreedyRebalanceAlgo.moveOneReplica(Algo.java:322)"
 # The exceptions are marks, so that their lines are kept for this message and the next two.
 - id: doris.doris_clone
   contains:
@@ -3989,6 +4705,8 @@ generic:
   advice: >-
     If it comes at each round, repairs, moves and decommissions may stall: drop no BE meanwhile. A restart of the master
     may end it: copy `meta_dir`, and run `bdops doris can-stop` first. {NEWER}.
+  examples:
+  - "2021-03-02 11:07:50,050 ERROR (worker|32) [Daemon.run():118] daemon thread got exception. name: worker\njava.lang.IllegalStateException: 10023\n\tat org.apache.doris.clone.TabletSchedCtx.run(Some.java:700)"
 - id: doris.detail_message_cannot_invoke
   contains: [detailMessage = Cannot invoke "]
   meaning: The FE ran into an internal error on a statement.
@@ -4000,6 +4718,8 @@ generic:
   advice: >-
     `SHOW TRANSACTION WHERE label = 'name'` shows whether its rows are in: do not load them again before you know. If
     its table or partition was dropped or changed meanwhile, keep such changes and loads apart. {NEWER}.
+  examples:
+  - "java.lang.NullPointerException\n\tat org.apache.doris.transaction.TransactionState.replay(T.java:7)"
 - id: doris.doris_alter
   contains: [org.apache.doris.alter., org.apache.doris.backup.]
   pattern: '{OWN_FAULT}{THROWN_IN}(?:alter|backup)\.'
@@ -4007,6 +4727,8 @@ generic:
   advice: >-
     If it comes at each round, that job never ends, and may hold up others (DORIS_JOBS): cancel it. A restore that is no
     longer PENDING may then leave the table that it overwrites damaged. {NEWER}.
+  examples:
+  - "2021-03-02 11:07:50,050 ERROR (worker|32) [Daemon.run():118] daemon thread got exception. name: worker\njava.lang.IllegalStateException: 10023\n\tat org.apache.doris.alter.RollupJobV2.run(Some.java:700)"
 - id: doris.daemon_thread_got_name_dynamic_partition
   contains: ['daemon thread got exception. name: DynamicPartitionScheduler']
   meaning: A round of the master's dynamic partitions broke off.
@@ -4021,6 +4743,8 @@ generic:
   advice: >-
     The stack names the work. Once does no harm. If it comes at each round, that work is not done: look for the table or
     job that the lines before name, and pause or cancel its work. {NEWER}.
+  examples:
+  - "2021-03-02 11:07:50,050 ERROR (worker|32) [Daemon.run():118] daemon thread got exception. name: worker\njava.lang.IllegalStateException: 10023"
 # The others of these numbers say that a query does without the index.
 - id: doris.lucene_error
   contains: [E-60, CLuceneError]
@@ -4029,6 +4753,8 @@ generic:
   advice: >-
     If the query works with `SET enable_inverted_index_query = false`, drop the index, and make and `BUILD` it again.
     Otherwise, look for the tablet in be.WARNING of that BE.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = [E-6002]odd'
 - id: doris.meta_service_failed
   contains: [from meta service failed]
   meaning: The FE gets no answer from the meta service.
@@ -4070,6 +4796,8 @@ generic:
     load's id or the tablet's: the others only follow from it. If it has no such line, check whether it restarted
     (DORIS_RESTARTED). If it says `err=false`, a bug has lost the code. In one report that was -238, too many segments:
     try smaller loads.
+  examples:
+  - tablet writer write failed, tablet_id=2, txn_id=3, err=-9
 - id: doris.already_stopped_skip_waiting_close
   contains: ['already stopped, skip waiting for close', 'already stopped, can''t add']
   is_wrapper: true
@@ -4078,6 +4806,8 @@ generic:
     Look for its label in be.INFO of the BE that took it, and then for the load's id: the first error there is the
     cause, and may name another BE. If it failed only once, send it again, with the same label. Otherwise, see `bdops
     doris tablets --problems`.
+  examples:
+  - "    \"Status\": \"Fail\",\n    \"Message\": \"already stopped, can't add_row. cancelled/eos: : 1/0\","
 # Without those of a healthy BE: nothing to compact, a lock that is taken, a key or task that is not or already there.
 - id: doris.storage_error
   contains: ['[E-']
@@ -4088,6 +4818,8 @@ generic:
     Look for the tablet's id in be.WARNING of the BE that the line names: the first error there is the cause.
     {REPLICAS}. If one replica alone fails, it is that BE or its disk. If all do, it is the statement, the data or the
     release.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = (be1)[CANCELLED][E-3110]odd'
 # Without the same harmless ones, and a version that is there already.
 - id: doris.error_code
   contains: [res=-, res = -, err=-, error_code=-]
@@ -4098,6 +4830,8 @@ generic:
     `olap_define.h` of that release names the number. The first error of that thread or tablet in be.WARNING has the
     cause. If one replica alone fails, it is that BE or its disk. If all do, it may be a bug in Doris: save that log,
     and upgrade. {REPLICAS}.
+  examples:
+  - "W0301 10:00:00.1 7 olap_scanner.cpp:1] fail to init reader.[res=-109]\nW0301 10:00:00.1 7 olap_scanner.cpp:1] fail to init reader.[res=-109]\nW0301 10:00:00.1 7 olap_scanner.cpp:1] fail to init reader.[res=-109]"
 - id: doris.finish_task_reports_bad
   contains: [finish task reports bad]
   min_count: 20
@@ -4106,6 +4840,8 @@ generic:
   advice: >-
     The line has the BE, the kind of task and its `signature`: look for that number in be.WARNING there. Doris sends
     most tasks again, and `SHOW PROC '/tasks'` shows whether they pile up.
+  examples:
+  - WARN (pool-1|8) finish task reports bad. TFinishTaskRequest(backend:TBackend(host:192.0.2.1, be_port:9060, http_port:8040), task_type:CHECK_CONSISTENCY, odd)
 - id: doris.no_class_def_found_error
   contains: [NoClassDefFoundError, ClassNotFoundException, NoSuchMethodError, NoSuchFieldError, java.lang.VerifyError]
   min_count: 2
@@ -4122,6 +4858,8 @@ generic:
     lines in the release notes of newer versions. Until then try a statement in another form, or do a job's work by
     hand. If the same statement works on another FE, only this one's memory is wrong: send clients to the others, run
     `bdops doris can-stop`, and restart it.
+  examples:
+  - 'ERROR 1105 (HY000): Unexpected exception: null'
 - id: doris.internal_error
   contains:
   - )[INTERNAL_ERROR]
@@ -4137,6 +4875,8 @@ generic:
   advice: >-
     Find the first error and its stack in that BE's be.WARNING, by the query's id. If it is always that BE, look at its
     host. If it is always this statement, at its data, and at the release notes of newer versions.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = (192.0.2.1)[INTERNAL_ERROR]odd'
 - id: doris.forward_master
   contains: [ForwardToMasterException]
   meaning: An FE passed a statement to the master, and got no answer.
@@ -4214,12 +4954,16 @@ generic:
   advice: >-
     None of its rows are in. `SHOW LOAD` has its id and a `URL` for bad rows. Look for its label in the master's fe.log,
     which lists, plans and commits it. If the error names a BE, that one failed to read or write: see its be.WARNING.
+  examples:
+  - type:ETL_RUN_FAIL; msg:errCode = 2, detailMessage = odd
 - id: doris.error_reason_code
   contains: ['ErrorReason{code=', '[COMMON_ERROR, msg']
   min_count: 20
   is_wrapper: true
   meaning: A routine load, a backup or a restore failed.
   advice: Look for the job's id in the master's fe.log. If the error names a BE, read its be.WARNING at that time.
+  examples:
+  - 'Status: [COMMON_ERROR, msg: failed to rename a to b, broker: b1]'
 - id: doris.number_filtered_rows
   contains: [NumberFilteredRows"]
   pattern: 'NumberFilteredRows": ?[1-9]'
@@ -4245,6 +4989,8 @@ generic:
     After a timeout or a lost call to the FE its rows may be in: send it again only with the same label. `ErrorURL` in
     the answer, if it has one, lists bad rows. Otherwise, look for its label in be.INFO of the BE that took it, and in
     the master's fe.log.
+  examples:
+  - "    \"Status\": \"Fail\",\n    \"Message\": \"some new words\","
 - id: doris.user_abort
   contains: [User Abort]
   meaning: A client has aborted the transaction of this load.
@@ -4260,6 +5006,8 @@ generic:
   advice: >-
     Doris's own answer is further up in the job's log, with `Message` and `ErrorURL`. Otherwise, look for the load's
     label in be.INFO of the BEs.
+  examples:
+  - 'DorisRuntimeException: stream load error: odd'
 - id: doris.err_code
   contains:
   - '): errCode = '
@@ -4276,6 +5024,8 @@ generic:
   advice: >-
     If it speaks of the statement's own words or types, compare these with the manual of your release. Otherwise,
     fe.warn.log of the FE that was queried has the stack, and fe.audit.log the query's id for the logs of the BEs.
+  examples:
+  - 'ERROR 1105 (HY000): errCode = 2, detailMessage = odd'
 
 # The sections below attribute errors that no rule matches. See bdops/logs/subsystems.py.
 subsystem_table:

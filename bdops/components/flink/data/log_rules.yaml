@@ -1,146 +1,176 @@
-# The messages of Flink's logs that bdops knows. `readings/log_texts.py` says how they are written.
+# Log rules for Flink. bdops/logs/rules.py describes the format.
 
-# Why a process ends, the surest first.
+# Why a process exits, most certain first.
 fatal:
 - include: jvm.heap_too_small
+  examples:
+  - Too small initial heap
 - include: jvm.cgroups_unreadable
-- id: flink.application_id_missing_recovered_job_result
+- id: flink.job_result_without_application_id
   contains: [Application ID is missing in the recovered job result]
-  meaning: The result of a job that failed before it ran ends each new leader (Flink 2.3.0).
+  meaning: The result of a job that failed before running crashes each new leader (Flink 2.3.0).
   advice: >-
-    In `job-result-store/CLUSTER_ID` below `high-availability.storageDir`, delete each `*_DIRTY.json` that has no
-    application id. Then start it: the other jobs come back with their state.
-- id: flink.could_not_retrieve_submitted_job_graph
+    In `job-result-store/CLUSTER_ID` under `high-availability.storageDir`, delete each `*_DIRTY.json` that has no
+    application ID. Then start the JobManager: the other jobs recover with their state.
+- id: flink.ha_job_graph_unreadable
   contains:
   - Could not retrieve submitted JobGraph from state handle
   - Could not retrieve submitted ExecutionPlan from state
-  meaning: It cannot read a job in its HA.
+  meaning: The JobManager cannot read a job from HA storage.
   advice: >-
-    Was Flink upgraded with jobs in its HA? Then start the old version, and move them by savepoints. Else see that
-    `high-availability.storageDir` is there, and the same on all JobManagers. If the files are lost for good, note the
-    newest `chk-*` of each job, stop all its JobManagers, and delete the cluster's znode in ZooKeeper: only that of its
-    `high-availability.cluster-id`, as other clusters share /flink. Start them, then each job with `bdops flink job
-    start --from PATH`.
-- id: flink.state_handle_under
+    If Flink was upgraded with jobs in HA storage, start the old version and migrate them with savepoints. Otherwise
+    check that `high-availability.storageDir` exists and is the same on all JobManagers. If the files are permanently
+    lost, note each job's newest `chk-*`, stop all JobManagers, and delete the cluster's znode in ZooKeeper. Delete only
+    the znode of its `high-availability.cluster-id`, because other clusters share /flink. Start the JobManagers, then
+    start each job with `bdops flink job start --from PATH`.
+- id: flink.ha_checkpoint_unreadable
   contains: [from state handle under]
   pattern: Could not retrieve checkpoint \d+ from state handle under
-  meaning: A checkpoint that its HA names cannot be read.
+  meaning: A checkpoint listed in HA storage cannot be read.
   advice: >-
-    Is `high-availability.storageDir` there and readable, and was Flink upgraded with jobs in its HA? Then start the old
-    version. If the file is lost, note the newest `chk-*` of each job before you clear its HA, and start the jobs from
-    these.
-- id: flink.could_not_retrieve_job_results_globally
+    Check that `high-availability.storageDir` exists and is readable. If Flink was upgraded with jobs in HA storage,
+    start the old version. If the file is lost, note each job's newest `chk-*` before clearing the HA data, and start
+    the jobs from those.
+  examples:
+  - "2026-03-01 12:00:00,000 ERROR ClusterEntrypoint [] - Fatal error occurred in the cluster entrypoint.\nCaused by: FlinkException: Could not retrieve checkpoint 7 from state handle under /07."
+- id: flink.ha_job_results_unreadable
   contains: [Could not retrieve JobResults of globally-terminated jobs]
-  meaning: It cannot read the results of ended jobs in its HA.
+  meaning: The JobManager cannot read the results of finished jobs from HA storage.
   advice: >-
-    Look into `job-result-store` below `high-availability.storageDir`: the folder must be there and readable. Move an
-    empty or damaged `*_DIRTY.json` away: that job may then run again. Start it.
+    `job-result-store` under `high-availability.storageDir` must exist and be readable. Move any empty or corrupt
+    `*_DIRTY.json` aside; that job may then run again. Then start the JobManager.
 - include: jvm.invalid_option
   also_contains:
   - 'Unrecognized option: --add-'
   - Multiple garbage collectors selected
   - Conflicting collector combinations
   advice: >-
-    Look at `env.java.opts.*` in its configuration, and at the Java that starts it: Java 8 has no `--add-opens`, newer
-    ones no CMS. Mend that, and start it.
-- id: flink.cannot_get_resource
+    Check `env.java.opts.*` against the Java version: Java 8 has no `--add-opens`, and newer versions have no CMS. Fix
+    that, then start the server.
+- id: flink.kubernetes_access_denied
   contains: [cannot get resource, cannot list resource, cannot watch resource, cannot create resource]
   pattern: User "[^"\n]*" cannot (?:get|list|watch|create) resource "(?:pods|configmaps|deployments)"
-  meaning: Kubernetes denies it a right.
+  meaning: Kubernetes denies Flink a permission.
   advice: >-
     The line names the account and the resource. Give `kubernetes.service-account` a role for pods, configmaps and
-    deployments in that namespace, and start it.
+    deployments in that namespace, then start the server.
 - include: os.port_in_use
   also_contains: [Could not start rest endpoint on any port, Could not start actor system on any port]
 - include: jvm.metaspace_full
   advice: &metaspace_full >-
-    Some jobs leave classes behind at each start. Start the server anew. Put JDBC drivers into Flink's `lib`, and raise
+    Some jobs leak classes at each start. Restart the server. Put JDBC drivers in Flink's `lib`, and raise
     `taskmanager.memory.jvm-metaspace.size` (or `jobmanager.`).
+  source: https://github.com/DTStack/chunjun/issues/215
+  examples:
+  - "ERROR Fatal error occurred while executing the TaskManager.\njava.lang.OutOfMemoryError: Metaspace."
 - include: jvm.out_of_memory
   advice: &out_of_memory >-
-    Raise `taskmanager.memory.process.size`, or `jobmanager.` if the error is of no task. Keep a large state in RocksDB,
-    not on the heap. If it comes back, `jmap -histo PID` shows what grows: state, or a client's buffers.
-- id: flink.out_memory_error_direct_buffer
+    Raise `taskmanager.memory.process.size`, or the `jobmanager.` setting if the error is not from a task. Keep large
+    state in RocksDB, not on the heap. If it recurs, `jmap -histo PID` shows what grows: state or a client's buffers.
+- id: flink.direct_memory_full
   contains: ['OutOfMemoryError: Direct buffer memory', bytes of direct buffer memory]
-  meaning: It has no direct memory left.
+  meaning: Direct memory is exhausted.
   advice: >-
-    Raise `taskmanager.memory.task.off-heap.size` (or `jobmanager.memory.off-heap.size`), and start the server anew. If
-    it only comes later then, a connector leaks buffers.
-- id: flink.could_not_register_resource_manager_within
+    Raise `taskmanager.memory.task.off-heap.size` (or `jobmanager.memory.off-heap.size`) and restart the server. If that
+    only delays the error, a connector is leaking buffers.
+- id: flink.registration_timed_out
   contains: [Could not register at the ResourceManager within the specified maximum registration duration]
-  meaning: It found no JobManager that leads, and gave up.
+  meaning: The TaskManager found no leading JobManager and gave up.
   advice: >-
-    See that one leads (`bdops flink status`), then start it. If one did: `jobmanager.bind-host` and
-    `jobmanager.rpc.address` must not be localhost. `taskmanager.registration.timeout` is its patience.
-- id: flink.task_did_not_exit_gracefully_within
+    Check that there is a leader (`bdops flink status`), then start the TaskManager. If there was one,
+    `jobmanager.bind-host` and `jobmanager.rpc.address` must not be localhost. `taskmanager.registration.timeout` sets
+    how long it waits.
+- id: flink.task_cancellation_stuck
   contains: [Task did not exit gracefully within]
-  meaning: A task did not end when it was told to, so it ended itself.
+  meaning: The TaskManager shut down because a task could not be cancelled.
   advice: >-
-    Start it; if its process is still there, end that first. The lines above show where the task hung: mostly in a call
-    to a sink or source that has no timeout.
-- id: flink.either_required_fine_grained_memory
+    Stop the process if it still exists, then start it. The preceding lines show where the task hung: usually in a sink
+    or source call without a timeout.
+  source: https://github.com/apache/flink-cdc/issues/1603
+  examples:
+  - "ERROR Fatal error occurred while executing the TaskManager. Shutting it down...\norg.apache.flink.util.FlinkRuntimeException: Task did not exit gracefully within 180 + seconds."
+- id: flink.memory_size_unset
   contains: [Either required fine-grained memory]
-  meaning: It is not told how much memory to take.
+  meaning: No memory size is configured.
   advice: >-
-    Set `taskmanager.memory.process.size` (or `jobmanager.`): it has no default. If config.yaml has it, this process
-    reads another folder: look at FLINK_CONF_DIR.
+    Set `taskmanager.memory.process.size` (or `jobmanager.`), which has no default. If config.yaml already has it, this
+    process reads another directory: check FLINK_CONF_DIR.
+  source: https://github.com/harbby/sylph/issues/161
+  examples:
+  - 'Exception in thread "main" org.apache.flink.configuration.IllegalConfigurationException: Either required fine-grained memory (jobmanager.memory.heap.size), or'
 - id: flink.memory_configuration_failed
   contains: [memory configuration failed, Sum of configured, 'IllegalConfigurationException: ']
   pattern:
   - 'memory configuration failed(?!: Cannot read)|Sum of configured'
   - 'IllegalConfigurationException: [^\n]{0,60}(?:Total (?:Flink|Process) Memory|JVM (?:Overhead|Heap)|Network Memory)'
-  meaning: Its memory settings do not fit together.
+  meaning: The memory settings are inconsistent.
   advice: >-
-    Set only `taskmanager.memory.process.size` (or `jobmanager.`), and let Flink work out the parts. If it is the only
-    one, raise it: metaspace and the JVM's overhead take 448 MB of it before Flink gets any.
-- id: flink.found_duplicate_key
+    Set only `taskmanager.memory.process.size` (or `jobmanager.`) and let Flink derive the rest. If it is already the
+    only one, raise it: metaspace and JVM overhead take the first 448 MB.
+  source: https://github.com/DataLinkDC/dinky/issues/844
+  examples:
+  - 'IllegalConfigurationException: Sum of configured Framework Heap exceed configured Total Flink Memory'
+- id: flink.duplicate_config_key
   contains: [found duplicate key]
-  meaning: A key is twice in its configuration.
+  meaning: A configuration key appears twice.
   advice: >-
-    config.yaml may have each key once, unlike flink-conf.yaml. Take one out. Does a script add FLINK_PROPERTIES to the
-    same file at each start?
-- id: flink.could_not_get_jvm_parameters_dynamic
+    Unlike flink-conf.yaml, config.yaml allows each key only once. Remove one. Check whether a script appends
+    FLINK_PROPERTIES to the same file at every start.
+  source: https://github.com/bitnami/containers/issues/67010
+  examples:
+  - "[ERROR] The execution result is empty.\nfound duplicate key blob.server.port"
+- id: flink.start_script_config_error
   contains:
   - Could not get JVM parameters and dynamic configurations properly
   - Failed to parse YAML configuration
   - The execution result is empty
   - Raw output from BashJavaUtils
-  meaning: Its start script could not read its configuration.
-  advice: The lines below that one say why. Mend config.yaml or the Java that it is started with, and start it.
+  meaning: The start script could not read the configuration.
+  advice: The following lines give the reason. Fix config.yaml or the Java installation, then start the server.
+  examples:
+  - '[ERROR] The execution result is empty.'
 - include: os.disk_full
   advice: &disk_full >-
-    Make room in `io.tmp.dirs`, which is /tmp by default, in `state.backend.rocksdb.localdir`, or where the line says.
-    Delete nothing in the folders of checkpoints or of HA: jobs may need their oldest files. A server that runs needs
-    its local files too. Then start what has ended.
+    Free space in `io.tmp.dirs` (/tmp by default), `state.backend.rocksdb.localdir` or the path in the line. Do not
+    delete anything in checkpoint or HA directories: jobs may need their oldest files. A running server needs its local
+    files too. Then start any server that exited.
 - include: jvm.thread_limit
   advice: &thread_limit >-
-    Raise `TasksMax` and `LimitNPROC` of its service, and start it anew. If its threads grow with each restart of a job,
+    Raise `TasksMax` and `LimitNPROC` of the service and restart it. If the thread count grows with each job restart,
     that job does not close its clients.
+  examples:
+  - 'java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory or process/resource limits reached'
 - include: os.system_file_limit
 - include: os.too_many_open_files
 - include: os.killed
   contains: [status=9/KILL, oom-kill]
   pattern: ''
   advice: >-
-    `dmesg -T` on the host tells whether it was the kernel. RocksDB uses more than it is given: raise
-    `taskmanager.memory.jvm-overhead.fraction` and `.max`. Start it.
-- id: flink.could_not_find_file_system_implementation
+    `dmesg -T` on the host shows whether the kernel killed it. RocksDB exceeds its memory budget: raise
+    `taskmanager.memory.jvm-overhead.fraction` and `.max`. Then start the server.
+  examples:
+  - 'tm.service: Main process exited, code=killed, status=9/KILL'
+- id: flink.file_system_missing
   contains:
   - Could not find a file system implementation for scheme
   - 'Exception: Hadoop is not in the classpath'
   - abstraction does not support scheme
-  meaning: It has no file system for the scheme of a path.
+  meaning: Flink has no file system for a path's scheme.
   advice: >-
-    On all servers: for s3, gs and the like copy the jar from `opt` into a folder of its own below `plugins`; for hdfs
-    set HADOOP_CLASSPATH. Then start them anew. A restart stops the other jobs too, and without HA they do not come
-    back: ask `bdops flink can-stop` first.
-- id: flink.fatal_error_detected_runtime
+    On all servers: for s3, gs and similar, copy the jar from `opt` into its own directory under `plugins`; for hdfs,
+    set HADOOP_CLASSPATH. Then restart them. A restart also stops the other jobs, and without HA they do not come back:
+    run `bdops flink can-stop` first.
+  examples:
+  - Could not find a file system implementation for scheme 's3'.
+- id: flink.jvm_crashed
   contains: [A fatal error has been detected by the Java Runtime]
   crash_frame: '{JAVA_FRAME}'
-  meaning: Java itself crashed.
+  meaning: The JVM crashed.
   advice: >-
-    `Problematic frame` in the file hs_err_pid*.log names the library. For `librocksdbjni` look at errors right before:
-    a job may use its state from another thread, or after its end. Start it.
+    `Problematic frame` in hs_err_pid*.log names the library. For `librocksdbjni`, read the errors just before: a job
+    may be using its state from another thread or after closing. Then start the server.
+  examples:
+  - '# A fatal error has been detected by the Java Runtime Environment:'
 - id: flink.unexplained_exit
   contains:
   - Could not start cluster entrypoint
@@ -150,112 +180,128 @@ fatal:
   pattern:
   - (?:Could not start cluster entrypoint|Fatal error occurred|Terminating TaskManagerRunner with exit code [1-9]|produced an uncaught exception\. Stopping){DEEPEST}
   is_catch_all: true
-  meaning: It ended with an error that bdops does not know.
+  meaning: The server exited with an error that bdops does not recognize.
   advice: >-
-    The line is the deepest cause. Read the first error since its start in its log, and ask what changed before: a
-    setting, a jar, Java, or rights. Mend that, and start it.
+    The line shows the root cause. Read the first error in the log since startup, and check what changed: a setting, a
+    jar, Java or permissions. Fix that, then start the server.
+  examples:
+  - "ERROR Could not start cluster entrypoint X.\nCaused by: java.lang.IllegalStateException: odd"
 - include: os.stopped
 
-# Why a TaskManager that runs is not registered.
+# Why a running TaskManager is not registered.
 not_serving:
-- id: flink.could_not_resolve_resource_manager_address
+- id: flink.jobmanager_unreachable
   contains: [Could not resolve ResourceManager address]
   pattern: TaskExecutor[^\n]*Could not resolve ResourceManager address
   resolved_by: Successful registration at resource manager
-  meaning: It does not reach the JobManager.
+  meaning: The TaskManager cannot reach the JobManager.
   advice: >-
-    Does a JobManager run at the address in the line? Else mend `jobmanager.rpc.address`. If so, set its
-    `jobmanager.bind-host` to an address that the others reach, and open that port.
+    If no JobManager runs at the address in the line, fix `jobmanager.rpc.address`. If one does, set its
+    `jobmanager.bind-host` to a reachable address and open that port.
 
 running:
 - include: os.conntrack_full
+  examples:
+  - '[Wed Feb 20 16:38:36 2019] nf_conntrack: table full, dropping packet'
 - include: jvm.full_gc
-- id: flink.connection_zookeeper_suspended
+  examples:
+  - "[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms"
+- id: flink.zookeeper_connection_lost
   contains: [Connection to ZooKeeper suspended, Connection to ZooKeeper lost]
-  meaning: It has lost its connection to ZooKeeper, and with it the lead.
+  meaning: The server lost its ZooKeeper connection, and with it the leadership.
   advice: >-
-    `bdops zk status`. With `high-availability.zookeeper.client.tolerate-suspended-connections: true` a short break, as
-    in a restart of ZooKeeper, does not restart all jobs.
+    Run `bdops zk status`. With `high-availability.zookeeper.client.tolerate-suspended-connections: true`, a short
+    outage such as a ZooKeeper restart does not restart all jobs.
 
-# What jobs fail of. These are also looked for in the errors that the JobManager tells.
+# Why jobs fail. These rules also apply to errors that the JobManager reports.
 jobs:
 - include: jvm.metaspace_full
   advice: *metaspace_full
 - include: jvm.out_of_memory
   advice: *out_of_memory
-- include: flink.out_memory_error_direct_buffer
+- include: flink.direct_memory_full
 - include: os.disk_full
   advice: *disk_full
 - include: jvm.thread_limit
   advice: *thread_limit
-- include: flink.could_not_find_file_system_implementation
+- include: flink.file_system_missing
 - include: os.system_file_limit
 - include: os.too_many_open_files
 - id: flink.connection_pool_shut_down
   contains: [Connection pool shut down, FileSystem is closed!]
-  meaning: A client that a job needs was closed, and stays so.
+  meaning: A client that a job needs was closed and stays closed.
   advice: >-
-    If restarts of the job do not help, its JVM keeps that client: restart the server that logs it. The error before the
-    first of these says what closed it: a full heap, a connector, or a second jar for the same store, such as paimon-s3
-    beside flink-s3-fs-hadoop.
-- id: flink.cannot_map_checkpoint_savepoint_state
+    If restarting the job does not help, the JVM has cached that client: restart the server that logs this. The error
+    before the first occurrence shows what closed it: a full heap, a connector, or a second jar for the same store, such
+    as paimon-s3 next to flink-s3-fs-hadoop.
+  source: https://github.com/DataSQRL/sqrl/issues/425
+  examples:
+  - 'Caused by: java.io.IOException: s3a://bucket: FileSystem is closed!'
+- id: flink.state_without_operator
   contains: [Cannot map checkpoint/savepoint state for operator]
-  meaning: A job cannot read its savepoint, as it has no operator for some of the state.
+  meaning: A job cannot restore its savepoint because some state has no matching operator.
   advice: >-
-    Give the operator the `uid` that it had. If that state is not needed any more: `bdops flink job start --drop-state`.
-- id: flink.which_contain_mixed_operator_finished_state
+    Give the operator its previous `uid`. If that state is no longer needed, use `bdops flink job start --drop-state`.
+  source: https://github.com/apache/streampark/issues/2172
+  examples:
+  - 'IllegalStateException: Cannot map checkpoint/savepoint state for operator e30c to the new program'
+- id: flink.finished_operators_changed
   contains: [which contain mixed operator finished state, Illegal JobGraph modification]
-  meaning: A job was changed around operators that had finished in the state that it starts from.
+  meaning: A job was changed around operators that had finished in the restored state.
   advice: >-
-    Start the job as it was, from the same state. To change it, keep new operators out of the chain of finished ones
-    (`disableChaining`), and put none before them.
+    Start the unchanged job from the same state. To change it, keep new operators out of the chain of finished ones
+    (`disableChaining`), and add none upstream of them.
+  examples:
+  - Illegal JobGraph modification. Cannot run a program with fully finished vertices
 - id: flink.failed_during_stopping
   contains: [failed during stopping]
-  meaning: A job failed while it stopped, after its savepoint was written.
+  meaning: A job failed while stopping, after its savepoint was written.
   advice: >-
-    The savepoint that is named is whole, and sinks may not have committed it. Start the job from that savepoint, not
-    from an older checkpoint: `bdops flink job start JOB --from PATH`.
-# The diagnostics may have lost their start, and end with the 143 of the process. YARN's own code tells why.
-- id: flink.exit_code_104
+    The named savepoint is complete, but sinks may not have committed it. Start the job from that savepoint, not from an
+    older checkpoint: `bdops flink job start JOB --from PATH`.
+# Truncated diagnostics may end with the process's exit code 143. YARN's own exit code gives the reason.
+- id: flink.yarn_physical_memory_exceeded
   contains: [memory limit, 'Exit code:-104.']
   pattern:
   - is running (?:\S+ )?beyond (?:the )?(?:physical|'PHYSICAL') memory limit
   - Exit code:-104\.(?![\s\S]{0,400}memory limit)
-  meaning: YARN killed a TaskManager for its memory.
+  meaning: YARN killed a TaskManager for exceeding its memory limit.
   advice: >-
-    It used more than `taskmanager.memory.process.size`, mostly in RocksDB or a native library. Raise
+    It used more than `taskmanager.memory.process.size`, usually in RocksDB or a native library. Raise
     `taskmanager.memory.jvm-overhead.fraction` and `.max`.
 - id: flink.oom_killed
   contains: [OOMKilled]
-  meaning: Kubernetes killed a TaskManager for its memory.
+  meaning: Kubernetes killed a TaskManager for exceeding its memory limit.
   advice: >-
-    It used more than its pod's limit, mostly in RocksDB or a native library: more heap does not help. Raise
+    It used more than its pod's limit, usually in RocksDB or a native library, so more heap does not help. Raise
     `taskmanager.memory.jvm-overhead.fraction` and `.max`.
-- id: flink.exit_code_103
+- id: flink.yarn_virtual_memory_exceeded
   contains: [memory limit, 'Exit code:-103.']
   pattern:
   - is running (?:\S+ )?beyond (?:the )?(?:virtual|'VIRTUAL') memory limit
   - Exit code:-103\.(?![\s\S]{0,400}memory limit)
-  meaning: YARN killed a container for its virtual memory.
+  meaning: YARN killed a container for exceeding its virtual memory limit.
   advice: >-
-    Java reserves much that it never uses. Set `yarn.nodemanager.vmem-check-enabled` to false on the NodeManagers, or
-    raise `yarn.nodemanager.vmem-pmem-ratio`.
-- id: flink.failed_because_threshold_number_nodemanager
+    Java reserves much virtual memory that it never uses. Set `yarn.nodemanager.vmem-check-enabled` to false on the
+    NodeManagers, or raise `yarn.nodemanager.vmem-pmem-ratio`.
+- id: flink.yarn_node_disks_failed
   contains: [is failed because threshold number of the nodemanager-local-directories]
-  meaning: YARN ended a TaskManager on a node whose disks are bad.
-  advice: '`bdops yarn nodes` shows what that node says of its folders. Make room there, or mend the disk.'
-- id: flink.exit_code_109
+  meaning: YARN stopped a TaskManager on a node with bad disks.
+  advice: '`bdops yarn nodes` shows that node''s health report. Free space there, or repair the disk.'
+  examples:
+  - Container c is failed because threshold number of the nodemanager-local-directories or
+- id: flink.container_logs_too_large
   contains: ['Exit code:-109.']
-  meaning: YARN killed a TaskManager for the size of its logs.
+  meaning: YARN killed a TaskManager because its logs were too large.
   advice: Let the job log less or roll its logs, or raise the limits of `yarn.nodemanager.container-log-monitor`.
 - id: flink.container_released_lost_node
   contains: [Container released on a *lost* node]
   meaning: A TaskManager's node has left YARN.
   advice: >-
-    `bdops yarn nodes` shows whether it is lost, drained or unhealthy: full disks do this too. With checkpoints and a
-    restart strategy a job outlives that.
-# Older versions tell why a slot was removed by the stack alone.
-- id: flink.heartbeat_task_manager_id
+    `bdops yarn nodes` shows whether it is lost, drained or unhealthy; full disks also cause this. A job with
+    checkpoints and a restart strategy survives it.
+# In older versions, only the stack trace shows why a slot was removed.
+- id: flink.taskmanager_heartbeat_timeout
   contains:
   - Heartbeat of TaskManager with id
   - The heartbeat of TaskManager with id
@@ -263,59 +309,71 @@ jobs:
   pattern:
   - (?:The h|H)eartbeat of TaskManager with id
   - The assigned slot \S+ was removed[^\n]*\n(?:[ \t]+at [^\n]*\n){0,20}?[ \t]+at \S*\.notifyHeartbeatTimeout
-  meaning: A TaskManager sent no heartbeat in time.
+  meaning: A TaskManager's heartbeat timed out.
   advice: >-
-    Look at its host and its log. Mostly it was killed for its memory, or stood still in garbage collection. If it still
-    runs, look at the network too. A higher `heartbeat.timeout` gets over short pauses.
-- id: flink.insufficient_number_network_buffers
+    Check its host and log. Usually it was killed for its memory use or paused in garbage collection. If it is still
+    running, also check the network. A higher `heartbeat.timeout` tolerates short pauses.
+  source: https://github.com/DTStack/chunjun/issues/1128
+  examples:
+  - 'TimeoutException: Heartbeat of TaskManager with id container_1_0003_01_000010(node3:37810) timed out.'
+- id: flink.too_few_network_buffers
   contains: [Insufficient number of network buffers, Timeout triggered when requesting exclusive buffers]
   meaning: A TaskManager has too few network buffers for its tasks.
   advice: >-
     Raise `taskmanager.memory.network.fraction`, `.min` and `.max` and restart the TaskManagers, or lower the job's
     parallelism.
+  source: https://github.com/tillrohrmann/cep-monitoring/issues/7
+  examples:
+  - 'java.io.IOException: Insufficient number of network buffers: required 8'
 - id: flink.invalid_cross_device_link
   contains: [Invalid cross-device link, while link file to]
   meaning: RocksDB cannot link its files, so checkpoints fail.
   advice: >-
-    Put `state.backend.rocksdb.localdir` and `taskmanager.state.local.root-dirs` (by default both are in `io.tmp.dirs`)
-    on one local disk that has hard links.
-- id: flink.failed_create_directory_shared_state
+    Put `state.backend.rocksdb.localdir` and `taskmanager.state.local.root-dirs` (both in `io.tmp.dirs` by default) on
+    the same local disk, which must support hard links.
+  source: https://www.ververica.com/knowledge-base/jobmanager-and-taskmanagers-fail-with-org.rocksdb.rocksdbexception-not-supported
+  examples:
+  - 'org.rocksdb.RocksDBException: while link file to /m/a.sst: /m/b.sst: Not supported'
+- id: flink.checkpoint_dir_not_writable
   contains: [Failed to create directory for shared state, Failed to create directory for task owned state]
-  meaning: A job cannot create its folder of checkpoints.
-  advice: See that the folder that the line names is mounted on all hosts, and that Flink's user may write there.
-- id: flink.mkdirs_failed_create
+  meaning: A job cannot create its checkpoint directory.
+  advice: Check that the directory in the line is mounted on all hosts and writable by Flink's user.
+- id: flink.mkdirs_failed
   contains: [Mkdirs failed to create]
-  meaning: A folder cannot be created.
+  meaning: A directory cannot be created.
   advice: >-
-    See that the path in the line is mounted on all hosts and not full, and that Flink's user may write there. In the
-    official image that is `flink`, with the id 9999.
-- id: flink.larger_than_maximum_permitted_memory_backed
+    Check that the path in the line is mounted on all hosts, not full, and writable by Flink's user. In the official
+    image that user is `flink`, with ID 9999.
+  source: https://github.com/nodejh/nodejh.github.io/issues/57
+  examples:
+  - 'Caused by: java.io.IOException: Mkdirs failed to create file:/nas/flink/ha/default'
+- id: flink.state_too_large_for_memory
   contains: [larger than the maximum permitted memory-backed state]
   meaning: A job's state is too large for checkpoints in the JobManager's memory.
   advice: Set `execution.checkpointing.dir` (before 1.20 `state.checkpoints.dir`) to storage that all hosts share.
-- id: flink.timeout_attempt
+- id: flink.changelog_upload_timeout
   contains: ['TimeoutException: Attempt ']
   pattern: 'TimeoutException: Attempt \d+ timed out after \d+ms'
-  meaning: An upload of the state's changelog took too long.
+  meaning: A state changelog upload timed out.
   advice: >-
-    The changelog's storage is too slow. Raise `state.changelog.dstl.dfs.upload.timeout` (1 s; in older versions it
-    begins with `dstl.`), or turn `state.changelog.enabled` off.
-- id: flink.delegation_token
+    The changelog storage is too slow. Raise `state.changelog.dstl.dfs.upload.timeout` (1 s; older versions start the
+    name with `dstl.`), or turn off `state.changelog.enabled`.
+- id: flink.token_expired
   contains: [DELEGATION_TOKEN, Failed to find any Kerberos tgt]
   pattern: DELEGATION_TOKEN.*(?:can't be found in cache|(?:is|has) expired)|Failed to find any Kerberos tgt
-  meaning: A job's Kerberos ticket or Hadoop token has ended.
+  meaning: A job's Kerberos ticket or delegation token has expired.
   advice: >-
-    Tickets and tokens end, by default within 7 days. Set `security.kerberos.login.keytab` and `.principal`, and start
-    Flink anew, the job from its last checkpoint. Note its path first. A cancel deletes it unless checkpoints are
-    retained: copy the job's whole folder of checkpoints before, and put it back at the same path.
-- id: flink.task_manager_looks_another_own
+    Tickets and tokens expire, by default within 7 days. Set `security.kerberos.login.keytab` and `.principal`, restart
+    Flink, and start the job from its last checkpoint. Note the checkpoint's path first. Cancelling deletes it unless
+    checkpoints are retained: copy the job's whole checkpoint directory beforehand, and put it back at the same path.
+- id: flink.taskmanager_address_localhost
   contains: [Connecting to remote task manager]
   pattern: Connecting to remote task manager[^\n]{0,80}/127\.\d
-  meaning: A TaskManager looks for another on its own host.
+  meaning: A TaskManager looks for another TaskManager on its own host.
   advice: >-
-    Set `taskmanager.host` and `taskmanager.bind-host` of each to an address that the others reach, and restart them.
-    Flink comes with localhost for both.
-- id: flink.assigned_slot
+    Set `taskmanager.host` and `taskmanager.bind-host` on each to an address that the others can reach, and restart
+    them. Flink ships with localhost for both.
+- id: flink.taskmanager_lost
   contains: [The assigned slot, is no longer reachable, by remote task manager, Lost connection to task manager]
   pattern:
   - The assigned slot \S+ was removed
@@ -324,33 +382,38 @@ jobs:
   - Lost connection to task manager
   meaning: A job has lost a TaskManager.
   advice: >-
-    Often a TaskManager is killed for memory: see its log, `dmesg -T` or its pod. If it still runs, look at garbage
-    collection and the network. A job with checkpoints and a restart strategy outlives it.
-- id: flink.heartbeat_job_manager_id
+    Often the TaskManager was killed for its memory use: check its log, `dmesg -T` or its pod. If it is still running,
+    check garbage collection and the network. A job with checkpoints and a restart strategy survives this.
+  examples:
+  - 'RemoteTransportException: Lost connection to task manager ''a:1''.'
+- id: flink.jobmanager_heartbeat_timeout
   contains: [heartbeat of JobManager with id, The heartbeat of ResourceManager with id]
-  meaning: The JobManager sent no heartbeat in time.
+  meaning: The JobManager's heartbeat timed out.
   advice: >-
-    Look for long garbage collections of the JobManager, and at the network between the hosts. Give it more memory, or
-    raise `heartbeat.timeout`.
+    Check for long garbage collections on the JobManager, and check the network between the hosts. Give it more memory,
+    or raise `heartbeat.timeout`.
+  source: https://github.com/DTStack/chunjun/issues/1128
+  examples:
+  - 'TimeoutException: The heartbeat of ResourceManager with id container_1_0003_01_000010(node3:37810) timed out.'
 - id: flink.state_migration
   contains: [StateMigrationException]
-  meaning: The types of a job's state have changed too much to read it.
+  meaning: A job's state types changed incompatibly.
   advice: >-
-    The savepoint is unharmed: start the old jar from it. Keep the types of keys as they were, and change those of
-    values only as POJOs and Avro allow.
-- id: flink.max_parallelism_mismatch_between_checkpoint
+    The savepoint is intact: start the old jar from it. Keep key types unchanged, and change value types only as POJO
+    and Avro schema evolution allows.
+- id: flink.max_parallelism_mismatch
   contains: [Max parallelism mismatch between checkpoint, and the current maximum parallelism]
-  meaning: A job's maximum parallelism is not that of its state.
+  meaning: A job's maximum parallelism differs from that of its state.
   advice: >-
-    Set `pipeline.max-parallelism` to what the message names for the state, and the parallelism no higher. The savepoint
-    is unharmed.
-- id: flink.cannot_find_checkpoint_savepoint_file
+    Set `pipeline.max-parallelism` to the state's value in the message, and keep the parallelism no higher. The
+    savepoint is intact.
+- id: flink.restore_path_missing
   contains: [Cannot find checkpoint or savepoint file, Cannot find meta data file]
-  meaning: The state that a job is to start from is not there.
+  meaning: The checkpoint or savepoint to restore does not exist.
   advice: >-
-    The path must be a folder with a `_metadata`, which all hosts see. Flink deletes a checkpoint when a newer one is
-    complete: look for the newest `chk-*`.
-- id: flink.rpc_invocation_size
+    The path must be a directory that contains `_metadata` and is visible to all hosts. Flink deletes a checkpoint once
+    a newer one completes: look for the newest `chk-*`.
+- id: flink.rpc_too_large
   contains: [The rpc invocation size, OversizedPayloadException, '''s result size']
   pattern:
   - The rpc invocation size
@@ -358,69 +421,76 @@ jobs:
   - '''s result size \d+ exceeds the maximum size'
   meaning: A message between the servers is too large.
   advice: >-
-    Raise `pekko.framesize` (before 1.18 `akka.framesize`) on all servers. If checkpoints cause it, write them to files,
-    and lower `state.storage.fs.memory-threshold`. If `_metadata` grows with each restore, an operator or a connector
-    keeps all of its union state: then a higher limit helps only for a while.
-- id: flink.not_responding_after_rpc_timeout
+    Raise `pekko.framesize` (`akka.framesize` before 1.18) on all servers. If checkpoints cause it, write them to files
+    and lower `state.storage.fs.memory-threshold`. If `_metadata` grows with each restore, an operator or connector
+    keeps all of its union state, and a higher limit helps only temporarily.
+  examples:
+  - 'akka.remote.OversizedPayloadException: Discarding oversized payload sent to Actor[tm1]'
+- id: flink.task_deployment_timeout
   contains: [not responding after a rpcTimeout]
-  meaning: A TaskManager did not confirm a task that was sent to it.
+  meaning: A TaskManager did not acknowledge a deployed task.
   advice: >-
-    Search the JobManager's log for `OversizedPayloadException`: then the task with its state is larger than
-    `pekko.framesize` (before 1.18 `akka.framesize`). Else that TaskManager stood still or is out of reach: look at its
-    garbage collections and CPU before you raise `pekko.ask.timeout`.
-- id: flink.unexpectedly_no_longer_running_task_executor
+    Search the JobManager's log for `OversizedPayloadException`: if present, the task and its state exceed
+    `pekko.framesize` (`akka.framesize` before 1.18). Otherwise the TaskManager paused or is unreachable: check its
+    garbage collection and CPU before raising `pekko.ask.timeout`.
+- id: flink.task_failure_report_lost
   contains: [is unexpectedly no longer running on task executor]
   meaning: A task ended, and the JobManager was not told why.
   advice: >-
-    The true error is in the log of that TaskManager, at `to FAILED`. Its report was lost: it was larger than
-    `pekko.framesize` (before 1.18 `akka.framesize`), or the network dropped it.
-- id: flink.transaction_timeout_larger_than_maximum
+    The real error is in that TaskManager's log, at `to FAILED`. Its report was lost: it exceeded `pekko.framesize`
+    (`akka.framesize` before 1.18), or the network dropped it.
+  examples:
+  - 'org.apache.flink.util.FlinkException: Execution 6b83_0_0 is unexpectedly no longer running on task executor c1.'
+- id: flink.kafka_transaction_timeout_too_long
   contains: [transaction timeout is larger than the maximum]
-  meaning: Kafka refuses the transaction timeout of a sink.
+  meaning: Kafka rejects a sink's transaction timeout.
   advice: >-
-    Raise `transaction.max.timeout.ms` of the brokers to the sink's `transaction.timeout.ms` (1 h). A lower one in the
-    sink loses records when the job is down for longer.
+    Raise the brokers' `transaction.max.timeout.ms` to the sink's `transaction.timeout.ms` (1 h). Lowering the sink's
+    timeout instead loses records if the job is down for longer than that.
 - id: flink.too_many_ongoing_snapshots
   contains: [Too many ongoing snapshots]
-  meaning: All producers of an exactly-once Kafka sink wait for a checkpoint to complete.
+  meaning: All producers of an exactly-once Kafka sink are waiting for a checkpoint to complete.
   advice: >-
-    Several checkpoints in a row did not complete: the job's page Checkpoints shows why. Mend that, or allow fewer at
-    once (`execution.checkpointing.max-concurrent-checkpoints`). FlinkKafkaProducer has five producers, unless the job's
-    code gives it more. KafkaSink has no such limit.
+    Several checkpoints in a row did not complete: the job's Checkpoints page shows why. Fix that, or lower
+    `execution.checkpointing.max-concurrent-checkpoints`. FlinkKafkaProducer has five producers unless the job
+    configures more. KafkaSink has no such limit.
 - id: flink.producer_fenced
   contains: [ProducerFencedException, InvalidProducerEpochException]
-  meaning: Kafka has fenced the producer of a sink.
+  meaning: Kafka fenced a sink's producer.
   advice: >-
-    Give each sink of each job its own transactional id prefix. Else a checkpoint or an outage outlasted
-    `transaction.timeout.ms`: raise it, and look for lost records.
+    Give every sink of every job its own transactional ID prefix. Otherwise a checkpoint or outage outlasted
+    `transaction.timeout.ms`: raise it, and check for lost records.
+  source: https://github.com/apache/flink-cdc/issues/230
+  examples:
+  - 'ProducerFencedException: Producer attempted an operation with an old epoch.'
 - id: flink.invalid_pid_mapping
   contains: [InvalidPidMappingException]
-  meaning: Kafka has forgotten the transactions in a job's state.
+  meaning: Kafka no longer knows the transactions in a job's state.
   advice: >-
-    The state is older than the brokers' `transactional.id.expiration.ms` (7 d). Give the sink a new `uid`, and start
-    with `--drop-state`. What it had not committed is lost.
-- id: flink.offset_out_range
+    The state is older than the brokers' `transactional.id.expiration.ms` (7 d). Give the sink a new `uid` and start
+    with `--drop-state`. Its uncommitted records are lost.
+- id: flink.offset_out_of_range
   contains: [OffsetOutOfRangeException]
-  meaning: Kafka no longer has the offsets that a job is at.
+  meaning: Kafka no longer has the offsets that a job is reading.
   advice: >-
-    Kafka deleted records before the job read them, or the topic is new. Raise its retention. With `auto.offset.reset:
-    earliest` the job goes on without them.
-- id: flink.not_found
+    Kafka deleted records before the job read them, or the topic was recreated. Raise its retention. With
+    `auto.offset.reset: earliest`, the job continues without those records.
+- id: flink.iceberg_file_missing
   contains: [NotFoundException]
   pattern:
   - iceberg\.exceptions\.NotFoundException
   - '\bNotFoundException: (?:Failed to open input stream|(?:File|Location) does not exist)'
-  meaning: A file of an Iceberg table is gone that a job or its state names.
+  meaning: An Iceberg file that a job or its state refers to is missing.
   advice: >-
-    Did `expire_snapshots` or `remove_orphan_files` run, or was the table made anew? They must spare the job's last
-    commit. A manifest of Flink's that is put back may commit its rows twice.
-- id: flink.no_longer_available_server
+    Check whether `expire_snapshots` or `remove_orphan_files` ran, or the table was recreated. Cleanups must keep the
+    job's last commit. Restoring one of Flink's manifests may commit its rows twice.
+- id: flink.binlog_position_gone
   contains: [is no longer available on the server, Could not find first log file name in binary log index]
-  meaning: MySQL does not have the place in its binlog that a job is at.
+  meaning: MySQL no longer has the job's binlog position.
   advice: >-
-    Is the file that is named in `SHOW BINARY LOGS`? If not, keep them longer, and read the tables anew. If it is, or
-    none is named, the state is wrong: upgrade the connector. Write a new snapshot to a new table. In the old one, rows
-    that were deleted meanwhile stay, and a sink that appends gets all rows twice.
+    If the named file is not in `SHOW BINARY LOGS`, keep binlogs longer and take a new snapshot of the tables. If it is
+    listed, or no file is named, the state is wrong: upgrade the connector. Write a new snapshot to a new table. In the
+    old table, rows deleted in the meantime would remain, and an append-only sink would get all rows twice.
 - id: flink.linkage_error
   contains: [LinkageError, cannot be cast to, cannot assign instance of, is not an instance of org.apache.kafka]
   pattern:
@@ -428,21 +498,21 @@ jobs:
   - 'ClassCastException: (?:class )?([\w.$]+) cannot be cast to (?:class )?\1(?![\w.$])'
   - cannot assign instance of org\.apache
   - is not an instance of org\.apache\.kafka
-  meaning: One class is loaded twice.
+  meaning: A class is loaded twice.
   advice: >-
     A library is both in `lib` and in the job's jar: keep one. Until then add its package to
     `classloader.parent-first-patterns.additional`.
-- id: flink.could_not_find_any_factory_identifier
+- id: flink.connector_missing
   contains:
   - Could not find any factory for identifier
   - Could not find any factories that implement
   - Could not find any format factory
   - Multiple factories for identifier
   - Could not find a suitable table factory
-  meaning: A job lacks a connector or a format, or has it twice.
+  meaning: A connector or format is missing or duplicated.
   advice: >-
-    Put one jar of it, for this version of Flink, into `lib` of all servers and the client. A shaded jar must merge
-    `META-INF/services` (ServicesResourceTransformer).
+    Put exactly one jar for it, built for this Flink version, in `lib` on all servers and the client. A shaded jar must
+    merge `META-INF/services` (ServicesResourceTransformer).
 - include: jvm.class_init_failed
   also_contains: [ExceptionInInitializerError]
 - id: flink.no_such_method_error
@@ -452,166 +522,194 @@ jobs:
   - AbstractMethodError
   - IncompatibleClassChangeError
   - InvalidClassException
-  meaning: A job was built with other versions of its classes.
+  meaning: A job was built against other library versions.
   advice: >-
-    See that `lib` is the same on all servers, that each connector is there or in the job's jar but not in both, and
-    that all are for this version of Flink.
+    Check that `lib` is the same on all servers, that each connector is either there or in the job's jar but not both,
+    and that all are built for this Flink version.
 - id: flink.class_not_found
   contains: [ClassNotFoundException, NoClassDefFoundError, Cannot load user class]
   pattern: '(?:ClassNotFoundException|NoClassDefFoundError): (?!Could not initialize)|Cannot load user class'
   meaning: A job lacks a class.
   advice: >-
-    Put the jar with that class into the job's jar, or into `lib` on all servers and restart them. For Hadoop's classes
-    set HADOOP_CLASSPATH. A restart stops the other jobs too, and without HA they do not come back: ask `bdops flink
+    Add the class to the job's jar, or put its jar in `lib` on all servers and restart them. For Hadoop classes, set
+    HADOOP_CLASSPATH. A restart also stops the other jobs, and without HA they do not come back: run `bdops flink
     can-stop` first.
 - id: flink.no_resource_available
   contains: [NoResourceAvailableException]
-  meaning: A job does not get its slots.
+  meaning: A job cannot get enough slots.
   advice: >-
-    `bdops flink status` shows which TaskManagers are lost, and who uses the slots. On YARN the queue may be full, or
-    its containers too small: `bdops yarn apps`, `bdops yarn queues`.
+    `bdops flink status` shows lost TaskManagers and which jobs use the slots. On YARN, the queue may be full or its
+    containers too small: see `bdops yarn apps` and `bdops yarn queues`.
 - id: flink.partition_not_found
   contains: [PartitionNotFoundException]
-  meaning: A task did not find the task that it reads from.
+  meaning: A task could not find its upstream task.
   advice: >-
-    Mostly that one was slow to start: raise `taskmanager.network.request-backoff.max`. Else its TaskManager has ended,
-    or two announce the same address.
+    Usually the upstream task started slowly: raise `taskmanager.network.request-backoff.max`. Otherwise its TaskManager
+    exited, or two TaskManagers advertise the same address.
 - id: flink.ask_timed_out
   contains: [Ask timed out on]
-  meaning: A server did not answer a call in time.
+  meaning: An RPC to a server timed out.
   advice: >-
-    The message names it. Look for long garbage collections there, and for slow storage while a job starts.
-    `pekko.ask.timeout` (before 1.18 `akka.`) gives it more time.
+    The message names the server. Check it for long garbage collections, and for slow storage during job startup.
+    `pekko.ask.timeout` (`akka.` before 1.18) allows more time.
 - id: flink.failed_fetch_blob
   contains: [Failed to fetch BLOB]
   meaning: A TaskManager could not fetch a job's jar.
   advice: >-
-    TaskManagers must reach `blob.server.port` of the JobManager, which is random unless set. If the file is missing
-    there, see that nothing cleans /tmp or the folder of HA.
-- id: flink.timeout_expired_fetching_topic_metadata
+    TaskManagers must reach the JobManager's `blob.server.port`, which is random unless set. If the file is missing
+    there, check that nothing cleans /tmp or the HA directory.
+- id: flink.kafka_unreachable
   contains: [Timeout expired while fetching topic metadata, not present in metadata after]
-  meaning: A job does not reach Kafka.
+  meaning: A job cannot reach Kafka.
   advice: >-
-    Each TaskManager must reach `bootstrap.servers` and all `advertised.listeners`, with the right `security.protocol`.
-    Does the topic exist? `bdops kafka check`.
+    Each TaskManager must reach `bootstrap.servers` and all `advertised.listeners` with the right `security.protocol`.
+    Check that the topic exists, and run `bdops kafka check`.
 - id: flink.record_too_large
   contains: [RecordTooLargeException]
   meaning: A record is too large for Kafka.
   advice: >-
-    The job meets it again after each restart. Raise the sink's `max.request.size` and the topic's `max.message.bytes`,
-    or let the job leave such records out.
-- id: flink.could_not_load_native_rocks_db
+    The job hits the same record after each restart. Raise the sink's `max.request.size` and the topic's
+    `max.message.bytes`, or filter out such records.
+- id: flink.rocksdb_library_failed
   contains: [Could not load the native RocksDB library]
-  meaning: RocksDB's library cannot be loaded.
+  meaning: The RocksDB native library cannot be loaded.
   advice: >-
-    It is unpacked into `io.tmp.dirs`, which needs room and must not be mounted `noexec`. Else the host lacks a library
-    that it needs: the deepest cause names it.
+    It is unpacked into `io.tmp.dirs`, which needs free space and must not be mounted `noexec`. Otherwise the host lacks
+    a library that the root cause names.
 - include: hdfs_client.permission_denied
+  source: https://github.com/apache/hudi/issues/9162
+  examples:
+  - 'AccessControlException: Permission denied: user=user1, access=ALL, inode="/t":user1:user2:drw-------'
 - include: hdfs_client.unavailable
   also_contains: [QuotaExceededException]
+  examples:
+  - "ERROR Could not start cluster entrypoint X.\nCaused by: RemoteException: Cannot create directory /x. Name node is in safe mode."
 - id: flink.directory_item_limit
   contains: [The directory item limit of]
-  meaning: A folder in HDFS has as many items as it may.
+  meaning: An HDFS directory has reached its item limit.
   advice: >-
-    Let the job write fewer items into that folder, or raise dfs.namenode.fs-limits.max-directory-items. Delete nothing
-    in `shared`: checkpoints may need its oldest files.
+    Write fewer items to that directory, or raise dfs.namenode.fs-limits.max-directory-items. Do not delete anything in
+    `shared`: checkpoints may need its oldest files.
 - id: flink.topic_authorization
   contains: [TopicAuthorizationException, GroupAuthorizationException, TransactionalIdAuthorizationException]
-  meaning: Kafka refuses a job's user.
-  advice: Give the job's user an ACL in Kafka for the topic, the group or the prefix of transactional ids that is named.
+  meaning: Kafka denies access to a job's user.
+  advice: Give the job's user a Kafka ACL for the named topic, group or transactional ID prefix.
 - include: tls.untrusted_certificate
 - include: dns.unknown_host
   advice: >-
-    Try `getent hosts NAME` on each host. If it is a name service of HDFS, the servers lack its hdfs-site.xml: set
+    Run `getent hosts NAME` on each host. If the name is an HDFS nameservice, the servers lack its hdfs-site.xml: set
     HADOOP_CONF_DIR.
-- id: flink.file_not_found
+  source: https://github.com/apache/flink/pull/11938
+  examples:
+  - "ERROR Could not start cluster entrypoint X.\nCaused by: java.net.UnknownHostException: zk3"
+- id: flink.checkpoint_file_missing
   contains: [FileNotFoundException, NoSuchFileException, NoSuchKey]
   pattern: (?:FileNotFoundException|NoSuchFileException|NoSuchKey)[^\n]{0,300}/[0-9a-f]{32}/(?:shared|taskowned|chk-\d+)/
-  meaning: A file of a job's checkpoints is gone.
+  meaning: A checkpoint file is missing.
   advice: >-
-    Did a cleanup or a rule of the bucket delete it, or is the folder local to one host? Checkpoints need old files in
-    `shared`, also those of an earlier job. Put it back, or start from a savepoint. From an older state, the job writes
-    again all that it has written since. See first that its sources still have those records.
-- id: flink.file_rocks_db_damaged
+    Check whether a cleanup or bucket lifecycle rule deleted it, or the directory is local to one host. Checkpoints need
+    old files in `shared`, including those of an earlier job. Restore the file, or start from a savepoint. From an older
+    state, the job rewrites everything it has written since: first check that its sources still have those records.
+  source: https://github.com/apache/flink-cdc/issues/2182
+  examples:
+  - 'java.io.FileNotFoundException: /opt/ck/e8f6e74c3bf4ad2a79d2693ef89afd7c/chk-11/53 (No such file)'
+- id: flink.rocksdb_file_corrupt
   contains: [RocksDBException]
   pattern: 'RocksDBException: [^\n]{0,200}(?:Corruption|checksum mismatch|Bad table magic|Sst file size mismatch)'
-  meaning: A file of RocksDB is damaged.
+  meaning: A RocksDB file is corrupt.
   advice: >-
-    If it stays on other TaskManagers too, the checkpoint has the damage: start from an older one or a savepoint. Else
-    look at that host's disk with `dmesg -T`. From an older state, the job writes again all that it has written since.
-    See first that its sources still have those records.
-- id: flink.container_preempted_scheduler
+    If it also fails on other TaskManagers, the checkpoint is corrupt: start from an older one or a savepoint. Otherwise
+    check that host's disk with `dmesg -T`. From an older state, the job rewrites everything it has written since: first
+    check that its sources still have those records.
+- id: flink.container_preempted
   contains: [Container preempted by scheduler, was preempted by yarn]
-  meaning: YARN took a container away for another queue.
-  advice: 'Its queue uses more than its share: `bdops yarn queues`. Give streams a queue whose share holds them.'
+  meaning: YARN preempted a container for another queue.
+  advice: >-
+    The job's queue uses more than its share: see `bdops yarn queues`. Run streaming jobs in a queue whose share covers
+    them.
+  examples:
+  - 'Container c was preempted by yarn. Diagnostics: '
 - include: object_store.access_denied
 - include: object_store.throttled
-  advice: 'Write fewer files: a longer interval of checkpoints, or incremental ones. Or spread them over more prefixes.'
+  advice: >-
+    Write fewer files by using a longer checkpoint interval or incremental checkpoints, or spread the files over more
+    prefixes.
 - id: flink.inaccessible_object
   contains: [InaccessibleObjectException]
-  meaning: Java does not let a job into its own classes.
+  meaning: Java denies a job access to JDK internals.
   advice: >-
-    Java 17 needs `--add-opens` for the package in the message. Add it to `env.java.opts.all`, and keep what Flink's own
-    file has there: one from an older version lacks that.
+    Java 17 needs `--add-opens` for the package in the message. Add it to `env.java.opts.all`, and keep the options from
+    Flink's default file: files from older versions lack them.
 - include: jvm.wrong_java_version
-  advice: Compare `java -version` of all servers with the target of the jar. Build it for that Java, or upgrade theirs.
-- id: flink.kryo
+  advice: >-
+    Compare `java -version` on all servers with the jar's target version. Build the jar for that version, or upgrade
+    Java.
+- id: flink.kryo_failed
   contains: [KryoException]
-  meaning: Kryo cannot read or write a record or the state.
+  meaning: Kryo cannot read or write a record or state.
   advice: >-
-    Did a class of the state change, or the major version of Flink? Kryo cannot follow that. Keep the savepoint, and
-    start the old jar from it. Else look at the class that the stack names.
-- id: flink.trying_access_closed_classloader
+    Kryo cannot handle a changed state class or a new major Flink version. In that case keep the savepoint and start the
+    old jar from it. Otherwise check the class named in the stack trace.
+- id: flink.closed_classloader
   contains: [Trying to access closed classloader]
-  meaning: A library still uses the classes of a job that has ended.
+  meaning: A library still uses the classes of a finished job.
   advice: >-
-    Move the library in the stack, often Hadoop or a JDBC driver, out of the job's jar into `lib` of all servers.
-    `classloader.check-leaked-classloader: false` only hides it.
-# The reasons of `CheckpointFailureReason`: all that the REST API tells of a checkpoint that failed.
-- id: flink.expired_before_completing
+    Move the library in the stack trace, often Hadoop or a JDBC driver, from the job's jar to `lib` on all servers.
+    `classloader.check-leaked-classloader: false` only hides the problem.
+# The values of `CheckpointFailureReason`, which is all that the REST API reports about a failed checkpoint.
+- id: flink.checkpoint_expired
   contains: [expired before completing]
-  meaning: A checkpoint took longer than its timeout.
+  meaning: A checkpoint timed out.
   advice: >-
-    The job's page Checkpoints shows which subtask was late. A long start delay or alignment is backpressure, a long
-    sync part a sink that flushes, a long async part large state or slow storage.
-- id: flink.requested_array_size_exceeds_vm
+    The job's Checkpoints page shows which subtask was late. A long start delay or alignment means backpressure, a long
+    sync phase means a flushing sink, and a long async phase means large state or slow storage.
+  examples:
+  - "WARN Checkpoint 7 expired before completing\nERROR the odd thing has a memory limit"
+- id: flink.source_state_too_large
   contains: [Serialization failed because the record length would exceed, Requested array size exceeds VM]
   pattern: (?:triggering the checkpoint|Trigger checkpoint failure){THROWN}(?P<cause>length would exceed|array size exceeds)
-  meaning: What a source keeps on the JobManager is too large for a checkpoint.
+  meaning: A source's state on the JobManager is too large to checkpoint.
   advice: >-
-    Its list of splits to read is limited to 2 GB, and more memory does not help. Let it plan fewer at once: compact the
-    table's small files, or read a shorter range. With Iceberg lower `max-planning-snapshot-count`.
-- id: flink.not_all_required_tasks_currently_running
+    Its split list is limited to 2 GB, and more memory does not help. Plan fewer splits at once: compact the table's
+    small files, or read a shorter range. For Iceberg, lower `max-planning-snapshot-count`.
+- id: flink.tasks_not_running
   contains: [Not all required tasks are currently running]
   min_count: 10
-  meaning: A job writes no checkpoints, as some of its tasks do not run.
+  meaning: A job takes no checkpoints because some tasks are not running.
   advice: >-
-    That is normal while it starts. Else `bdops flink jobs` shows how many run: the others wait for slots, still restore
-    their state, or have finished.
-- id: flink.already_finished_checkpointing_tasks
+    This is normal during startup. Otherwise `bdops flink jobs` shows how many are running: the others are waiting for
+    slots, restoring state or finished.
+- id: flink.tasks_finished
   contains: [already finished and checkpointing with finished tasks]
-  meaning: A job writes no checkpoints, as some of its tasks have finished.
+  meaning: A job takes no checkpoints because some tasks have finished.
   advice: >-
-    Set `execution.checkpointing.checkpoints-after-tasks-finish.enabled: true` for the job. That needs a new start, and
-    it cannot write a savepoint now. A cancel deletes its checkpoints unless they are retained: first copy the job's
-    whole folder of checkpoints, and put it back at the same path. Without a checkpoint its state is lost.
-- id: flink.not_state_running_finished_instead
+    Set `execution.checkpointing.checkpoints-after-tasks-finish.enabled: true` for the job. That needs a restart, and
+    the job cannot take a savepoint now. Cancelling deletes its checkpoints unless they are retained: first copy the
+    job's whole checkpoint directory, and put it back at the same path. Without a checkpoint, its state is lost.
+- id: flink.source_finished
   contains: [is not in state RUNNING but FINISHED instead]
-  meaning: A job writes no checkpoints, as a source has finished.
+  meaning: A job takes no checkpoints because a source has finished.
   advice: >-
-    Before 1.14 Flink begins none then, and no savepoint. Keep every source running, also one of a small table or of a
-    list of values in SQL, or update Flink.
-- id: flink.used_union_list_state_part_tasks
+    Before 1.14, Flink then triggers neither checkpoints nor savepoints. Keep every source running, including those for
+    a small table or a SQL value list, or upgrade Flink.
+  examples:
+  - 'INFO Checkpoint triggering task Source: a (1/1) of job 1f is not in state RUNNING but FINISHED instead.'
+- id: flink.union_state_partly_finished
   contains: ['has used UnionListState, but part of its tasks']
-  meaning: Checkpoints fail, as only some tasks of an operator with union state have finished.
+  meaning: Checkpoints fail because only some tasks of an operator with union state have finished.
   advice: >-
-    That passes once all its tasks have finished. If the others go on for good, keep all running, or give the operator
-    no more tasks than have work.
-- id: flink.checkpoint_declined_task
+    This stops once all its tasks have finished. If the others run indefinitely, keep all of them running, or give the
+    operator no more tasks than have work.
+  examples:
+  - The vertex a (id = 1f) has used UnionListState, but part of its tasks are FINISHED.
+- id: flink.task_not_ready
   contains: [Checkpoint was declined (task, Checkpoint was declined because one input]
   min_count: 10
-  meaning: Checkpoints come while tasks start or end.
-  advice: "That is normal for a moment. If it stays, a task still restores its state or hangs in its `open` or `close`: the thread dump of its TaskManager shows where.\nBefore 1.14 a task that has finished does the same: `bdops flink jobs` counts those."
+  meaning: Checkpoints arrive while tasks are starting or closing.
+  advice: >-
+    This is normal for a moment. If it persists, a task is still restoring state or hangs in `open` or `close`: a thread
+    dump of its TaskManager shows where. Before 1.14 a finished task has the same effect: `bdops flink jobs` counts
+    those.
 - id: flink.checkpoint_subsumed
   contains:
   - Checkpoint has been subsumed
@@ -619,35 +717,35 @@ jobs:
   - Task received cancellation from one of its inputs
   - other subtasks sharing the ChannelState file
   min_count: 10
-  meaning: A checkpoint was given up for a newer one, or for another task.
+  meaning: A checkpoint was abandoned because of a newer one or another task.
   advice: >-
-    That is a result. The first `Decline checkpoint` or `expired` of that number in the JobManager's log has the cause.
-    Keep `execution.checkpointing.max-concurrent-checkpoints` at 1.
-- id: flink.maximum_number_queued_checkpoint_requests
+    This is a symptom. The first `Decline checkpoint` or `expired` for that number in the JobManager's log has the
+    cause. Keep `execution.checkpointing.max-concurrent-checkpoints` at 1.
+- id: flink.too_many_checkpoint_requests
   contains: [maximum number of queued checkpoint requests, minimum time between checkpoints is still pending]
   min_count: 10
   meaning: A checkpoint had to wait for others.
   advice: >-
-    Those before it are slow, or a script asks for savepoints faster than they end. Let the one in hand end: `bdops
-    flink jobs` shows the last.
-- id: flink.blocking_output_edge_exists_running_tasks
+    Earlier checkpoints are slow, or a script requests savepoints faster than they complete. Let the current one finish:
+    `bdops flink jobs` shows the latest.
+- id: flink.blocking_exchange
   contains: [Blocking output edge exists in running tasks]
-  meaning: A job with blocking exchanges can write no checkpoints.
+  meaning: A job with blocking exchanges cannot take checkpoints.
   advice: >-
-    It runs as a batch, at least in part. Set `execution.runtime-mode` to STREAMING, or do without checkpoints and
+    It runs at least partly in batch mode. Set `execution.runtime-mode` to STREAMING, or do without checkpoints and
     savepoints.
 
 generic:
-- id: flink.serializer_consumed_more_bytes_than_record
+- id: flink.serializer_mismatch
   contains:
   - Serializer consumed more bytes than the record had
   - Corrupt stream, found tag
   - Can't get next record for channel
-  meaning: The serializer of a record does not read what was written.
+  meaning: A record's serializer does not read what was written.
   advice: >-
-    Mostly a record is changed after it was emitted, or emitted from another thread, or an own serializer is wrong. If
-    it comes at a restore of an unaligned checkpoint, start from a savepoint. From an older state, the job writes again
-    all that it has written since. See first that its sources still have those records.
+    Usually a record is modified after being emitted, is emitted from another thread, or has a faulty custom serializer.
+    If it happens when restoring an unaligned checkpoint, start from a savepoint. From an older state, the job rewrites
+    everything it has written since: first check that its sources still have those records.
 - id: flink.null_field
   contains:
   - NullFieldException
@@ -655,53 +753,53 @@ generic:
   - is NOT NULL, however
   - RowTime field should not be null
   - Could not extract key from
-  meaning: A record has a null where its type takes none.
+  meaning: A record has a null in a non-nullable field.
   advice: >-
-    The job meets that record again after each restart. Filter or fill such records before that operator. For a sink of
-    SQL, `table.exec.sink.not-null-enforcer` can drop them.
-- id: flink.not_key_group_range
+    The job hits the same record after each restart. Filter or fill such records before that operator. For a SQL sink,
+    `table.exec.sink.not-null-enforcer` can drop them.
+- id: flink.unstable_key_hash
   contains: [is not in KeyGroupRange, does not belong to the local range]
-  meaning: A key has no steady hash.
+  meaning: A key has no stable hash.
   advice: >-
-    The key of a record must not change, and must hash the same in each JVM: no enums, arrays, random values or objects
-    without `hashCode`. Mend the key selector.
-- id: flink.higher_than_max_parallelism
+    A record's key must not change and must hash the same in every JVM: avoid enums, arrays, random values and objects
+    without `hashCode`. Fix the key selector.
+- id: flink.parallelism_above_maximum
   contains: [higher than the max parallelism, or equal to max parallelism, is lower than the configured parallelism]
   meaning: A job's parallelism is above its maximum.
   advice: >-
-    Take a parallelism no higher than the maximum in the message. That maximum is part of the state, and cannot be
-    raised without writing the state anew.
-- id: flink.sql_parser
+    Use a parallelism no higher than the maximum in the message. That maximum is part of the state, and raising it
+    requires rewriting the state.
+- id: flink.sql_invalid
   contains: ['ValidationException: ', SqlParserException, SqlValidatorException]
   pattern: '(?:(?<![\w.])|flink\.table\.api\.)ValidationException: |Sql(?:Parser|Validator)Exception'
   meaning: A job's SQL cannot be planned.
   advice: >-
-    The cluster is not the cause. The deepest message names the option, column or statement: try it with `EXPLAIN` in
-    the SQL client of the same version.
+    The cluster is not the cause. The root cause names the option, column or statement: try it with `EXPLAIN` in a SQL
+    client of the same version.
 - id: flink.not_serializable
   contains: [NotSerializableException, InvalidTypesException]
-  meaning: A job's function has a field that cannot be sent.
+  meaning: A job's function has a field that cannot be serialized.
   advice: >-
     Make clients and connections `transient`, and create them in `open`. A lambda with generic types needs
     `.returns(...)`. The message names the class.
-- id: flink.failed_start_remote_bundle
+- id: flink.python_process_exited
   contains:
   - Failed to start remote bundle
   - Failed to close remote bundle
   - Failed to create stage bundle factory
   - Python process exits with code
   - ModuleNotFoundError
-  meaning: A job's Python process ended.
+  meaning: A job's Python process exited.
   advice: >-
-    Python's traceback is in the TaskManager's log. Each host needs the `python.executable` with the same apache-flink
-    as the cluster, and the job's modules.
-- id: flink.async_function_call_timed_out
+    The traceback is in the TaskManager's log. Each host needs the `python.executable`, with the cluster's apache-flink
+    version and the job's modules.
+- id: flink.async_call_timed_out
   contains: [Async function call has timed out]
-  meaning: An asynchronous call of a job took too long.
+  meaning: A job's asynchronous call timed out.
   advice: >-
-    The service that it asks is slow, or the function does not complete its future on every path. Raise the timeout,
-    lower the capacity, or override `timeout`.
-- id: flink.memory_allocation
+    The called service is slow, or the function does not complete its future on every path. Raise the timeout, lower the
+    capacity, or override `timeout`.
+- id: flink.managed_memory_short
   contains:
   - MemoryAllocationException
   - MemoryReservationException
@@ -712,20 +810,22 @@ generic:
   meaning: A job has too little managed memory.
   advice: >-
     Raise `taskmanager.memory.managed.fraction` or `.size`, or give each TaskManager fewer slots.
-    `taskmanager.memory.managed.consumer-weights` must name all that use it.
-- id: flink.requested_array_size_exceeds_vm_limit
+    `taskmanager.memory.managed.consumer-weights` must list every consumer.
+- id: flink.state_value_too_large
   contains: [Requested array size exceeds VM limit, Serialization failed because the record length would exceed]
-  meaning: One value of a job's state is too large.
+  meaning: A single state value is too large.
   advice: >-
     One record, or one list or value of a key, is limited to 2 GB. More memory does not help: look for a hot key, and
     use MapState, an aggregate or a TTL.
+  examples:
+  - 'Caused by: java.io.IOException: Serialization failed because the record length would exceed 2GB'
 - id: flink.rocks_db_failed_local_files
   contains: [RocksDBException]
   meaning: RocksDB failed on its local files.
   advice: >-
-    Look at room, rights and errors of `state.backend.rocksdb.localdir` (by default `io.tmp.dirs`) on that TaskManager.
-    A cleaner of /tmp deletes files that it still needs.
-- id: flink.failed_deserialize_consumer_record
+    Check free space, permissions and disk errors for `state.backend.rocksdb.localdir` (`io.tmp.dirs` by default) on
+    that TaskManager. A /tmp cleaner can delete files that RocksDB still needs.
+- id: flink.deserialization_failed
   contains:
   - Failed to deserialize consumer record
   - Failed to deserialize JSON
@@ -738,9 +838,9 @@ generic:
   - AvroTypeException
   meaning: A source cannot read a record.
   advice: >-
-    If the record is bad, the job meets it again after each restart: let it skip such records
-    (`json.ignore-parse-errors`), or mend its format. Skip only if few are bad: with a wrong format or schema that
-    silently drops all records, or makes their fields null. With a schema registry see first that it answers.
+    If the record is bad, the job hits it after each restart: skip such records (`json.ignore-parse-errors`) or fix the
+    format. Skip only if few are bad: with a wrong format or schema, that option silently drops all records or sets
+    their fields to null. If you use a schema registry, first check that it responds.
 - id: flink.sasl_authentication
   contains:
   - SaslAuthenticationException
@@ -754,35 +854,35 @@ generic:
   - Could not find a 'KafkaClient' entry
   meaning: A login to a service failed.
   advice: >-
-    Try that login from a TaskManager's host. Was a password or keytab changed? Each server needs it, and a shaded
-    connector needs the shaded class name in `sasl.jaas.config`.
+    Try the login from a TaskManager's host, and check whether a password or keytab changed. Every server needs it, and
+    a shaded connector needs the shaded class name in `sasl.jaas.config`.
 - id: flink.ssl_handshake
   contains: [SSLHandshakeException, SslAuthenticationException, NotSslRecordException, CertificateExpiredException]
-  meaning: TLS with a service or another server fails.
+  meaning: A TLS handshake with a service or another server fails.
   advice: >-
-    `openssl s_client -connect HOST:PORT` shows whether it speaks TLS there, and the names and dates of its certificate.
-    Between Flink's servers compare `security.ssl.internal.*`.
-- id: flink.not_enough_replicas
+    `openssl s_client -connect HOST:PORT` shows whether the port uses TLS, and the certificate's names and dates.
+    Between Flink servers, compare `security.ssl.internal.*`.
+- id: flink.kafka_send_timeout
   contains: ['record(s) for ', NotEnoughReplicas]
   pattern: Expiring \d+ record\(s\) for |NotEnoughReplicas\w*Exception
-  meaning: Kafka did not take a sink's records in time.
+  meaning: Kafka did not accept a sink's records in time.
   advice: >-
-    Run `bdops kafka check`: a partition may have no leader, or too few replicas. If it is well, the sink writes faster
-    than Kafka takes, or a TaskManager does not reach one broker.
-- id: flink.no_offset_partition
+    Run `bdops kafka check`: a partition may have no leader or too few replicas. If Kafka is healthy, the sink writes
+    faster than Kafka accepts, or a TaskManager cannot reach one broker.
+- id: flink.no_start_offset
   contains: [NoOffsetForPartitionException]
-  meaning: A source has no offsets in Kafka to begin at.
+  meaning: A source has no Kafka offsets to start from.
   advice: >-
-    Its group has committed none, or they have expired. Give the source a fallback, such as
-    `properties.auto.offset.reset`: `latest` skips all that it has not read, and `earliest` reads all again. A job that
-    ran before has its offsets in its savepoint or checkpoint: start it from there instead.
+    Its group has committed none, or they expired. Give the source a fallback such as `properties.auto.offset.reset`:
+    `latest` skips everything unread, and `earliest` rereads everything. A job that ran before has its offsets in its
+    savepoint or checkpoint: start from there instead.
 - id: flink.unknown_topic_partition
   contains: [UnknownTopicOrPartitionException]
   meaning: Kafka does not know a job's topic.
   advice: >-
-    Is the name right, and is it the right cluster? The partitions of a deleted topic stay in the source's state: create
-    it again, or give the source a new `uid`, and start with `--drop-state`. It then forgets the offsets of all its
-    topics: note them first and set them, or records are skipped or come twice.
+    Check the topic name and the cluster. A deleted topic's partitions stay in the source's state: recreate the topic,
+    or give the source a new `uid` and start with `--drop-state`. The source then forgets the offsets of all its topics:
+    note and set them first, or records are skipped or duplicated.
 - id: flink.invalid_txn_state
   contains:
   - InvalidTxnStateException
@@ -790,29 +890,29 @@ generic:
   - OutOfOrderSequenceException
   - while awaiting InitProducerId
   - while awaiting EndTxn
-  meaning: A sink's transaction in Kafka failed.
+  meaning: A sink's Kafka transaction failed.
   advice: >-
-    Run `bdops kafka check`: `__transaction_state` needs its leaders and replicas. After a restore the transaction may
-    have timed out: look for lost records, and raise `transaction.timeout.ms`.
-- id: flink.same_server_uuid_id
+    Run `bdops kafka check`: `__transaction_state` needs its leaders and replicas. After a restore, the transaction may
+    have timed out: check for lost records, and raise `transaction.timeout.ms`.
+- id: flink.duplicate_mysql_server_id
   contains: [with the same server_uuid/server_id]
-  meaning: Two readers of MySQL's binlog have the same id.
+  meaning: Two MySQL binlog readers have the same server ID.
   advice: Give each source of each job its own range of `server-id`, as large as its parallelism.
 - id: flink.replication_slot
   contains: [replication slot]
   pattern: 'Exception: [^\n]{0,80}replication slots? '
-  meaning: A source cannot use its replication slot in PostgreSQL.
+  meaning: A source cannot use its PostgreSQL replication slot.
   advice: >-
-    `pg_replication_slots` shows who has it. Each source needs its own `slot.name`. Do not drop a slot that a job's
-    state needs: the changes in it are lost.
-- id: flink.whose_schema_not_known_connector
+    `pg_replication_slots` shows who holds it. Each source needs its own `slot.name`. Do not drop a slot that a job's
+    state needs: its changes would be lost.
+- id: flink.cdc_schema_unknown
   contains: [whose schema isn't known to this connector, internal schema representation is probably out of sync]
-  meaning: A CDC source does not know the schema of a table.
+  meaning: A CDC source does not know a table's schema.
   advice: >-
-    The table was changed or added at a place in the log that the job did not read. Start from a state before that, or
-    read this table anew with a snapshot. Write a new snapshot to a new table. In the old one, rows that were deleted
-    meanwhile stay, and a sink that appends gets all rows twice.
-- id: flink.duplicate_entry
+    The table was altered or added at a log position that the job did not read. Start from an earlier state, or take a
+    new snapshot of this table. Write a new snapshot to a new table. In the old table, rows deleted in the meantime
+    would remain, and an append-only sink would get all rows twice.
+- id: flink.database_rejects_record
   contains:
   - Duplicate entry
   - violates unique constraint
@@ -821,16 +921,16 @@ generic:
   - value too long for type
   - Data truncation
   - SQLIntegrityConstraintViolation
-  meaning: A database refuses a record.
+  meaning: A database rejects a record.
   advice: >-
-    The job meets that record again after each restart. Mend the column or the key in the database, or filter such
-    records. A sink of SQL upserts only with a PRIMARY KEY.
+    The job hits the same record after each restart. Fix the column or key in the database, or filter such records. A
+    SQL sink upserts only with a PRIMARY KEY.
 - id: flink.deadlock_found
   contains: [Deadlock found when, deadlock detected, Lock wait timeout exceeded]
-  meaning: Writers of a job lock each other in a database.
+  meaning: A job's writers deadlock in a database.
   advice: >-
-    Let one subtask write each key, with smaller batches, and look for other writers of that table. `sink.max-retries`
-    lets the job outlive a few.
+    Write each key from one subtask, use smaller batches, and check for other writers to that table. `sink.max-retries`
+    lets the job survive a few deadlocks.
 - id: flink.communications_link_failure
   contains:
   - Communications link failure
@@ -839,34 +939,34 @@ generic:
   - Connection is not available, request timed out
   - Too many connections
   - No suitable driver
-  meaning: A job's connection to a database failed.
+  meaning: A job's database connection failed.
   advice: >-
-    Try the database from a TaskManager's host, with the driver in `lib`. After a quiet time it is the database's idle
-    timeout or a proxy's. Each subtask has connections of its own: see `max_connections`.
+    Test the database from a TaskManager's host with the driver in `lib`. After an idle period, the cause is the idle
+    timeout of the database or a proxy. Each subtask has its own connections: check `max_connections`.
 - id: flink.lease_expired
   contains: [LeaseExpiredException, AlreadyBeingCreatedException, RecoveryInProgressException]
   meaning: Another writer holds a job's file in HDFS.
   advice: >-
-    Does the job run twice, or does something move or delete its unfinished files? After a crash the lease ends by
-    itself; `hdfs debug recoverLease -path PATH` ends it now.
-- id: flink.could_only_written
+    Check whether the job runs twice, or something moves or deletes its in-progress files. After a crash the lease
+    expires by itself; `hdfs debug recoverLease -path PATH` releases it now.
+- id: flink.hdfs_unavailable
   contains:
   - could only be written to
   - could only be replicated to
   - Failed to replace a bad datanode
   - Unable to close file because the last block
   - Cannot obtain block length
-  meaning: HDFS does not serve a job.
+  meaning: HDFS cannot serve a job.
   advice: >-
-    Run `bdops hdfs check`. If that is well, each TaskManager must reach all DataNodes, and these may be too busy at
-    checkpoints.
+    Run `bdops hdfs check`. If HDFS is healthy, check that each TaskManager can reach all DataNodes, which may be
+    overloaded during checkpoints.
 - id: flink.no_such_upload
   contains: [NoSuchUpload, Recovering commit failed, Cannot clean commit, Missing data in tmp file]
-  meaning: A sink cannot finish the files that its state names.
+  meaning: A sink cannot commit the files listed in its state.
   advice: >-
-    Its unfinished files or uploads were deleted or finished since that state was written. Start from the newest state.
-    Else give the sink a new `uid`: what it had not committed is lost.
-- id: flink.job_manager_no_longer_leader
+    Its in-progress files or uploads were deleted or completed after that state was written. Start from the newest
+    state. Otherwise give the sink a new `uid`, which loses its uncommitted data.
+- id: flink.leadership_lost
   contains:
   - JobManager is no longer the leader
   - lost the leadership
@@ -874,17 +974,17 @@ generic:
   - Fencing token not set
   - Fencing token mismatch
   pattern: 'Exception: [^\n]{0,120}(?:no longer the leader|lost (?:the )?leadership|Fencing token (?:not set|mismatch))'
-  meaning: The JobManager lost its lead.
+  meaning: The JobManager lost its leadership.
   advice: >-
-    Read the JobManager's log at that time: it ended, stood still in garbage collection, or lost ZooKeeper (`bdops zk
-    check`) or Kubernetes' API. The jobs come back by themselves with HA.
-- id: flink.operator_event_coordinator_task_lost
+    Read the JobManager's log at that time: it exited, paused in garbage collection, or lost ZooKeeper (`bdops zk
+    check`) or the Kubernetes API. With HA, the jobs recover automatically.
+- id: flink.operator_event_lost
   contains: [An OperatorEvent from an OperatorCoordinator to a task was lost]
-  meaning: A task and its coordinator lost an event.
+  meaning: An event between a task and its coordinator was lost.
   advice: >-
-    That is a result: the TaskManager was away or stood still, or the task had just ended. Read its log at that time,
-    and look for long garbage collections.
-- id: flink.local_transport
+    This is a symptom: the TaskManager was unreachable or paused, or the task had just ended. Read its log at that time,
+    and check for long garbage collections.
+- id: flink.taskmanager_connection_failed
   contains:
   - LocalTransportException
   - RemoteTransportException
@@ -892,164 +992,168 @@ generic:
   - Connecting to remote task manager
   meaning: A connection between TaskManagers failed.
   advice: >-
-    Read the log of the TaskManager at the address in the message. If it ran all the time, look at the network:
+    Read the log of the TaskManager at the address in the message. If it kept running, check the network:
     `taskmanager.data.port` is random unless set, and must be open.
-- id: flink.exit_code_106
+- id: flink.yarn_stopped_container
   contains: ['Exit code:-106.']
-  meaning: YARN told a TaskManager's node to end it.
+  meaning: YARN told a TaskManager's node to stop it.
   advice: >-
-    It did not crash. Look for the container's id in the logs of the ResourceManager and of its NodeManager: a node that
-    registers anew without recovery ends its containers.
-- id: flink.exit_code_1000
+    It did not crash. Search the ResourceManager and NodeManager logs for the container ID: a node that re-registers
+    without recovery kills its containers.
+- id: flink.yarn_localization_failed
   contains: ['Exit code:-1000.']
-  meaning: A node of YARN could not prepare a TaskManager's container.
+  meaning: A YARN node could not prepare a TaskManager's container.
   advice: >-
-    It never ran, and has no log: that of its NodeManager has the error. Mostly a file in the application's `.flink`
-    folder is gone or has changed, or the node's disks are full.
-- id: flink.yarn_application_unexpectedly_switched_state
+    It never ran, so the error is only in the NodeManager's log. Usually a file in the application's `.flink` directory
+    is missing or changed, or the node's disks are full.
+- id: flink.yarn_container_failed
   contains:
   - The YARN application unexpectedly switched to state
   - Exception from container-launch
   - Container exited with a non-zero exit code
   - Deployment took more than
-  meaning: YARN did not start or keep a container.
+  meaning: YARN could not start a container or keep it running.
   advice: >-
-    `yarn logs -applicationId ID` has what it wrote: give that to `bdops flink log FILE`. Exit code 137 is a kill,
-    mostly for memory. If it never began, see `bdops yarn apps`.
-- id: flink.pod_terminated_container_termination
+    Save the output of `yarn logs -applicationId ID` and pass it to `bdops flink log FILE`. Exit code 137 is a kill,
+    usually for memory. If the container never started, see `bdops yarn apps`.
+- id: flink.pod_terminated
   contains:
   - Pod terminated, container termination statuses
   - The node was low on resource
   - ephemeral local storage usage exceeds
-  meaning: Kubernetes took a TaskManager's pod away.
+  meaning: Kubernetes terminated a TaskManager's pod.
   advice: >-
-    `kubectl get events` has the reason: an eviction, a node that left, or the exit code. RocksDB's files count as
-    ephemeral storage unless they have a volume.
+    `kubectl get events` shows the reason: an eviction, a lost node or the exit code. RocksDB files count as ephemeral
+    storage unless they are on a volume.
 - id: flink.duplicate_job_submission
   contains: [DuplicateJobSubmissionException]
-  meaning: A job with that id has run already.
+  meaning: A job with this ID has already run.
   advice: >-
-    Its HA remembers that id. See whether it runs: `bdops flink jobs`. For a new run take another
-    `high-availability.cluster-id`, and start from its newest state.
-- id: flink.failed_send_data_kafka
+    HA storage remembers the ID. Check whether the job is running: `bdops flink jobs`. For a new run, use another
+    `high-availability.cluster-id` and start from the newest state.
+- id: flink.kafka_client_failed
   contains:
   - Failed to send data to Kafka
   - Failed to list subscribed topic partitions
   - Failed to get metadata for
   - Timed out waiting for a node assignment
   - Failed to construct kafka
-  meaning: A job's client of Kafka failed.
+  meaning: A job's Kafka client failed.
   advice: >-
-    Run `bdops kafka check`. If that is well, try Kafka's console client with the job's properties from a TaskManager's
-    host: it must reach each broker's advertised address.
-- id: flink.writing_records_jdbc_failed
+    Run `bdops kafka check`. If Kafka is healthy, try its console client with the job's properties from a TaskManager's
+    host: it must reach every broker's advertised address.
+- id: flink.jdbc_failed
   contains: [Writing records to JDBC failed, BatchUpdateException, PSQLException, 'SQLException: ']
   meaning: A job's database or its driver failed.
   advice: >-
-    The message is that of the database or its driver. Log in as the job's user from a TaskManager's host, with the
-    driver of `lib`. If a statement failed, the database's log has it.
-- id: flink.occurred_change_event_producer
+    The message comes from the database or its driver. Log in as the job's user from a TaskManager's host, with the
+    driver in `lib`. If a statement failed, see the database's log.
+- id: flink.cdc_source_failed
   contains: [DebeziumException, An exception occurred in the change event producer]
   meaning: A CDC source failed.
-  advice: &occurred_change_event_producer >-
-    Look at the database at that time: a failover, a change of a table, the rights of the job's user, or a timeout under
-    backpressure. See that it keeps its log until the job runs again.
-- id: flink.open_search
+  advice: &cdc_source_failed >-
+    Check the database at that time for a failover, an altered table, changed permissions of the job's user, or a
+    timeout under backpressure. Make sure it keeps its change log until the job runs again.
+- id: flink.elasticsearch_sink_failed
   contains: [ElasticsearchException, OpenSearchException, Complete bulk has failed]
-  meaning: Elasticsearch did not take a sink's records.
+  meaning: Elasticsearch did not accept a sink's records.
   advice: >-
-    Run `bdops es check`. Rejections pass with `sink.bulk-flush.backoff.strategy`. A document that does not fit the
-    mapping comes again after each restart.
-- id: flink.doris_runtime
+    Run `bdops es check`. `sink.bulk-flush.backoff.strategy` retries rejections. A document that does not fit the
+    mapping fails again after each restart.
+- id: flink.doris_sink_failed
   contains: [DorisRuntimeException, DorisBatchLoadException, StreamLoadException]
-  meaning: Doris did not take a sink's load.
+  meaning: Doris did not accept a sink's load.
   advice: >-
-    Run `bdops doris check`. An ErrorURL in the message shows the rows that it refused. Each sink needs its own
+    Run `bdops doris check`. An ErrorURL in the message shows the rejected rows. Each sink needs its own
     `sink.label-prefix`, and TaskManagers must reach the BEs.
-- id: flink.commit_failed
+- id: flink.table_format_failed
   contains: [CommitFailedException, HoodieException]
   meaning: A job's table format failed.
   advice: >-
-    Look at the table's history for another writer, a compaction or a cleanup at that time, at its catalog, and at the
-    job's checkpoints, with which it commits. An old state may name snapshots that have expired. Delete none of its
-    files.
-- id: flink.sdk_client_failed_connect_service_endpoint
+    Check the table's history for another writer, a compaction or a cleanup at that time. Also check its catalog and the
+    job's checkpoints, which trigger its commits. An old state may refer to expired snapshots. Do not delete any of the
+    table's files.
+- id: flink.ec2_metadata_unreachable
   contains: ['SdkClientException: Failed to connect to service endpoint']
-  meaning: A client of AWS asked EC2's metadata service in vain.
+  meaning: An AWS client could not reach the EC2 metadata service.
   advice: >-
-    That is not the bucket's endpoint: it asks there when it has no keys or no region. Outside EC2 set `s3.access-key`
-    and `s3.secret-key` on all servers. If the bucket works, this does no harm.
-- id: flink.sdk_client
+    This is not the bucket's endpoint: the client asks there when it has no keys or region. Outside EC2, set
+    `s3.access-key` and `s3.secret-key` on all servers. If the bucket works, this is harmless.
+  source: https://github.com/DataSQRL/sqrl/issues/425
+  examples:
+  - 'com.amazonaws.SdkClientException: Failed to connect to service endpoint:'
+- id: flink.object_store_failed
   contains: [SdkClientException, AmazonS3Exception]
-  meaning: A job's store of objects failed.
+  meaning: A job's object store failed.
   advice: >-
-    Try the bucket from a TaskManager's host, with Flink's endpoint and login. Timeouts for the pool need more
-    connections: `fs.s3a.connection.maximum`, or `presto.s3.max-connections`.
-# Logs have these with their packages, and often: there they do not count.
-- id: flink.connect_connection
+    Test the bucket from a TaskManager's host with Flink's endpoint and credentials. For connection pool timeouts, raise
+    `fs.s3a.connection.maximum` or `presto.s3.max-connections`.
+# Logs contain these exceptions often, with their package names. That form does not match.
+- id: flink.service_unreachable
   tag: any_subsystem
   contains: ['ConnectException: Connection', NoRouteToHostException, SocketTimeoutException, 'SocketException: ']
   pattern: '(?<![\w.$])(?:\w*ConnectException: Connection|NoRouteToHostException|Socket(?:Timeout)?Exception)'
   meaning: A job cannot reach a service.
   advice: >-
-    The name of the task, or the stack, says which service. Try its host and port from that TaskManager's host, and read
-    its log at that time. In a container `localhost` is the container itself.
-- id: flink.backend_building
+    The task name or stack trace shows which service. Test its host and port from that TaskManager's host, and read its
+    log at that time. In a container, `localhost` is the container itself.
+- id: flink.state_restore_failed
   contains: [BackendBuildingException, Could not restore keyed state backend, Could not restore operator state backend]
   meaning: A job could not restore its state.
   advice: >-
-    Did the jar, a connector or Flink change since the state was written? Then try the old one. Else each TaskManager
-    must read all its files, and have room. Delete nothing: an incremental checkpoint needs its folder `shared`.
-- id: flink.main_method_caused_error
+    If the jar, a connector or Flink changed since the state was written, try the old version. Otherwise check that each
+    TaskManager can read all state files and has free space. Do not delete anything: an incremental checkpoint needs its
+    `shared` directory.
+- id: flink.main_method_failed
   contains: [The main method caused an error, Could not execute application]
-  meaning: A job's own start failed.
+  meaning: A job's main method failed.
   advice: >-
-    That is around all that ends the job's `main`: its own code and arguments, its submission, or a failure of the job
-    that it waited for. The deepest cause tells which.
-# What Flink puts around any error of a checkpoint. The REST API tells no more than that.
-- id: flink.failure_finalize_checkpoint
+    This wraps anything that ends the job's `main`: its own code and arguments, its submission, or a failure of the job
+    it waited for. The root cause shows which.
+# Flink's wrappers for any checkpoint error. The REST API reports nothing more.
+- id: flink.checkpoint_finalize_failed
   contains: [Failure to finalize checkpoint]
   meaning: The JobManager could not complete a checkpoint.
   advice: >-
-    The tasks did their part. The JobManager could not write `_metadata`, or note it in ZooKeeper and
+    The tasks finished their part. The JobManager could not write `_metadata`, or record it in ZooKeeper and
     `high-availability.storageDir`. Its log has the cause.
-- id: flink.triggering_checkpoint_io_problem_detected
+- id: flink.checkpoint_trigger_io_error
   contains: [triggering the checkpoint. IO-problem detected]
-  meaning: The JobManager met an I/O error as it began a checkpoint.
+  meaning: The JobManager hit an I/O error while triggering a checkpoint.
   advice: >-
-    The `Caused by` in the JobManager's log tells which: it cannot write to the checkpoint folder (rights, quota, room),
-    or a source cannot save its list of splits.
-- id: flink.asynchronous_task_checkpoint_failed
+    See the `Caused by` in the JobManager's log: it cannot write to the checkpoint directory (permissions, quota,
+    space), or a source cannot save its split list.
+- id: flink.async_checkpoint_failed
   contains: [Asynchronous task checkpoint failed]
   meaning: A task could not write its part of a checkpoint.
   advice: >-
-    Each TaskManager must be able to write to the checkpoint folder: look at rights, quota, room and logins. The cause
-    is in the JobManager's log, where `bdops flink log FILE` finds it.
+    Each TaskManager must be able to write to the checkpoint directory: check permissions, quota, free space and
+    credentials. `bdops flink log FILE` finds the cause in the JobManager's log.
 - id: flink.trigger_checkpoint_failure
   contains: [Trigger checkpoint failure]
-  meaning: The JobManager could not begin a checkpoint.
+  meaning: The JobManager could not trigger a checkpoint.
   advice: >-
-    The JobManager's log has the cause. Mostly it does not reach the checkpoint folder, a TaskManager or ZooKeeper, or
-    the coordinator of a source has failed.
+    The JobManager's log has the cause. Usually it cannot reach the checkpoint directory, a TaskManager or ZooKeeper, or
+    a source coordinator failed.
 - id: flink.checkpoint_declined
   contains: [Checkpoint was declined., Task local checkpoint failure]
-  meaning: A task refused a checkpoint.
+  meaning: A task declined a checkpoint.
   advice: >-
-    Mostly a sink could not flush, or a function failed in `snapshotState`. The JobManager's log has the task and the
+    Usually a sink could not flush, or a function failed in `snapshotState`. The JobManager's log shows the task and the
     cause after `Decline checkpoint`.
-- id: flink.exceeded_checkpoint_tolerable_failure
+- id: flink.too_many_checkpoint_failures
   contains: [Exceeded checkpoint tolerable failure threshold]
-  meaning: A job failed because its checkpoints do.
+  meaning: A job failed because its checkpoints fail.
   advice: >-
-    Its checkpoints fail: FLINK_CHECKPOINT_AGE and the JobManager's log tell why.
-    `execution.checkpointing.tolerable-failed-checkpoints` lets it outlive a few.
-# Results of another error.
+    FLINK_CHECKPOINT_AGE and the JobManager's log show why. `execution.checkpointing.tolerable-failed-checkpoints` lets
+    the job survive a few failures.
+# Symptoms of another error.
 - id: flink.checkpoint_coordinator_suspending
   contains: [Checkpoint Coordinator is suspending, FailoverRegion is restarting, 'Failure reason: Task has failed']
-  meaning: A checkpoint was given up, as the job restarted or ended.
+  meaning: A checkpoint was abandoned because the job restarted or ended.
   advice: >-
-    That is a result, and no cause. FLINK_JOB_RESTARTING or FLINK_JOB_FAILED has the error of the job; in the
-    JobManager's log it is below the first `switched from RUNNING to FAILED`.
+    This is a symptom. FLINK_JOB_RESTARTING or FLINK_JOB_FAILED shows the job's error; in the JobManager's log it
+    follows the first `switched from RUNNING to FAILED`.
 - id: flink.checkpoint_coordinator_shutdown
   contains:
   - CheckpointCoordinator shutdown
@@ -1057,10 +1161,10 @@ generic:
   - Task has failed.
   - Unknown task for the checkpoint to notify
   min_count: 10
-  meaning: A checkpoint came while its job ended.
+  meaning: A checkpoint was triggered while its job was ending.
   advice: >-
-    That is a result, and no cause: the job failed, was cancelled or was stopping then. Its page Exceptions has the
-    error of that time.
+    This is a symptom: the job had failed, was cancelled or was stopping. Its Exceptions page shows the error at that
+    time.
 
 # The sections below attribute errors that no rule matches. See bdops/logs/subsystems.py.
 subsystem_table:
@@ -1069,38 +1173,38 @@ subsystem_table:
   - (akka|org\.apache\.(pekko|log\w*)|org\.slf4j)\.|(.*\.)?(io|jboss)\.netty\.|~(util\.|shaded\.(guava|asm))
   - org\.apache\.hadoop\.(ipc|net|util|io\.retry)\.
   settings:
-    yarn\.(?:scheduler|nodemanager|resourcemanager)\.: 'It is YARN''s: see yarn-site.xml or its scheduler''s file.'
-    (dfs|hadoop|ipc)\.: 'It is Hadoop''s: Flink reads it from HADOOP_CONF_DIR.'
+    yarn\.(?:scheduler|nodemanager|resourcemanager)\.: 'It is a YARN setting: see yarn-site.xml or the scheduler configuration.'
+    (dfs|hadoop|ipc)\.: 'It is a Hadoop setting: Flink reads it from HADOOP_CONF_DIR.'
     (execution|pipeline|state|table|restart-strategy|parallelism)\.: >-
-      It is a job's: its code and `SET` come first, then `-D`, then config.yaml of whoever submits it.
-    (sink|scan|lookup|properties|json|csv)\.: 'It is a connector''s: see the table''s `WITH`, or the job''s code.'
+      It is a job setting: the code and `SET` override `-D`, which overrides the submitter's config.yaml.
+    (sink|scan|lookup|properties|json|csv)\.: 'It is a connector option: see the table''s `WITH`, or the job''s code.'
     (taskmanager|jobmanager|resourcemanager|slotmanager|high-availability|rest|web|blob|security|pekko|akka|yarn|kubernetes|classloader|heartbeat|cluster|metrics|user\.artifacts|io\.tmp|env\.java|fs|s3|python)\.: >-
-      It is read at a server's start: from config.yaml (flink-conf.yaml before 1.19), FLINK_PROPERTIES or `-D`.
+      It is read at server startup from config.yaml (flink-conf.yaml before 1.19), FLINK_PROPERTIES or `-D`.
 
 subsystems:
-- id: flink.subsystem.setting_refuses
+- id: flink.subsystem.rejected_setting
   pattern: IllegalConfigurationException
   unless: flink\.yarn\.YarnCluster
-  name: a setting that it refuses
-  advice: &setting_refuses >-
-    The lines `Loading configuration property` at the top of its log show what it really got, from config.yaml,
-    FLINK_PROPERTIES and `-D`. Mend that value, or add the one that it misses.
-- id: flink.subsystem.setting_refuses_2
+  name: a rejected setting
+  advice: &rejected_setting >-
+    The `Loading configuration property` lines at the top of the log show the effective values from config.yaml,
+    FLINK_PROPERTIES and `-D`. Fix that value, or add the missing one.
+- id: flink.subsystem.rejected_setting_value
   pattern: (IllegalArgument|NumberFormat)Exception
   requires: \.(ClusterEntrypoint\.startCluster|TaskManagerRunner\.start)\b
-  name: a setting that it refuses
-  advice: *setting_refuses
-- id: flink.subsystem.flink_reading_settings
+  name: a rejected setting
+  advice: *rejected_setting
+- id: flink.subsystem.configuration_loading
   frames:
   - '~configuration\.|~runtime\.util\.config\.|~runtime\.util\.ConfigurationParserUtils|~util\.NetUtils'
   - '~util\.TimeUtils|~runtime\.clusterframework\.'
-  name: Flink's reading of its settings
-  advice: *setting_refuses
-- id: flink.subsystem.flink_logins_tls
+  name: configuration loading
+  advice: *rejected_setting
+- id: flink.subsystem.flink_authentication_tls
   frames: '~runtime\.security\.|~runtime\.net\.SSLUtils|~runtime\.util\.HadoopUtils'
-  name: Flink's logins and TLS
+  name: Flink authentication and TLS
   advice: >-
-    Compare `security.*` on all servers. As Flink's user on that host try `kinit -kt KEYTAB PRINCIPAL`, or `keytool
+    Compare `security.*` on all servers. As Flink's user on that host, try `kinit -kt KEYTAB PRINCIPAL`, or `keytool
     -list` for a keystore.
 - id: flink.subsystem.flink_ha
   frames:
@@ -1110,209 +1214,209 @@ subsystems:
   name: Flink's HA
   advice: >-
     All servers need the same `high-availability.*`, and must reach its `storageDir` and ZooKeeper (`bdops zk check`) or
-    Kubernetes. If you clear any of it, its jobs are not recovered: note each job's newest `chk-*` first.
-- id: flink.subsystem.blob_server_which_hands_out
+    Kubernetes. If you clear any HA data, its jobs are not recovered: note each job's newest `chk-*` first.
+- id: flink.subsystem.blob_server
   frames: '~runtime\.blob\.|~runtime\.execution\.librarycache\.|~runtime\.filecache\.'
-  name: the BLOB server, which hands out jars
+  name: the BLOB server, which distributes jars
   advice: >-
-    Read the JobManager's log at that time. TaskManagers and clients must reach its address at `blob.server.port`, and
-    nothing may clean its folder. Garbage at that port is mostly a scanner, or TLS on one side.
-- id: flink.subsystem.command_waited_job
+    Read the JobManager's log at that time. TaskManagers and clients must reach it at `blob.server.port`, and nothing
+    may clean its directory. Garbage on that port usually comes from a scanner, or from TLS enabled on only one side.
+- id: flink.subsystem.waiting_client
   frames:
   - '~client\.cli\.CliFrontend\.cancel|~client\.cli\.CliFrontend\.stop|~client\.cli\.CliFrontend\.trigger'
   - '~client\.cli\.CliFrontend\.savepoint'
   name: a command that waited for a job
   advice: >-
-    The client gives up after `client.timeout`, and the cluster goes on. See `bdops flink jobs` and the job's page
-    Checkpoints before you try again: the savepoint may be whole, or have its error there.
-- id: flink.subsystem.flink_client_yarn
+    The client gives up after `client.timeout`, but the cluster continues. Check `bdops flink jobs` and the job's
+    Checkpoints page before retrying: the savepoint may be complete, or its error may be shown there.
+- id: flink.subsystem.flink_yarn_client
   frames: '~yarn\.'
-  name: Flink's client of YARN
+  name: Flink's YARN client
   advice: >-
-    Hold what it asks for (memory, cores, queue) against `bdops yarn queues` and `bdops yarn nodes`, and see
-    HADOOP_CONF_DIR. If an application began, `yarn logs -applicationId ID` has its error.
-- id: flink.subsystem.client_kubernetes
+    Compare the requested memory, cores and queue with `bdops yarn queues` and `bdops yarn nodes`, and check
+    HADOOP_CONF_DIR. If an application started, `yarn logs -applicationId ID` has its error.
+- id: flink.subsystem.kubernetes_client
   frames: '~kubernetes\.|^io\.fabric8\.'
-  name: the client of Kubernetes
+  name: the Kubernetes client
   advice: >-
-    `kubectl get events` and `kubectl describe pod` have what Kubernetes refused. Look at the rights of
-    `kubernetes.service-account`, and at quotas.
-- id: flink.subsystem.local_folders_services_server
+    `kubectl get events` and `kubectl describe pod` show what Kubernetes rejected. Check quotas and the permissions of
+    `kubernetes.service-account`.
+- id: flink.subsystem.local_services
   frames:
   - '~runtime\.taskexecutor\.TaskManagerServices|~runtime\.state\.TaskExecutorLocal'
   - '~runtime\.taskexecutor\.TaskManagerRunner|~runtime\.entrypoint\.|~runtime\.rest\.RestServerEndpoint'
-  name: the local folders and services of a server
+  name: a server's local directories and services
   advice: >-
-    As Flink's user on that host try the folder or address that it names: `io.tmp.dirs`, `process.working-dir`,
-    `web.tmpdir`, and the `bind-host` and ports.
-- id: flink.subsystem.bookkeeping_task_managers_slots
+    As Flink's user on that host, test the named directory or address: `io.tmp.dirs`, `process.working-dir`,
+    `web.tmpdir`, or the `bind-host` and ports.
+- id: flink.subsystem.taskmanager_slot_management
   frames:
   - '~runtime\.resourcemanager\.|~runtime\.taskexecutor\.|~runtime\.jobmaster\.|~runtime\.registration\.'
   - '~runtime\.heartbeat\.|~runtime\.rpc\.'
-  name: the bookkeeping of TaskManagers and slots
+  name: TaskManager and slot management
   advice: >-
-    Mostly that follows the loss of a server or a new leader: see `bdops flink status`, and the first error before it in
-    the logs of both ends.
+    This usually follows a lost server or a leader change: see `bdops flink status` and the first earlier error in the
+    logs on both sides.
 - id: flink.subsystem.scheduler
   frames:
   - '~runtime\.scheduler\.|~runtime\.executiongraph\.|~runtime\.operators\.coordination\.'
   - '~runtime\.source\.coordinator\.|~runtime\.deployment\.'
   name: the scheduler
   advice: >-
-    Look in the JobManager's log for the first `to FAILED` before it: it may be a result. Else compare the job's
+    This may be a symptom: find the first earlier `to FAILED` in the JobManager's log. Otherwise compare the job's
     parallelism and graph with its last good run.
-- id: flink.subsystem.reading_writing_checkpoint
+- id: flink.subsystem.checkpoint_storage
   frames:
   - '~runtime\.checkpoint\.|~runtime\.state\.filesystem\.|~runtime\.state\.filemerging\.|~runtime\.state\.memory\.'
   - '~changelog\.|~state\.changelog\.'
-  name: the reading or writing of a checkpoint
+  name: checkpoint storage
   advice: >-
-    As Flink's user on that host try to list and write that path. A state to start from is a folder with a whole
-    `_metadata`, written by this version of Flink or an older one.
+    As Flink's user on that host, try to list and write that path. A restore path must be a directory with a complete
+    `_metadata`, written by this Flink version or an older one.
 - id: flink.subsystem.job_state
   frames: '~runtime\.state\.|~api\.common\.state\.|~runtime\.asyncprocessing\.'
   name: a job's state
   advice: >-
-    After a restore, compare the state's names and types, the backend and Flink's version with those that wrote it. Else
-    see the job's code in the stack: keyed state needs a key, and the task's own thread.
-- id: flink.subsystem.state_rocks_db_st
+    After a restore, compare the state names and types, the backend and the Flink version with those that wrote the
+    state. Otherwise check the job's code in the stack trace: keyed state needs a key and the task's own thread.
+- id: flink.subsystem.rocksdb_forst_state
   frames: '~contrib\.streaming\.state\.|~state\.rocksdb\.|~state\.forst\.|^org\.rocksdb\.|^org\.forstdb\.'
-  name: the state in RocksDB or ForSt
+  name: RocksDB or ForSt state
   advice: >-
-    Look at the disk of `state.backend.rocksdb.localdir` (by default `io.tmp.dirs`) on that TaskManager. If it comes on
-    other hosts too, it is in the state or the job's `state.backend.*`.
-- id: flink.subsystem.serializer_records_state
+    Check the disk of `state.backend.rocksdb.localdir` (`io.tmp.dirs` by default) on that TaskManager. If it also
+    happens on other hosts, the cause is the state or the job's `state.backend.*`.
+- id: flink.subsystem.record_state_serializer
   frames:
   - '~api\.common\.typeutils\.|~api\.common\.serialization\.Serializer|~api\.java\.typeutils\.'
   - '~api\.scala\.typeutils\.|~table\.runtime\.typeutils\.|~types\.|~core\.memory\.'
   - '~runtime\.memory\.AbstractPaged|~runtime\.io\.network\.api\.serialization\.|^com\.esotericsoftware\.'
-  name: a serializer of records or state
+  name: a record or state serializer
   advice: >-
-    When it reads: did a class or a type change since the state was written? When it writes or copies: look for a null,
-    a wrong type, a huge value, or an object that another thread changes.
-- id: flink.subsystem.exchange_records_between_tasks
+    If reading fails, check whether a class or type changed since the state was written. If writing or copying fails,
+    look for a null, a wrong type, a huge value or an object that another thread modifies.
+- id: flink.subsystem.data_exchange_between_tasks
   frames:
   - '~runtime\.io\.network\.|~runtime\.shuffle\.|~runtime\.io\.compression\.'
   - '~streaming\.runtime\.io\.checkpointing\.'
-  name: the exchange of records between tasks
+  name: the data exchange between tasks
   advice: >-
     Read the other TaskManager's log, and compare versions, TLS and `taskmanager.memory.network.*`. A batch job also
-    needs room in `io.tmp.dirs`.
-- id: flink.subsystem.sorting_joining_spilling_records
+    needs free space in `io.tmp.dirs`.
+- id: flink.subsystem.sort_join_spill
   frames:
   - '~runtime\.io\.disk\.|~runtime\.memory\.|~runtime\.operators\.sort\.|~runtime\.operators\.hash\.'
   - '~runtime\.operators\.resettable\.|~table\.runtime\.hashtable\.|~table\.runtime\.operators\.sort\.'
   - '~table\.runtime\.util\.'
-  name: the sorting, joining or spilling of records
+  name: sorting, joining or spilling
   advice: >-
-    Look at the managed memory of a slot (`taskmanager.memory.managed.*`), at the disk of `io.tmp.dirs`, and for a huge
+    Check the slot's managed memory (`taskmanager.memory.managed.*`) and the disk of `io.tmp.dirs`, and look for a huge
     record or a hot key.
-- id: flink.subsystem.loading_job_functions
+- id: flink.subsystem.user_code_loading
   frames:
   - '~util\.InstantiationUtil|~streaming\.api\.graph\.StreamConfig|~util\.ChildFirstClassLoader'
   - '~util\.FlinkUserCodeClassLoader'
-  name: the loading of a job's functions
+  name: user code loading
   advice: >-
-    Client and servers must have the same Flink, Java and `lib`. Look for a library that is both in `lib` and in the
+    The client and servers must have the same Flink, Java and `lib`. Look for a library that is both in `lib` and in the
     job's jar.
-- id: flink.subsystem.planning_sql
+- id: flink.subsystem.sql_planner
   frames:
   - '~table\.planner\.|~table\.api\.|~table\.catalog\.|~table\.factories\.|~table\.types\.|~table\.operations\.'
   - '~table\.client\.|~table\.gateway\.|~sql\.|^org\.apache\.calcite\.'
-  name: the planning of SQL
+  name: the SQL planner
   advice: >-
-    Try the statement with `EXPLAIN` in the SQL client of the same version, and hold its options and types against the
-    connector's. `lib` needs one planner, and connectors for this version.
-- id: flink.subsystem.compiler_query_code
+    Try the statement with `EXPLAIN` in a SQL client of the same version, and compare its options and types with the
+    connector's. `lib` needs exactly one planner, and connectors for this version.
+- id: flink.subsystem.sql_code_generation
   frames: ^org\.codehaus\.janino\.|^org\.codehaus\.commons\.|~table\.runtime\.generated\.
-  name: the compiler of a query's code
+  name: SQL code generation
   advice: >-
-    For a method that grows too large split the query, or lower `table.generated-code.max-length`. For a class that is
-    not found look for a function's jar, or two planners.
-- id: flink.subsystem.types_sql_rows
+    If a generated method is too large, split the query or lower `table.generated-code.max-length`. If a class is not
+    found, look for a missing function jar or two planners.
+- id: flink.subsystem.sql_row_types
   frames: '~table\.data\.'
-  name: the types of SQL rows
+  name: SQL row types
   advice: >-
-    A value is not of its column's type, or is null: hold the table's schema against what the source or function really
-    gives.
-- id: flink.subsystem.times_windows_job
+    A value is null or does not match its column type: compare the table schema with what the source or function
+    returns.
+- id: flink.subsystem.event_time_windows
   frames:
   - '~streaming\.api\.windowing\.|~streaming\.runtime\.operators\.windowing\.|~api\.common\.eventtime\.'
   - '~table\.runtime\.operators\.window\.|~table\.runtime\.operators\.wmassigners\.|~cep\.'
-  name: the times and windows of a job
-  advice: Look at the job's WatermarkStrategy or WATERMARK, and for records whose time is missing or far off.
-- id: flink.subsystem.commit_sink
+  name: event time and windows
+  advice: Check the job's WatermarkStrategy or WATERMARK, and look for records with missing or far-off timestamps.
+- id: flink.subsystem.sink_commit
   frames:
   - '~streaming\.runtime\.operators\.sink\.|~streaming\.api\.connector\.sink2\.'
   - '~streaming\.api\.functions\.sink\.TwoPhase'
-  name: the commit of a sink
+  name: a sink's commit
   advice: >-
-    The task's name says which. Its target's log has why it refuses. After an upgrade see that the connector can read
-    the state of the one before.
-- id: flink.subsystem.format_source_sink
+    The task name shows which sink, and its target's log shows why it refused. After an upgrade, check that the
+    connector can read the previous version's state.
+- id: flink.subsystem.source_sink_format
   frames: '~formats\.|^io\.confluent\.'
-  name: the format of a source or sink
+  name: a source or sink format
   advice: >-
-    Read the record or file with another tool, and hold it against the table's schema and format. A bad one comes again
-    after each restart. With a schema registry see that it answers.
-- id: flink.subsystem.connector_database
+    Read the record or file with another tool, and compare it with the table's schema and format. A bad one fails again
+    after each restart. If you use a schema registry, check that it responds.
+- id: flink.subsystem.jdbc_connector
   frames: '~connector\.jdbc\.|^com\.mysql\.|^org\.mariadb\.|^org\.postgresql\.|^oracle\.|^com\.microsoft\.sqlserver\.'
-  name: the connector for a database
+  name: the JDBC connector
   advice: >-
-    Log in from a TaskManager's host as the job's user, and hold the table's columns against the job's. The database's
-    log has what it refused. Its driver belongs into `lib`.
+    Log in from a TaskManager's host as the job's user, and compare the table's columns with the job's. The database's
+    log shows what it rejected. The driver belongs in `lib`.
 - id: flink.subsystem.cdc_connector
   frames: '~cdc\.|^io\.debezium\.|^com\.ververica\.cdc\.|^com\.github\.shyiko\.|^org\.apache\.kafka\.connect\.'
   name: a CDC connector
-  advice: *occurred_change_event_producer
-- id: flink.subsystem.connector_kafka
+  advice: *cdc_source_failed
+- id: flink.subsystem.kafka_connector
   frames: '~connector\.kafka\.|~streaming\.connectors\.kafka\.|~kafka\.|^org\.apache\.kafka\.'
-  name: the connector for Kafka
+  name: the Kafka connector
   advice: >-
-    Run `bdops kafka check`. If that is well, look at the job's topics, offsets and properties, and try Kafka's console
-    client with these from that host.
-- id: flink.subsystem.connector_elasticsearch
+    Run `bdops kafka check`. If Kafka is healthy, check the job's topics, offsets and properties, and try them with
+    Kafka's console client from that host.
+- id: flink.subsystem.elasticsearch_connector
   frames:
   - '~connector\.elasticsearch\.|~streaming\.connectors\.elasticsearch|~elasticsearch|~connector\.opensearch\.'
   - ^org\.elasticsearch\.|^org\.opensearch\.
-  name: the connector for Elasticsearch
+  name: the Elasticsearch connector
   advice: >-
-    Run `bdops es check`, and see that the connector is for its version. A document that does not fit the mapping comes
-    again after each restart.
-- id: flink.subsystem.connector_doris_star_rocks
+    Run `bdops es check`, and check that the connector matches its version. A document that does not fit the mapping
+    fails again after each restart.
+- id: flink.subsystem.doris_starrocks_connector
   frames: ^org\.apache\.doris\.|^com\.starrocks\.
-  name: the connector for Doris or StarRocks
+  name: the Doris or StarRocks connector
   advice: >-
-    An error URL in the message shows the rows that it refused. Else look for the load's label in the FE's log (`bdops
-    doris check`). Each sink needs its own `sink.label-prefix`, and must reach the BEs.
+    An error URL in the message shows the rejected rows. Otherwise search the FE's log for the load label (`bdops doris
+    check`). Each sink needs its own `sink.label-prefix` and must reach the BEs.
 - id: flink.subsystem.table_format
   frames: ^org\.apache\.iceberg\.|^org\.apache\.paimon\.|^org\.apache\.hudi\.|^io\.delta\.
   name: a table format
   advice: >-
-    Look at the table's history for another writer, a compaction, a cleanup or a new schema at that time, and at the
-    job's checkpoints, with which it commits. Delete none of its files.
-- id: flink.subsystem.client_s3
+    Check the table's history for another writer, a compaction, a cleanup or a schema change at that time. Also check
+    the job's checkpoints, which trigger its commits. Do not delete any of the table's files.
+- id: flink.subsystem.s3_client
   frames:
   - ^com\.amazonaws\.|^software\.amazon\.|^org\.apache\.hadoop\.fs\.s3a\.|^com\.facebook\.presto\.hive\.s3\.
   - '~fs\.s3'
-  name: the client of S3
+  name: the S3 client
   advice: >-
-    Try the bucket from that host with Flink's `s3.*` endpoint and login. Timeouts for the pool need more connections:
-    `fs.s3a.connection.maximum`, or `presto.s3.max-connections`.
-- id: flink.subsystem.source_sink_files
+    Test the bucket from that host with Flink's `s3.*` endpoint and credentials. For connection pool timeouts, raise
+    `fs.s3a.connection.maximum` or `presto.s3.max-connections`.
+- id: flink.subsystem.file_source_sink
   frames:
   - '~connector\.file\.|~streaming\.api\.functions\.sink\.filesystem\.|~api\.common\.io\.File'
   - '~api\.common\.io\.Delimited|~core\.fs\.|~runtime\.fs\.|~fs\.|~connectors\.hive\.'
-  name: a source or sink of files
+  name: a file source or sink
   advice: >-
-    List that path as Flink's user from that host. Does something else move, write or delete its files, or has the path
-    or the connector changed since the state was written?
-- id: flink.subsystem.operator_job_code_uses
+    List that path as Flink's user from that host. Check whether something else moves, writes or deletes its files, or
+    the path or connector changed since the state was written.
+- id: flink.subsystem.job_operator
   frames: '~streaming\.api\.operators\.co\.|~streaming\.api\.operators\.async\.|~streaming\.api\.functions\.'
   name: an operator that the job's code uses
   advice: >-
-    Its owner finds the place by the task's name, and the first line of the job's own code in the stack. Ask what
-    changed in the jar.
+    The job's owner can locate it by the task name and the first line of job code in the stack trace. Ask what changed
+    in the jar.
 - id: flink.subsystem.connector
   frames:
   - '~connector\.|~connectors\.|~streaming\.connectors\.|^org\.apache\.pulsar\.|^org\.apache\.rocketmq\.'
@@ -1320,100 +1424,105 @@ subsystems:
   - ^ru\.yandex\.clickhouse\.|^org\.apache\.kudu\.
   name: a connector
   advice: >-
-    The task's name says to which service. Try that from a TaskManager's host with the job's options and login, read its
-    log at that time, and see that the connector is made for this Flink.
+    The task name shows which service. Test it from a TaskManager's host with the job's options and credentials, read
+    its log at that time, and check that the connector is built for this Flink version.
 - id: flink.subsystem.job_python_process
   frames:
   - '~python\.|~client\.python\.|~streaming\.api\.runners\.python\.|~table\.runtime\.operators\.python\.'
   - ^org\.apache\.beam\.
   name: a job's Python process
   advice: >-
-    Python's traceback is in the log of that process. Each host needs the `python.executable` with the same apache-flink
-    as the cluster, and the job's modules.
-- id: flink.subsystem.running_query
+    The traceback is in that process's log. Each host needs the `python.executable`, with the cluster's apache-flink
+    version and the job's modules.
+- id: flink.subsystem.query_execution
   frames: '~table\.runtime\.|~table\.utils\.|~table\.functions\.|^\w+\$\d+[.$]'
-  name: the running of a query
+  name: query execution
   advice: >-
-    The task's name has the expressions. Look for a null, a value that a cast or function does not take, or an update
-    where it expects inserts. Such a row comes again after each restart.
-- id: flink.subsystem.reporter_metrics
+    The task name shows the expressions. Look for a null, a value that a cast or function rejects, or an update where
+    inserts are expected. Such a row fails again after each restart.
+- id: flink.subsystem.metrics_reporter
   frames: '~metrics\.|~runtime\.metrics\.|^io\.prometheus\.'
-  name: a reporter of metrics
+  name: a metrics reporter
   advice: >-
-    Look at `metrics.reporter.*`, its jar in `plugins`, and its port: each process of a host needs its own. Jobs mostly
-    go on.
-- id: flink.subsystem.job_manager_list_jobs
+    Check `metrics.reporter.*`, its jar in `plugins`, and its port: each process on a host needs its own. Jobs usually
+    keep running.
+- id: flink.subsystem.jobmanager_job_list
   frames:
   - '~runtime\.dispatcher\.|~runtime\.rest\.handler\.job\.(?!JobSubmit)|~runtime\.rest\.handler\.legacy\.'
   - '~streaming\.api\.operators\.collect\.'
-  name: the JobManager's list of jobs
+  name: the JobManager's job list
   advice: >-
-    `bdops flink jobs` shows whether this cluster has that job, and in which state. The JobManager's log has the rest
-    under the job's id. Ended jobs are forgotten, and without HA all at a restart.
-- id: flink.subsystem.answer_call_rest_api
+    `bdops flink jobs` shows whether this cluster has that job, and its state. Search the JobManager's log for the job
+    ID. Finished jobs expire, and without HA a restart forgets all jobs.
+- id: flink.subsystem.rest_handler
   frames: '~runtime\.rest\.handler\.(?!job\.JobSubmit)'
-  name: the answer to a call of the REST API
+  name: a REST handler
   advice: >-
-    Mostly a browser or script asks for a job, TaskManager or operation that is gone, as after a new leader. That harms
-    no job. Else try the call with `curl -v`.
-- id: flink.subsystem.submission_job
+    Usually a browser or script asks for a job, TaskManager or operation that no longer exists, for example after a
+    leader change. That does not affect jobs. Otherwise try the call with `curl -v`.
+- id: flink.subsystem.job_submission
   frames:
   - '~client\.(?!program\.rest\.)|~core\.execution\.|~runtime\.rest\.handler\.job\.JobSubmit'
   - '~runtime\.webmonitor\.handlers\.Jar|~streaming\.util\.|~api\.dag\.|~streaming\.api\.graph\.'
   - '~streaming\.api\.environment\.|~streaming\.api\.datastream\.'
-  name: the submission of a job
+  name: job submission
   advice: >-
-    Look at the command's options (`-t`, `-c`, `-m`), at the jar's manifest, and whether jar, flink-clients and cluster
-    are of one version. `flink info JAR` builds the job without running it.
+    Check the command's options (`-t`, `-c`, `-m`), the jar's manifest, and that the jar, flink-clients and cluster have
+    the same version. `flink info JAR` builds the job without running it.
 - id: flink.subsystem.rest_api
   frames: '~runtime\.rest\.|~runtime\.webmonitor\.|~client\.program\.rest\.'
   name: the REST API
   advice: >-
-    Try `curl -v` on `/overview` at `rest.address` and `rest.port`, compare the versions of client and cluster, and read
-    the JobManager's log. Uploads need `web.tmpdir`, which a cleaner of /tmp deletes.
-- id: flink.subsystem.job_own_code_library_brings
+    Try `curl -v` on `/overview` at `rest.address` and `rest.port`, compare the client and cluster versions, and read
+    the JobManager's log. Uploads need `web.tmpdir`, which a /tmp cleaner can delete.
+- id: flink.subsystem.job_code
   foreign: true
-  name: the job's own code, or a library that it brings
+  name: the job's own code or libraries
   advice: >-
-    Give its owner the stack. If it fails at the same place after each restart, it is a record or the jar; if it calls a
-    service, read that one's log.
+    Give the stack trace to the job's owner. If it fails at the same place after each restart, the cause is a record or
+    the jar. If it calls a service, read that service's log.
 - id: flink.subsystem.flink_own_code
   weak_pattern: '~(?!util\.|shaded\.)[\w.$]+\.[a-z<][\w$>]*$'
   name: Flink's own code
   advice: >-
-    See in the JobManager's log whether another `to FAILED` came before it. If not, ask what changed in the job or in
-    Flink since its last good run, and search Flink's tracker for that method.
+    Check the JobManager's log for an earlier `to FAILED`. If there is none, find what changed in the job or in Flink
+    since the last good run, and search Flink's issue tracker for that method.
 
 subsystem_leads:
-- id: flink.lead.mostly_follows_another_error_cancel
+- id: flink.lead.follows_another_error
   pattern: (?:is|was|already|been) (?:already )?(?:closed|released|destroyed|unregistered|shut down)
   requires: (?m)\A(?:(?!^org\.apache\.[\w.$<>]+$)[\s\S])*^org\.apache\.flink\.runtime\.
-  advice: 'That mostly follows another error, or a cancel: find the first `to FAILED` in the JobManager''s log.'
+  advice: 'This usually follows another error or a cancellation: find the first `to FAILED` in the JobManager''s log.'
 
 subsystem_notes:
-- id: flink.note.came_restore_keep_state_try
+- id: flink.note.during_restore
   frames: \.(?:restoreState\w*|restoreSavepoint|restoreLatestCheckpoint\w*|tryRestore\w+|createAndRestore|streamOperatorStateContext|restoreWriter|restoreEnumerator|resetToCheckpoint)$(?<!restoreStateAndGates)
   advice: >-
-    It came at a restore. Keep that state, and try the jar and version that wrote it: if they read it, what changed is
-    the cause. If not, try an older one.
-- id: flink.note.came_commit_after_checkpoint_restore
+    It happened during a restore. Keep that state, and try the jar and version that wrote it: if they can read it, the
+    change is the cause. If not, try an older state.
+- id: flink.note.during_commit
   frames: \.(?:notifyCheckpointComplete\w*|commitAndEmitCheckpoints)$
   advice: >-
-    It came at the commit after a checkpoint. A restore repeats that commit: to drop the sink's state loses rows.
-- id: flink.note.came_during_checkpoint_sinks_flush
+    It happened in the commit after a checkpoint. A restore repeats that commit, so dropping the sink's state loses
+    rows.
+- id: flink.note.during_checkpoint
   frames: \.(?:snapshotState|prepareSnapshotPreBarrier)$|\.AsyncCheckpointRunnable\.
-  advice: It came during a checkpoint, when sinks flush and state is written.
-- id: flink.note.came_task_opened_before_any
+  advice: It happened during a checkpoint, when sinks flush and state is written.
+- id: flink.note.during_open
   frames: \.initializeStateAndOpenOperators$
-  advice: 'It came while the task opened, before any record: look at its settings, its state and what it connects to.'
-- id: flink.note.came_job_manager_where_source
+  advice: >-
+    It happened while the task was opening, before any record: check its settings, its state and the services it
+    connects to.
+- id: flink.note.in_split_enumerator
   frames: \.(?:SourceCoordinator\w*|ExecutorNotifier)[.$]
-  advice: 'It came on the JobManager, where a source lists what to read: try that from its host, with its login.'
-- id: flink.note.came_job_manager_set
+  advice: >-
+    It happened on the JobManager, where a source lists its splits: test that from the JobManager's host with its
+    credentials.
+- id: flink.note.during_job_setup
   frames: \.(?:JobMaster\.<init>|DefaultExecutionGraphBuilder\.)
-  advice: 'It came on the JobManager as it set the job up: no task ran, so the TaskManagers'' logs have nothing.'
-- id: flink.note.came_client_which_own_conf
+  advice: 'It happened while the JobManager was setting up the job: no task ran, so the TaskManager logs have nothing.'
+- id: flink.note.in_client
   frames: \.(?:CliFrontend|FlinkYarnSessionCli|SqlClient)\.main$
   advice: >-
-    It came in the client, which has its own `conf`, `lib` and login. It finds the cluster by `-m`, `rest.address`, HA,
-    or a /tmp/.yarn-properties-USER that an old session left.
+    It happened in the client, which has its own `conf`, `lib` and credentials. It finds the cluster through `-m`,
+    `rest.address`, HA, or a /tmp/.yarn-properties-USER left by an old session.

@@ -31,6 +31,8 @@ fatal:
   advice: >-
     Free space on them without deleting any `edits_*`, then start the NameNode. No data is lost. Old edits are purged
     after a checkpoint (HDFS_CHECKPOINT_AGE).
+  examples:
+  - "2022-05-31 18:24:01,000 FATAL namenode.FSEditLog: Error: flush failed for required journal (Journal)\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3.\n192.0.2.1:8485: No space left on device"
 # A pause also makes the lock look long, so this rule comes first.
 - id: hdfs.failover_after_pause
   contains: [Detected pause in JVM]
@@ -51,6 +53,8 @@ fatal:
   advice: >-
     Start it as the standby. No data is lost. If it recurs, check HDFS_NAMENODE_PAUSES, `lock held` in its log, and the
     failover controller's log for lost ZooKeeper sessions.
+  examples:
+  - "2022-05-31 18:24:01,000 FATAL namenode.FSEditLog: Error: flush failed for required journal (Journal)\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3.\n192.0.2.1:8485: IPC's epoch 155 is less than the last promised epoch 156"
 - id: hdfs.invalid_log_manifest
   contains: [Invalid log manifest]
   meaning: A JournalNode has two unfinished edit files, one left over from a crash.
@@ -58,12 +62,17 @@ fatal:
     Only if another JournalNode has a finished file (`edits_NUMBER-NUMBER`) that starts at the same number, stop the
     named JournalNode, move its older `edits_inprogress_*` away, and start it (HDFS-16645). Keep the moved file, and
     repair one JournalNode at a time. Then start the NameNode.
+  source: https://github.com/mesosphere-backup/hdfs-deprecated/issues/108
+  examples:
+  - "FATAL namenode.FSEditLog: Error: recoverUnfinalizedSegments failed for required journal (JournalAndStream)\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3.\n192.0.2.1:8485: Invalid log manifest (log [75-? (in-progress)] overlaps [78-? (in-progress)])"
 - id: hdfs.already_finalized_segment
   contains: [Already have a finalized segment, seems to contain valid transactions]
   meaning: The JournalNodes have newer edits than the NameNode's image and local edits.
   advice: >-
     If another NameNode is active, run `hdfs namenode -bootstrapStandby` here. Otherwise {COPY_FIRST}, and check whether
     this NameNode's directories come from a backup or another disk.
+  examples:
+  - "FATAL namenode.FSEditLog: Error: recoverUnfinalizedSegments failed for required journal (JournalAndStream)\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3.\n192.0.2.1:8485: The log file EditLogFile(9) seems to contain valid transactions"
 - id: hdfs.journalnode_sync_auth_failed
   contains: [Error while authenticating with endpoint]
   pattern: '\S:\d{4,5}: Error while authenticating with endpoint'
@@ -71,6 +80,9 @@ fatal:
   advice: >-
     The log shows an untrusted certificate or a failed login. Fix ssl-client.xml or the keytabs, and start the server.
     No data is lost, so do not empty any JournalNode.
+  source: https://github.com/TOSIT-IO/tdp-collection/issues/509
+  examples:
+  - '2022-09-21 09:38:19,044 INFO org.apache.hadoop.hdfs.qjournal.client.QuorumJournalManager: Waited 37002 ms (timeout=120000 ms) for a response for acceptRecovery(startTxId: 971444 endTxId: 971451 isInProgress: true). Exceptions so far: [192.0.2.1:8485: Error while authenticating with endpoint: https://192.0.2.1:8481/getJournal?jid=cluster'
 - id: hdfs.incompatible_cluster_id_journal
   contains: [Incompatible clusterID for journal, Incompatible namespaceID for journal]
   pattern: '\S:\d{4,5}: Incompatible (?:clusterID|namespaceID) for journal'
@@ -78,24 +90,33 @@ fatal:
   advice: >-
     Do not format anything or empty a JournalNode. If this NameNode was formatted or its disk is not mounted, restore
     its old directory. If another NameNode is active, run `hdfs namenode -bootstrapStandby` here.
+  examples:
+  - "FATAL namenode.FSEditLog: Error: recoverUnfinalizedSegments failed for required journal (JournalAndStream)\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3.\n192.0.2.1:8485: Incompatible namespaceID for journal ns: NameNode has nsId 1 but storage has nsId 2"
 - id: hdfs.journalnodes_already_formatted
   contains: [Could not format one or more JournalNodes]
   meaning: A format was attempted on JournalNodes that already have edits.
   advice: >-
     If the edits belong to a working cluster, leave them; a new JournalNode gets `current/VERSION` from another one
     (HDFS_JOURNAL_QUORUM). Only if the cluster is new and has no files, move their directories away and try again.
+  examples:
+  - 'org.apache.hadoop.hdfs.qjournal.client.QuorumException: Could not format one or more JournalNodes. 1 thrown:'
 - id: hdfs.journalnodes_not_ready_to_format
   contains: [Unable to check if JNs are ready for formatting]
   meaning: The first format needs all JournalNodes, and some do not answer.
   advice: >-
     For a new cluster, start the JournalNodes named below and try again. If the cluster has files, do not format; start
     the NameNode or run `hdfs namenode -bootstrapStandby`.
+  source: https://github.com/iflytek/datasophon/issues/559
+  examples:
+  - 'org.apache.hadoop.hdfs.qjournal.client.QuorumException: Unable to check if JNs are ready for formatting.'
 - id: hdfs.bootstrap_edits_missing
   contains: [from the configured shared edits storage]
   meaning: The JournalNodes lack edits that a new standby needs.
   advice: >-
     Create a checkpoint on the active NameNode (`hdfs dfsadmin -safemode enter`, `-saveNamespace`, `-safemode leave`;
     writes are blocked meanwhile). Then run `hdfs namenode -bootstrapStandby` again.
+  examples:
+  - 'FATAL ha.BootstrapStandby: Unable to read transaction ids 1-9 from the configured shared edits storage q'
 # With three NameNodes, it tries each `remote NN` in turn.
 - id: hdfs.bootstrap_source_unreachable
   contains: [namespace information from active NN, namespace information from any remote NN]
@@ -103,6 +124,8 @@ fatal:
   advice: >-
     Start the other NameNode, and test its RPC port from this host with `nc -vz HOST 8020`. Then run `hdfs namenode
     -bootstrapStandby` again.
+  examples:
+  - 'FATAL ha.BootstrapStandby: Unable to fetch namespace information from any remote NN.'
 - id: hdfs.layout_version_remote_node
   contains: [Layout version on remote node]
   meaning: The other NameNode runs another Hadoop version.
@@ -113,6 +136,9 @@ fatal:
   advice: >-
     Fix the names in `dfs.namenode.shared.edits.dir` in DNS or /etc/hosts, and start the NameNode. On Kubernetes, the
     JournalNodes' headless Service needs `publishNotReadyAddresses: true`.
+  source: https://github.com/mantl/mantl/issues/1726
+  examples:
+  - "java.lang.IllegalArgumentException: Unable to construct journal, qjournal://host1:8485;j2:8485;j3:8485/hdfs\nCaused by: java.lang.NullPointerException"
 - id: hdfs.journal_quorum_timeout
   contains: [failed for required journal]
   pattern: failed for required journal{THROWN}Timed out waiting
@@ -120,24 +146,35 @@ fatal:
   advice: >-
     Start the NameNode. No data is lost. Then check the JournalNodes' disks, the network and the NameNode's garbage
     collection. As a stopgap, raise `dfs.qjournal.write-txns.timeout.ms` (20000).
+  source: https://iopenv.com/3S4A8UYFU/
+  examples:
+  - "2023-05-27 22:50:21,844 FATAL namenode.FSEditLog (JournalSet.java:mapJournalsAndReportErrors(390)) - Error: flush failed for required journal (JournalAndStream(mgr=QJM to [192.0.2.1:8485, 192.0.2.2:8485, 192.0.2.3:8485], stream=QuorumOutputStream starting at\njava.io.IOException: Timed out waiting 20000ms for a quorum of nodes to respond."
 - id: hdfs.journal_quorum_lost
   contains: [failed for required journal]
   meaning: The NameNode could not write to a majority of the JournalNodes.
   advice: >-
     Start the JournalNodes first (HDFS_JOURNAL_QUORUM), then the NameNode. No data is lost. Do not empty or format any
     of them.
+  examples:
+  - "2021-07-03 06:31:08,477 FATAL org.apache.hadoop.hdfs.server.namenode.FSEditLog: Error: recoverUnfinalizedSegments failed for required journal (JournalAndStream(mgr=QJM to [192.0.2.1:8485, 192.0.2.2:8485], stream=null))\norg.apache.hadoop.hdfs.qjournal.client.QuorumException: Got too many exceptions to achieve quorum size 2/3. 3 thrown:"
 - id: hdfs.out_order_edit_log
   contains: [out-of-order edit in the edit log]
   meaning: The edit log is mixed with edits from another time or another NameNode.
   advice: >-
     {FROM_ACTIVE}. If none is active, {COPY_FIRST}. Then find the `edits_*` with overlapping numbers, and the directory
     that came from elsewhere. Do not use `-recover`, which drops edits.
+  source: https://blog.cloudera.com/blog/2012/05/namenode-recovery-tools-for-the-hadoop-distributed-file-system/
+  examples:
+  - 'java.io.IOException: There appears to be an out-of-order edit in the edit log.  We expected txid 3, but got 2.'
 - id: hdfs.gap_edit_log
   contains: [gap in the edit log, Gap in transactions]
   meaning: Edits that the image needs are missing.
   advice: >-
     {FROM_ACTIVE}. If none is active, {COPY_FIRST}, and search each for the missing `edits_*`. Do not use `-recover`,
     which continues without them.
+  source: https://github.com/paypal/NNAnalytics/issues/132
+  examples:
+  - 'java.io.IOException: There appears to be a gap in the edit log.  We expected txid 4977001276, but got txid 4988194353.'
 - id: hdfs.old_layout_version
   contains: [old layout version]
   pattern: image contains an old layout version
@@ -146,16 +183,23 @@ fatal:
     If `hdfs dfsadmin -rollingUpgrade query` shows an upgrade, start the NameNode with `-rollingUpgrade started`.
     Otherwise start the old version again, because nothing has changed yet, and begin with `hdfs dfsadmin
     -rollingUpgrade prepare`.
+  source: https://github.com/stackabletech/hdfs-operator/issues/362
+  examples:
+  - "2023-06-15 06:21:23,060 ERROR namenode.NameNode (NameNode.java:main(1839)) - Failed to start namenode.\njava.io.IOException:\nFile system image contains an old layout version -65."
 - id: hdfs.upgrade_not_finalized
   contains: [previous fs state should not exist during upgrade]
   meaning: The server was started with `-upgrade` again before the last upgrade was finalized.
   advice: Remove `-upgrade` from its unit or container, and start it. Read HDFS_UPGRADE before you finalize.
+  examples:
+  - "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\norg.apache.hadoop.hdfs.server.common.InconsistentFSStateException: Directory /nn is in an inconsistent state: previous fs state should not exist during upgrade. Finalize or rollback first."
 - id: hdfs.reserved_path
   contains: [is a reserved path]
   meaning: Some files have names that the new version reserves.
   advice: >-
     Start the old version again; nothing has changed yet. Rename these files (`.snapshot`, `/.reserved`) before the
     upgrade, or use `-upgrade -renameReserved`.
+  examples:
+  - "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\njava.lang.IllegalArgumentException: /.reserved is a reserved path and .snapshot is a reserved path component in this version of HDFS. Please rollback and delete or rename"
 - id: hdfs.unexpected_version
   contains: [Unexpected version, Unsupported layout version, is newer than the supported LV]
   pattern: 'Unexpected version of [^\n]*Reported: |Unsupported layout version|is newer than the supported LV'
@@ -172,6 +216,9 @@ fatal:
     -bootstrapStandby` here. `hdfs namenode -importCheckpoint` reads a SecondaryNameNode's checkpoint, but later changes
     are lost. Then move `dfs.namenode.name.dir` and `dfs.datanode.data.dir` to permanent disks, stopping one server at a
     time and copying its directories first.
+  source: https://github.com/hortonworks/structor/issues/5
+  examples:
+  - 'server.common.InconsistentFSStateException: Directory /var/run/hadoop/nn is in an inconsistent state: storage directory does not exist or is not accessible.'
 - id: hdfs.namenode_not_formatted
   contains: [NameNode is not formatted, storage directory does not exist or is not accessible]
   meaning: The name directory is empty or missing.
@@ -179,6 +226,9 @@ fatal:
     Do not format, unless the cluster never had a file. Check the mount, `dfs.namenode.name.dir` and its permissions. If
     the disk is lost and another NameNode is active, run `hdfs namenode -bootstrapStandby` here, but not during a
     rolling upgrade.
+  source: https://github.com/apache-spark-on-k8s/kubernetes-HDFS/issues/49
+  examples:
+  - "18/06/06 20:18:44 ERROR namenode.NameNode: Failed to start namenode.\njava.io.IOException: NameNode is not formatted."
 - id: hdfs.fsimage_unreadable
   contains: [Failed to load FSImage file, No valid image files found]
   meaning: None of the NameNode's images can be read.
@@ -192,6 +242,9 @@ fatal:
   advice: >-
     They identify servers by Kerberos principals that contain the host name. Fix forward and reverse DNS for the
     NameNodes and JournalNodes, and start the server. The edits are intact.
+  source: https://github.com/stackabletech/hdfs-operator/issues/338
+  examples:
+  - "Only Namenode and another JournalNode may access this servlet\norg.apache.hadoop.hdfs.server.namenode.EditLogInputException: Error replaying edit log at offset 0.  Expected transaction ID was 1\nCaused by: RedundantEditLogInputStream$PrematureEOFException: got premature end-of-file at txid 0"
 - id: hdfs.edits_truncated
   contains: [got premature end-of-file at txid]
   meaning: The NameNode did not receive all edits from the JournalNodes.
@@ -205,6 +258,9 @@ fatal:
     If the active NameNode is newer, install that version here, and start it (with `-rollingUpgrade started` during a
     rolling upgrade). Otherwise the edits are corrupt. {FROM_ACTIVE}. If none is active, {COPY_FIRST}; another directory
     or JournalNode may have them intact.
+  source: https://besthub.dev/articles/rolling-upgrade-of-hdfs-from-2-7-to-3-2-experience-issues-and-solutions-5c8899b8025c
+  examples:
+  - "FATAL ha.EditLogTailer: Unknown error encountered while tailing edits. Shutting down standby NN.\njava.io.IOException: Read invalid opcode 51"
 - id: hdfs.operation_delete_snapshot_op
   contains: [on operation DeleteSnapshotOp]
   pattern: on operation DeleteSnapshotOp{THROWN}SnapshotException
@@ -212,11 +268,17 @@ fatal:
   advice: >-
     If `dfs.namenode.snapshot.deletion.ordered` was disabled, enable it again and start the NameNode (HDFS-15590).
     Otherwise it needs a new image. {FROM_ACTIVE}.
+  source: https://github.com/apache/hadoop/pull/2326
+  examples:
+  - "ERROR namenode.FSEditLogLoader: Encountered exception on operation DeleteSnapshotOp [snapshotRoot=/s]\norg.apache.hadoop.hdfs.protocol.SnapshotException: Cannot delete snapshot s2"
 - id: hdfs.could_not_provision_trash_directory
   contains: [Could not provision Trash directory]
   pattern: Could not provision Trash directory[^\n]*Exiting
   meaning: The NameNode exited because it could not create a trash directory in a snapshottable directory.
   advice: Set `dfs.namenode.snapshot.trashroot.enabled=false`, and start it (HDFS-15961).
+  source: https://github.com/apache/hadoop/pull/2881
+  examples:
+  - 'INFO util.ExitUtil: Exiting with status 1: Could not provision Trash directory for existing snapshottable directories. Exiting Namenode.'
 - id: hdfs.out_of_memory_tailing_edits
   contains:
   - while tailing edits. Shutting down
@@ -228,12 +290,16 @@ fatal:
   advice: &out_of_memory_tailing_edits >-
     Raise -Xmx in HDFS_NAMENODE_OPTS, HDFS_DATANODE_OPTS or HDFS_JOURNALNODE_OPTS in hadoop-env.sh (HADOOP_... in Hadoop
     2), and start the server. NameNodes and DataNodes need about 1 GB per million blocks.
+  examples:
+  - "ERROR namenode.FSEditLogLoader: Encountered exception on operation AddOp [txid=5]\njava.lang.OutOfMemoryError: Java heap space"
 - id: hdfs.max_op_size
   contains: [but maxOpSize =]
   meaning: An edit is larger than `dfs.namenode.max.op.size`.
   advice: >-
     Set `dfs.namenode.max.op.size` to at least the size in the message on all NameNodes and JournalNodes, and start the
     server. If the setting was never lowered and the size is absurd, the edit log is corrupt. {FROM_ACTIVE}.
+  examples:
+  - "org.apache.hadoop.hdfs.server.namenode.EditLogInputException: Error replaying edit log at offset 0.  Expected transaction ID was 1\nCaused by: java.io.IOException: Op 9 has size 70000, but maxOpSize = 65536"
 - id: hdfs.edit_exceeds_local_limit
   contains:
   - while tailing edits. Shutting down
@@ -245,6 +311,8 @@ fatal:
   advice: >-
     The edits are intact. Use the active NameNode's value of `dfs.namenode.fs-limits.*`,
     `dfs.namenode.snapshot.max.limit` or `dfs.namenode.snapshot.filesystem.limit`, and start this one.
+  examples:
+  - "ERROR namenode.FSEditLogLoader: Encountered exception on operation SetXAttrOp [src=/data, txid=5643]\njava.io.IOException: Cannot add additional XAttr to inode, would exceed limit of 2"
 - id: hdfs.edit_replay_failed
   contains:
   - while tailing edits. Shutting down
@@ -256,6 +324,9 @@ fatal:
   advice: >-
     If the exception names a limit or a setting, restore its former value first. {FROM_ACTIVE}. If none is active,
     {COPY_FIRST}, and search Hadoop's JIRA for the exception. `-recover` deletes edits, so run it only on a copy.
+  source: https://www.mail-archive.com/hdfs-user@hadoop.apache.org/msg01581.html
+  examples:
+  - 'java.io.IOException: saveLeases found path /a but is not under construction.'
 - id: hdfs.fsimage_written_corrupt
   contains: [is potentially corrupted]
   pattern: saved FsImage [^\n]* is potentially corrupted
@@ -263,6 +334,8 @@ fatal:
   advice: >-
     Do not restart another NameNode, whose last good image may be old. Keep every `fsimage_*`, and {COPY_FIRST}. Search
     Hadoop's JIRA for the preceding errors.
+  examples:
+  - 'FATAL namenode.FSImage: NameNode process will exit now... The saved FsImage IMAGE is potentially corrupted.'
 - id: hdfs.activated_before_catching_up
   contains: [when there is a stream available for read]
   meaning: The NameNode was made active before it had read all edits.
@@ -276,6 +349,9 @@ fatal:
     Delete nothing on it, because these may be the only replicas. If a NameNode was formatted or lost its disk, stop it
     and restore its old directory. Empty the data directories only if the DataNode comes from another cluster whose data
     nobody needs.
+  source: https://github.com/helm/charts/issues/19499
+  examples:
+  - 'java.io.IOException: Incompatible clusterIDs in /data/hdfs: namenode clusterID = CID-8821e188-fac6-4ab1-9c63; datanode clusterID = CID-52881c5a-06ab-407e-aabf'
 - id: hdfs.disk_of_other_datanode
   contains: [from other StorageDirectory]
   meaning: One of the disks belongs to another DataNode.
@@ -294,6 +370,9 @@ fatal:
   advice: >-
     Replace the disk or remove it from `dfs.datanode.data.dir`, and start the DataNode.
     `dfs.datanode.failed.volumes.tolerated` (0) lets it run with fewer disks.
+  source: https://github.com/MuhammadBilalYar/Hadoop-On-Window/issues/26
+  examples:
+  - '2020-08-20 17:13:14,547 INFO util.ExitUtil: Exiting with status 1: org.apache.hadoop.util.DiskChecker$DiskErrorException: Too many failed volumes - current valid volumes: 0, volumes configured: 2, volumes failed: 2'
 - id: hdfs.invalid_failed_volumes_tolerated
   contains: [Invalid value configured for dfs.datanode.failed.volumes, Invalid volume failure]
   meaning: '`dfs.datanode.failed.volumes.tolerated` does not fit the number of disks.'
@@ -305,6 +384,9 @@ fatal:
   advice: >-
     Add the name to reverse DNS or /etc/hosts on the NameNode hosts. On Kubernetes, set
     `dfs.namenode.datanode.registration.ip-hostname-check=false` on the NameNodes, and restart them, the standby first.
+  source: https://github.com/gchq/gaffer-docker/pull/152
+  examples:
+  - '2021-02-22 18:41:43,833 ERROR datanode.DataNode: Initialization failed for Block pool BP-171649713-192.0.2.1 (Datanode Uuid f072aa67) service to host1/192.0.2.2:8021 Datanode denied communication with namenode because hostname cannot be resolved (ip=192.0.2.3, hostname=192.0.2.3): DatanodeRegistration(0.0.0.0)'
 - id: hdfs.datanode_not_included
   contains: [Initialization failed for]
   pattern: Initialization failed for{THROWN}denied communication
@@ -318,6 +400,9 @@ fatal:
   advice: >-
     The directory of `dfs.domain.socket.path` and all its parents must be owned by root or the DataNode's user, and
     writable by nobody else. /run is emptied at boot, so create the directory with systemd-tmpfiles.
+  source: https://wiki.apache.org/hadoop/SocketPathSecurity
+  examples:
+  - 'java.io.IOException: The path component: ''/home/hadoop/apps/tmp'' in ''/home/hadoop/apps/tmp/dfs/hadoop-hdfs/dn.50010'' has permissions 0775 uid 500 and gid 500. It is not protected because it is group-writable and not owned by root.'
 - id: hdfs.max_locked_memory_size
   contains: [max locked memory size]
   meaning: The DataNode may lock less memory than its cache needs.
@@ -326,6 +411,8 @@ fatal:
   contains: [but block access tokens, Inconsistent configuration of block access tokens]
   meaning: Kerberos is enabled, but block access tokens are not.
   advice: Set `dfs.block.access.token.enable=true` on all NameNodes and DataNodes, and start the server.
+  examples:
+  - "ERROR datanode.DataNode: Exception in secureMain\njava.lang.RuntimeException: Security is enabled but block access tokens (via dfs.block.access.token.enable) aren't enabled."
 - id: hdfs.cannot_start_secure
   contains: [Cannot start secure]
   meaning: With Kerberos, a DataNode needs either privileged ports, or SASL and HTTPS.
@@ -339,6 +426,9 @@ fatal:
     For `Server not found in Kerberos database`, use the full host names of ZooKeeper's principal in
     `ha.zookeeper.quorum`. If that principal does not start with `zookeeper/`, set
     `-Dzookeeper.sasl.client.username=NAME` in HDFS_ZKFC_OPTS. Otherwise test the JAAS keytab with `kinit -kt`.
+  source: https://github.com/hortonworks/ansible-hortonworks/issues/136
+  examples:
+  - "ERROR ZooKeeperSaslClient: An error: (javax.security.sasl.SaslException: GSS initiate failed [Caused by GSSException: Server not found in Kerberos database]) occurred when evaluating Zookeeper Quorum Member's  received SASL token.\nFATAL ha.ZKFailoverController: Unable to connect to ZooKeeper quorum at zk1:2181"
 - id: hdfs.election_znode_denied
   contains:
   - Couldn't create /hadoop-ha
@@ -354,6 +444,9 @@ fatal:
     `NoAuth` means that another identity created it, for example before Kerberos was enabled. Check `getAcl /hadoop-ha`
     in zkCli.sh, and use the same `ha.zookeeper.acl` and `ha.zookeeper.auth` on both hosts. If needed, have ZooKeeper's
     super user run `setAcl -R`. Do not delete anything there.
+  source: https://github.com/apache/ambari/pull/934
+  examples:
+  - 'java.io.IOException: Couldn''t create /hadoop-ha/ns1'
 - id: hdfs.parent_znode_does_not_exist
   contains: [Parent znode does not exist]
   meaning: ZooKeeper has no znode for the NameNode election.
@@ -361,16 +454,22 @@ fatal:
     Check that `ha.zookeeper.quorum` is the right ensemble and has its data (`bdops zk status`). Stop all failover
     controllers, the active NameNode's last. Run `hdfs zkfc -formatZK` on one host, which does not touch HDFS files.
     Start the active NameNode's controller first, or another would take over without fencing it.
+  examples:
+  - '2022-01-10 10:00:00,000 ERROR ha.ZKFailoverController: Unable to start failover controller. Parent znode does not exist.'
 - id: hdfs.unable_connect_zookeeper_quorum
   contains: [Unable to connect to ZooKeeper quorum, Not retrying further znode, ConnectionLoss for /hadoop-ha]
   meaning: The failover controller cannot reach ZooKeeper.
   advice: Run `bdops zk check`, and start the controller when there is a quorum.
+  examples:
+  - "java.io.IOException: Couldn't determine existence of znode '/hadoop-ha/ns1'\nCaused by: org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /hadoop-ha/ns1"
 - id: hdfs.mismatched_address_stored_zk
   contains: [Mismatched address stored in ZK]
   meaning: ZooKeeper has the old address of a NameNode that was moved.
   advice: >-
     Stop all failover controllers, the active NameNode's last. Run `hdfs zkfc -formatZK` on one host, which does not
     touch HDFS files. Start the active NameNode's controller first, or another would take over without fencing it.
+  examples:
+  - 'java.lang.RuntimeException: Mismatched address stored in ZK for NameNode at nn1/192.0.2.1:8020: Stored'
 - id: hdfs.automatic_failover_not_enabled
   contains:
   - Automatic failover is not enabled for
@@ -399,6 +498,9 @@ fatal:
   advice: >-
     `dfs.ha.namenodes.NAMESERVICE` must list both NameNodes, and one `dfs.namenode.rpc-address...` must have this host's
     name, not `localhost`. If the names are right, set `dfs.ha.namenode.id` on each host.
+  source: https://github.com/smizy/docker-apache-drill/issues/9
+  examples:
+  - "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\njava.io.IOException: HadoopIllegalArgumentException: HA is not enabled for this namenode."
 - id: hdfs.storage_locked_by_self
   contains: [acquired by nodename, has already locked the storage directory]
   pattern: acquired by nodename (?P<own>\d+@\S+)(?:[^\n]*\n)+?[^\n]*another node\s+(?P=own) has already locked
@@ -406,12 +508,18 @@ fatal:
   advice: >-
     Run `readlink -f` on each entry of `dfs.namenode.name.dir` or `dfs.datanode.data.dir`, and remove duplicates.
     Otherwise fix the first `Initialization failed` or I/O error in the log, stop the process completely, and start it.
+  source: https://issues.apache.org/jira/browse/HDFS-9908
+  examples:
+  - "INFO common.Storage: Lock on /mnt/pd1/name/in_use.lock acquired by nodename 4321@hadoop-m\nERROR Storage: It appears that another node  4321@hadoop-m has already locked the storage directory: /name"
 - id: hdfs.cannot_lock_storage
   contains: [Cannot lock storage, has already locked the storage directory]
   meaning: Another process uses the storage directory.
   advice: >-
     Find it with `ps -ef | grep proc_`, and stop an old process that never exited. Two servers must not share a
     directory or volume. Deleting `in_use.lock` does not help.
+  source: https://github.com/helm/charts/issues/24525
+  examples:
+  - "2021-09-20 10:50:50,889 ERROR org.apache.hadoop.hdfs.server.common.Storage: It appears that another node 55@dn-0 has already locked the storage directory: /data/hdfs\njava.nio.channels.OverlappingFileLockException"
 - include: os.disk_full
   advice: >-
     Free space on the disk, and start the server. Old server logs can be deleted, but not `fsimage_*`, `edits_*` or
@@ -421,15 +529,26 @@ fatal:
 - include: jvm.heap_unavailable
   contains: [Could not reserve enough space for]
   advice: Check `free -g`. Stop other processes, or lower -Xmx in hadoop-env.sh, and start the server.
+  examples:
+  - Could not reserve enough space for 67108864KB object heap
 - id: hdfs.edit_cache_too_large
   contains: [maximum JVM memory is only, OutOfMemoryError]
   pattern: Cache capacity is set at[^\n]*maximum JVM memory is only[^\n]*(?:\n[^\n]*)*?OutOfMemoryError
   meaning: The JournalNode's edit cache is too large for its heap.
   advice: Lower `dfs.journalnode.edit-cache-size.bytes` (1048576) on all JournalNodes, or raise their heap.
+  source: https://github.com/apache/hadoop/pull/4209
+  examples:
+  - "WARN server.Journal: Cache capacity is set at 5368709120 bytes but maximum JVM memory is only 4294967296 bytes.\njava.lang.OutOfMemoryError: Java heap space"
 - include: jvm.out_of_memory
   contains: [OutOfMemoryError, insufficient memory for the Java Runtime]
   advice: *out_of_memory_tailing_edits
+  source: https://knowledge.broadcom.com/external/article/294783/
+  examples:
+  - "2014-05-14 17:54:40,401 FATAL org.apache.hadoop.hdfs.server.namenode.NameNode: Exception in namenode join\njava.lang.OutOfMemoryError: GC overhead limit exceeded"
 - include: os.killed
+  source: https://github.com/bitnami/charts/issues/16027
+  examples:
+  - "Reason: OOMKilled\nExit Code: 137"
 # Java prints the name twice if it is the local host's.
 - id: hdfs.own_name_unresolved
   contains: [UnknownHostException, Unresolved address]
@@ -438,6 +557,9 @@ fatal:
   advice: >-
     Add the output of `hostname -f` to DNS or /etc/hosts, and start the server. On Kubernetes, its StatefulSet needs a
     headless Service with `publishNotReadyAddresses: true`.
+  source: https://github.com/Mirantis/k8s-apps/issues/7
+  examples:
+  - 'java.net.UnknownHostException: namenode-0: namenode-0: Name or service not known'
 - id: hdfs.configured_name_unresolved
   contains:
   - Failed to start namenode
@@ -451,6 +573,8 @@ fatal:
   advice: >-
     Fix the name from the line in DNS, /etc/hosts, core-site.xml or hdfs-site.xml. If it is a nameservice, hdfs-site.xml
     lacks its NameNodes.
+  examples:
+  - "ERROR namenode.NameNode: Failed to start namenode.\njava.lang.IllegalArgumentException: java.net.UnknownHostException: nn2"
 - include: os.address_not_local
   advice: >-
     Behind NAT or on Kubernetes, set `dfs.namenode.rpc-bind-host` and `http-bind-host` to 0.0.0.0. Otherwise correct the
@@ -462,11 +586,16 @@ fatal:
   advice: >-
     Configure the server like the others. Use ports of 1024 and higher, or start it as root with jsvc
     (`HDFS_DATANODE_SECURE_USER`; in Hadoop 2, `HADOOP_SECURE_DN_USER`).
+  examples:
+  - 'java.net.SocketException: Call From dn1 to null:0 failed on socket exception: java.net.SocketException: Permission denied'
 - include: os.port_in_use
   also_contains: [Port in use]
   advice: >-
     {INCLUDED} Any client can take a port of 32768 or higher, such as those of Hadoop 2, unless it is in
     `net.ipv4.ip_local_reserved_ports`.
+  source: https://github.com/microsoft/pai/issues/1160
+  examples:
+  - "18/08/27 09:43:30 ERROR namenode.NameNode: Failed to start namenode.\njava.net.BindException: Port in use: 0.0.0.0:50070"
 - id: hdfs.keytab_does_not_exist
   contains:
   - Keytab does not exist
@@ -476,6 +605,9 @@ fatal:
   advice: >-
     Put the keytab of `HTTP/HOST` at `dfs.web.authentication.kerberos.keytab`, readable by the server's user. The file
     at `hadoop.http.authentication.signature.secret.file` must be the same on all hosts.
+  source: https://github.com/TOSIT-IO/tdp-collection/issues/151
+  examples:
+  - "ERROR namenode.NameNode: Failed to start namenode.\njavax.servlet.ServletException: Keytab does not exist: /etc/security/keytabs/spnego.service.keytab"
 - include: kerberos.keytab_login_failed
   also_contains: [Login failure, LoginException]
 - id: hdfs.keystore_password_wrong
@@ -494,11 +626,16 @@ fatal:
   advice: >-
     It was probably started as root once, or the disk is read-only (`dmesg`). Run `chown -R` on its data and log
     directories, and start it as its own user.
+  source: https://github.com/ruoyu-chen/hadoop-docker/issues/6
+  examples:
+  - "ERROR namenode.NameNode: Failed to start namenode.\njava.io.IOException: Cannot create directory /works/dfs/name/current"
 - include: jvm.wrong_java_version
   also_contains: [does not "opens, 'getSubject is ', Unrecognized VM option]
   advice: >-
     Set JAVA_HOME in hadoop-env.sh to Java 8 for Hadoop 2 to 3.2, 8 or 11 for 3.3 and 3.4, and 17 for 3.5. For
     `Unrecognized VM option`, remove that option from the ..._OPTS there.
+  examples:
+  - "Unrecognized VM option 'UseConcMarkSweepGC'\nError: Could not create"
 - id: hdfs.jar_mismatch
   contains:
   - Failed to start namenode
@@ -510,6 +647,8 @@ fatal:
   pattern: '{STARTS_NOT}{THROWN}(?P<cause>java\.lang\.(?:NoSuchMethod|NoClassDefFound|NoSuchField|AbstractMethod)Error)'
   meaning: Jars are missing or have mixed versions, as after a partial upgrade.
   advice: Compare `hdfs classpath` and HADOOP_CLASSPATH with a running server, and reinstall the package.
+  examples:
+  - "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\njava.lang.NoSuchMethodError: com.google.common.base.Preconditions.checkArgument(ZLjava/lang/String;)V"
 - id: hdfs.java_library_mismatch
   contains:
   - Failed to start namenode
@@ -523,6 +662,9 @@ fatal:
   advice: >-
     Update Java and the system libraries (`nss` on Red Hat) together, as on a working host, and start the server. Its
     data is not affected.
+  source: https://github.com/hortonworks/structor/issues/36
+  examples:
+  - "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\njava.lang.InternalError"
 - id: hdfs.configured_file_missing
   contains:
   - Failed to start namenode
@@ -536,6 +678,9 @@ fatal:
   advice: >-
     Copy a keystore, keytab or hosts file from a host where the server runs. If the file is in a data directory, first
     check that the disk is mounted.
+  source: https://github.com/iflytek/datasophon/issues/398
+  examples:
+  - "ERROR namenode.NameNode: Failed to start namenode.\njava.io.FileNotFoundException: /etc/security/keytab/keystore (No such file or directory)"
 - include: jvm.main_class_missing
   also_contains: [JAVA_HOME is not set]
   advice: >-
@@ -561,7 +706,12 @@ fatal:
     Correct `hadoop.security.key.provider.path` in core-site.xml (`dfs.encryption.key.provider.uri` in Hadoop 2), for
     example `kms://https@HOST:9494/kms`. Remove it only if there are no encryption zones. Their files cannot be read
     without that server, so never delete its keys.
+  source: https://github.com/TOSIT-IO/tdp-collection/issues/371
+  examples:
+  - "ERROR org.apache.hadoop.hdfs.server.namenode.NameNode: Failed to start namenode.\njava.io.IOException: Could not instantiate KeyProvider for uri: NONE"
 - include: jvm.heap_too_small
+  examples:
+  - Too small initial heap
 - include: jvm.cgroups_unreadable
 - id: hdfs.unexplained_exit
   contains:
@@ -575,12 +725,17 @@ fatal:
   is_catch_all: true
   meaning: The server does not start, and no rule matches the cause.
   advice: Read the exception in its log, down to the last `Caused by`. Do not format anything or delete data.
+  examples:
+  - "2020-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\njava.lang.IllegalStateException: something new"
 - id: hdfs.log_or_pid_dir_not_writable
   contains: ['ERROR: Unable to create', 'ERROR: Unable to write in']
   pattern: 'ERROR: Unable to (?:create|write in) \S+ Aborting'
   meaning: The start script may not write to the log or PID directory.
   advice: >-
     Run `chown` on the named directory for the server's user, or set HADOOP_LOG_DIR and HADOOP_PID_DIR in hadoop-env.sh.
+  source: https://github.com/iflytek/datasophon/issues/421
+  examples:
+  - 'ERROR: Unable to create /opt/datasophon/hadoop-3.3.3/pid. Aborting.'
 - id: hdfs.pid_file_exists
   contains: [running as process]
   pattern: running as process \d+\.\s+Stop it first
@@ -588,12 +743,17 @@ fatal:
   advice: >-
     Run `ps -p NUMBER`. If it is the server, stop it before you start it again. If it is another program, delete the
     `.pid` file in HADOOP_PID_DIR.
+  examples:
+  - datanode is running as process 4711.  Stop it first.
 - id: hdfs.script_not_executable
   contains: ['.sh: Permission denied', status=203/EXEC, status=126]
   meaning: The start script is not executable.
   advice: >-
     Check with `ls -l` and `namei -l` that the server's user can read and run it, that the disk is not mounted `noexec`,
     and that the package is completely installed.
+  source: https://github.com/hortonworks/structor/issues/17
+  examples:
+  - '/etc/init.d/hadoop-hdfs-namenode: line 91: /usr/lib/hadoop/sbin/hadoop-daemon.sh: Permission denied'
 - id: hdfs.start_script_may_not_write
   contains: [': Permission denied']
   pattern: '(?:line \d+: /\S+|(?:mkdir|touch|cp|mv|ln): cannot [^\n]+): Permission denied'
@@ -601,6 +761,9 @@ fatal:
   advice: >-
     Run `chown` on the named directory for the server's user. In a container, check the volume's owner on the host
     (`fsGroup` on Kubernetes) and its SELinux label (`:Z`).
+  source: https://github.com/geotrellis/geodocker-cluster/issues/57
+  examples:
+  - '/sbin/entrypoint.sh: line 6: /data/hdfs/name/x: Permission denied'
 - id: hdfs.wrong_user
   contains: [defined. Aborting operation, can only be executed by, Refusing to run as root]
   pattern: 'no [A-Z_]+_USER defined|ERROR: [^\n]* can only be executed by|Refusing to run as root'
@@ -608,23 +771,32 @@ fatal:
   advice: >-
     Start it as the owner of its data directories (`ls -ld`), often hdfs, or set HDFS_NAMENODE_USER, HDFS_DATANODE_USER
     and the others in hadoop-env.sh to that user. Root would leave files that it cannot read.
+  examples:
+  - 'ERROR: but there is no HDFS_NAMENODE_USER defined. Aborting operation.'
 - id: hdfs.run_secure_service
   contains: [to run a secure service, JSVC_HOME is not set]
   meaning: With Kerberos and ports below 1024, a DataNode must be started as root with jsvc.
   advice: >-
     Start it as root, with HDFS_DATANODE_SECURE_USER and JSVC_HOME in hadoop-env.sh. Alternatively use
     `dfs.data.transfer.protection`, ports of 1024 and higher, and `dfs.http.policy=HTTPS_ONLY`.
+  examples:
+  - 'ERROR: You must be a privileged user in order to run a secure service.'
 - id: hdfs.permission_denied_publickey
   contains: [Permission denied (publickey, Host key verification failed, 'ssh: Could not resolve hostname']
   meaning: '`start-dfs.sh` cannot reach a host by ssh, so nothing was started there.'
   advice: >-
     `ssh HOST true` must work without a password for the script's user. Alternatively run `hdfs --daemon start datanode`
     on that host.
+  examples:
+  - 'node2: Permission denied (publickey,password).'
 - include: os.stopped
 - id: hdfs.cannot_set_priority
   contains: [Cannot set priority of, repeated too quickly]
   meaning: The server exited right after its start.
   advice: This line does not show why. Run `bdops hdfs log FILE` on the newest `.log` or `.out` in HADOOP_LOG_DIR.
+  source: https://github.com/sleighzy/ansible-zookeeper/issues/23
+  examples:
+  - 'hadoop-hdfs-datanode.service: Start request repeated too quickly.'
 
 edits:
 # Both must occur within one minute, because long transfers are common and a failover may have other causes.
@@ -643,6 +815,8 @@ edits:
   advice: >-
     The JournalNodes are healthy. This NameNode exits, and becomes the standby when it is started. Its failover
     controller's log shows why it was replaced; see also HDFS_NAMENODE_PAUSES.
+  examples:
+  - "2017-09-04 01:00:01,017 INFO namenode.TransferFsImage: The fsimage download took 237.14s at 141130.21 KB/s.\n2017-09-04 05:02:26,018 WARN client.QuorumJournalManager: Remote journal 192.0.2.1:8485 failed to write txns 9-9.\norg.apache.hadoop.ipc.RemoteException(java.io.IOException): IPC's epoch 778 is less than the last promised epoch 9"
 # A small file with few edits took ten seconds or more.
 - id: hdfs.slow_edit_loading
   contains: [loaded in, total load time]
@@ -654,6 +828,9 @@ edits:
   advice: >-
     The JournalNodes look up the NameNodes' names, so remove unresponsive name servers from /etc/resolv.conf on their
     hosts. Otherwise check their disks and network.
+  source: https://github.com/apache/hadoop/pull/7655
+  examples:
+  - 'INFO namenode.FSImage: Edits file http://jn1:8480/getJournal of size 42 edits # 2 loaded in 10 seconds'
 
 # Why a running server does not serve or join, or runs degraded.
 not_serving:
@@ -689,12 +866,17 @@ not_serving:
   contains: [failed to write txns, JournalOutOfSyncException]
   meaning: A JournalNode fell behind, and receives no edits until the edit log is rolled.
   advice: Check its disk and log, and run `hdfs dfsadmin -rollEdits`. Do not restart another JournalNode before that.
+  source: https://issues.apache.org/jira/browse/HDFS-17563
+  examples:
+  - "WARN client.QuorumJournalManager: Remote journal 192.0.2.1:8485 failed to write txns 4-5.\norg.apache.hadoop.ipc.RemoteException(java.io.IOException): IPC's epoch 9 is not the current writer epoch  8"
 - id: hdfs.unexpected_block_pool
   contains: [Unexpected exception in block pool, encountered fatal exception and exit]
   meaning: A running DataNode has stopped its service for one NameNode.
   advice: >-
     It does not recover by itself, so run `bdops hdfs restart`. The following exception has the reason. After an
     `OutOfMemoryError`, raise its heap.
+  examples:
+  - 'WARN datanode.DataNode: Unexpected exception in block pool Block pool BP-1 (Datanode Uuid 1)'
 - id: hdfs.block_report_failed
   contains: [Exception in BPOfferService for]
   min_count: 3
@@ -702,6 +884,9 @@ not_serving:
   advice: >-
     Restart it with `bdops hdfs restart`. This is a known bug after a disk is removed from a running DataNode
     (HDFS-17488). Blocks may appear missing until then, so delete nothing.
+  source: https://github.com/apache/hadoop/pull/6759
+  examples:
+  - "ERROR datanode.DataNode (BPServiceActor.java:run(922)) - Exception in BPOfferService for Block pool BP-18\njava.lang.NullPointerException"
 - id: hdfs.duplicate_datanode_id
   contains: [is expected to serve this storage]
   min_count: 5
@@ -722,6 +907,9 @@ not_serving:
     If the NameNode was formatted by mistake, restore its directory first. Then stop the SecondaryNameNode, move
     `dfs.namenode.checkpoint.dir` away, and start it. Delete that directory only after you have confirmed that all files
     are present.
+  source: https://www.systutorials.com/240546/force-metadata-checkpointing-hdfs/
+  examples:
+  - "ERROR SecondaryNameNode: Exception in doCheckpoint\njava.io.IOException: Inconsistent checkpoint fields."
 - id: hdfs.checkpoint_failed
   contains: [Exception in doCheckpoint, Failed to save in any storage directories]
   pattern: (?:Exception in doCheckpoint|Failed to save in any storage directories){DEEPEST}
@@ -730,6 +918,8 @@ not_serving:
   advice: >-
     This is normal while a NameNode is down or in safe mode. Otherwise see HDFS_CHECKPOINT_AGE, and check that both name
     directories have space for another image. Do not restart the active NameNode before there is a checkpoint.
+  examples:
+  - "ERROR ha.StandbyCheckpointer: Exception in doCheckpoint\njava.io.IOException: Exception during image upload"
 - id: hdfs.unresolved_datanode_registration
   contains: [Unresolved datanode registration, DisallowedDatanodeException]
   meaning: The NameNode rejects a DataNode's registration.
@@ -772,6 +962,8 @@ not_serving:
   advice: >-
     Compare `dfs.namenode.kerberos.principal`, `dfs.datanode.kerberos.principal` and
     `dfs.journalnode.kerberos.principal` on both hosts. Check forward and reverse DNS, which determines `_HOST`.
+  examples:
+  - 'java.lang.IllegalArgumentException: Server has invalid Kerberos principal: hdfs/a@EXAMPLE.COM, expecting: hdfs/b@EXAMPLE.COM'
 - id: hdfs.sasl_data_transfer_protection_handshake
   contains: [SASL data transfer protection handshake]
   min_count: 3
@@ -792,6 +984,9 @@ not_serving:
   advice: >-
     Run `bdops zk check`, and check garbage collection and swap on both hosts. If ZooKeeper is healthy, raise
     `ha.zookeeper.session-timeout.ms` (10000; 5000 in Hadoop 2) for both controllers.
+  source: https://community.cloudera.com/t5/Support-Questions/Namenode-HA-Switchover/td-p/321630
+  examples:
+  - 'INFO ha.ActiveStandbyElector: Session expired. Entering neutral mode and rejoining...'
 - id: hdfs.service_health_check_failed
   contains: [Service health check failed, trying to monitor health of]
   min_count: 3
@@ -807,6 +1002,9 @@ not_serving:
   advice: >-
     The name follows `destination host is`. Fix DNS or /etc/hosts. On Kubernetes, set `publishNotReadyAddresses: true`
     in the headless Service.
+  source: https://github.com/helm/charts/issues/6482
+  examples:
+  - "WARN ha.EditLogTailer: Unable to trigger a roll of the active NN\njava.net.UnknownHostException: Invalid host name: local host is: (unknown); destination host is: \"nn-1\":9000;"
 - id: hdfs.namenode_unresolved_at_start
   contains: [remains unresolved for ID, Problem connecting to server]
   pattern: remains unresolved for ID[\s\S]*(?P<cause>Problem connecting to server)
@@ -815,6 +1013,8 @@ not_serving:
   advice: >-
     Make sure that `getent hosts NAME` finds it, then restart this server. Some releases resolve the name only at
     startup.
+  examples:
+  - "WARN hdfs.DFSUtilClient: Namenode for batch remains unresolved for ID nn0. Check your hdfs-site.xml file\nWARN datanode.DataNode: Problem connecting to server: nn-0.hdfs:8020\nWARN datanode.DataNode: Problem connecting to server: nn-0.hdfs:8020"
 - id: hdfs.retrying_connect_server
   contains: [Problem connecting to server, Retrying connect to server]
   min_count: 10
@@ -830,6 +1030,9 @@ not_serving:
   advice: >-
     The store is usually in ZooKeeper, so run `bdops zk check`, then check `dfs.federation.router.store.driver...`.
     After three minutes, the router rejects clients.
+  source: https://github.com/apache/hadoop/pull/5470
+  examples:
+  - 'ERROR router.Heartbeat: Cannot register namenode in the State Store'
 - id: hdfs.cannot_locate_registered_namenode
   contains:
   - Cannot locate a registered namenode for
@@ -854,6 +1057,9 @@ blocks:
   advice: >-
     The stack below the line names the holder. The cause is usually a slow disk (`iostat -x`). If the DataNode stays
     stalled, save `jstack PID` and run `bdops hdfs restart`.
+  source: https://github.com/apache/hadoop/pull/6943
+  examples:
+  - 'WARN impl.FsDatasetImpl: Waited above threshold(300 ms) to acquire lock: lock identifier: FsDatasetRWLock waitTimeMs=84523 ms.'
 - id: hdfs.block_report_lease_expired
   contains: [BR lease 0x]
   pattern: BR lease 0x[^\n]* is not valid for
@@ -863,6 +1069,9 @@ blocks:
     Blocks may appear missing, so delete nothing. Run `hdfs dfsadmin -triggerBlockReport HOST:PORT` (port 9867; 50020 in
     Hadoop 2) for DataNodes with too few blocks in `bdops hdfs datanodes`. If it happens at every start, raise
     `dfs.namenode.full.block.report.lease.length.ms` (300000).
+  source: https://github.com/apache/hadoop/pull/5460
+  examples:
+  - 'WARN BlockReportLeaseManager: BR lease 0x1 is not valid for DN 12, because the lease has expired.'
 - id: hdfs.block_recovery_failed
   contains: [recover Block]
   pattern: 'recover Block: [^\n]* FAILED'
@@ -871,12 +1080,18 @@ blocks:
   advice: >-
     Recovery is retried. Bring back dead or stale DataNodes. `hdfs fsck -blockId blk_N` names the file. If its writer is
     gone, close it with `hdfs debug recoverLease -path FILE -retries 5`; a live writer would fail.
+  source: https://github.com/apache/hadoop/pull/6635
+  examples:
+  - 'WARN datanode.BlockRecoveryWorker: recover Block: RecoveringBlock{BP-1:blk_1_2} FAILED: {}'
 - id: hdfs.slow_block_report
   contains: [for RPC and NN processing]
   pattern: to generate and \d{5,} msecs? for RPC and NN processing
   min_count: 3
   meaning: The NameNode is slow to process a block report.
   advice: This is normal after a NameNode start. Otherwise see HDFS_RPC_QUEUE and HDFS_NAMENODE_HEAP.
+  source: https://github.com/apache/hadoop/pull/6244
+  examples:
+  - 'INFO datanode.DataNode: Successfully sent block report 0x5. This took 1169 msecs to generate and 60317 msecs for RPC and NN processing.'
 - id: hdfs.failed_reconstruct_striped_block
   contains: [Failed to reconstruct striped block, No enough live striped blocks]
   min_count: 3
@@ -884,6 +1099,9 @@ blocks:
   advice: >-
     It is retried. If the count in HDFS_EC_GROUPS does not fall, too many of the source DataNodes are dead, busy or
     slow.
+  source: https://github.com/apache/hadoop/pull/4138
+  examples:
+  - "WARN datanode.DataNode: Failed to reconstruct striped block blk_-92\njava.lang.IllegalArgumentException: No enough live striped blocks."
 - id: hdfs.pending_reconstruction_monitor_timed_out
   contains: [PendingReconstructionMonitor timed out]
   min_count: 10
@@ -903,7 +1121,11 @@ blocks:
 # Problems of a server that serves requests.
 running:
 - include: os.conntrack_full
+  examples:
+  - '[Wed Feb 20 16:38:36 2019] nf_conntrack: table full, dropping packet'
 - include: jvm.full_gc
+  examples:
+  - "[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms\n[0.070s][info][gc] GC(17) Pause Full (G1 Compaction Pause) 38M->37M(40M) 9120.842ms"
 - id: hdfs.xceiver_count
   contains: [Xceiver count]
   meaning: A DataNode rejects readers and writers because it has too many.
@@ -911,8 +1133,12 @@ running:
     Raise `dfs.datanode.max.transfer.threads` (4096), and run `bdops hdfs restart`. The cause is often HBase, or a job
     with thousands of open files.
 - include: os.system_file_limit
+  examples:
+  - 'java.nio.file.FileSystemException: /data/0/_2vr.fdx: Too many open files in system'
 - include: os.too_many_open_files
   advice: '{INCLUDED} Without systemd, set `nofile` in limits.conf.'
+  examples:
+  - 'java.io.IOException: Too many open files'
 - id: hdfs.jvm_pause
   contains: [Detected pause in JVM]
   pattern: WARN[^\n]*Detected pause in JVM
@@ -925,11 +1151,16 @@ running:
   pattern: '{LONG_LOCK}'
   meaning: One call held the NameNode's lock for half a minute or more, which can cause a failover.
   advice: '{WHICH_CALL}.'
+  examples:
+  - '2021-06-08 08:57:10,000 INFO namenode.FSNamesystem: FSNamesystem write lock held for 70112 ms via'
 - id: hdfs.write_lock_held
   contains: [write lock held for, read lock held for, Longest write-lock held, Longest read-lock held]
   min_count: 5
   meaning: Single calls held the NameNode's lock for seconds, and all others waited.
   advice: The following lines name the call, such as a large deletion, listing or snapshot. See HDFS_RPC_QUEUE.
+  source: https://www.gresearch.com/news/hdfs-namenode-performance-diagnostics/
+  examples:
+  - 'INFO namenode.FSNamesystem: FSNamesystem read lock held for 12344 ms via'
 - id: hdfs.slow_name_lookup
   contains: [Slow name lookup for, 'Potential performance problem: getGroups']
   min_count: 10
@@ -937,6 +1168,8 @@ running:
   advice: >-
     Remove unresponsive name servers from /etc/resolv.conf. For groups, run `time id USER` on the NameNode's host, and
     let `sssd` cache LDAP answers.
+  examples:
+  - 'WARN security.Groups: Potential performance problem: getGroups(user=user1) took 23861 milliseconds.'
 - id: hdfs.journalnode_sync_slow
   contains: [Sync of transaction range]
   min_count: 5
@@ -952,15 +1185,24 @@ running:
   advice: >-
     It is usually deleting many blocks. Wait instead of restarting it, and consider a lower `dfs.block.invalidate.limit`
     on the NameNodes. If nothing was deleted, a disk is slow.
+  source: https://github.com/apache/hadoop/pull/5330
+  examples:
+  - 'INFO datanode.DataNode: Took 412000ms to process 3 commands from NN'
 - id: hdfs.thread_died
   contains: [terminating on unexpected exception, terminating on exception]
   meaning: A thread has died, and the process continues without it.
   advice: Restart the process. Without `DomainSocketWatcher`, short-circuit readers such as HBase may hang.
+  source: https://blogsarchive.apache.org/hbase/entry/an-hbase-hdfs-short-circuit
+  examples:
+  - 'ERROR unix.DomainSocketWatcher: Thread[Thread-9,5,main] terminating on unexpected exception'
 - id: hdfs.capacity_totals_wrong
   contains: [DatanodeLifelineProtocol.sendLifeline]
   pattern: DatanodeLifelineProtocol\.sendLifeline{THROWN}NullPointerException
   meaning: The NameNode's capacity and load totals are wrong, as after a disk was added to a DataNode (HDFS-16402).
   advice: Restart the NameNodes with `bdops hdfs restart`, the standby first. Until then, writers may find no DataNode.
+  source: https://github.com/apache/hadoop/pull/3839
+  examples:
+  - "WARN ipc.Server: IPC Server handler 5 on 8021, call Call#2 DatanodeLifelineProtocol.sendLifeline from 192.0.2.1:3\njava.lang.NullPointerException"
 - id: hdfs.lost_heartbeat
   contains: [lost heartbeat from]
   min_count: 5
@@ -984,6 +1226,8 @@ running:
   min_count: 20
   meaning: The NameNode skips DataNodes that are busier than the others.
   advice: This is harmless while others accept the blocks. If writers fail, see HDFS_DATANODE_BUSY.
+  examples:
+  - 'INFO blockmanagement.BlockPlacementPolicy: Not enough replicas was chosen. Reason: {NODE_TOO_BUSY=4}'
 - id: hdfs.failed_place_enough_replicas
   contains: [Failed to place enough replicas]
   min_count: 20
@@ -991,6 +1235,8 @@ running:
   advice: >-
     See HDFS_CAPACITY, HDFS_DATANODE_FULL and HDFS_DATANODE_DEAD. Space may be short in only one rack or storage type.
     If all DataNodes are healthy and have space, clients cannot reach them; a client's log shows why.
+  examples:
+  - 'WARN blockmanagement.BlockPlacementPolicy: Failed to place enough replicas, still in need of 3 to reach 3'
 
 # Messages of clients and tools, and NameNode messages about them.
 clients:
@@ -1015,6 +1261,9 @@ clients:
   advice: >-
     Their logs at that time show a restart, `Xceiver count`, or a full or slow disk. A single address in the line means
     that the file has only one replica.
+  source: https://github.com/apache/hadoop/pull/4366
+  examples:
+  - 'java.io.IOException: All datanodes [DatanodeInfoWithStorage[192.0.2.1:9866,DS-1,DISK]] are bad. Aborting...'
 - id: hdfs.lease_recovery_in_progress
   contains: [ease recovery is in progress, blocks are waiting to be minimally replicated]
   min_count: 100
@@ -1023,6 +1272,9 @@ clients:
     Retry in a minute. If it persists, bring back the dead or stale DataNodes with its last block (HDFS_DATANODE_DEAD).
     Before Hadoop 2.7.4 or 2.8.2, if all of them are decommissioning, `bdops hdfs recommission` one temporarily. Then
     run `hdfs debug recoverLease -path FILE -retries 5`.
+  source: https://github.com/nukemberg/logstash-hdfs/issues/2
+  examples:
+  - 'RecoveryInProgressException: Failed to close file /a. Lease recovery is in progress. Try again later.'
 - id: hdfs.close_timed_out
   contains: [does not have enough number of replicas]
   meaning: A client could not close its file, because the last block was not reported in time.
@@ -1032,18 +1284,27 @@ clients:
 - include: hdfs_client.impersonation_denied
   also_contains: [Unauthorized connection for super-user]
   advice: '{INCLUDED} Set it on all NameNodes, then run `hdfs dfsadmin -refreshSuperUserGroupsConfiguration`.'
+  source: https://henning.kropponline.de/2014/11/21/install-httpfs-gateway-kerberized-cluster/
+  examples:
+  - 'RemoteException(AuthorizationException): User: user1/host1@EXAMPLE.COM is not allowed to impersonate user2'
 - id: hdfs.name_space_quota
   contains: [NameSpace quota, NSQuotaExceededException]
   meaning: A directory has reached its name quota.
   advice: >-
     Files and directories count, including the trash (HDFS_QUOTA). Find them with `bdops hdfs small-files DIRECTORY`.
     Merge or delete some, or run `hdfs dfsadmin -setQuota N DIRECTORY`.
+  source: https://dbmentors.blogspot.com/2017/06/managing-hdfs-quotas.html
+  examples:
+  - 'put: The NameSpace quota (directories and files) of directory /a is exceeded: quota=1 file count=3'
 - id: hdfs.space_quota
   contains: [Space quota of, SpaceQuotaExceededException]
   meaning: A directory has reached its space quota.
   advice: >-
     Show it with `hdfs dfs -count -q -h DIRECTORY` (HDFS_QUOTA). Trash and snapshots count. Even a small file reserves a
     full block for each replica while it is written, often 384 MB in all.
+  source: https://www.lixu.ca/2013/12/hadoop-how-to-set-hdfs-quota.html
+  examples:
+  - 'put: The DiskSpace quota of /user/user1 is exceeded: quota = 2097152 B but diskspace consumed = 384 MB'
 - id: hdfs.quota_storage_type
   contains: [Quota by storage type, QuotaByStorageTypeExceededException]
   meaning: A directory has reached its quota for one storage type.
@@ -1073,6 +1334,8 @@ clients:
   contains: [Name node is in safe mode]
   meaning: The NameNode is in safe mode, and rejects writes.
   advice: HDFS_SAFE_MODE shows what it is waiting for. Do not force it to leave while blocks are missing.
+  examples:
+  - 'mkdir: Cannot create directory /a. Name node is in safe mode.'
 - id: hdfs.client_unknown_host
   contains: [java.net.UnknownHostException]
   pattern: '(?:IllegalArgumentException: |^-\w+: )java\.net\.UnknownHostException'
@@ -1080,6 +1343,9 @@ clients:
   advice: >-
     For a nameservice, give the client the cluster's hdfs-site.xml (`HADOOP_CONF_DIR`). For a host, run `getent hosts
     NAME` there; on Kubernetes, include the namespace.
+  source: https://github.com/Gradiant/bigdata-charts/issues/48
+  examples:
+  - '-ls: java.net.UnknownHostException: host1'
 - id: hdfs.threads_quota_exceeded
   kind: harmless
   contains: [threads quota is exceeded, threads quota exceeded]
@@ -1087,6 +1353,9 @@ clients:
   advice: >-
     This is harmless, because it retries. To go faster, raise `dfs.datanode.balance.max.concurrent.moves` on the
     DataNodes (`hdfs dfsadmin -reconfig datanode HOST:PORT start`), and use `bdops hdfs rebalance --bandwidth auto`.
+  source: http://people.apache.org/~liuml07/2017/05/31/My-HDFS-balancer-is-slow/
+  examples:
+  - 'WARN balancer.Dispatcher: Failed to move blk_1: Not able to receive block 1 because threads quota is exceeded.'
 - id: hdfs.mover_ec_replica_missing
   contains: [ReplicaNotFoundException]
   pattern: op(?:Replace|Copy)Block \S*blk_-\d[^\n]*ReplicaNotFoundException
@@ -1280,6 +1549,8 @@ clients:
     The preceding `Failed to move` lines show why. If there are none, racks, storage types or
     `dfs.balancer.getBlocks.min-block-size` (10 MB) prevent the remaining moves. `bdops hdfs rebalance` names the
     obstacle; see also HDFS_SKEW.
+  examples:
+  - No block has been moved for 5 iterations. Exiting...
 - id: hdfs.own_lock
   contains: ['namenodes  = ', 'namenodes = ']
   pattern: namenodes +=[^\n]*://[^\n]*, \w+://[^\n]*\n(?:(?![^\n]*namenodes +=)[^\n]*\n)*?[^\n]*(?P<lock>nother (?:[Bb]alancer|Mover) is running)
@@ -1311,6 +1582,8 @@ clients:
   advice: Two jobs or attempts write to the same path, or something cleans up too early. HDFS is not at fault.
 - include: hdfs_client.permission_denied
   advice: '{INCLUDED} Without Kerberos, `HADOOP_USER_NAME` sets a client''s user.'
+  examples:
+  - 'put: Permission denied: user=user1, access=WRITE, inode=/a'
 
 # Frequent messages that need no action. They are reported last.
 harmless:
@@ -1318,6 +1591,8 @@ harmless:
   contains: [did not stop gracefully after]
   meaning: The stop script killed the server, because it did not stop in time.
   advice: No data is lost. Set HADOOP_STOP_TIMEOUT (5) in hadoop-env.sh to 60 or more.
+  examples:
+  - 'WARNING: namenode did not stop gracefully after 5 seconds: Trying to kill with kill -9'
 - id: hdfs.sigterm
   contains: [RECEIVED SIGNAL 15]
   meaning: A person or the service manager stopped the server.
@@ -1333,6 +1608,8 @@ harmless:
   pattern: Unable to trigger a roll of the active NN(?![^\n]*\n[^\n]*UnknownHostException)
   meaning: The standby found no active NameNode to roll the edit log.
   advice: This is harmless while the other NameNode restarts. If it persists, see HDFS_ACTIVE_NAMENODE.
+  examples:
+  - "WARN ha.EditLogTailer: Unable to trigger a roll of the active NN\njava.net.ConnectException: refused"
 - id: hdfs.premature_eof
   contains: [Premature EOF, Connection reset by peer, client has stopped reading]
   meaning: A client closed its connection during a transfer.

@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from bdops.collect.server_logs import each_once
+from bdops.collect.server_logs import deduplicate
 from bdops.components.flink.client.cluster import FlinkCluster
 from bdops.components.flink.client.yarn_cluster import cluster_of
 from bdops.components.flink.collect import parse
@@ -250,9 +250,9 @@ def test_a_server_that_ends_again_and_again_is_explained_by_its_last_run() -> No
     start = "03:47:{} INFO Starting StandaloneSessionClusterEntrypoint (Version: 2.3.0, Scala: 2.12)"
     thrown = "Caused by: java.lang.IllegalStateException: Application ID is missing in the recovered job result."
     lines = [line for second in (11, 22, 33) for line in (start.format(second), thrown)]
-    found = find_exit_cause(each_once(lines), LOG_RULES)
+    found = find_exit_cause(deduplicate(lines), LOG_RULES)
     assert found is not None
-    assert "ends each new leader" in found[0].means
+    assert found[0].id == "flink.job_result_without_application_id"
 
 
 def test_why_takes_a_cluster_that_is_called_like_its_component(tmp_path: Path) -> None:

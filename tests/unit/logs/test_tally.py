@@ -6,7 +6,6 @@ import io
 import tracemalloc
 from collections.abc import Iterable
 from itertools import chain, islice
-from pathlib import Path
 from random import Random
 
 import pytest
@@ -16,9 +15,8 @@ from bdops.logs.matcher import explain
 from bdops.logs.search import Tail, TextSearch
 from bdops.registry import component
 from benchmarks.log_generator import entries, write_log
-from tests.field.test_log_lines import cases
+from tests.support.log_cases import examples
 
-EXAMPLES = Path(__file__).parents[2] / "field/logs"
 START = "INFO Registered kafka:type=kafka.Log4jController MBean"
 DENIED = "INFO Principal = User:a is Denied operation = WRITE from host = 10.0.0.1"
 DISK_FAILED = "WARN Stopping serving logs in dir /data/1"
@@ -34,9 +32,9 @@ def small_windows(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def findings(lines: Iterable[str], system: str = "kafka") -> list[tuple[str, int, str]]:
-    known = component(system).messages
-    assert known
-    return [(trouble.meaning, times, line) for trouble, times, line in explain(lines, known)]
+    rules = component(system).messages
+    assert rules
+    return [(rule.id, times, line) for rule, times, line in explain(lines, rules)]
 
 
 def in_one_window(lines: list[str], system: str = "kafka") -> list[tuple[str, int, str]]:
@@ -49,10 +47,10 @@ def in_one_window(lines: list[str], system: str = "kafka") -> list[tuple[str, in
 @pytest.mark.usefixtures("small_windows")
 @pytest.mark.parametrize("system", ["kafka", "hdfs", "es", "zk"])
 def test_a_long_mix_of_examples_has_the_findings_of_one_window(system: str) -> None:
-    random, known = Random(1), component(system).messages
-    assert known
-    examples = [lines for _, lines in cases(EXAMPLES / f"{system}.md") if known.start not in "".join(lines)]
-    chosen = random.choices(random.sample(examples, 25), k=800)
+    random, rules = Random(1), component(system).messages
+    assert rules
+    excerpts = [lines for _, lines in examples(system) if rules.start not in "".join(lines)]
+    chosen = random.choices(random.sample(excerpts, 25), k=800)
     lines = [line for example in chosen for line in (*example, "INFO nothing")]
     expected = in_one_window(lines, system)
     assert len(expected) > 5

@@ -17,7 +17,7 @@ from bdops.logs.files import MAX_LINE_CHARS, read_log_lines
 
 LINES = ["INFO started", "\x1b[31mERROR größer\x1b[0m", "\tat a.B.c(B.java)"]
 TEXT = "\n".join(LINES).encode() + b"\n"
-SNAPSHOT = (Path(__file__).parent / "components/zk/data/small.zksnap").read_bytes()
+SNAPSHOT = (Path(__file__).parents[1] / "components/zk/data/small.zksnap").read_bytes()
 
 
 def read(content: bytes) -> list[str]:
