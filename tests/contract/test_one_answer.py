@@ -14,7 +14,7 @@ import pytest
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
-from bdops.components.es.facts.nodes import Nodes
+from bdops.components.es.facts.nodes import NodeStatus
 from bdops.components.es.operations import restart as es_order
 from bdops.components.es.views import tables as es_lists
 from bdops.components.hdfs.facts.status import HdfsView
@@ -149,7 +149,7 @@ def test_kafka_status_check_and_gate_agree_on_which_voters_are_caught_up(path: P
 @every("es", "expected", "servers", "members")
 def test_es_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
     state, checks = checked_state("es", path)
-    nodes = Nodes.of(state)
+    nodes = NodeStatus.of(state)
     up = {instance for name, instance in nodes.instances.items() if name in nodes.up}
     assert {row["instance"] for row in rows(es_lists.nodes(state), "nodes") if not row["problem"]} == up
     assert set(nodes.instances.values()) - blamed(checks, "ES_NODES") == up

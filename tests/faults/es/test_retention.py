@@ -98,7 +98,7 @@ def test_snapshots_of_others_are_listed_in_pages_and_one_from_before_a_recreatio
         time.sleep(CLOCK_LAG.total_seconds())
         node.put(f"{PATH}/{name}", {"indices": INDEX, "include_global_state": False}, WAIT, timeout_s=120)
     monkeypatch.setattr(vault, "PAGE", 3)
-    assert [record.id for record in vault.EsVault(REPOSITORY, lambda: node).records()] == ["a", "b", "c", "d"]
+    assert [record.id for record in vault.EsRepository(REPOSITORY, lambda: node).records()] == ["a", "b", "c", "d"]
     snapshots.run("prune", "--keep", "1y", "--min-good", "1", "--match", "*")
     assert names(node) == {"b", "d"}
 
@@ -108,7 +108,7 @@ def test_the_documents_of_a_closed_index_are_counted(lab: Lab, snapshots: Snapsh
     write(node, range(30))
     node.post(f"{INDEX}/_close", None, timeout_s=60)
     snapshots.create("closed", options=ONLY)
-    repository = vault.EsVault(REPOSITORY, lambda: node)
+    repository = vault.EsRepository(REPOSITORY, lambda: node)
     (measure,) = repository.census(repository.records())["closed"].measures
     assert (measure.unit, measure.amount) == ("documents", 30)
 
@@ -128,7 +128,7 @@ def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: 
     snapshots.run("prune", "--keep", "1y", "--min-good", "1", code=1)
     assert names(node) == {"intact", "damaged"}
     assert not node.get("bdops-drill-*", {"expand_wildcards": "all"}, timeout_s=60)
-    records = vault.EsVault(REPOSITORY, lambda: node).records()
+    records = vault.EsRepository(REPOSITORY, lambda: node).records()
     assert [record.id for record in records if record.trusted] == ["intact"]
 
 

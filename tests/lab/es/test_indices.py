@@ -14,7 +14,7 @@ import pytest
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.operations.driver import EsDriver
 from bdops.components.es.operations.retention import steps
-from bdops.components.es.operations.retention.selection import Aged, Wish, aged
+from bdops.components.es.operations.retention.selection import DatedIndex, RetentionRequest, date_indices
 from bdops.components.es.operations.retention.usage import newest_document, read_facts
 from bdops.components.es.snapshots.indices import all_names, live_indices
 from bdops.core.gate import GateFacts
@@ -141,8 +141,10 @@ def test_sizes_choose_the_oldest_and_are_metrics(lab: Lab, bdops: Bdops, tmp_pat
 def test_the_gate_sees_what_changed_after_the_plan(lab: Lab) -> None:
     make(lab, "1", at="2020-01-01")
     name, node, actor = f"{P}-1", any_node(lab), EsDriver(lab.deployment("es"))
-    wish, state = Wish(patterns=(ALL,), age_by="newest"), actor.read(timeout_s=30)
-    (one,) = aged(state, read_facts(node, {name}).values(), wish, {name: newest_document(node, name, "@timestamp")})
+    wish, state = RetentionRequest(patterns=(ALL,), age_by="newest"), actor.read(timeout_s=30)
+    (one,) = date_indices(
+        state, read_facts(node, {name}).values(), wish, {name: newest_document(node, name, "@timestamp")}
+    )
     ((step,),) = steps_in_waves(
         "es", [steps.target(steps.DELETE, one, wish, state.taken_at)], GateFacts(names=frozenset())
     )
@@ -185,8 +187,10 @@ def test_an_index_stays_when_the_disks_have_room_by_the_time_of_its_step(lab: La
     actor = EsDriver(lab.deployment("es"))
     try:
         state = actor.read(timeout_s=30)
-        wish = Wish(patterns=(ALL,), over_percent=99.99, on_nodes=tuple(s.name for s in state.servers or ()))
-        going = aged(state, read_facts(any_node(lab), {f"{P}-1"}).values(), wish, {})
+        wish = RetentionRequest(
+            patterns=(ALL,), over_percent=99.99, on_nodes=tuple(s.name for s in state.servers or ())
+        )
+        going = date_indices(state, read_facts(any_node(lab), {f"{P}-1"}).values(), wish, {})
         targets = steps.targets(steps.DELETE, going, wish, state.taken_at)
         ((step,),) = steps_in_waves("es", targets, GateFacts(names=frozenset()))
         said: list[str] = []
@@ -222,10 +226,10 @@ def test_indices_are_closed_and_deleted_by_their_alias_to_the_last_one(lab: Lab,
 def test_the_gate_sees_a_writer_that_has_begun_to_use_the_last_index_of_an_alias(lab: Lab) -> None:
     for name in "12":
         make(lab, name, aliases={f"{P}_in": {}})
-    node, actor, wish = any_node(lab), EsDriver(lab.deployment("es")), Wish(patterns=(ALL,))
+    node, actor, wish = any_node(lab), EsDriver(lab.deployment("es")), RetentionRequest(patterns=(ALL,))
     try:
         state, facts = actor.read(timeout_s=30), read_facts(node, {f"{P}-1", f"{P}-2"})
-        going = [Aged(facts=facts[name], dated_at=None, documents=0) for name in sorted(facts)]
+        going = [DatedIndex(facts=facts[name], dated_at=None, documents=0) for name in sorted(facts)]
         last = steps.targets(steps.DELETE, going, wish, state.taken_at)[-1]
         ((step,),) = steps_in_waves("es", [last], GateFacts(names=frozenset()))
         node.delete(f"{P}-1", timeout_s=CALL_S)

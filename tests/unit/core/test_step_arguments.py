@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.es.snapshots.registration import CleanUp, Registration
 from bdops.components.es.snapshots.repository import NewSnapshot
-from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
+from bdops.components.es.snapshots.restore import GlobalStateRestore, InPlaceRestore, RenamedRestore, restore_arguments
 from bdops.components.hdfs.snapshots.copying import CopyArgs
 from bdops.components.hdfs.snapshots.planning import DirectoryArgs, RenameArgs
 from bdops.components.hdfs.snapshots.restore_test import RestoreTestArgs
@@ -43,11 +43,11 @@ KINDS: dict[str, type] = {
     "metadata that is kept": NewMetadata,
     "a broker of its own": BrokerDrill,
     "indices that are kept": NewSnapshot,
-    "indices beside what lives": Beside,
+    "indices beside what lives": RenamedRestore,
     "what is there before a restore": NewSnapshot,
-    "the global state": GlobalState,
-    "indices over what lives": Over,
-    "indices beside for a proof": Beside,
+    "the global state": GlobalStateRestore,
+    "indices over what lives": InPlaceRestore,
+    "indices beside for a proof": RenamedRestore,
     "a repository": Registration,
     "a repository's clean-up": CleanUp,
     "a hold": MarkArgs,
@@ -88,9 +88,9 @@ def test_each_step_of_that_plan_is_read() -> None:
 
 
 def test_an_elasticsearch_restore_is_identified_by_its_arguments() -> None:
-    found = {name: type(wanted_of(s)) for name, s in STEPS.items() if s.component == "es" and RESTORE in s.acts}
+    found = {name: type(restore_arguments(s)) for name, s in STEPS.items() if s.component == "es" and RESTORE in s.acts}
     assert found == {name: KINDS[name] for name in found}
-    assert set(found.values()) == {Beside, Over, GlobalState}
+    assert set(found.values()) == {RenamedRestore, InPlaceRestore, GlobalStateRestore}
 
 
 def test_an_action_is_found_by_its_former_name() -> None:

@@ -47,7 +47,7 @@ def test_the_document_counts_of_many_indices_fit_into_marks() -> None:
     marks = [{"of": record.id, **mark} for mark in es_census.contents_marks(record, 1, live, documents)]
     assert max(len(json.dumps({"bdops": mark})) for mark in marks) < 1024
     answer = {"snapshots": [listed(snapshot_records.mark_name(record.id, mark["kind"], NOON), mark) for mark in marks]}
-    measures = es_census.censuses([record], answer, live)[record.id].measures
+    measures = es_census.measure_snapshots([record], answer, live)[record.id].measures
     assert {m.object.removeprefix("index "): m.amount for m in measures} == pytest.approx(documents, rel=0.0003)
 
 
@@ -58,7 +58,7 @@ def test_a_snapshot_from_just_before_a_recreation_does_not_replace_its_predecess
     offsets = {"a": -60, "b": -gap_s, "c": 60}
     records = [replace(ONE, id=id, what=("ledger",), taken_at=NOON + timedelta(seconds=s)) for id, s in offsets.items()]
     live = {"ledger": LiveIndex(uuid="new", history=None, closed=False, shards=1, created_at=NOON)}
-    assert {drop.snapshot for drop in drops(es_census.censuses(records, {}, live))} == kept
+    assert {drop.snapshot for drop in drops(es_census.measure_snapshots(records, {}, live))} == kept
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_an_index_is_refilled_if_half_of_its_documents_were_deleted(then: int, n
             answer["snapshots"].append(
                 listed(snapshot_records.mark_name(record.id, mark["kind"], NOON), {"of": record.id, **mark})
             )
-    assert [drop.kind for drop in drops(es_census.censuses([old, new], answer, {}))] == ["refilled"] * refilled
+    assert [drop.kind for drop in drops(es_census.measure_snapshots([old, new], answer, {}))] == ["refilled"] * refilled
 
 
 def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:

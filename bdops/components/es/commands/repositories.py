@@ -1,4 +1,4 @@
-"""`bdops es repository`: where snapshots of Elasticsearch go."""
+"""`bdops es repository`: list, register and clean up snapshot repositories."""
 
 from __future__ import annotations
 
@@ -15,27 +15,27 @@ if TYPE_CHECKING:
     from bdops.components.es.client.http import Node
     from bdops.core.plan import Target
 
-Name = Annotated[str, typer.Argument(metavar="REPOSITORY", help="Its name.")]
+Name = Annotated[str, typer.Argument(metavar="REPOSITORY", help="The repository's name.")]
 
 
 def register(app: App) -> None:
-    """Give `bdops es` its repositories."""
-    repositories = App(help="Where snapshots go: registered for all nodes, verified, cleaned up.")
+
+    repositories = App(help="List, register and clean up snapshot repositories.")
     app.add_typer(repositories, name="repository")
 
     @repositories.command("list", reads=True)
     def list_repositories(ctx: typer.Context, selector: SelectorArgument = None) -> None:
-        """Every repository that is registered, with its type and settings.
+        """List the repositories with their settings.
 
         Example: bdops es repository list
         """
         from bdops.cli.site import open_site
-        from bdops.components.es.snapshots.registration import disabled, listed, registered
+        from bdops.components.es.snapshots.registration import disabled, registered, repositories_report
 
         session = get_session(ctx)
         with open_site(session, session.deployment("es", selector).cluster, ["es"]) as site:
             node = site.drivers["es"].entry()  # type: ignore[attr-defined]
-            session.show(listed(registered(node), disabled(node)))
+            session.show(repositories_report(registered(node), disabled(node)))
 
     @repositories.command("register")
     def register_repository(
@@ -50,32 +50,35 @@ def register(app: App) -> None:
             typer.Option("--setting", metavar="KEY=VALUE", help="location=/backups, bucket=es. May be repeated."),
         ] = None,
     ) -> None:
-        """Register a repository, or change one: all nodes must be able to use it, or it is as it was before.
+        """Register a repository, or change its settings.
 
-        With the settings that it has, one that Elasticsearch has disabled is used again.
+        If a node cannot use it, the previous registration is restored. Registering the same settings again re-enables a
+        repository that Elasticsearch has disabled.
 
         Example: bdops es repository register nightly --type fs --setting location=/backups/es
         """
-        from bdops.components.es.snapshots.registration import definition, registering, settings_of
+        from bdops.components.es.snapshots.registration import definition, parse_settings, plan_registration
 
-        wanted = definition(type, settings_of(setting or ()))
-        _carry_out(get_session(ctx), selector, "register", lambda node: registering(node, repository, wanted))
+        wanted = definition(type, parse_settings(setting or ()))
+        _run(get_session(ctx), selector, "register", lambda node: plan_registration(node, repository, wanted))
 
     @repositories.command("clean-up")
     def clean_up(ctx: typer.Context, repository: Name, selector: SelectorArgument = None) -> None:
-        """Remove files of a repository that no snapshot needs: what deletions that were cut off have left.
+        """Remove files that no snapshot references.
+
+        Interrupted deletions leave such files behind.
 
         Example: bdops es repository clean-up nightly
         """
-        from bdops.components.es.snapshots.registration import cleaning_up
+        from bdops.components.es.snapshots.registration import plan_clean_up
 
-        _carry_out(get_session(ctx), selector, "clean-up", lambda node: cleaning_up(node, repository))
+        _run(get_session(ctx), selector, "clean-up", lambda node: plan_clean_up(node, repository))
 
 
-def _carry_out(session: Session, selector: str | None, verb: str, targets: Callable[[Node], Sequence[Target]]) -> None:
+def _run(session: Session, selector: str | None, verb: str, targets: Callable[[Node], Sequence[Target]]) -> None:
     from bdops.cli.rolling import plan_and_run
 
-    def of_actor(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
+    def driver_targets(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
         return targets(driver.entry())
 
-    plan_and_run(session, "es", selector, of_actor, command=f"es repository {verb}")
+    plan_and_run(session, "es", selector, driver_targets, command=f"es repository {verb}")

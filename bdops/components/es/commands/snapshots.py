@@ -1,4 +1,4 @@
-"""`bdops es snapshot`: how snapshots of Elasticsearch are made, compared, restored, verified and proved."""
+"""`bdops es snapshot`: create, compare, restore, verify and test snapshots."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from bdops.cli.snapshots import (
 
 Index = Annotated[
     list[str] | None,
-    typer.Option("--index", metavar="PATTERN", help="Indices like this. -x* leaves some out. May be repeated."),
+    typer.Option("--index", metavar="PATTERN", help="Matching indices. A leading - excludes. May be repeated."),
 ]
 
 
@@ -33,7 +33,7 @@ def _if_none(repository: str) -> str:
 
 
 def register(app: App) -> None:
-    """Give `bdops es` its snapshots."""
+
     verbs = snapshots_app(app, "es", "Elasticsearch", if_none=_if_none)
 
     @verbs.command()
@@ -45,7 +45,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--index",
                 metavar="PATTERN",
-                help="Indices and data streams like this (default: all). -x* leaves some out.",
+                help="Matching indices and data streams (default: all). A leading - excludes.",
             ),
         ] = None,
         name: Name = None,
@@ -57,19 +57,21 @@ def register(app: App) -> None:
         ] = False,
         destination: Destination = None,
     ) -> None:
-        """Take a snapshot and wait for it. A partial one is a failure, unless that is allowed.
+        """Take a snapshot and wait for it.
+
+        A partial snapshot is a failure, unless --allow-partial is given.
 
         Example: bdops es snapshot create --index 'logs-*' --global-state
         """
         from bdops.components.es.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "es", selector, destination)
-        asked = snapshots.occasion()
-        id = planning.checked_name(name or asked.dated(snapshots.deployment.cluster).lower())
+        info = snapshots.occasion()
+        id = planning.checked_name(name or info.dated(snapshots.deployment.cluster).lower())
         snapshots.change(
             "create",
-            lambda vault: planning.create(
-                vault, id, index, asked, global_state=global_state, allow_partial=allow_partial
+            lambda repository: planning.create(
+                repository, id, index, info, global_state=global_state, allow_partial=allow_partial
             ),
         )
 
@@ -81,9 +83,7 @@ def register(app: App) -> None:
         index: Index = None,
         rename: Annotated[
             str | None,
-            typer.Option(
-                "--rename", metavar="PREFIX", help="Put this before the names of what is restored (default: restored-)."
-            ),
+            typer.Option("--rename", metavar="PREFIX", help="The prefix of the restored indices (default: restored-)."),
         ] = None,
         into_place: Annotated[
             bool, typer.Option("--into-place", help="Replace the live indices of the same names.")
@@ -98,28 +98,33 @@ def register(app: App) -> None:
         destination: Destination = None,
         accept_risk: AcceptRisk = None,
     ) -> None:
-        """Restore indices of a snapshot beside those that live, under other names, without replicas.
+        """Restore indices from a snapshot.
 
-        With --into-place over them: what lives there is kept as a snapshot first.
+        By default, they get new names and no replicas. --into-place replaces the live indices, after saving them in a
+        snapshot.
 
         Example: bdops es snapshot restore nightly-1 --index orders --rename restored-
         """
         from bdops.components.es.snapshots import planning
 
-        wish = planning.wish_of(snapshot, index, rename=rename, into_place=into_place, global_state=global_state)
+        request = planning.parse_restore_request(
+            snapshot, index, rename=rename, into_place=into_place, global_state=global_state
+        )
         snapshots = Snapshots(get_session(ctx), "es", selector, destination)
-        cluster, asked = snapshots.deployment.cluster, snapshots.occasion()
+        cluster, info = snapshots.deployment.cluster, snapshots.occasion()
         accepted = accepted_risks(["es"], accept_risk)
         snapshots.change(
-            "restore", lambda vault: planning.restore(vault, cluster, wish, asked, accepted), accepted=accepted
+            "restore",
+            lambda repository: planning.restore(repository, cluster, request, info, accepted),
+            accepted=accepted,
         )
 
     @verbs.command(reads=True)
     def diff(
         ctx: typer.Context,
-        before: Annotated[str, typer.Argument(metavar="SNAPSHOT", help="The earlier one: its name, or a part of it.")],
+        before: Annotated[str, typer.Argument(metavar="SNAPSHOT", help="The earlier snapshot, by name or part of it.")],
         after: Annotated[
-            str | None, typer.Argument(metavar="[SNAPSHOT]", help="The later one (default: the cluster as it is now).")
+            str | None, typer.Argument(metavar="[SNAPSHOT]", help="The later snapshot (default: the live cluster).")
         ] = None,
         part: Annotated[
             list[str] | None,
@@ -133,7 +138,9 @@ def register(app: App) -> None:
         detailed_exitcode: ExitOnDifference = False,
         destination: Destination = None,
     ) -> None:
-        """What differs between two snapshots, or between one and the cluster: indices, and the global state.
+        """Compare two snapshots, or one with the cluster.
+
+        Compares the indices and the global state.
 
         Example: bdops es snapshot diff nightly-1 --part settings --detailed-exitcode
         """
@@ -143,8 +150,8 @@ def register(app: App) -> None:
 
         parts = select_parts(part, ALL_PARTS, ALL_PARTS)
         session = get_session(ctx)
-        with Snapshots(session, "es", None, destination).opened() as vault:
-            old, new = sides(vault, before, after, parts, index)
+        with Snapshots(session, "es", None, destination).opened() as repository:
+            old, new = sides(repository, before, after, parts, index)
         show_difference(session, report(old, new, parts), detailed_exitcode=detailed_exitcode)
 
     @verbs.command()
@@ -155,26 +162,32 @@ def register(app: App) -> None:
         index: Index = None,
         destination: Destination = None,
     ) -> None:
-        """Prove a snapshot: restore it beside what lives, compare documents, note the proof, clean up.
+        """Test a snapshot by restoring it temporarily.
+
+        Compares sampled documents with the live ones, records the result, and removes the copies.
 
         Example: bdops es snapshot drill --index 'orders*'
         """
         from bdops.components.es.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "es", selector, destination)
-        snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, index, datetime.now(UTC)))
+        snapshots.change(
+            "drill", lambda repository: planning.plan_restore_test(repository, snapshot, index, datetime.now(UTC))
+        )
 
     @verbs.command(reads=True)
     def verify(ctx: typer.Context, selector: SelectorArgument = None, destination: Destination = None) -> None:
-        """Whether all nodes can read and write the repository, and how its snapshots stand.
+        """Verify that all nodes can use the repository.
+
+        Also lists its snapshots.
 
         Example: bdops es snapshot verify
         """
         from bdops.snapshots.reports import records_report
 
         session = get_session(ctx)
-        with Snapshots(session, "es", selector, destination).opened() as vault:
-            nodes = vault.verify()
-            report = records_report(vault.records(), datetime.now(UTC), vault.destination)
-        session.say(f"{vault.destination}: {len(nodes)} nodes can read and write it: {', '.join(nodes)}")
+        with Snapshots(session, "es", selector, destination).opened() as repository:
+            nodes = repository.verify()
+            report = records_report(repository.records(), datetime.now(UTC), repository.destination)
+        session.say(f"{repository.destination}: {len(nodes)} nodes can read and write it: {', '.join(nodes)}")
         session.show(report)

@@ -28,7 +28,7 @@ es.nodes.disk_full:
   text: >-
     The disk of {nodes:list} is full, and a node that cannot write cannot join. Move logs and heap dumps away, or
     enlarge the disk.
-  warning: Do not delete files under `path.data`.
+  warning: Do not delete files under `path.data`, including the `translog`.
 es.nodes.cut_off:
   text: >-
     Check that {nodes:list} and the master {master} reach each other on port 9300. If they do, restart the node; it
@@ -501,7 +501,9 @@ es.disk.single_path_full:
   text: >-
     {paths:list} is full while its node has space on other paths. Remove logs and heap dumps there, or move shards to
     another node.
-  warning: Do not delete files under `path.data`. Remove a disk from `path.data` only when it holds no shard.
+  warning: >-
+    Do not delete files under `path.data`, including the `translog`. Remove a disk from `path.data` only when it holds
+    no shard.
 es.disk.idle_paths:
   text: >-
     Some data paths on {nodes:list} are almost empty, because shards never move between paths. Drain and undrain the
@@ -513,10 +515,10 @@ es.disk.thresholds_disabled:
 es.disk.node_not_joined:
   text: >-
     No shard can leave {nodes:list} while it is outside the cluster. Move logs and heap dumps away, or enlarge the disk.
-  warning: Do not delete files under `path.data`.
+  warning: Do not delete files under `path.data`, including the `translog`.
 es.disk.no_data_role:
   text: "{nodes:list} holds no shards. Find logs and heap dumps with `du`, and remove them."
-  warning: Do not delete files under `path.data`.
+  warning: Do not delete files under `path.data`, including the `translog`.
 es.disk.snapshot_cache:
   text: >-
     The searchable snapshot cache fills {nodes:list}. Lower `xpack.searchable.snapshot.shared_cache.size` (OpenSearch:
@@ -533,7 +535,7 @@ es.disk.other_files:
   text: >-
     Shards are only {shards:size} of the {used:size} used on {node}. Find logs and heap dumps with `du`, and deleted
     open files with `lsof +L1`.
-  warning: Do not delete files under `path.data`.
+  warning: Do not delete files under `path.data`, including the `translog`.
 es.disk.translog:
   text: Translogs grow while replicas are unassigned, and shrink once the replicas are back (see ES_UNASSIGNED_SHARDS).
   warning: Do not delete a `translog` directory.
@@ -548,13 +550,15 @@ es.disk.largest_indices:
   text: "Delete whole indices that nobody needs, or lower `number_of_replicas`. The largest here: {indices:list}."
   command: [bdops, es, indices, list]
   warning: >-
-    Deleted data is lost unless a snapshot has it. Keep at least one replica. Do not delete files under `path.data`.
+    Deleted data is lost unless a snapshot has it. Keep at least one replica. Do not delete files under `path.data`,
+    including the `translog`.
 es.disk.delete_indices:
   text: >-
     Delete whole indices that nobody needs, or lower `number_of_replicas`. Deleting documents frees no space at first.
   command: [bdops, es, indices, list]
   warning: >-
-    Deleted data is lost unless a snapshot has it. Keep at least one replica. Do not delete files under `path.data`.
+    Deleted data is lost unless a snapshot has it. Keep at least one replica. Do not delete files under `path.data`,
+    including the `translog`.
 es.disk.deleted_documents:
   text: >-
     {share:.0%} of the documents of {index} are deleted. Free their space with `_forcemerge?only_expunge_deletes=true`,

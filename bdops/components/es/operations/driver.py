@@ -30,7 +30,7 @@ from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import placement, registration, restore
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.losses import restore_losses
-from bdops.components.es.snapshots.repository import EsVault, NewSnapshot
+from bdops.components.es.snapshots.repository import EsRepository, NewSnapshot
 from bdops.components.es.state import EsState
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect, Loss, LossQuery
@@ -184,7 +184,7 @@ class EsDriver(BaseDriver):
     def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
         return restore_losses(self._repository_of(query.step), query)
 
-    def _repository_of(self, step: Step) -> EsVault:
+    def _repository_of(self, step: Step) -> EsRepository:
         return self.vault(step_arguments(step, SnapshotArgs).destination)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
@@ -193,7 +193,7 @@ class EsDriver(BaseDriver):
                 self._with_sizes(), step_arguments(step, exclusion.Excluded).nodes
             ),
             moves.MOVE: lambda: self._move_obstacles(step, job),
-            RESTORE: lambda: self._restore_obstacles(step_arguments(step, restore.Over), job),
+            RESTORE: lambda: self._restore_obstacles(step_arguments(step, restore.InPlaceRestore), job),
             **dict.fromkeys(plan.ACTS, lambda: self._rerouter().obstacles(step)),
             **dict.fromkeys(retention.ACTS, lambda: self._retention().obstacles(step, job)),
         }
@@ -205,7 +205,7 @@ class EsDriver(BaseDriver):
         state, batch = self._fresh(), step_arguments(step, moves.Batch)
         return moves.move_obstacles(state, batch.moves, all_moves, stays_from=batch.stays_from)
 
-    def _restore_obstacles(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
+    def _restore_obstacles(self, wanted: restore.InPlaceRestore, job: Sequence[Step]) -> tuple[Reason, ...]:
         state, node = self._fresh(), self.entry()
         pending_indices, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
         on_disk = set(serving).difference(red, wanted.deleted_first)
@@ -230,8 +230,8 @@ class EsDriver(BaseDriver):
     def _rerouter(self) -> Rerouter:
         return Rerouter(self._fresh, self.entry)
 
-    def _retention(self) -> retention.Keeper:
-        return retention.Keeper(
+    def _retention(self) -> retention.IndexRetention:
+        return retention.IndexRetention(
             partial(collect_through, self._nodes, self._deployment, timeout_s=request_timeout(CALL_S)), self.entry
         )
 
@@ -242,7 +242,7 @@ class EsDriver(BaseDriver):
         return (
             *exclusion.undo_targets(state, steps),
             *moves.undo_targets(state, steps),
-            *retention.way_back(state, steps),
+            *retention.undo_targets(state, steps),
         )
 
     def outdated(self, state: EsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
@@ -332,7 +332,7 @@ class EsDriver(BaseDriver):
                 )
             context.release_override(CLUSTER, key)
 
-    def vault(self, destination: str | None) -> EsVault:
+    def vault(self, destination: str | None) -> EsRepository:
         """Return the named repository, else the inventory's first, else the only registered one."""
         named = destination or next(iter(self._deployment.settings.snapshot_repositories), None)
         if named is None:
@@ -344,7 +344,7 @@ class EsDriver(BaseDriver):
                     hint="Pass --repository NAME, or set `snapshot_repositories` in the inventory.",
                 )
             named = registered[0]
-        return EsVault(named, self.entry)
+        return EsRepository(named, self.entry)
 
     def restore(self, override: Override) -> str | None:
         """Restore the previous value, unless somebody else has changed the setting since."""

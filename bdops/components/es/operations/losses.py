@@ -55,7 +55,7 @@ def effects(entry: Entry, restore_losses: Callable[[LossQuery], Iterator[Loss]])
 
 
 def _deleted_index(entry: Entry, query: LossQuery) -> Iterator[Loss]:
-    planned, node = step_arguments(query.step, retention.OfIndex), entry()
+    planned, node = step_arguments(query.step, retention.IndexArgs), entry()
     name = planned.index
     live = live_indices(node, [name]).get(name)
     if live is None or live.uuid != planned.uuid:

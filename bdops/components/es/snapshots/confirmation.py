@@ -1,6 +1,6 @@
-"""Which indices a prune restores, to confirm the snapshots that it keeps. Pure.
+"""Selects the indices that a prune restores to confirm the snapshots that it keeps.
 
-Elasticsearch reads the data files of a snapshot only in a restore. Snapshots of an unchanged index share all their
+Elasticsearch only reads a snapshot's data files during a restore. Snapshots of an unchanged index share all their
 files, so they are intact or damaged together, and such an index needs no test.
 """
 
@@ -13,7 +13,7 @@ from typing import Any
 
 from bdops.components.es.collect import snapshot_records
 from bdops.components.es.facts.indices import is_system_index
-from bdops.components.es.snapshots.restore import Beside
+from bdops.components.es.snapshots.restore import RenamedRestore
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list, format_size
@@ -93,12 +93,12 @@ def _batches(indices: Sequence[str], known: Mapping[str, Files]) -> Iterator[lis
 
 
 def _target(kept: SnapshotRecord, indices: list[str], files: Mapping[str, Files], number: int, at: datetime) -> Target:
-    args = Beside(
+    args = RenamedRestore(
         id=kept.id,
         destination=kept.destination,
         taken_at=kept.taken_at.isoformat(),
         indices=tuple(indices),
-        prefix=drill_prefix(at),
+        prefix=restore_test_prefix(at),
     )
     known = all(name in files for name in indices)
     size = format_size(sum(files[name].size_bytes for name in indices)) if known else "size unknown"
@@ -111,5 +111,5 @@ def _target(kept: SnapshotRecord, indices: list[str], files: Mapping[str, Files]
     )
 
 
-def drill_prefix(at: datetime) -> str:
+def restore_test_prefix(at: datetime) -> str:
     return f"bdops-drill-{at:%Y%m%d%H%M%S}-"

@@ -1,7 +1,7 @@
-"""How many documents each index has in a snapshot, and which incarnation of the index it is. Pure.
+"""Records each index's document count and identity in a snapshot.
 
-Elasticsearch records neither, and deleted documents take space long after. So bdops stores both in marks, in four
-bytes per index, as the metadata of a mark has at most 1,024 bytes.
+Elasticsearch records neither, and deleted documents keep using space for a long time. So bdops stores both in markers,
+in four bytes per index, because a marker's metadata is limited to 1,024 bytes.
 """
 
 from __future__ import annotations
@@ -49,13 +49,13 @@ def contents_marks(
 
 
 def deletes_marks(
-    record: SnapshotRecord, known: Sequence[SnapshotRecord], answer: Mapping[str, Any], deletes: Mapping[str, int]
+    record: SnapshotRecord, known: Sequence[SnapshotRecord], listing: Mapping[str, Any], deletes: Mapping[str, int]
 ) -> Iterator[dict[str, Any]]:
     """Yield the marks with the counters of the indices that have had deletions. `answer` has the earlier marks.
 
     A counter starts at 0 again when its shard is opened on a node.
     """
-    marks, left, counters = snapshot_records.marks_by_snapshot(answer), {name for name, n in deletes.items() if n}, {}
+    marks, left, counters = snapshot_records.marks_by_snapshot(listing), {name for name, n in deletes.items() if n}, {}
     for earlier in (r for r in reversed(oldest_first(known)) if left and r.good and r.id != record.id):
         counted, before = _unpacked(earlier, marks.get(earlier.id, {})), _counters(marks.get(earlier.id, {}))
         for name in left.intersection(counted):
@@ -73,17 +73,17 @@ def _counters(marks: Mapping[str, Mapping[str, Any]]) -> dict[str, int]:
     return {token: count for chunk in chunks for token, count in chunk.items()}
 
 
-def censuses(
-    records: Sequence[SnapshotRecord], answer: Mapping[str, Any], live: Mapping[str, LiveIndex]
+def measure_snapshots(
+    records: Sequence[SnapshotRecord], listing: Mapping[str, Any], live: Mapping[str, LiveIndex]
 ) -> dict[str, Measurements]:
     """Measure snapshots, the oldest first, from a listing with `index_details`.
 
-    A snapshot that bdops has not counted is judged by its size, and by whether it is older than the live index.
+    A snapshot that bdops has not counted is evaluated by its size, and by whether it is older than the live index.
     """
-    marks = snapshot_records.marks_by_snapshot(answer)
-    details = {s["snapshot"]: s.get("index_details") or {} for s in answer.get("snapshots", ())}
+    marks = snapshot_records.marks_by_snapshot(listing)
+    details = {s["snapshot"]: s.get("index_details") or {} for s in listing.get("snapshots", ())}
     uncounted: set[str] = set()
-    found = {}
+    result = {}
     for record in records:
         counted, measures = _unpacked(record, marks.get(record.id, {})), []
         counters = _counters(marks.get(record.id, {}))
@@ -99,8 +99,8 @@ def censuses(
                 incarnation = _incarnation(record, live.get(name))
                 measures.append(Measurement(thing, "bytes", size, incarnation, part=internal, rough=True, thing=name))
             (uncounted.add if count is None else uncounted.discard)(name)
-        found[record.id] = Measurements(measures)
-    return found
+        result[record.id] = Measurements(measures)
+    return result
 
 
 def _incarnation(record: SnapshotRecord, index: LiveIndex | None) -> str | None:
@@ -130,11 +130,11 @@ def _unpacked(
     record: SnapshotRecord, marks: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, tuple[str | None, int | None]]:
     """Return the identity and document count of each index that a mark describes."""
-    names, found = _indices(record), {}
+    names, result = _indices(record), {}
     for number, first in enumerate(range(0, len(names), PER_MARK), 1):
         chunk, mark = names[first : first + PER_MARK], marks.get(f"{snapshot_records.CONTENTS}-{number}", {})
         if mark.get("names") == _digest(chunk):
             for name, (identity, steps) in zip(chunk, _ENTRY.iter_unpack(base64.b85decode(mark["data"])), strict=True):
                 count = round(2 ** ((steps - 1) / _STEPS)) - 1 if steps else None
-                found[name] = (str(identity) if identity else None, count)
-    return found
+                result[name] = (str(identity) if identity else None, count)
+    return result

@@ -10,8 +10,15 @@ from bdops.components.es.snapshots import policies
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.placement import POLICY, UNAVAILABLE_SHARDS
 from bdops.components.es.snapshots.primaries import Primaries, current_documents, read_primaries
-from bdops.components.es.snapshots.repository import GLOBAL, EsVault, NewSnapshot
-from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, made_later, targets_of, wanted_of
+from bdops.components.es.snapshots.repository import GLOBAL, EsRepository, NewSnapshot
+from bdops.components.es.snapshots.restore import (
+    GlobalStateRestore,
+    InPlaceRestore,
+    RenamedRestore,
+    created_after_snapshot,
+    restore_arguments,
+    target_names,
+)
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
@@ -19,14 +26,14 @@ from bdops.snapshots.pre_restore import NOT_SAVED, pre_restore_reason
 from bdops.snapshots.record import CREATE
 
 
-def restore_losses(vault: EsVault, query: LossQuery) -> Iterator[Loss]:
+def restore_losses(repository: EsRepository, query: LossQuery) -> Iterator[Loss]:
     """Measure a restore step."""
-    wanted, node = wanted_of(query.step), vault.entry()
+    wanted, node = restore_arguments(query.step), repository.entry()
     saved = _safety_snapshot(query.job, wanted.id)
-    if isinstance(wanted, GlobalState):
-        yield from _global_state(vault, wanted, saved)
+    if isinstance(wanted, GlobalStateRestore):
+        yield from _global_state(repository, wanted, saved)
         return
-    if isinstance(wanted, Over):
+    if isinstance(wanted, InPlaceRestore):
         yield from _overwritten(node, wanted, saved)
     yield from _claimed_by_ism(node, wanted)
 
@@ -36,7 +43,7 @@ def _safety_snapshot(job: Sequence[Step], restored: str) -> NewSnapshot | None:
     return next((snapshot for snapshot in created if snapshot.reason == pre_restore_reason(restored)), None)
 
 
-def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None) -> Iterator[Loss]:
+def _overwritten(node: Node, wanted: InPlaceRestore, saved: NewSnapshot | None) -> Iterator[Loss]:
     # An index with another signature has been restored already, or is somebody else's and stops the job.
     live = {n: i for n, i in live_indices(node, wanted.indices).items() if wanted.replaced.get(n) == i.signature}
     primaries = read_primaries(node, live)
@@ -68,14 +75,14 @@ def unavailable_shards(primaries: Mapping[str, Primaries]) -> Iterator[Loss]:
         )
 
 
-def _claimed_by_ism(node: Node, wanted: Beside | Over) -> Iterator[Loss]:
+def _claimed_by_ism(node: Node, wanted: RenamedRestore | InPlaceRestore) -> Iterator[Loss]:
     if not (templates := policies.read_ism_templates(node)):
         return
-    names = set(targets_of(wanted).values())
-    if isinstance(wanted, Over):
+    names = set(target_names(wanted).values())
+    if isinstance(wanted, InPlaceRestore):
         # An index that is restored over itself keeps the age and the policy that it has anyway.
         live = live_indices(node, wanted.replaced)
-        names -= live.keys() - {*made_later(wanted, live), *wanted.deleted_first}
+        names -= live.keys() - {*created_after_snapshot(wanted, live), *wanted.deleted_first}
     for name, policy in policies.claimed_by(templates, sorted(names)):
         yield Loss(
             object=f"restored index {name}, by ISM policy {policy}",
@@ -86,7 +93,7 @@ def _claimed_by_ism(node: Node, wanted: Beside | Over) -> Iterator[Loss]:
         )
 
 
-def _global_state(vault: EsVault, wanted: GlobalState, saved: NewSnapshot | None) -> Iterator[Loss]:
+def _global_state(repository: EsRepository, wanted: GlobalStateRestore, saved: NewSnapshot | None) -> Iterator[Loss]:
     is_saved = saved is not None and saved.body[GLOBAL]
     yield Loss(
         object="the global state",
@@ -97,14 +104,14 @@ def _global_state(vault: EsVault, wanted: GlobalState, saved: NewSnapshot | None
         saved_first=is_saved,
         rule=NOT_SAVED,
     )
-    yield from _expired_by_restored_policies(vault, wanted)
+    yield from _expired_by_restored_policies(repository, wanted)
 
 
-def _expired_by_restored_policies(vault: EsVault, wanted: GlobalState) -> Iterator[Loss]:
-    node = vault.entry()
+def _expired_by_restored_policies(repository: EsRepository, wanted: GlobalStateRestore) -> Iterator[Loss]:
+    node = repository.entry()
     managed, live = policies.read_managed(node), read_global_state(node)
-    record = next((record for record in vault.records() if record.id == wanted.id), None)
-    noted = vault.side(record).state if record else None
+    record = next((record for record in repository.records() if record.id == wanted.id), None)
+    noted = repository.side(record).state if record else None
     restored = noted.state if noted and not noted.changed else None
     if policies.replaces_snapshot_policies(live, restored):
         yield Loss(

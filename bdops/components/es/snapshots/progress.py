@@ -1,4 +1,4 @@
-"""A copy of shards is watched: how far it is, in words; and a node that dies meanwhile is no reason to stop."""
+"""Describes the progress of snapshots and restores, and tolerates a cluster that is briefly unreachable."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from bdops.plugin.driver import ActionContext
 T = TypeVar("T")
 INTERVAL_S = 1.0
 LOST_S = 60.0
-"""So long a cluster may be without an answer (a node dies, a master is elected) while it copies all the same."""
+"""A cluster may be unreachable for this long, as during an election, while it keeps copying."""
 
 
-def seen(read: Callable[[], T], context: ActionContext) -> T:
-    """What is read, which is tried again while nothing answers. Raises Unreachable after `LOST_S`."""
+def retrying(read: Callable[[], T], context: ActionContext) -> T:
+    """Call `read`, and retry while the cluster is unreachable. Raises Unreachable after `LOST_S`."""
     deadline = time.monotonic() + LOST_S
     while True:
         try:
@@ -26,18 +26,18 @@ def seen(read: Callable[[], T], context: ActionContext) -> T:
         except Unreachable as e:
             if time.monotonic() >= deadline:
                 raise
-            context.waiting(f"the cluster to answer: {e.message}")
+            context.waiting(f"the cluster to respond: {e.message}")
             context.wait(INTERVAL_S)
 
 
 @dataclass(slots=True)
-class Pace:
-    """Told again and again how far a copy is. The rate is what was copied since the first telling."""
+class ProgressMeter:
+    """Describes a copy's progress. The rate is measured from the first call."""
 
     _first: tuple[float, int] | None = None
 
-    def told(self, done: int, shards: int, copied_bytes: int, total_bytes: int, *, now_s: float) -> str:
-        """`3 of 9 shards, 120 MiB of 300 MiB, 12 MiB/s, about 15 s left`; `now_s` is any steady clock's."""
+    def describe(self, done: int, shards: int, copied_bytes: int, total_bytes: int, *, now_s: float) -> str:
+        """Return a text such as `3 of 9 shards, 120 MiB of 300 MiB, 12 MiB/s, about 15 s left`."""
         text = f"{done} of {plural(shards, 'shard')}"
         if not total_bytes:
             return text

@@ -1,7 +1,7 @@
-"""Repositories of a cluster: what is registered, registering one so that it works or is not there, and cleaning one up.
+"""Lists, registers and cleans up repositories. A registration that does not work is rolled back.
 
-Elasticsearch Guide, "Register a snapshot repository", "Clean up a snapshot repository". Secrets are in the nodes'
-keystores (`s3.client.default.secret_key`), and never in a repository's settings, which everybody can read.
+Secrets belong in the nodes' keystores (`s3.client.default.secret_key`), never in a repository's settings, which
+everybody can read.
 """
 
 from __future__ import annotations
@@ -33,12 +33,12 @@ CORRUPTED = -3
 WHY_DISABLED = "another cluster writes to it, or somebody changed its files; stop that first"
 
 Definition = Mapping[str, Any]
-"""`{"type": "fs", "settings": {"location": "/backups"}}`, the settings as text."""
+"""For example `{"type": "fs", "settings": {"location": "/backups"}}`. The settings are strings."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Registration:
-    """What a step is told that registers the repository `destination`; `before` is what it was, None: nothing."""
+    """The arguments of a step that registers the repository `destination`. `before` is None if it is new."""
 
     destination: str
     wanted: Definition
@@ -47,49 +47,51 @@ class Registration:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CleanUp:
-    """What a step is told that cleans the repository `destination` up."""
+    """The arguments of a step that cleans up the repository `destination`."""
 
     destination: str
 
 
 def registered(node: Node) -> dict[str, Definition]:
-    """Every repository by its name."""
-    answer = node.get("_snapshot", timeout_s=CALL_S)
-    return {name: definition(body["type"], body.get("settings", {})) for name, body in sorted(answer.items())}
+    """Return every repository by name."""
+    response = node.get("_snapshot", timeout_s=CALL_S)
+    return {name: definition(body["type"], body.get("settings", {})) for name, body in sorted(response.items())}
 
 
 def disabled(node: Node) -> frozenset[str]:
-    """The repositories that Elasticsearch uses no more: their content is not what it wrote last. Another cluster writes
-    to it, or somebody has changed files. To register it again with the same settings makes it read anew."""
+    """Return the repositories that Elasticsearch has disabled, because their content is not what it last wrote.
+
+    Registering one again with the same settings makes Elasticsearch reread it.
+    """
     wanted = {"filter_path": "metadata.repositories.*.generation"}
-    return disabled_of(node.get("_cluster/state/metadata", wanted, timeout_s=CALL_S))
+    return parse_disabled(node.get("_cluster/state/metadata", wanted, timeout_s=CALL_S))
 
 
-def disabled_of(answer: Mapping[str, Any]) -> frozenset[str]:
-    found = answer.get("metadata", {}).get("repositories", {})
-    return frozenset(name for name, body in found.items() if body.get("generation") == CORRUPTED)
+def parse_disabled(response: Mapping[str, Any]) -> frozenset[str]:
+    result = response.get("metadata", {}).get("repositories", {})
+    return frozenset(name for name, body in result.items() if body.get("generation") == CORRUPTED)
 
 
 def definition(type: str, settings: Mapping[str, Any]) -> Definition:
-    """Raises UsageError for a setting that looks like a secret."""
+    """Build a definition. Raises UsageError for a setting that looks like a secret."""
     if secret := next((key for key in settings if _SECRET.search(key)), None):
         raise UsageError(
             f"{secret} is a secret, and everybody can read a repository's settings",
-            hint="elasticsearch-keystore on every node, then `_nodes/reload_secure_settings`",
+            hint="Add it with elasticsearch-keystore on every node, then send `POST _nodes/reload_secure_settings`.",
         )
     return {"type": type, "settings": {key: str(value) for key, value in sorted(settings.items())}}
 
 
-def settings_of(words: Sequence[str]) -> dict[str, str]:
-    """Settings as they are given: KEY=VALUE. Raises UsageError."""
+def parse_settings(words: Sequence[str]) -> dict[str, str]:
+    """Parse KEY=VALUE arguments. Raises UsageError."""
     pairs = [word.partition("=") for word in words]
     if wrong := next((key for key, equals, _ in pairs if not key or not equals), None):
-        raise UsageError(f"--setting {wrong}", hint="KEY=VALUE, such as location=/backups/es")
+        raise UsageError(f"--setting {wrong}", hint="Use KEY=VALUE, such as location=/backups/es.")
     return {key: value for key, _, value in pairs}
 
 
-def listed(found: Mapping[str, Definition], unusable: Collection[str]) -> Report:
-    """The repositories, and whether Elasticsearch has disabled them. Pure."""
+def repositories_report(result: Mapping[str, Definition], unusable: Collection[str]) -> Report:
+    """Report the repositories, and whether Elasticsearch has disabled them."""
     rows = [
         {
             "repository": name,
@@ -97,34 +99,34 @@ def listed(found: Mapping[str, Definition], unusable: Collection[str]) -> Report
             "settings": ", ".join(f"{k}={v}" for k, v in body["settings"].items()),
             "disabled": name in unusable,
         }
-        for name, body in found.items()
+        for name, body in result.items()
     ]
     columns = (Column("repository"), Column("type"), Column("settings"), Column("disabled"))
     table = Table(name="repositories", columns=columns, rows=rows, empty="no repository is registered")
     return Report(summary=plural(len(rows), "repository", "repositories"), tables=(table,))
 
 
-def registering(node: Node, name: str, wanted: Definition) -> tuple[Target, ...]:
-    """What makes a repository as it is wanted; nothing where it is so."""
+def plan_registration(node: Node, name: str, wanted: Definition) -> tuple[Target, ...]:
+    """Return the step that registers the repository, or none if it is already registered that way."""
     target = register_target(name, wanted, registered(node).get(name), is_disabled=name in disabled(node))
     return (target,) if target else ()
 
 
-def cleaning_up(node: Node, name: str) -> tuple[Target, ...]:
-    """What removes the files that nobody needs. Raises UsageError when there is no such repository."""
+def plan_clean_up(node: Node, name: str) -> tuple[Target, ...]:
+    """Return the step that removes unreferenced files. Raises UsageError if there is no such repository."""
     if name not in (known := registered(node)):
-        raise UsageError(f"no repository {name!r}", hint=f"there is {', '.join(known) or 'none'}")
+        raise UsageError(f"no repository {name!r}", hint=f"Registered: {', '.join(known) or 'none'}")
     return (clean_up_target(name),)
 
 
 def register_target(
     name: str, wanted: Definition, before: Definition | None, *, is_disabled: bool = False
 ) -> Target | None:
-    """Register a repository, give it other settings, or have one read anew that is disabled; None: nothing to do."""
+    """Return the step that registers, changes or re-enables a repository, or None if there is nothing to do."""
     if before == wanted and not is_disabled:
         return None
-    for one in filter(None, (wanted, before)):
-        _require_no_secret(one)
+    for repository in filter(None, (wanted, before)):
+        _require_no_secret(repository)
     settings = ", ".join(f"{key}={value}" for key, value in wanted["settings"].items())
     was = f"; it was {before['type']}, {before['settings']}" if before and before != wanted else ""
     if is_disabled:
@@ -144,19 +146,19 @@ def _require_no_secret(repository: Definition) -> None:
 
 
 def clean_up_target(name: str) -> Target:
-    """Remove the files of a repository that no snapshot needs: what deletions that were cut off have left."""
+
     note = "removes files that no snapshot in it needs"
     args = as_json(CleanUp(destination=name))
     return Target(name=name, acts=(CLEAN_UP_REPOSITORY,), role="repository", note=note, args=args)
 
 
 def act(entry: Callable[[], Node], name: str) -> Action:
-    """One of ACTS. `entry` gives a node that answers and knows a master."""
+    """Return one of ACTS. `entry` returns a responding node that knows a master."""
     acts = {
         REGISTER: Action(
             lambda step, _: _register(entry(), step_arguments(step, Registration)),
             lambda state, step, baseline: _is_registered(entry(), step_arguments(step, Registration)),
-            abandon=lambda step: put_back(entry(), step_arguments(step, Registration)),
+            abandon=lambda step: roll_back(entry(), step_arguments(step, Registration)),
         ),
         CLEAN_UP_REPOSITORY: Action(lambda step, context: _clean_up(entry(), step_arguments(step, CleanUp), context)),
     }
@@ -164,7 +166,7 @@ def act(entry: Callable[[], Node], name: str) -> Action:
 
 
 def _is_registered(node: Node, args: Registration) -> Progress:
-    """Whether the repository is registered as it should be, and all nodes can use it."""
+    """Return whether the repository is registered as planned, and all nodes can use it."""
     name = args.destination
     if registered(node).get(name) != args.wanted or name in disabled(node):
         return pending("the repository to be registered")
@@ -174,23 +176,23 @@ def _is_registered(node: Node, args: Registration) -> Progress:
 
 def _clean_up(node: Node, args: CleanUp, context: ActionContext) -> None:
     name = args.destination
-    found = node.calls(timeout_s=CLEAN_UP_S).snapshot.cleanup_repository(name=name).get("results", {})
-    size, count = format_size(found.get("deleted_bytes", 0)), plural(found.get("deleted_blobs", 0), "file")
+    result = node.calls(timeout_s=CLEAN_UP_S).snapshot.cleanup_repository(name=name).get("results", {})
+    size, count = format_size(result.get("deleted_bytes", 0)), plural(result.get("deleted_blobs", 0), "file")
     context.say(f"{name}: {count} removed, {size}")
 
 
 def _register(node: Node, args: Registration) -> None:
-    """Raises OperationFailed when a node cannot use the repository, which is then as it was before."""
+    """Register the repository. If a node cannot use it, restore the old registration and raise OperationFailed."""
     _put(node, args.destination, args.wanted)
     try:
         verify(node, args.destination)
     except BdopsError:
-        put_back(node, args)
+        roll_back(node, args)
         raise
 
 
-def put_back(node: Node, args: Registration) -> None:
-    """The registration as it was before the step; what is in the repository stays."""
+def roll_back(node: Node, args: Registration) -> None:
+    """Restore the registration from before the step. The repository's files are not touched."""
     if registered(node).get(args.destination) != args.wanted:
         return
     if args.before is None:
@@ -204,12 +206,13 @@ def _put(node: Node, name: str, wanted: Mapping[str, Any]) -> None:
 
 
 def verify(node: Node, name: str) -> tuple[str, ...]:
-    """The nodes that can read and write the repository. Raises OperationFailed, with what helps, when one cannot."""
+    """Return the nodes that can read and write the repository. Raises OperationFailed with a hint if one cannot."""
     try:
-        answer = node.calls(timeout_s=CALL_S).snapshot.verify_repository(name=name)
+        response = node.calls(timeout_s=CALL_S).snapshot.verify_repository(name=name)
     except OperationFailed as e:
         e.hint = snapshot_error_hint(e.message) or (
-            "for fs: the folder is shared, writable by Elasticsearch on all nodes, and within path.repo"
+            "For the fs type, the directory must be shared, writable by Elasticsearch on all nodes, and "
+            "inside path.repo."
         )
         raise
-    return tuple(sorted(n["name"] for n in answer.get("nodes", {}).values()))
+    return tuple(sorted(n["name"] for n in response.get("nodes", {}).values()))

@@ -1,4 +1,4 @@
-"""What a restore into place replaces, as it is shown before anybody says yes. Pure."""
+"""Describes what a restore in place replaces, for the plan that the operator confirms."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bdops.components.es.facts.nodes import parse_version
 from bdops.components.es.snapshots.difference import Side, differences
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.placement import kept_settings
-from bdops.components.es.snapshots.restore import Over
+from bdops.components.es.snapshots.restore import InPlaceRestore
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused
 from bdops.snapshots.record import SnapshotRecord
@@ -24,11 +24,10 @@ _LOGIN = (".security", ".opendistro_security", ".opensearch_security", ".plugins
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Replacement:
-    """Indices of a snapshot, and what lives under their names.
+    """A snapshot's indices, and the live indices with the same names.
 
-    `documents` has None for what cannot be counted. Those in `anew` have another number of shards in the snapshot:
-    they are deleted first. Those in `red` lack a primary, and their `documents` are those of the other shards. Those in
-    `lost` lack all primaries.
+    `documents` is None where they cannot be counted. Indices in `red` lack a primary, so only their other shards are
+    counted. Those in `lost` lack all primaries.
     """
 
     indices: tuple[str, ...]
@@ -40,20 +39,21 @@ class Replacement:
     sequence_numbers: Mapping[str, int] = field(default_factory=dict)
 
     @property
-    def anew(self) -> list[str]:
+    def recreated(self) -> list[str]:
+        """Return the indices that must be deleted first, because the snapshot has another number of shards."""
         shards = {name: self.wanted[name].shards for name in self.live if name in self.wanted}
         return [name for name, index in self.live.items() if shards.get(name) not in (None, index.shards)]
 
     @property
     def kept(self) -> list[str]:
-        """What can be kept as a snapshot first."""
+        """Return the indices that can be saved in a snapshot first."""
         return [name for name in self.indices if name in self.live and name not in self.lost]
 
-    def of(self, record: SnapshotRecord) -> Over:
-        """What the step is told that replaces them by those of a snapshot."""
-        anew = self.anew
+    def of(self, record: SnapshotRecord) -> InPlaceRestore:
+        """Return the arguments of the step that replaces them."""
+        anew = self.recreated
         made = [name for name in self.indices if name in self.wanted and (name in anew or name not in self.live)]
-        return Over(
+        return InPlaceRestore(
             id=record.id,
             destination=record.destination,
             taken_at=record.taken_at.isoformat(),
@@ -73,17 +73,17 @@ class Replacement:
             amount = f"at least {amount}" if counted else "an unknown number of"
         text = f"{plural(len(self.live), 'index', 'indices')} with {amount} documents replaced"
         new = len(self.indices) - len(self.live)
-        return f"{text}, {new} made" if new else text
+        return f"{text}, {new} created" if new else text
 
     @property
     def lines(self) -> list[str]:
-        """What becomes of each index."""
+        """Return what happens to each index."""
         return [f"{name}: {self._fate(name)}" for name in self.indices]
 
     def _fate(self, name: str) -> str:
         index = self.live.get(name)
         if index is None:
-            return "is not there, made"
+            return "does not exist, and is created"
         count = self.documents.get(name)
         if name in self.lost:
             text = "replaced; it is red and has no active primary, so nothing can be counted or saved"
@@ -94,15 +94,15 @@ class Replacement:
             text = f"replaced; {'it is closed, so ' if index.closed else ''}its documents cannot be counted"
         else:
             text = f"{count:,} documents replaced"
-        if name in self.anew:
+        if name in self.recreated:
             text += f"; deleted first: {plural(index.shards, 'shard')} now, {self.wanted[name].shards} in the snapshot"
         return text
 
 
-def policy_notes(found: Replacement) -> list[str]:
+def policy_notes(replacement: Replacement) -> list[str]:
     """Tell the operator that the indices come back without a lifecycle policy, and which policies they have now."""
     by_policy = defaultdict(list)
-    for name, index in found.live.items():
+    for name, index in replacement.live.items():
         if index.policy:
             by_policy[index.policy].append(name)
     return [
@@ -115,18 +115,18 @@ def policy_notes(found: Replacement) -> list[str]:
     ]
 
 
-def shown(summary: str, lines: Sequence[str]) -> str:
-    """A plan's note: the sum, and as many lines as a table has room for."""
+def plan_note(summary: str, lines: Sequence[str]) -> str:
+    """Return a plan's note: the summary, and as many lines as fit in a table."""
     more = len(lines) - SHOWN
     return "; ".join([summary, *lines[:SHOWN], *([f"and {more} more"] if more > 0 else [])])
 
 
-def require_no_login(indices: Sequence[str]) -> None:
-    """Raises Refused: what is restored over is closed first, and without these nobody can log in."""
-    if found := [name for name in indices if name.startswith(_LOGIN)]:
+def require_no_security_index(indices: Sequence[str]) -> None:
+    """Refuse to replace a security index. It would be closed first, and then nobody could log in."""
+    if result := [name for name in indices if name.startswith(_LOGIN)]:
         raise Refused(
-            f"the users are in {', '.join(found)}: nobody could log in while that is replaced",
-            hint="--index '-.*security*' leaves it out. Elasticsearch restores it with its feature: `POST "
+            f"the users are in {', '.join(result)}: nobody could log in while that is replaced",
+            hint="Leave it out with --index '-.*security*'. Elasticsearch restores it with its feature: `POST "
             "_snapshot/REPOSITORY/SNAPSHOT/_restore` with `feature_states: [security]` and `indices: -*`, as a user of "
             "the file realm; OpenSearch with `securityadmin.sh` and the admin's certificate",
             code="LOGIN_INDEX",
@@ -134,10 +134,10 @@ def require_no_login(indices: Sequence[str]) -> None:
 
 
 def overwritten(live: Side, wanted: Side) -> list[str]:
-    """What a restore of the global state changes, line by line; one line when that is nothing, or not known."""
-    found, not_compared = differences(live, wanted, tuple(PARTS))
-    lines = [f"{d.part}: {d.name}: {d.change}{_values(d)}" for d in found]
-    return [*lines, *(f"what it overwrites is not known: {why}" for why in not_compared)] or ["nothing differs"]
+    """Return one line for each change that a restore of the global state makes."""
+    result, not_compared = differences(live, wanted, tuple(PARTS))
+    lines = [f"{d.part}: {d.name}: {d.change}{_values(d)}" for d in result]
+    return [*lines, *(f"what it overwrites is unknown: {why}" for why in not_compared)] or ["nothing differs"]
 
 
 def _values(difference: Difference) -> str:
@@ -147,32 +147,30 @@ def _values(difference: Difference) -> str:
     return f", {before} -> {after}"
 
 
-def require_not_newer(record: SnapshotRecord, ours: str) -> None:
-    """Raises Refused: no server restores what a newer version has written, and it says so when the indices that live
-    are closed or deleted already (Elasticsearch Guide, "Restore a snapshot": version compatibility).
+def require_not_newer(record: SnapshotRecord, running: str) -> None:
+    """Refuse a snapshot of a newer version. Elasticsearch only notices after the live indices are closed or deleted.
 
-    Patch releases count too (`RestoreService`). From 8.10 on a server knows no version newer than its own, and calls
-    all of them its own next patch release: `8.12.1-[8512000]` (`ReleaseVersions`).
+    Patch releases count too (`RestoreService`). Since 8.10, a server reports any newer version as its own next patch
+    release, such as `8.12.1-[8512000]` (`ReleaseVersions`).
     """
-    made_by, ours_is = (parse_version(v) for v in (record.state.get("version") or "", ours))
-    if (0,) in (made_by, ours_is):
-        return  # Not told.
-    # OpenSearch began to count anew at 1: the two are not compared.
-    if made_by > ours_is and (made_by[0] < 5) is (ours_is[0] < 5):
+    made_by, running_version = (parse_version(v) for v in (record.state.get("version") or "", running))
+    if (0,) in (made_by, running_version):
+        return  # A version is unknown.
+    # OpenSearch's versions start at 1, so they cannot be compared with Elasticsearch's.
+    if made_by > running_version and (made_by[0] < 5) is (running_version[0] < 5):
         raise Refused(
-            f"{record.id} was made by version {record.state['version']}, and this cluster is of {ours}, which cannot "
+            f"{record.id} was made by version {record.state['version']}, and this cluster runs {running}, which cannot "
             "restore it",
-            hint="restore it into a cluster of that version, and fetch the data from there (`POST _reindex` with "
-            "`remote`); or go on with the upgrade here",
+            hint="Upgrade this cluster, or restore into one of that version and use `POST _reindex` with `remote`.",
             code="SNAPSHOT_TOO_NEW",
         )
 
 
 def require_no_data_stream(indices: Sequence[str]) -> None:
-    """Raises Refused: the indices behind a data stream are the stream's, and are restored with it."""
+    """Refuse backing indices, which must be restored with their data stream."""
     if behind := [name for name in indices if name.startswith(BACKING_PREFIX)]:
         raise Refused(
-            f"{format_list(behind, 4)}: behind a data stream, which is not restored into place",
-            hint="--index '-.ds-*' leaves them out; without --into-place they are restored beside",
+            f"{format_list(behind, 4)}: part of a data stream, which cannot be restored in place",
+            hint="Leave them out with --index '-.ds-*', or restore them without --into-place.",
             code="DATA_STREAM",
         )

@@ -1,4 +1,4 @@
-"""One repository of a cluster as a vault: the acts of jobs that make, delete, mark and restore snapshots."""
+"""One snapshot repository, and the job actions that create, delete, mark and restore its snapshots."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ from bdops.components.es.snapshots.indices import (
     visible_indices,
 )
 from bdops.components.es.snapshots.primaries import current_documents, read_primaries, sequence_numbers
-from bdops.components.es.snapshots.progress import INTERVAL_S, Pace, seen
+from bdops.components.es.snapshots.progress import INTERVAL_S, ProgressMeter, retrying
 from bdops.components.es.snapshots.replacement import Replacement
-from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
+from bdops.components.es.snapshots.restore import GlobalStateRestore, InPlaceRestore, RenamedRestore, restore_arguments
 from bdops.components.es.snapshots.safety import SafetySnapshot, Saver
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
@@ -65,20 +65,20 @@ from bdops.snapshots.restore_tests import recording_failures
 from bdops.snapshots.targets import is_as_planned, require_as_planned
 
 BUSY_S = 1800.0
-"""How long a snapshot that somebody else is making is waited for."""
+"""How long to wait for somebody else's snapshot."""
 _DOCUMENTS = {
     "filter_path": "_shards.failed,indices.*.primaries.docs.count,indices.*.primaries.indexing.delete_total",
     "forbid_closed_indices": "false",
 }
 PAGE = 500
 SKIPPED = "skipped"
-"""The key of a listing that says whether snapshots that cannot be read were left out."""
+"""The key in a listing that says whether unreadable snapshots were skipped."""
 GLOBAL = "include_global_state"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewSnapshot(CreateArgs):
-    """What a step is told that makes a snapshot: `body` is what Elasticsearch is asked for."""
+    """The arguments of a step that creates a snapshot. `body` is the request body."""
 
     body: Mapping[str, Any]
 
@@ -94,16 +94,16 @@ def safety_snapshot(
 ) -> NewSnapshot:
     """Return the held snapshot of what a restore replaces. `partial` saves the available shards of red indices."""
     reason = pre_restore_reason(restored.id)
-    ours = {"by": by, "reason": reason, "partial_allowed": partial}
-    body = snapshot_records.create_body(list(indices) or ["-*"], ours, global_state=global_state, partial=partial)
+    metadata = {"by": by, "reason": reason, "partial_allowed": partial}
+    body = snapshot_records.create_body(list(indices) or ["-*"], metadata, global_state=global_state, partial=partial)
     # An index that has been deleted since the plan was made needs no saving.
     body |= {"feature_states": ["none"], "ignore_unavailable": True}
     return NewSnapshot(id=id, destination=restored.destination, by=by, reason=reason, hold=reason, body=body)
 
 
 @dataclass
-class EsVault:
-    """A repository. `entry` gives a node that answers and knows a master."""
+class EsRepository:
+    """A repository. `entry` returns a responding node that knows a master."""
 
     destination: str
     entry: Callable[[], Node]
@@ -111,28 +111,28 @@ class EsVault:
     # -- reading -----------------------------------------------------------------------------------------------
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        answer = self._read("_all")
-        known = snapshot_records.records(self.destination, answer)
-        if answer[SKIPPED]:
+        listing = self._read("_all")
+        known = snapshot_records.records(self.destination, listing)
+        if listing[SKIPPED]:
             names = self.entry().get(f"{self._path}/_all", {"verbose": "false"}, timeout_s=request_timeout(CALL_S))
-            unread = {s["snapshot"] for s in names["snapshots"]} - {s["snapshot"] for s in answer["snapshots"]}
-            known = snapshot_records.with_unreadable(known, unread)
+            unreadable = {s["snapshot"] for s in names["snapshots"]} - {s["snapshot"] for s in listing["snapshots"]}
+            known = snapshot_records.with_unreadable(known, unreadable)
         return with_mounts(known, mounts(self.entry()))
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         names = {name for record in records for name in snapshot_records.indices_of(record)}
-        return document_counts.censuses(records, self._read("_all", details=True), self.live(names))
+        return document_counts.measure_snapshots(records, self._read("_all", details=True), self.live(names))
 
     def confirm(self, record: SnapshotRecord) -> None:
         """Have Elasticsearch read the metadata of each shard. `restore_tests` covers the data files."""
-        answer = self._status(record, {"filter_path": "snapshots.shards_stats,error"})
-        if answer.status >= 400:
+        response = self._status(record, {"filter_path": "snapshots.shards_stats,error"})
+        if response.status >= 400:
             drill_it = command("bdops es snapshot drill", record.id, "--repository", self.destination)
             raise OperationFailed(
-                f"{record.id} cannot be read: {error_reason(answer)}",
+                f"{record.id} cannot be read: {error_reason(response)}",
                 where=self.destination,
                 hint=f"Test it with `{drill_it}`, then prune again.",
-                code="BACKUP_GONE" if answer.status == 404 else "REPOSITORY_UNREADABLE",
+                code="BACKUP_GONE" if response.status == 404 else "REPOSITORY_UNREADABLE",
             )
 
     def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
@@ -140,8 +140,8 @@ class EsVault:
 
         def files_of(record: SnapshotRecord) -> Mapping[str, confirmation.Files]:
             if record.id not in read:
-                answer = self._status(record, confirmation.FILES)
-                read[record.id] = confirmation.files_by_index(answer.body) if answer.status < 400 else {}
+                response = self._status(record, confirmation.FILES)
+                read[record.id] = confirmation.files_by_index(response.body) if response.status < 400 else {}
             return read[record.id]
 
         return confirmation.restore_tests(reliances, files_of, at)
@@ -150,9 +150,9 @@ class EsVault:
         path = f"{self._path}/{escape(record.id)}/_status"
         return self.entry().request("GET", path, params, timeout_s=request_timeout(10 * CALL_S))
 
-    def _one(self, id: str) -> SnapshotRecord | None:
-        """One snapshot, without what marks say of it."""
-        return _of(snapshot_records.records(self.destination, self._read(escape(id))), id)
+    def _get(self, id: str) -> SnapshotRecord | None:
+        """Return one snapshot, without its markers."""
+        return _find(snapshot_records.records(self.destination, self._read(escape(id))), id)
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return snapshot_records.deleted_contents(records, all_names(self.entry()))
@@ -161,16 +161,16 @@ class EsVault:
         return None
 
     def version(self) -> str:
-        """That of the elected master, which restores."""
-        told = self.entry().get("_nodes/_master", {"filter_path": "nodes.*.version"}, timeout_s=CALL_S)
-        return next((str(n["version"]) for n in told.get("nodes", {}).values()), "")
+        """Return the version of the elected master, which runs restores."""
+        response = self.entry().get("_nodes/_master", {"filter_path": "nodes.*.version"}, timeout_s=CALL_S)
+        return next((str(n["version"]) for n in response.get("nodes", {}).values()), "")
 
     def live(self, names: Iterable[str]) -> dict[str, LiveIndex]:
-        """Those of these indices that there are in the cluster."""
+        """Return those of these indices that exist in the cluster."""
         return live_indices(self.entry(), names)
 
     def replacement(self, id: str, indices: Iterable[str]) -> Replacement:
-        """What a restore of these indices of a snapshot into place replaces."""
+        """Return what a restore in place of these indices would replace."""
         node, wanted = self.entry(), tuple(sorted(indices))
         live = live_indices(node, wanted)
         primaries = read_primaries(node, live)
@@ -178,7 +178,7 @@ class EsVault:
         countable = [name for name, index in live.items() if not index.closed and name not in lost]
         sizes = self.sizes(id)
         if any(name in sizes and sizes[name].shards is None for name in live):
-            # OpenSearch tells shards only here. That reads a file for each, and may take too long.
+            # OpenSearch only reports shard counts here. That reads a file for each shard, and may time out.
             with suppress(BdopsError):
                 only = {"filter_path": "snapshots.indices.*.shards_stats.total"}
                 sizes |= snapshot_records.shards_by_status(
@@ -195,23 +195,23 @@ class EsVault:
         )
 
     def sizes(self, id: str) -> dict[str, IndexSize]:
-        """The indices of a snapshot, with their shards and bytes as far as they are noted in it."""
+        """Return a snapshot's indices, with their shards and bytes if it records them."""
         return snapshot_records.index_sizes(self._read(escape(id), details=True), id)
 
     def side(self, record: SnapshotRecord) -> Side:
-        """A snapshot, to be compared."""
-        answer = self._read(escape(record.id), snapshot_records.marks_like(record.id), details=True)
+        """Return a snapshot as one side of a comparison."""
+        response = self._read(escape(record.id), snapshot_records.marks_like(record.id), details=True)
         without = not record.state.get("global_state")
         return Side(
             name=record.id,
-            indices=snapshot_records.index_sizes(answer, record.id),
-            state=None if without else snapshot_records.recorded_state(answer, record.id),
+            indices=snapshot_records.index_sizes(response, record.id),
+            state=None if without else snapshot_records.recorded_state(response, record.id),
             without=without,
-            why_not=f"of {record.id} no global state is noted: `create --global-state` of this bdops notes it",
+            why_not=f"no global state is recorded for {record.id}; `create --global-state` records it",
         )
 
     def live_side(self, names: Iterable[str] | None) -> Side:
-        """The cluster as it is, to be compared: these indices, and all others that are not hidden; None: no index."""
+        """Return the cluster as one side of a comparison, with these indices and all visible ones, or none for None."""
         node = self.entry()
         wanted = set() if names is None else {*names, *visible_indices(node)}
         live, bytes_of = live_indices(node, wanted), sizes(node, wanted)
@@ -223,40 +223,40 @@ class EsVault:
         )
 
     def verify(self) -> tuple[str, ...]:
-        """The nodes that can read and write the repository. Raises OperationFailed when one cannot."""
+        """Return the nodes that can read and write the repository. Raises OperationFailed if one cannot."""
         return registration.verify(self.entry(), self.destination)
 
     # -- acts --------------------------------------------------------------------------------------------------
 
     def act(self, step: Step, name: str) -> Action:
-        # A global state has its effect at once, and whatever clients do next changes it.
-        shows = not step_arguments(step, restore.Manner).global_state
+        # A restored global state cannot be verified later: it applies at once, and clients keep changing it.
+        verifiable = not step_arguments(step, restore.RestoreKind).global_state
         acts = {
             CREATE: snapshot_action(
                 lambda s, c: self._create(step_arguments(s, NewSnapshot), c), self._created, self._cancel
             ),
             DELETE: snapshot_action(self._delete, self._deleted),
             MARK: snapshot_action(self._mark, self._marked),
-            RESTORE: snapshot_action(self._restore, self._restored if shows else None, self._stands),
+            RESTORE: snapshot_action(self._restore, self._restored if verifiable else None, self._abort_restore),
             RESTORE_TEST: recording_failures(Action(self._restore), self.mark, self._clean_up),
             COMPARE: recording_failures(Action(self._compare), self.mark, self._clean_up),
             CLEAN_UP: snapshot_action(
                 self._clean_up,
-                lambda s: restore_test.cleaned_up(self.entry(), step_arguments(s, Beside)),
-                lambda s: restore_test.clean_up(self.entry(), step_arguments(s, Beside)),
+                lambda s: restore_test.cleaned_up(self.entry(), step_arguments(s, RenamedRestore)),
+                lambda s: restore_test.clean_up(self.entry(), step_arguments(s, RenamedRestore)),
             ),
         }
         return acts[name]
 
     def _compare(self, step: Step, context: ActionContext) -> None:
-        restore_test.compare(self.entry(), step_arguments(step, Beside), context)
+        restore_test.compare(self.entry(), step_arguments(step, RenamedRestore), context)
 
     def _clean_up(self, step: Step, context: ActionContext) -> None:
         """Delete the restored copies. A snapshot of all indices that began meanwhile, as by SLM, has to end first."""
         deadline = time.monotonic() + BUSY_S
         while True:
             try:
-                return restore_test.clean_up(self.entry(), step_arguments(step, Beside))
+                return restore_test.clean_up(self.entry(), step_arguments(step, RenamedRestore))
             except OperationFailed as e:
                 if "being snapshotted" not in e.message or time.monotonic() >= deadline:
                     raise
@@ -266,20 +266,22 @@ class EsVault:
     def _created(self, step: Step) -> Progress:
         new = step_arguments(step, NewSnapshot)
         id = new.id
-        answer = self._read(escape(id), snapshot_records.marks_like(id))
-        record = _of(snapshot_records.records(self.destination, answer), id)
+        response = self._read(escape(id), snapshot_records.marks_like(id))
+        record = _find(snapshot_records.records(self.destination, response), id)
         if record is None or record.status == "running":
             return pending("the snapshot to end")
         _require_good(record)
         if new.hold and not record.hold:
             return pending("its hold to be recorded")
-        noted = not new.body[GLOBAL] or snapshot_records.recorded_state(answer, id)
-        return DONE if noted else pending("its global state to be noted")
+        noted = not new.body[GLOBAL] or snapshot_records.recorded_state(response, id)
+        return DONE if noted else pending("its global state to be recorded")
 
     def _deleted(self, step: Step) -> Progress:
         id = step_arguments(step, SnapshotArgs).id
         return (
-            pending("it to be gone") if self._read(escape(id), snapshot_records.marks_like(id))["snapshots"] else DONE
+            pending("the snapshot to be deleted")
+            if self._read(escape(id), snapshot_records.marks_like(id))["snapshots"]
+            else DONE
         )
 
     def _marked(self, step: Step) -> Progress:
@@ -287,49 +289,51 @@ class EsVault:
         return mark_progress(self._with_marks(wanted.id), wanted.mark)
 
     def _restored(self, step: Step) -> Progress:
-        wanted = wanted_of(step)
-        return DONE if isinstance(wanted, GlobalState) else restore.restored(self.entry(), wanted)
+        wanted = restore_arguments(step)
+        return DONE if isinstance(wanted, GlobalStateRestore) else restore.restored(self.entry(), wanted)
 
     def _cancel(self, step: Step) -> None:
-        """To delete a snapshot that is being made cancels it."""
+        """Cancel a running snapshot by deleting it."""
         if (id := step_arguments(step, SnapshotArgs).id) in self._running():
             self._delete_one(id)
 
-    def _stands(self, step: Step) -> str | None:
-        """What stands of a restore that is given up.
+    def _abort_restore(self, step: Step) -> str | None:
+        """Describe what an aborted restore leaves behind.
 
-        Raises OperationFailed when indices that were to be restored over are neither what they were nor whole.
+        Raises OperationFailed if indices are neither in their old state nor completely restored.
         """
-        wanted = wanted_of(step)
-        if not isinstance(wanted, Beside):
-            with suppress(BdopsError):  # It ends by itself too: a broken repository keeps no job open.
+        wanted = restore_arguments(step)
+        if not isinstance(wanted, RenamedRestore):
+            with suppress(
+                BdopsError
+            ):  # The snapshot also ends on its own. A broken repository must not block the abort.
                 self._cancel_saving(wanted)
-        if isinstance(wanted, GlobalState):
+        if isinstance(wanted, GlobalStateRestore):
             compare = command("bdops es snapshot diff", wanted.id)
             return f"the global state may be that of {wanted.id}: `{compare}` compares"
-        if isinstance(wanted, Over):
-            return restore.stands(self.entry(), wanted, lambda: is_as_planned(self._one(wanted.id), wanted))
-        live = self.live(restore.targets_of(wanted).values())
-        there = sorted(live.keys() - restore.made_later(wanted, live))
-        return f"restored, perhaps not to the end, and stays: {format_list(there)}" if there else None
+        if isinstance(wanted, InPlaceRestore):
+            return restore.describe_aborted(self.entry(), wanted, lambda: is_as_planned(self._get(wanted.id), wanted))
+        live = self.live(restore.target_names(wanted).values())
+        existing = sorted(live.keys() - restore.created_after_snapshot(wanted, live))
+        return f"restored, possibly incompletely, and kept: {format_list(existing)}" if existing else None
 
     def _restore(self, step: Step, context: ActionContext) -> None:
-        wanted = wanted_of(step)
-        require_as_planned(self._one(wanted.id), wanted)
-        if isinstance(wanted, GlobalState):
+        wanted = restore_arguments(step)
+        require_as_planned(self._get(wanted.id), wanted)
+        if isinstance(wanted, GlobalStateRestore):
             self._restore_state(wanted, context)
             return
-        if isinstance(wanted, Over):
-            restore.begin_over(self.entry(), wanted, self._saver(wanted, context), context)
+        if isinstance(wanted, InPlaceRestore):
+            restore.begin_in_place(self.entry(), wanted, self._saver(wanted, context), context)
         else:
-            restore.begin_beside(self.entry(), wanted)
-        bytes_of = {name: found.size_bytes or 0 for name, found in self.sizes(wanted.id).items()}
+            restore.begin_renamed(self.entry(), wanted)
+        bytes_of = {name: size.size_bytes or 0 for name, size in self.sizes(wanted.id).items()}
         restore.await_restored(self.entry, wanted, context, bytes_of)
 
-    def _restore_state(self, wanted: GlobalState, context: ActionContext) -> None:
+    def _restore_state(self, wanted: GlobalStateRestore, context: ActionContext) -> None:
         def save(first: NewSnapshot) -> None:
             self._cancel_saving(wanted)
-            id = next_name(first.id, self._one)
+            id = next_name(first.id, self._get)
             context.say(f"the job was paused, so the global state is saved again, as {id}")
             self._create(safety_snapshot(id, wanted, (), by=first.by, global_state=True), context)
 
@@ -337,7 +341,7 @@ class EsVault:
             save_again(lambda: save(step_arguments(former, NewSnapshot)), context)
         restore.restore_state(self.entry(), wanted)
 
-    def _saver(self, wanted: Over, context: ActionContext) -> Saver:
+    def _saver(self, wanted: InPlaceRestore, context: ActionContext) -> Saver:
         """After a pause, the open indices are saved again first, which keeps the time that they are closed short."""
         former = context.previous_step(CREATE)
         first_id = step_arguments(former, NewSnapshot).id if former else wanted.saved_as or f"{wanted.id}-before"
@@ -345,7 +349,7 @@ class EsVault:
 
         def create(indices: Collection[str]) -> str:
             self._cancel_saving(wanted)
-            id = next_name(first_id, self._one)
+            id = next_name(first_id, self._get)
             self._create(safety_snapshot(id, wanted, indices, by=wanted.by, partial=True), context)
             return id
 
@@ -360,17 +364,17 @@ class EsVault:
             save_again(save_open, context)
         return Saver(entry=self.entry, repository=self.destination, latest=latest, create=create)
 
-    def _cancel_saving(self, wanted: Over | GlobalState) -> None:
+    def _cancel_saving(self, wanted: InPlaceRestore | GlobalStateRestore) -> None:
         """Cancel the snapshot that a killed resume has begun."""
         for id in self._running():
-            if (record := self._one(id)) and record.reason == pre_restore_reason(wanted.id):
+            if (record := self._get(id)) and record.reason == pre_restore_reason(wanted.id):
                 self._delete_one(id)
 
     def _create(self, new: NewSnapshot, context: ActionContext) -> None:
         id, body = new.id, dict(new.body)
-        if self._one(id) is None:
+        if self._get(id) is None:
             self._await_others(context)
-            self._delete_marks(id)  # of an earlier snapshot of this name
+            self._delete_marks(id)  # They belong to an earlier snapshot with this name.
             node = self.entry()
             if body[GLOBAL]:
                 metadata = body["metadata"][snapshot_records.METADATA] | {
@@ -380,9 +384,9 @@ class EsVault:
             snapshots = node.calls(timeout_s=CALL_S).snapshot
             snapshots.create(repository=self.destination, snapshot=id, **body, wait_for_completion=False)
         self._watch(id, context)
-        record = self._one(id)
+        record = self._get(id)
         if record is None:
-            # One that the repository did not take at the end leaves nothing. This says why, where that is still so.
+            # A snapshot that fails to finalize leaves no trace. A verification shows why, if the fault persists.
             self.verify()
             raise OperationFailed(
                 f"the snapshot {id} is gone: it could not be finished, or somebody deleted it", where=self.destination
@@ -391,13 +395,13 @@ class EsVault:
         if new.hold:
             self.mark(id, {"kind": "hold", "reason": new.hold})
         if body[GLOBAL]:
-            # A snapshot has the global state of its end.
-            self._note_state(id)
-        self._note_contents(record, context)
+            # A snapshot holds the global state as of its end.
+            self._record_state(id)
+        self._record_contents(record, context)
         if not new.hold:  # A restore may be waiting with closed indices.
             hold_before_losses(self, context.say)
 
-    def _note_contents(self, record: SnapshotRecord, context: ActionContext) -> None:
+    def _record_contents(self, record: SnapshotRecord, context: ActionContext) -> None:
         """Count after the snapshot, which has flushed each shard. If that fails, prune goes by sizes."""
         live: Mapping[str, LiveIndex] = {}
         counted: dict[str, Any] = {}
@@ -409,62 +413,64 @@ class EsVault:
                     counted |= {name: body["primaries"] for name, body in stats.get("indices", {}).items()}
         except BdopsError as e:
             context.say(f"the documents of {record.id} could not be counted: {e.message}")
-        documents = {name: found["docs"]["count"] for name, found in counted.items()}
-        deletes = {name: found.get("indexing", {}).get("delete_total", 0) for name, found in counted.items()}
-        known = snapshot_records.records(self.destination, answer := self._read("_all"))
+        documents = {name: primaries["docs"]["count"] for name, primaries in counted.items()}
+        deletes = {name: primaries.get("indexing", {}).get("delete_total", 0) for name, primaries in counted.items()}
+        known = snapshot_records.records(self.destination, listing := self._read("_all"))
         for mark in (
-            *document_counts.deletes_marks(record, known, answer, deletes),
+            *document_counts.deletes_marks(record, known, listing, deletes),
             *document_counts.contents_marks(record, next_sequence(known), live, documents),
         ):
             self._replace_mark(record.id, mark["kind"], mark)
 
     def _watch(self, id: str, context: ActionContext) -> None:
-        """Wait for the end of one that is being made."""
-        pace, began_s = Pace(), time.monotonic()
-        while (found := seen(self._running, context).get(id)) is not None:
-            shards, stats = found.get("shards_stats", {}), found.get("stats", {})
-            how_far = pace.told(
+        """Wait for a running snapshot to end."""
+        meter, began_s = ProgressMeter(), time.monotonic()
+        while (status := retrying(self._running, context).get(id)) is not None:
+            shards, stats = status.get("shards_stats", {}), status.get("stats", {})
+            progress = meter.describe(
                 shards.get("done", 0),
                 shards.get("total", 0),
                 stats.get("processed", {}).get("size_in_bytes", 0),
                 stats.get("incremental", {}).get("size_in_bytes", 0),
                 now_s=time.monotonic(),
             )
-            context.waiting(how_far)
-            # A hundredth of what it takes, so that this is not what makes it long.
+            context.waiting(progress)
+            # Polling at a hundredth of the elapsed time adds little to a short snapshot.
             context.wait(min(INTERVAL_S, max(0.1, 0.01 * (time.monotonic() - began_s))))
 
     def _running(self) -> dict[str, Mapping[str, Any]]:
-        """The snapshots that are being made in this repository, which need not be readable for that, nor there."""
-        answer = self.entry().get("_snapshot/_status", timeout_s=CALL_S)
-        return {s["snapshot"]: s for s in answer.get("snapshots", ()) if s["repository"] == self.destination}
+        """Return the running snapshots of this repository. This works even if the repository is unreadable."""
+        response = self.entry().get("_snapshot/_status", timeout_s=CALL_S)
+        return {s["snapshot"]: s for s in response.get("snapshots", ()) if s["repository"] == self.destination}
 
     def _await_others(self, context: ActionContext) -> None:
-        """A repository takes one snapshot after the other here: another one that runs is waited for, then refused."""
+        """Wait for other snapshots in this repository, and fail after BUSY_S."""
         deadline = time.monotonic() + BUSY_S
         while running := ", ".join(self._running()):
             if time.monotonic() >= deadline:
-                raise OperationFailed(f"{running} is still being made", where=self.destination, code="SNAPSHOT_RUNNING")
-            context.waiting(f"{running}, which somebody else makes, to end")
+                raise OperationFailed(f"{running} is still running", where=self.destination, code="SNAPSHOT_RUNNING")
+            context.waiting(f"somebody else's snapshot {running} to end")
             context.wait(INTERVAL_S)
 
-    def _note_state(self, id: str) -> None:
-        half = snapshot_records.marks_of(self._read(snapshot_records.marks_like(id, f"{snapshot_records.STATE}-*")), id)
+    def _record_state(self, id: str) -> None:
+        incomplete = snapshot_records.marks_of(
+            self._read(snapshot_records.marks_like(id, f"{snapshot_records.STATE}-*")), id
+        )
         for name, content in snapshot_records.state_marks(
             id, read_global_state(self.entry()), datetime.now(UTC)
         ).items():
             self._put_mark(name, content)
-        # What a run that was killed has noted of it.
-        for name in half:
+        # These markers are from a run that was killed.
+        for name in incomplete:
             self._delete_one(name)
 
     def _delete(self, step: Step, context: ActionContext) -> None:
         planned = step_arguments(step, DeleteArgs)
-        free = "only if nobody needs their data, which are lost with the snapshot, delete these indices first"
+        free = "delete these indices first, but only if nobody needs their data, which is lost with the snapshot"
         if confirm_deletion(self, planned, context, free=free):
             self._delete_one(planned.id)
         # The marks go last: without them a snapshot whose restore test failed would count as good.
-        if self._one(planned.id) is None:
+        if self._get(planned.id) is None:
             self._delete_marks(planned.id)
 
     def _delete_marks(self, id: str) -> None:
@@ -473,7 +479,7 @@ class EsVault:
 
     def _mark(self, step: Step, context: ActionContext) -> None:
         planned = step_arguments(step, MarkArgs)
-        require_as_planned(self._one(planned.id), planned)
+        require_as_planned(self._get(planned.id), planned)
         self.mark(planned.id, planned.mark)
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
@@ -488,7 +494,7 @@ class EsVault:
         self._replace_mark(id, kind, None if kind == "hold" and not mark.get("reason") else content)
 
     def _with_marks(self, id: str) -> SnapshotRecord | None:
-        return _of(
+        return _find(
             snapshot_records.records(self.destination, self._read(escape(id), snapshot_records.marks_like(id))), id
         )
 
@@ -514,65 +520,64 @@ class EsVault:
         return f"_snapshot/{escape(self.destination)}"
 
     def _read(self, *names: str, details: bool = False) -> Any:
-        """Snapshots by names or patterns, those that there are: the cluster reads a file in the repository for each.
+        """List the existing snapshots with these names or patterns. The cluster reads one file for each.
 
-        `details`: with the shards and bytes of their indices.
-
-        Raises BdopsError with the repository's own reason when it cannot be read.
+        `details` adds each index's shards and bytes. Raises BdopsError with the reason if the repository is unreadable.
         """
-        every = names == ("_all",)
+        list_all = names == ("_all",)
         params: dict[str, str | int] | None = {
             "index_names": "true",
             **({"index_details": "true"} if details else {}),
-            **({"sort": "name", "size": PAGE} if every else {"ignore_unavailable": "true"}),
+            **({"sort": "name", "size": PAGE} if list_all else {"ignore_unavailable": "true"}),
         }
-        found: list[Any] = []
+        snapshots: list[Any] = []
         while params is not None:
             path = f"{self._path}/{','.join(names)}"
-            answer = self.entry().request("GET", path, params, timeout_s=request_timeout(CALL_S))
-            if answer.status >= 400 or not isinstance(answer.body, dict):
-                params = fallback_params(self.destination, params, error_reason(answer))
+            response = self.entry().request("GET", path, params, timeout_s=request_timeout(CALL_S))
+            if response.status >= 400 or not isinstance(response.body, dict):
+                params = fallback_params(self.destination, params, error_reason(response))
                 continue
-            found += answer.body.get("snapshots", ())
-            if not answer.body.get("next"):
-                return {"snapshots": found, SKIPPED: "ignore_unavailable" in params}
-            params = {**params, "after": answer.body["next"]}
-        raise self._unreadable(answer)
+            snapshots += response.body.get("snapshots", ())
+            if not response.body.get("next"):
+                return {"snapshots": snapshots, SKIPPED: "ignore_unavailable" in params}
+            params = {**params, "after": response.body["next"]}
+        raise self._unreadable(response)
 
-    def _unreadable(self, answer: JsonResponse) -> BdopsError:
-        hint = "bdops es check; is it registered, and its folder there for all nodes?"
-        # Why it cannot be read is told whether or not this is known.
+    def _unreadable(self, response: JsonResponse) -> BdopsError:
+        hint = "Check that it is registered, and that all nodes can reach it: `bdops es check`"
+        # The read error is reported even if this request fails too.
         with suppress(BdopsError):
             if self.destination in registration.disabled(self.entry()):
                 again = f"`{command('bdops es repository register', self.destination)}` with its own settings"
                 hint = f"Elasticsearch has disabled it: {registration.WHY_DISABLED}, then {again}"
         return BdopsError(
-            f"the repository cannot be read: {error_reason(answer)}",
+            f"the repository cannot be read: {error_reason(response)}",
             where=self.destination,
             hint=hint,
             code="REPOSITORY_UNREADABLE",
         )
 
 
-def _of(records: Iterable[SnapshotRecord], id: str) -> SnapshotRecord | None:
+def _find(records: Iterable[SnapshotRecord], id: str) -> SnapshotRecord | None:
     return next((r for r in records if r.id == id), None)
 
 
 def _require_good(record: SnapshotRecord) -> None:
-    """Raises OperationFailed for a snapshot that has ended and does not count."""
+    """Raise OperationFailed if a finished snapshot is not usable."""
     if not record.good:
         cause = snapshot_error_hint(record.error or "")
         raise OperationFailed(
             f"the snapshot {record.id} is {record.status}: {record.error or 'no reason given'}",
             where=record.destination,
-            hint=f"{f'{cause}. ' if cause else ''}It does not count as a good one; `bdops es snapshot show` names what "
-            "failed, --allow-partial takes what there is; abort this job, and make another",
+            hint=f"{cause or 'See what failed with `bdops es snapshot show`.'} Abort this job, and take another "
+            f"snapshot. "
+            "--allow-partial accepts one that lacks shards.",
             code="SNAPSHOT_NOT_GOOD",
         )
 
 
 def with_mounts(records: Iterable[SnapshotRecord], mounted: Mapping[str, Sequence[str]]) -> tuple[SnapshotRecord, ...]:
-    """Needed is what an index is mounted from: Elasticsearch deletes it all the same, and the index is lost. Pure."""
+    """Mark snapshots with mounted indices as needed. Elasticsearch would delete them, and lose the indices."""
     return tuple(
         replace(r, needed=f"mounted as {format_list(names, 3)}") if (names := mounted.get(r.state["uuid"])) else r
         for r in records

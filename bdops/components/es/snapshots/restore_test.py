@@ -1,4 +1,4 @@
-"""What was restored beside what lives: compared with that, and removed again."""
+"""Compares the indices of a restore test with the live ones, and removes them."""
 
 from __future__ import annotations
 
@@ -9,29 +9,29 @@ from typing import Any
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape
 from bdops.components.es.snapshots.indices import CALL_S, live_indices
-from bdops.components.es.snapshots.restore import Beside, targets_of
+from bdops.components.es.snapshots.restore import RenamedRestore, target_names
 from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed
 from bdops.plugin.driver import DONE, ActionContext, Progress, pending
 
 SAMPLE = 20
-"""Documents of each index that are compared by their source."""
+"""The number of documents per index whose source is compared."""
 
 
-def clean_up(node: Node, drilled: Beside) -> None:
-    """Delete what a drill has restored; nothing else has its prefix."""
-    for name in live_indices(node, targets_of(drilled).values()):
+def clean_up(node: Node, restore: RenamedRestore) -> None:
+    """Delete the indices of a restore test. No other index has their prefix."""
+    for name in live_indices(node, target_names(restore).values()):
         node.calls(timeout_s=CALL_S).indices.delete(index=name, ignore_unavailable=True)
 
 
-def cleaned_up(node: Node, drilled: Beside) -> Progress:
-    left = live_indices(node, targets_of(drilled).values())
-    return pending(f"{plural(len(left), 'index', 'indices')} to be removed") if left else DONE
+def cleaned_up(node: Node, restore: RenamedRestore) -> Progress:
+    remaining = live_indices(node, target_names(restore).values())
+    return pending(f"{plural(len(remaining), 'index', 'indices')} to be removed") if remaining else DONE
 
 
 @dataclass
 class Comparison:
-    """What was compared. `differ` are documents that are not what they were, though nobody has changed them since."""
+    """The result of a comparison. `differ` lists documents that differ although nobody has changed them."""
 
     documents: int = 0
     sampled: int = 0
@@ -48,30 +48,28 @@ class Comparison:
         )
 
 
-def compare(node: Node, drilled: Beside, context: ActionContext) -> None:
-    """Count and sample what was restored against what lives. Raises OperationFailed when it is not the same."""
+def compare(node: Node, restore: RenamedRestore, context: ActionContext) -> None:
+    """Count and sample the restored documents against the live ones. Raises OperationFailed if they differ."""
     total = Comparison()
-    live = live_indices(node, drilled.indices)
-    for index, name in targets_of(drilled).items():
+    live = live_indices(node, restore.indices)
+    for index, name in target_names(restore).items():
         count = node.get(f"{escape(name)}/_count", timeout_s=CALL_S)["count"]
         total.documents += count
         if index not in live:
-            context.say(
-                f"{index} does not live any more: its {count} restored documents have nothing to be compared with"
-            )
+            context.say(f"{index} no longer exists, so its {count} restored documents cannot be compared")
             continue
         if count == 0 and node.get(f"{escape(index)}/_count", timeout_s=CALL_S)["count"]:
             total.empty.append(index)
         _sample(node, index, name, total)
-    context.say(f"compared {plural(len(drilled.indices), 'index', 'indices')}: {total}")
+    context.say(f"compared {plural(len(restore.indices), 'index', 'indices')}: {total}")
     if total.differ:
         raise OperationFailed(
             f"{plural(len(total.differ), 'document')} of the restored copy differ: {format_list(total.differ, 4)}",
-            where=drilled.id,
+            where=restore.id,
             code="DRILL_DIFFERS",
         )
     if total.empty:
-        context.say(f"empty in the snapshot, and not any more: {', '.join(total.empty)}")
+        context.say(f"empty in the snapshot, but not now: {', '.join(total.empty)}")
 
 
 def _sample(node: Node, index: str, restored_name: str, total: Comparison) -> None:
@@ -85,15 +83,16 @@ def _sample(node: Node, index: str, restored_name: str, total: Comparison) -> No
     if not hits:
         return
     wanted = [{"_id": h["_id"], **({"routing": h["_routing"]} if "_routing" in h else {})} for h in hits]
-    answer = node.post(f"{escape(index)}/_mget", {"docs": wanted}, timeout_s=CALL_S)["docs"]
-    judge(index, hits, answer, total)
+    documents = node.post(f"{escape(index)}/_mget", {"docs": wanted}, timeout_s=CALL_S)["docs"]
+    compare_documents(index, hits, documents, total)
 
 
-def judge(index: str, hits: Sequence[Mapping[str, Any]], docs: Sequence[Mapping[str, Any]], total: Comparison) -> None:
-    """Count the sampled documents by how they compare with those that live. Pure.
+def compare_documents(
+    index: str, hits: Sequence[Mapping[str, Any]], docs: Sequence[Mapping[str, Any]], total: Comparison
+) -> None:
+    """Count the sampled documents by how they compare with the live ones.
 
-    Every write of a document has a sequence number of its own; a version begins anew when one is made again after it
-    was deleted.
+    Each write has its own sequence number, whereas the version restarts when a deleted document is recreated.
     """
     for hit, doc in zip(hits, docs, strict=True):
         total.sampled += 1

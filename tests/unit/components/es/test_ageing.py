@@ -7,11 +7,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.commands.indices import _wish
+from bdops.components.es.commands.indices import _parse_request
 from bdops.components.es.operations.retention import steps
 from bdops.components.es.operations.retention.dates import checked_format, end_of_period
-from bdops.components.es.operations.retention.selection import NONE, NOT_KNOWN, Aged, Wish, aged, choose, usage
-from bdops.components.es.operations.retention.usage import IndexFacts, facts_of
+from bdops.components.es.operations.retention.selection import (
+    NONE,
+    NOT_KNOWN,
+    DatedIndex,
+    RetentionRequest,
+    date_indices,
+    select_indices,
+    usage,
+)
+from bdops.components.es.operations.retention.usage import IndexFacts, parse_facts
 from bdops.components.es.state import EsState, Index, Repository, Shard, ShardSize, Snapshot
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import UsageError
@@ -63,8 +71,8 @@ def test_a_format_that_names_no_period_is_refused(form: str) -> None:
 
 def test_a_star_finds_no_name_with_a_dot() -> None:
     names = [".kibana", ".ds-logs-1", "logs-1", "logs-2"]
-    assert Wish(patterns=("*",), exclude=("*2",)).names(names) == ["logs-1"]
-    assert Wish(patterns=(".ds-*",)).names(names) == [".ds-logs-1"]
+    assert RetentionRequest(patterns=("*",), exclude=("*2",)).names(names) == ["logs-1"]
+    assert RetentionRequest(patterns=(".ds-*",)).names(names) == [".ds-logs-1"]
 
 
 def test_writers_and_managers_are_found() -> None:
@@ -87,18 +95,20 @@ def test_writers_and_managers_are_found() -> None:
         "only": {"aliases": {"b": {}}},
         "read": {"aliases": {"c": {"is_write_index": False}}},
     }
-    found = facts_of(metadata, aliases).values()
+    found = parse_facts(metadata, aliases).values()
     assert {f.name for f in found if f.written_by} == {"new", "only", ".ds-s-2", "copy"}
     assert {f.name for f in found if f.managed_by} == {"ilm", ".ds-s-1", ".ds-s-2"}
     assert {f.name for f in found if f.system} == {".tasks"}
 
 
-def one(name: str, on: int | None, **facts: Any) -> Aged:
-    return Aged(facts=IndexFacts(name=name, **facts), dated_at=day(on) if on else None, size_bytes=10)
+def one(name: str, on: int | None, **facts: Any) -> DatedIndex:
+    return DatedIndex(facts=IndexFacts(name=name, **facts), dated_at=day(on) if on else None, size_bytes=10)
 
 
-def going(indices: list[Aged], *patterns: str, **wish: Any) -> list[str]:
-    return [i.facts.name for i in choose(indices, Wish(patterns=patterns or ("*",), **wish), NOW)[0]]
+def going(indices: list[DatedIndex], *patterns: str, **wish: Any) -> list[str]:
+    return [
+        i.facts.name for i in select_indices(indices, RetentionRequest(patterns=patterns or ("*",), **wish), NOW)[0]
+    ]
 
 
 def test_the_newest_of_each_series_stays_when_nothing_new_comes() -> None:
@@ -144,36 +154,40 @@ def test_a_copy_that_moves_counts_once_and_a_silent_node_leaves_the_size_unknown
     ],
 )
 def test_a_snapshot_counts_if_it_is_good_and_later_than_the_data(
-    taken: int, state: str, complete: bool, told: str
+    taken: int, state: str, complete: bool, description: str
 ) -> None:
     name = "a-2026.12.10"
     snapshot = Snapshot(name="s", state=state, started_at=day(taken), indices=(name,))
     repository = Repository(name="r", snapshots=(snapshot,), complete=complete)
     cluster = EsState(cluster="c", taken_at=NOW, indices=(Index(name=name),), repositories=(repository,))
-    assert aged(cluster, [IndexFacts(name=name)], Wish(patterns=("*",)), {})[0].snapshot == told
+    assert (
+        date_indices(cluster, [IndexFacts(name=name)], RetentionRequest(patterns=("*",)), {})[0].snapshot == description
+    )
 
 
 def test_the_age_counts_from_a_rollover() -> None:
     facts = IndexFacts(name="a-2026.01.01-000001", rolled_over_at=day(20))
-    assert aged(EsState(cluster="c", taken_at=NOW), [facts], Wish(patterns=("*",)), {})[0].dated_at == day(20)
+    assert date_indices(EsState(cluster="c", taken_at=NOW), [facts], RetentionRequest(patterns=("*",)), {})[
+        0
+    ].dated_at == day(20)
 
 
 def test_six_months_are_not_taken_for_six_minutes() -> None:
     with pytest.raises(UsageError, match="minutes or months"):
-        _wish(["logs-*"], older_than="6m")
-    assert _wish(["logs-*"], older_than="1h30m").older_than_s == 5400
+        _parse_request(["logs-*"], older_than="6m")
+    assert _parse_request(["logs-*"], older_than="1h30m").older_than_s == 5400
 
 
 @pytest.mark.parametrize("text", ["a-*, b-*", "a-* b-*", "a-*,\nb-*"])
 def test_a_space_does_not_undo_an_exclusion(text: str) -> None:
-    assert _wish(["*"], [text]).names(["a-1", "b-1", "c-1"]) == ["c-1"]
+    assert _parse_request(["*"], [text]).names(["a-1", "b-1", "c-1"]) == ["c-1"]
 
 
 def test_brackets_may_be_a_part_of_a_name() -> None:
     """Logstash makes such names when a field is missing."""
-    assert Wish(patterns=("*",), exclude=("%{[app]}-*",)).names(["%{[app]}-1", "a-1"]) == ["a-1"]
-    assert Wish(patterns=("a-[1]",)).names(["a-[1]", "a-1"]) == ["a-[1]"]
-    assert Wish(patterns=("a-[12]",), exclude=("a-[2]",)).names(["a-1", "a-2"]) == ["a-1"]
+    assert RetentionRequest(patterns=("*",), exclude=("%{[app]}-*",)).names(["%{[app]}-1", "a-1"]) == ["a-1"]
+    assert RetentionRequest(patterns=("a-[1]",)).names(["a-[1]", "a-1"]) == ["a-[1]"]
+    assert RetentionRequest(patterns=("a-[12]",), exclude=("a-[2]",)).names(["a-1", "a-2"]) == ["a-1"]
 
 
 def with_aliases(**aliases: list[str]) -> dict[str, Any]:
@@ -186,19 +200,19 @@ def test_an_alias_or_a_data_stream_can_be_excluded() -> None:
         "indices": with_aliases(in_stream=[], held=["legal"], other=[]),
         "data_stream": {"data_stream": {"audit": {"indices": backing}}},
     }
-    found = facts_of(metadata, {"held": {"aliases": {"legal": {"is_write_index": False}}}})
-    indices = [Aged(facts=facts, dated_at=day(1)) for facts in found.values()]
+    found = parse_facts(metadata, {"held": {"aliases": {"legal": {"is_write_index": False}}}})
+    indices = [DatedIndex(facts=facts, dated_at=day(1)) for facts in found.values()]
     assert going(indices, older_than_s=1, keep=0, exclude=("audit*", "legal")) == ["other"]
 
 
 def test_an_alias_that_the_user_may_not_see_may_write() -> None:
     """`GET _alias` leaves out what the user has no right to, without a word."""
-    found = facts_of({"indices": with_aliases(a=["w"], b=[])}, {})
+    found = parse_facts({"indices": with_aliases(a=["w"], b=[])}, {})
     assert [name for name, facts in found.items() if facts.written_by] == ["a"]
 
 
 def test_an_index_of_a_wrong_clock_is_not_the_newest_that_stays() -> None:
-    wrong = Aged(facts=IndexFacts(name="a-2099"), dated_at=datetime(2099, 1, 1, tzinfo=UTC))
+    wrong = DatedIndex(facts=IndexFacts(name="a-2099"), dated_at=datetime(2099, 1, 1, tzinfo=UTC))
     assert going([one("a-1", 1), one("a-2", 2), wrong], older_than_s=DAY_S) == ["a-1"]
     assert going([one("a-1", 1), one("a-2", 2), one("a-25", 26)], older_than_s=DAY_S) == ["a-1", "a-2"]
 
@@ -211,19 +225,23 @@ def with_snapshot(name: str, taken: int) -> EsState:
 
 def test_a_snapshot_from_before_the_rollover_does_not_count() -> None:
     facts = IndexFacts(name="a-000007", rolled_over_at=day(20))
-    assert aged(with_snapshot(facts.name, 12), [facts], Wish(patterns=("*",)), {})[0].snapshot == NONE
+    assert (
+        date_indices(with_snapshot(facts.name, 12), [facts], RetentionRequest(patterns=("*",)), {})[0].snapshot == NONE
+    )
 
 
 @pytest.mark.parametrize(("taken", "rules"), [(12, []), (10, ["ES_INDEX_NO_SNAPSHOT"])])
 def test_the_gate_wants_as_new_a_snapshot_as_the_plan(taken: int, rules: list[str]) -> None:
     planned = one("a-2026.12.10", 11)
-    target = steps.target(steps.DELETE, planned, Wish(patterns=("*",), only_in_snapshot=True), NOW)
-    found = steps.against(with_snapshot(target.name, taken), step_arguments(target, steps.OfIndex), planned.facts, None)
+    target = steps.target(steps.DELETE, planned, RetentionRequest(patterns=("*",), only_in_snapshot=True), NOW)
+    found = steps.index_obstacles(
+        with_snapshot(target.name, taken), step_arguments(target, steps.IndexArgs), planned.facts, None
+    )
     assert [r.rule for r in found] == rules
 
 
 def test_patterns_that_match_nothing_are_an_error_unless_another_one_matches() -> None:
     there = ["logs-1", ".ds-x-1"]
-    assert _wish(["logs-*", "lgos-*"], ["logs-1"]).unmatched(there) == ["lgos-*"]
+    assert _parse_request(["logs-*", "lgos-*"], ["logs-1"]).unmatched(there) == ["lgos-*"]
     with pytest.raises(UsageError, match=r"no index matches lgos-\*, \*-x-1"):
-        _wish(["lgos-*", "*-x-1"]).unmatched(there)
+        _parse_request(["lgos-*", "*-x-1"]).unmatched(there)

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es.operations.retention import capacity, dates, steps
-from bdops.components.es.operations.retention.selection import Wish, aged, choose
+from bdops.components.es.operations.retention.selection import RetentionRequest, date_indices, select_indices
 from bdops.components.es.operations.retention.usage import IndexFacts
 from bdops.components.es.state import Disk, EsState, Index, ShardSize
 from bdops.core.step_arguments import step_arguments
@@ -21,7 +21,7 @@ DAYS = [f"logs-2026.12.{day}" for day in range(20, 26)]
 BOTH = ("node1", "node2")
 EVERYWHERE = dict.fromkeys(DAYS, BOTH)
 TIERED = {name: BOTH[:1] if name in DAYS[:3] else BOTH[1:] for name in DAYS}
-FULL = Wish(patterns=("*",), over_percent=80, foreign_files=True)
+FULL = RetentionRequest(patterns=("*",), over_percent=80, foreign_files=True)
 
 
 def cluster(*used: list[int], size: int = 100, on: dict[str, Any] = EVERYWHERE, **more: Any) -> EsState:
@@ -37,19 +37,21 @@ def cluster(*used: list[int], size: int = 100, on: dict[str, Any] = EVERYWHERE, 
     return replace(state, servers=servers, sizes=sizes, taken_at=NOW)
 
 
-def planned(wish: Wish, *indices: str | IndexFacts, state: EsState | None = None) -> dict[str, steps.OfIndex]:
+def planned(
+    wish: RetentionRequest, *indices: str | IndexFacts, state: EsState | None = None
+) -> dict[str, steps.IndexArgs]:
     state = state or es.cluster()
     state = state if state.sizes else replace(state, taken_at=NOW)
-    found = aged(state, [IndexFacts(name=i) if isinstance(i, str) else i for i in indices or DAYS], wish, {})
+    found = date_indices(state, [IndexFacts(name=i) if isinstance(i, str) else i for i in indices or DAYS], wish, {})
     if wish.over_percent:
-        wish = capacity.room_of(state, found, wish).limiting(wish)
-    targets = steps.targets(steps.DELETE, choose(found, wish, NOW)[0], wish, NOW)
-    return {t.name: step_arguments(t, steps.OfIndex) for t in targets}
+        wish = capacity.size_limit(state, found, wish).limiting(wish)
+    targets = steps.targets(steps.DELETE, select_indices(found, wish, NOW)[0], wish, NOW)
+    return {t.name: step_arguments(t, steps.IndexArgs) for t in targets}
 
 
-def against(args: steps.OfIndex, facts: IndexFacts, days: int = 0, **more: Any) -> list[str]:
+def against(args: steps.IndexArgs, facts: IndexFacts, days: int = 0, **more: Any) -> list[str]:
     state = replace(es.cluster(), taken_at=NOW + timedelta(days=days))
-    return [r.rule for r in steps.against(state, args, facts, None, **more)]
+    return [r.rule for r in steps.index_obstacles(state, args, facts, None, **more)]
 
 
 def test_a_disk_that_nodes_share_under_different_names_counts_once() -> None:
@@ -126,7 +128,7 @@ def test_disks_that_do_not_come_to_rest_let_nothing_go() -> None:
         capacity.stays_over(lambda: next(states), BOTH, 80, lambda seconds: None)
 
 
-AHEAD = Wish(patterns=("*",), ahead_s=2 * 86400)
+AHEAD = RetentionRequest(patterns=("*",), ahead_s=2 * 86400)
 
 
 @pytest.mark.parametrize("days", [-400, -1, 1])
@@ -152,7 +154,7 @@ def test_a_late_job_leaves_an_index_whose_day_has_come() -> None:
 
 
 OLD = "log-2020.01.01"
-BY_ALIAS = Wish(patterns=("*",), older_than_s=86400, age_by="alias", keep=0)
+BY_ALIAS = RetentionRequest(patterns=("*",), older_than_s=86400, age_by="alias", keep=0)
 
 
 def test_an_old_alias_does_not_make_the_index_of_today_old() -> None:
@@ -160,7 +162,7 @@ def test_an_old_alias_does_not_make_the_index_of_today_old() -> None:
 
 
 @pytest.mark.parametrize("wish", [BY_ALIAS, replace(BY_ALIAS, age_by="name", aliases=("log-*",))])
-def test_an_index_that_was_chosen_by_its_aliases_stays_when_they_change(wish: Wish) -> None:
+def test_an_index_that_was_chosen_by_its_aliases_stays_when_they_change(wish: RetentionRequest) -> None:
     facts = IndexFacts(name=DAYS[0], known_as=(OLD,))
     (args,) = planned(wish, facts).values()
     assert against(args, facts) == []
@@ -178,5 +180,5 @@ def test_the_last_index_of_an_alias_stays_when_it_has_been_written_to() -> None:
 
 
 def test_week_one_of_january_may_be_written_again_in_december() -> None:
-    wish = Wish(patterns=("*",), older_than_s=86400, date_format="%G.%V", keep=0)
+    wish = RetentionRequest(patterns=("*",), older_than_s=86400, date_format="%G.%V", keep=0)
     assert planned(wish, IndexFacts(name="w-2026.01", created_at=datetime(2026, 1, 1, tzinfo=UTC))) == {}

@@ -27,7 +27,7 @@ from bdops.components.es.operations.job_marker import TemplateStore
 from bdops.components.es.operations.restart import ALLOCATION_PRIMARIES
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import registration, restore, restore_test
-from bdops.components.es.snapshots.repository import EsVault
+from bdops.components.es.snapshots.repository import EsRepository
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
@@ -144,8 +144,8 @@ def step(**args: Any) -> Step:
     return Step(id="1", component="es", name="x", acts=(), args={"destination": "s 3", "id": "n/1", **args})
 
 
-def beside(prefix: str) -> restore.Beside:
-    return restore.Beside(id="n/1", destination="s 3", indices=("orders",), prefix=prefix)
+def beside(prefix: str) -> restore.RenamedRestore:
+    return restore.RenamedRestore(id="n/1", destination="s 3", indices=("orders",), prefix=prefix)
 
 
 WAITS = {"master_timeout": "8000ms", "timeout": "8000ms"}
@@ -245,13 +245,13 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
         [("POST", f"{REPOSITORY}/_cleanup", {}, None)],
     ),
     "a restore beside what lives": (
-        lambda n: restore.begin_beside(n, beside("new-")),
+        lambda n: restore.begin_renamed(n, beside("new-")),
         [("POST", f"{REPOSITORY}/n%2F1/_restore", {}, BESIDE)],
     ),
     "a restore over what lives": (
-        lambda n: restore.begin_over(
+        lambda n: restore.begin_in_place(
             n,
-            restore.Over(
+            restore.InPlaceRestore(
                 id="n/1",
                 destination="s 3",
                 indices=("orders", ODD),
@@ -272,7 +272,7 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
         ],
     ),
     "the global state is restored": (
-        lambda n: restore.restore_state(n, restore.GlobalState(id="n/1", destination="s 3")),
+        lambda n: restore.restore_state(n, restore.GlobalStateRestore(id="n/1", destination="s 3")),
         [
             (
                 "POST",
@@ -291,11 +291,11 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
         [("DELETE", "/drill-orders", {"ignore_unavailable": "true"}, None)],
     ),
     "a snapshot is deleted": (
-        lambda n: EsVault("s 3", lambda: n)._delete_one("n/1"),
+        lambda n: EsRepository("s 3", lambda: n)._delete_one("n/1"),
         [("DELETE", f"{REPOSITORY}/n%2F1", {"master_timeout": "30s"}, None)],
     ),
     "a repository is verified": (
-        lambda n: EsVault("s 3", lambda: n).verify(),
+        lambda n: EsRepository("s 3", lambda: n).verify(),
         [("POST", f"{REPOSITORY}/_verify", {}, None)],
     ),
 }
@@ -310,7 +310,7 @@ def test_snapshots(name: str, server: Server, node: Node) -> None:
 
 def test_a_restore_of_opensearch_leaves_out_what_it_does_not_know(server: Server, node: Node) -> None:
     server.unknown = "feature_states"
-    restore.begin_beside(node, beside("new-"))
+    restore.begin_renamed(node, beside("new-"))
     first, second = (body for *_, body in server.sent)
     assert (first, second) == (BESIDE, {key: value for key, value in BESIDE.items() if key != "feature_states"})
 
@@ -318,7 +318,7 @@ def test_a_restore_of_opensearch_leaves_out_what_it_does_not_know(server: Server
 def test_a_snapshot_is_made(server: Server, node: Node) -> None:
     body = create_body(["orders", "logs-*"], {"kind": "x"}, partial=True)
     with pytest.raises(OperationFailed, match="the snapshot n/1 is gone"):
-        EsVault("s 3", lambda: node).act(new := step(body=body), CREATE).perform(new, CONTEXT)
+        EsRepository("s 3", lambda: node).act(new := step(body=body), CREATE).perform(new, CONTEXT)
     assert server.sent == [
         ("PUT", f"{REPOSITORY}/n%2F1", {"wait_for_completion": "false"}, body),
         ("POST", f"{REPOSITORY}/_verify", {}, None),
@@ -329,12 +329,12 @@ def test_a_restored_copy_is_deleted_once_another_snapshot_has_ended(server: Serv
     server.error = "Cannot delete indices that are being snapshotted: [[drill-orders/x]]. Try again after snapshot"
     context: Any = SimpleNamespace(waiting=lambda text: None, wait=lambda seconds: setattr(server, "error", ""))
     cleaning = step(indices=["orders"], prefix="drill-")
-    EsVault("s 3", lambda: node).act(cleaning, CLEAN_UP).perform(cleaning, context)
+    EsRepository("s 3", lambda: node).act(cleaning, CLEAN_UP).perform(cleaning, context)
     assert [(method, path) for method, path, *_ in server.sent] == [("DELETE", "/drill-orders")] * 2
 
 
 def test_a_mark_is_an_empty_snapshot(server: Server, node: Node) -> None:
-    EsVault("s 3", lambda: node)._put_mark("mark-1", {"of": "n1"})
+    EsRepository("s 3", lambda: node)._put_mark("mark-1", {"of": "n1"})
     ((method, path, params, body),) = server.sent
     assert (method, path, params) == ("PUT", f"{REPOSITORY}/mark-1", {"wait_for_completion": "true"})
     assert (body["indices"], body["feature_states"], body["metadata"]) == ("-*", ["none"], {"bdops": {"of": "n1"}})
@@ -353,7 +353,7 @@ def test_the_board(server: Server, node: Node) -> None:
 
 def test_what_is_gone_is_deleted_and_what_is_refused_is_told(server: Server, node: Node) -> None:
     server.refuse = "_snapshot"
-    vault = EsVault("s 3", lambda: node)
+    vault = EsRepository("s 3", lambda: node)
     vault._delete_one("n1")
     with pytest.raises(OperationFailed, match=r"POST /_snapshot/s%203/_verify failed: no \(HTTP 404\)"):
         vault.verify()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.components.es.snapshots.registration import definition, disabled_of, register_target
+from bdops.components.es.snapshots.registration import definition, parse_disabled, register_target
 
 FOLDER = definition("fs", {"location": "/backups"})
 
@@ -10,8 +10,8 @@ FOLDER = definition("fs", {"location": "/backups"})
 def test_one_that_is_disabled_is_registered_again_with_the_settings_that_it_has() -> None:
     """As `_cluster/state/metadata` of 8.19 tells it after another cluster has written to the repository."""
     answer = {"metadata": {"repositories": {"s3": {"generation": 12}, "lab.backups": {"generation": -3}}}}
-    assert disabled_of(answer) == {"lab.backups"}
-    assert disabled_of({}) == frozenset()
+    assert parse_disabled(answer) == {"lab.backups"}
+    assert parse_disabled({}) == frozenset()
     assert register_target("s3", FOLDER, FOLDER) is None
     target = register_target("lab.backups", FOLDER, FOLDER, is_disabled=True)
     assert target is not None

@@ -67,7 +67,7 @@ CASES: dict[str, tuple[EsState, str, Stores, dict[str, bool]]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_data_is_not_given_up_while_better_data_may_be_had(case: str) -> None:
     state, act, found, acceptable = CASES[case]
-    reasons = plan.against_loss(state, act, plan.lost_primary(state, "logs", 0), found)
+    reasons = plan.loss_obstacles(state, act, plan.lost_primary(state, "logs", 0), found)
     assert {reason.rule: reason.acceptable for reason in reasons} == acceptable
 
 
@@ -84,19 +84,21 @@ def test_a_copy_that_cannot_be_read_is_neither_good_nor_stale() -> None:
         "d": {"in_sync": True},
     }
     nodes = [{"node_name": name, "store": store} for name, store in told.items()]
-    found = plan.stores({"can_allocate": "no", "node_allocation_decisions": nodes})
+    found = plan.parse_stores({"can_allocate": "no", "node_allocation_decisions": nodes})
     assert found == Stores(verdict="no", good=("d",), stale=("b",), damaged=("a",))
 
 
 def test_the_loss_is_named_with_what_a_snapshot_has() -> None:
     found = Stores(verdict=NONE_VALID, stale=("node2", "node3"))
-    assert "on node3 is deleted. Whether a snapshot has the index is not" in plan.loss(LOST, STALE, ORDER, found)
-    said = plan.loss(replace(LOST, repositories=()), EMPTY, ORDER, found)
+    assert "on node3 is deleted. Whether a snapshot has the index is not" in plan.describe_loss(
+        LOST, STALE, ORDER, found
+    )
+    said = plan.describe_loss(replace(LOST, repositories=()), EMPTY, ORDER, found)
     assert said.startswith("All documents of logs[0] (the whole index) are lost")
     assert said.endswith("on node2, node3 is deleted. No snapshot has the index")
     nightly = Snapshot(name="n1", state="SUCCESS", started_at=datetime(2026, 11, 24, tzinfo=UTC), indices=("logs",))
     kept = replace(LOST, repositories=(Repository(name="r", snapshots=(nightly,)),))
-    assert "snapshot restore n1 --repository r --index logs" in plan.loss(kept, EMPTY, ORDER, found)
+    assert "snapshot restore n1 --repository r --index logs" in plan.describe_loss(kept, EMPTY, ORDER, found)
 
 
 @pytest.mark.parametrize(
@@ -127,4 +129,4 @@ def test_a_retry_is_refused_where_other_rules_leave_no_node(second: str, refused
         Decision(node="node2", decider=second, explanation="no"),
     )
     told = Explanation(index="logs", shard=0, primary=False, can_allocate="no", summary="", decisions=decisions)
-    assert bool(plan.against_retry([told], ["node1", "node2"])) is refused
+    assert bool(plan.retry_obstacles([told], ["node1", "node2"])) is refused

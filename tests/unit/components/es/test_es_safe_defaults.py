@@ -15,13 +15,13 @@ from bdops.components.es.facts.stale_settings import ENABLE, stale_settings
 from bdops.components.es.gates import can_stop_facts, gate_facts
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.operations.retention.dates import require_majority_time
-from bdops.components.es.operations.retention.snapshot_coverage import Translog, judge_translogs, segments_fit
-from bdops.components.es.operations.retention.steps import against_closing
-from bdops.components.es.operations.retention.usage import facts_of
+from bdops.components.es.operations.retention.snapshot_coverage import Translog, evaluate_translogs, segments_fit
+from bdops.components.es.operations.retention.steps import closing_obstacles
+from bdops.components.es.operations.retention.usage import parse_facts
 from bdops.components.es.snapshots import policies, registration
 from bdops.components.es.snapshots.losses import unavailable_shards
 from bdops.components.es.snapshots.primaries import parse_primaries
-from bdops.components.es.snapshots.restore import requests_over
+from bdops.components.es.snapshots.restore import in_place_requests
 from bdops.components.es.snapshots.safety import missing_shards
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.core.gate import Permission, evaluate
@@ -59,7 +59,7 @@ def test_a_partial_snapshot_saves_only_the_shards_that_did_not_fail() -> None:
 
 
 def test_no_index_is_restored_into_place_with_its_lifecycle_policy() -> None:
-    bodies = requests_over(["gone", "live", "pinned"], alive=["live", "pinned"], kept={"pinned": {}})
+    bodies = in_place_requests(["gone", "live", "pinned"], alive=["live", "pinned"], kept={"pinned": {}})
     assert ["index.lifecycle.name" in body["ignore_index_settings"] for body in bodies] == [True] * 3
 
 
@@ -119,7 +119,7 @@ def test_a_global_state_threatens_snapshots_whose_policy_it_changes(
 def test_the_translog_shows_writes_after_a_snapshot(operations: int, created_s: int, unchanged: bool | None) -> None:
     idle = Translog(operations=0, uncommitted=0, created_ms=0)
     shard = Translog(operations=operations, uncommitted=operations, created_ms=created_s * 1000)
-    assert judge_translogs([idle, shard], 100_000, 200_000) is unchanged
+    assert evaluate_translogs([idle, shard], 100_000, 200_000) is unchanged
 
 
 def test_one_more_segment_does_not_fit_the_snapshot() -> None:
@@ -132,9 +132,9 @@ def test_one_more_segment_does_not_fit_the_snapshot() -> None:
 def test_closing_is_refused_only_while_another_index_of_the_alias_stays_open() -> None:
     states = {"old": "open", "today": "open", "older": "close"}
     indices = {n: {"state": s, "aliases": ["all"], "settings": {"index": {"uuid": n}}} for n, s in states.items()}
-    old = facts_of({"indices": indices}, {name: {"aliases": {"all": {}}} for name in states})["old"]
-    assert [reason.override for reason in against_closing(old, {"old"})] == ["--accept-risk ES_INDEX_ALIAS"]
-    assert list(against_closing(old, {"old", "today"})) == []
+    old = parse_facts({"indices": indices}, {name: {"aliases": {"all": {}}} for name in states})["old"]
+    assert [reason.override for reason in closing_obstacles(old, {"old"})] == ["--accept-risk ES_INDEX_ALIAS"]
+    assert list(closing_obstacles(old, {"old", "today"})) == []
 
 
 def test_a_wrong_clock_on_the_master_itself_is_outvoted() -> None:

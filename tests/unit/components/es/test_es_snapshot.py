@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from bdops.components.es.client.names import name_lists
 from bdops.components.es.collect import snapshot_records
 from bdops.components.es.collect.snapshot_records import IndexSize
-from bdops.components.es.snapshots.restore_test import Comparison, judge
+from bdops.components.es.snapshots.restore_test import Comparison, compare_documents
 
 AT = 1_764_000_000_000
 
@@ -93,7 +93,7 @@ def test_a_document_that_differs_without_having_been_changed_is_wrong() -> None:
         {"found": True, "_source": {"n": 97}, "_version": 1, "_seq_no": 77, "_primary_term": 1},
     ]
     total = Comparison()
-    judge("orders", hits, docs, total)
+    compare_documents("orders", hits, docs, total)
     assert (total.sampled, total.same, total.changed_since, total.gone_since) == (5, 1, 2, 1)
     assert total.differ == ["orders/3"]
 

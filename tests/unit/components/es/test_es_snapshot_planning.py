@@ -11,7 +11,15 @@ import pytest
 from bdops.components.es.collect import snapshot_records
 from bdops.components.es.snapshots import placement, planning
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.es.snapshots.planning import Part, Wish, index_part, pick, replacing, state_part, wish_of
+from bdops.components.es.snapshots.planning import (
+    Part,
+    RestoreRequest,
+    index_part,
+    parse_restore_request,
+    plan_replacement,
+    select,
+    state_part,
+)
 from bdops.components.es.snapshots.replacement import SHOWN, Replacement
 from bdops.components.es.state import ClusterSettings, Index
 from bdops.errors import Refused, UsageError
@@ -48,10 +56,13 @@ def test_a_new_one_notes_who_asked_and_why_and_has_a_name_that_servers_take() ->
 @pytest.mark.parametrize(
     ("options", "expected"),
     [
-        ({}, Wish()),
-        ({"rename": "old-"}, Wish(prefix="old-")),
-        ({"snapshot": "s", "into_place": True}, Wish(snapshot="s", prefix=None)),
-        ({"snapshot": "s", "global_state": True}, Wish(snapshot="s", prefix=None, indices=False, global_state=True)),
+        ({}, RestoreRequest()),
+        ({"rename": "old-"}, RestoreRequest(prefix="old-")),
+        ({"snapshot": "s", "into_place": True}, RestoreRequest(snapshot="s", prefix=None)),
+        (
+            {"snapshot": "s", "global_state": True},
+            RestoreRequest(snapshot="s", prefix=None, indices=False, global_state=True),
+        ),
         ({"into_place": True}, "which snapshot"),
         ({"snapshot": "s", "into_place": True, "rename": "x"}, "--rename is for a restore beside"),
         ({"snapshot": "s", "global_state": True, "index": ["a"]}, "restores no index"),
@@ -60,29 +71,29 @@ def test_a_new_one_notes_who_asked_and_why_and_has_a_name_that_servers_take() ->
         ({"rename": "a b"}, "cannot begin"),
     ],
 )
-def test_a_restore_replaces_nothing_that_is_not_named(options: dict[str, Any], expected: Wish | str) -> None:
+def test_a_restore_replaces_nothing_that_is_not_named(options: dict[str, Any], expected: RestoreRequest | str) -> None:
     given: dict[str, Any] = {
         "snapshot": None, "index": None, "rename": None, "into_place": False, "global_state": False, **options
     }  # fmt: skip
-    if isinstance(expected, Wish):
-        assert wish_of(given.pop("snapshot"), given.pop("index"), **given) == expected
+    if isinstance(expected, RestoreRequest):
+        assert parse_restore_request(given.pop("snapshot"), given.pop("index"), **given) == expected
         return
     with pytest.raises(UsageError, match=expected):
-        wish_of(given.pop("snapshot"), given.pop("index"), **given)
+        parse_restore_request(given.pop("snapshot"), given.pop("index"), **given)
 
 
 def test_without_a_name_it_is_the_newest_with_the_index_and_what_others_have_is_told() -> None:
     known = [record("old", "logs-1", "logs-2"), record("new", "logs-2", day=2), record("other", "orders", day=3)]
-    found = pick(known, None, ["logs-*"])
+    found = select(known, None, ["logs-*"])
     assert (found.record.id, found.indices) == ("new", ["logs-2"])
     assert found.notes == ("from new, which has no logs-1; other snapshots have",)
     with pytest.raises(UsageError, match="has none like that"):
-        pick(known, "old", ["logs-1", "orders"])
+        select(known, "old", ["logs-1", "orders"])
 
 
 def test_nothing_is_restored_beside_over_what_lives_and_half_an_index_is_told() -> None:
-    found = pick([record("one", "orders", "logs", half=("logs",))], None, None)
-    (target,) = planning.beside(found, "old-", ()).targets
+    found = select([record("one", "orders", "logs", half=("logs",))], None, None)
+    (target,) = planning.plan_renamed(found, "old-", ()).targets
     assert target.args == {
         "indices": ["orders", "logs"],
         "prefix": "old-",
@@ -92,15 +103,15 @@ def test_nothing_is_restored_beside_over_what_lives_and_half_an_index_is_told() 
     }
     assert "made empty: logs" in target.note
     with pytest.raises(Refused, match="old-orders"):
-        planning.beside(found, "old-", {"old-orders"})
+        planning.plan_renamed(found, "old-", {"old-orders"})
     with pytest.raises(UsageError, match="not all shards of logs"):
-        planning.require_whole(found)
+        planning.require_replaceable(found)
 
 
 def test_what_lives_is_kept_first_then_the_state_comes_then_the_indices() -> None:
     one = record("one", "orders", "red", "new")
-    parts = [state_part(one, ["settings: a: changed"]), index_part(pick([one], "one", None), replaced(*one.what))]
-    found = replacing(one, parts, "Shop", ASKED, global_state=True)
+    parts = [state_part(one, ["settings: a: changed"]), index_part(select([one], "one", None), replaced(*one.what))]
+    found = plan_replacement(one, parts, "Shop", ASKED, global_state=True)
     kept, state, indices = found.targets
     assert (kept.name, kept.acts, kept.args["destination"]) == ("shop-before-20260301-040506", (CREATE,), "s3")
     assert kept.args["body"]["indices"] == "orders,red"
@@ -115,12 +126,12 @@ def test_what_lives_is_kept_first_then_the_state_comes_then_the_indices() -> Non
 
 def test_where_nothing_lives_nothing_is_kept_and_a_long_list_is_told_in_full() -> None:
     one = record("one", "new")
-    (target,) = replacing(
-        one, [index_part(pick([one], "one", None), replaced("new"))], "c", ASKED, global_state=False
+    (target,) = plan_replacement(
+        one, [index_part(select([one], "one", None), replaced("new"))], "c", ASKED, global_state=False
     ).targets
     assert target.rank == 2
     lines = [f"i{n}: made" for n in range(SHOWN + 1)]
-    assert replacing(one, [Part(target, "x", lines)], "c", ASKED, global_state=False).notes == lines
+    assert plan_replacement(one, [Part(target, "x", lines)], "c", ASKED, global_state=False).notes == lines
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from bdops.components.es.collect.snapshot_records import IndexSize, is_selected
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.es.snapshots.progress import Pace
-from bdops.components.es.snapshots.replacement import SHOWN, Replacement, require_no_data_stream, shown
+from bdops.components.es.snapshots.progress import ProgressMeter
+from bdops.components.es.snapshots.replacement import SHOWN, Replacement, plan_note, require_no_data_stream
 from bdops.errors import Refused
 from bdops.snapshots.record import SnapshotRecord
 
@@ -44,8 +44,8 @@ def test_the_fate_of_each_index_is_told_before_it_is_replaced() -> None:
 
 def test_a_long_plan_says_how_much_more_there_is() -> None:
     lines = [f"i{n}: 1 document" for n in range(SHOWN + 3)]
-    assert shown("all", lines).endswith("; and 3 more")
-    assert "more" not in shown("all", lines[:SHOWN])
+    assert plan_note("all", lines).endswith("; and 3 more")
+    assert "more" not in plan_note("all", lines[:SHOWN])
 
 
 def test_what_is_behind_a_data_stream_is_not_restored_into_place() -> None:
@@ -62,16 +62,16 @@ def test_a_pattern_with_a_minus_leaves_out() -> None:
 
 
 def test_a_copy_is_told_with_its_rate_and_what_is_left() -> None:
-    pace = Pace()
-    assert pace.told(0, 9, 0, 0, now_s=5.0) == "0 of 9 shards"
-    assert pace.told(0, 9, 0, 100 << 20, now_s=10.0) == "0 of 9 shards, 0 B of 100.0 MiB"
-    told = pace.told(3, 9, 20 << 20, 100 << 20, now_s=12.0)
+    pace = ProgressMeter()
+    assert pace.describe(0, 9, 0, 0, now_s=5.0) == "0 of 9 shards"
+    assert pace.describe(0, 9, 0, 100 << 20, now_s=10.0) == "0 of 9 shards, 0 B of 100.0 MiB"
+    told = pace.describe(3, 9, 20 << 20, 100 << 20, now_s=12.0)
     assert told == "3 of 9 shards, 20.0 MiB of 100.0 MiB, 10.0 MiB/s, about 8 s left"
-    assert pace.told(9, 9, 100 << 20, 100 << 20, now_s=20.0).endswith("10.0 MiB/s")
+    assert pace.describe(9, 9, 100 << 20, 100 << 20, now_s=20.0).endswith("10.0 MiB/s")
 
 
 @given(st.lists(st.tuples(st.integers(0, 1 << 40), st.integers(0, 1 << 40), st.floats(0, 1e6)), max_size=20))
 def test_no_reading_makes_it_fail(readings: list[tuple[int, int, float]]) -> None:
-    pace = Pace()
+    pace = ProgressMeter()
     for copied, total, at in readings:
-        assert pace.told(0, 1, copied, total, now_s=at).startswith("0 of 1 shard")
+        assert pace.describe(0, 1, copied, total, now_s=at).startswith("0 of 1 shard")

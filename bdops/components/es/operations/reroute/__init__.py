@@ -1,1 +1,1 @@
-"""Orders about single shards, as `_cluster/reroute` takes them: try again, cancel, take a stale or an empty primary."""
+"""Reroute commands for single shards: retry, cancel, and allocating a stale or empty primary."""

@@ -1,1 +1,1 @@
-"""Indices that are old or take too much room: listed, closed, opened again and deleted."""
+"""Listing, closing, reopening and deleting indices by age and size."""

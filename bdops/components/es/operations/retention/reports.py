@@ -1,4 +1,4 @@
-"""What is told of indices: their list, their metrics, and what a plan leaves alone. Pure."""
+"""The index list, the index metrics, and the lines about what a plan keeps."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from bdops.components.es.operations.retention.selection import (
     NOT_KNOWN,
     OUTDATED,
     WITHIN,
-    Aged,
+    DatedIndex,
     protection,
     usage,
 )
@@ -29,60 +29,62 @@ _COLUMNS = (
 _COLOURS = {"green": 0, "yellow": 1, "red": 2}
 
 
-def index_list(state: EsState, indices: Sequence[Aged]) -> Report:
-    """Each index with colour, size, age, snapshot, and what keeps a pattern from deleting it."""
+def index_list(state: EsState, indices: Sequence[DatedIndex]) -> Report:
+    """Report each index's health, size, age and snapshot, and what protects it from patterns."""
     used = usage(state)
     rows = []
     for index in indices:
-        how = used.get(index.facts.name)
+        measured = used.get(index.facts.name)
         rows.append(
             {
                 "index": index.facts.name,
-                "colour": (how.colour if how else None) if index.facts.open else "closed",
+                "colour": (measured.colour if measured else None) if index.facts.open else "closed",
                 "size_bytes": index.size_bytes,
-                "documents": how.documents if how else None,
+                "documents": measured.documents if measured else None,
                 "age_s": max(0, round((state.taken_at - index.dated_at).total_seconds())) if index.dated_at else None,
                 "snapshot": index.snapshot,
                 "kept": protection(index.facts, named=False),
             }
         )
-    return Report(summary=amount(indices), tables=(Table(name="indices", columns=_COLUMNS, rows=rows, empty=""),))
+    return Report(
+        summary=describe_total(indices), tables=(Table(name="indices", columns=_COLUMNS, rows=rows, empty=""),)
+    )
 
 
-def amount(indices: Sequence[Aged]) -> str:
-    """`3 indices, 1.5 GiB with replicas`."""
-    untold = sum(index.size_bytes is None for index in indices)
+def describe_total(indices: Sequence[DatedIndex]) -> str:
+    """Return a text such as `3 indices, 1.5 GiB with replicas`."""
+    unknown = sum(index.size_bytes is None for index in indices)
     size = format_size(sum(index.size_bytes or 0 for index in indices))
-    more = f" (the size of {untold} is not known)" if untold else ""
+    more = f" (the size of {unknown} is unknown)" if unknown else ""
     return f"{plural(len(indices), 'index', 'indices')}, {size} with replicas{more}"
 
 
-def left_alone(staying: Mapping[str, Sequence[str]]) -> Iterator[str]:
-    """A line for each reason why indices stay."""
-    for why, names in staying.items():
+def describe_kept(kept: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """Yield one line for each reason why indices are kept."""
+    for why, names in kept.items():
         yield f"kept, {why}: " + (plural(len(names), "index", "indices") if why == WITHIN else format_list(names, 4))
 
 
-def without_snapshot(going: Sequence[Aged]) -> Iterator[str]:
-    """A line for those that no snapshot can bring back, and one for those of which that is not known."""
+def describe_unsaved(selected: Sequence[DatedIndex]) -> Iterator[str]:
+    """Yield lines about the indices that no snapshot is known to hold."""
     kinds = {
         NONE: "in no good snapshot",
-        NOT_KNOWN: "not known whether in a snapshot",
+        NOT_KNOWN: "unknown whether in a snapshot",
         OUTDATED: "possibly written after the newest snapshot",
     }
-    for kind, words in kinds.items():
-        if names := [one.facts.name for one in going if one.snapshot == kind]:
-            yield f"{words}: {format_list(names)}"
+    for kind, text in kinds.items():
+        if names := [index.facts.name for index in selected if index.snapshot == kind]:
+            yield f"{text}: {format_list(names)}"
 
 
 def gauges(state: EsState, names: Sequence[str]) -> tuple[Series, ...]:
-    """Colour, size and documents of these indices. What is not known has no value, rather than 0."""
+    """Return the health, size and documents of these indices. An unknown value is omitted, not 0."""
     used, is_open = usage(state), {i.name: i.open for i in state.indices or ()}
     known = {name: used[name] for name in names if name in used}
 
     def gauge(name: str, about: str, values: Mapping[str, int | None]) -> Series:
-        told: dict[tuple[str, ...], float] = {(state.cluster, i): v for i, v in values.items() if v is not None}
-        return Series(f"bdops_es_index_{name}", about, ("cluster", "index"), told)
+        samples: dict[tuple[str, ...], float] = {(state.cluster, i): v for i, v in values.items() if v is not None}
+        return Series(f"bdops_es_index_{name}", about, ("cluster", "index"), samples)
 
     read_at: dict[tuple[str, ...], float] = {(state.cluster,): state.taken_at.timestamp()}
     return (

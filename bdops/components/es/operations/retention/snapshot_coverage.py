@@ -16,7 +16,7 @@ from typing import Any
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import escape
 from bdops.components.es.operations.job_marker import TemplateStore
-from bdops.components.es.operations.retention.selection import OUTDATED, Aged
+from bdops.components.es.operations.retention.selection import OUTDATED, DatedIndex
 from bdops.components.es.snapshots.indices import CALL_S, live_indices
 from bdops.components.es.snapshots.primaries import primary_stats
 from bdops.components.es.state import EsState
@@ -65,7 +65,7 @@ class StoredSnapshot:
         return "_snapshot/" + "/".join(map(escape, self.name.split("/", 1)))
 
 
-def with_outdated(node: Node, state: EsState, indices: Iterable[Aged]) -> list[Aged]:
+def with_outdated(node: Node, state: EsState, indices: Iterable[DatedIndex]) -> list[DatedIndex]:
     """Return the indices, with OUTDATED in place of each snapshot that may lack some of their writes."""
     # A mounted index cannot be written.
     mounted, indices = {index.name for index in state.indices or () if index.mounted_from}, list(indices)
@@ -95,19 +95,19 @@ def _open_is_unchanged(node: Node, index: str, shards: int, snapshot: StoredSnap
     now_ms = TemplateStore(node).now_ms()
     translogs = [
         Translog(
-            operations=one["operations"],
-            uncommitted=one["uncommitted_operations"],
-            created_ms=now_ms - one["earliest_last_modified_age"],
+            operations=entry["operations"],
+            uncommitted=entry["uncommitted_operations"],
+            created_ms=now_ms - entry["earliest_last_modified_age"],
         )
-        for one in stats.values()
+        for entry in stats.values()
     ]
-    verdict = judge_translogs(translogs, *snapshot.period_ms)
+    verdict = evaluate_translogs(translogs, *snapshot.period_ms)
     if verdict is None:
         return segments_fit(_segment_bytes(node, index), shards, snapshot.index_bytes.get(index, 0))
     return verdict
 
 
-def judge_translogs(translogs: Collection[Translog], started_ms: int, ended_ms: int) -> bool | None:
+def evaluate_translogs(translogs: Collection[Translog], started_ms: int, ended_ms: int) -> bool | None:
     """Return whether the last write came before a snapshot, or None if the last flush came during the snapshot."""
     if any(translog.uncommitted or translog.created_ms > ended_ms + TOLERANCE_MS for translog in translogs):
         return False
@@ -126,7 +126,7 @@ def _segment_bytes(node: Node, index: str) -> list[int]:
     """Store statistics would be simpler, but are cached for ten seconds."""
     shards: Mapping[str, Any] = node.get(f"{escape(index)}/_segments", timeout_s=CALL_S)["indices"][index]["shards"]
     primaries = (copy for copies in shards.values() for copy in copies if copy["routing"]["primary"])
-    return [one["size_in_bytes"] for copy in primaries for one in copy["segments"].values() if one["committed"]]
+    return [entry["size_in_bytes"] for copy in primaries for entry in copy["segments"].values() if entry["committed"]]
 
 
 def _closed_is_unchanged(node: Node, index: str, shards: int, snapshot: StoredSnapshot) -> bool:

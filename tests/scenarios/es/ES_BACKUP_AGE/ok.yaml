@@ -1,0 +1,11 @@
+description: 'The check reports ok: there is no index to back up.'
+state: healthy
+changes:
+  indices: []
+  repositories:
+  - {name: moved, location: /backup}
+checks:
+  ES_BACKUP_AGE:
+    severity: ok
+    objects: []
+    causes: []

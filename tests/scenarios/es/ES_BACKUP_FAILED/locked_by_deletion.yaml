@@ -1,0 +1,16 @@
+description: 'The check reports warning: s3: cannot be read: The specified bucket does not exist (Status Code: 404; Error
+  Code: NoSuchBucket).'
+state: healthy
+changes:
+  indices: []
+  repositories:
+  - {name: s3, type: s3, error: 'The specified bucket does not exist (Status Code: 404; Error Code: NoSuchBucket)'}
+  snapshot_deletions:
+  - repository: s3
+    snapshots: [old]
+    started_at: '2026-11-25T00:00:00Z'
+checks:
+  ES_BACKUP_FAILED:
+    severity: warning
+    objects: [s3]
+    causes: [es.repository.no_such_bucket, es.backup.locked_by_deletion]

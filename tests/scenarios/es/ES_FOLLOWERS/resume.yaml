@@ -1,0 +1,12 @@
+description: 'The check reports warning: 1 of 1 follower index not replicating: logs-1.'
+source: https://github.com/elastic/elasticsearch/issues/137261
+state: healthy
+changes:
+  indices: []
+  followers:
+  - {index: logs-1, stopped: failed, reason: Data too large}
+checks:
+  ES_FOLLOWERS:
+    severity: warning
+    objects: [logs-1]
+    causes: [es.followers.resume]

@@ -1,0 +1,18 @@
+description: 'The check reports critical: 3 nodes low on heap: prod/es/node1, prod/es/node2, prod/es/node3.'
+source: https://github.com/elastic/elasticsearch/issues/19852
+state: healthy
+changes:
+  servers:
+    0: {heap_used_bytes: 32985348833, heap_max_bytes: 34359738368}
+    1: {heap_used_bytes: 32985348833, heap_max_bytes: 34359738368}
+    2: {heap_used_bytes: 32985348833, heap_max_bytes: 34359738368}
+  shards:
+  - {index: a, shard: 0, primary: true, state: STARTED, node: node1}
+  - {index: a, shard: 0, primary: false, state: STARTED, node: node2}
+  indices:
+  - {name: a}
+checks:
+  ES_HEAP:
+    severity: critical
+    objects: [prod/es/node1, prod/es/node2, prod/es/node3]
+    causes: [es.heap.compressed_oops]

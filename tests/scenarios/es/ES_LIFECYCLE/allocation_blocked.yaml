@@ -1,0 +1,62 @@
+description: 'The check reports warning: shrink/check-shrink-allocation is stuck (1 index: logs).'
+source: https://github.com/elastic/elasticsearch/issues/41879
+state: healthy
+changes:
+  expected:
+    3:
+      instance: prod/es/node4
+      name: node4
+      host: node4
+      roles: [data, ingest, master]
+  servers:
+    0:
+      version: 7.1.1
+      disks:
+      - {path: /d, total_bytes: 1073741824000, available_bytes: 1063004405760}
+    1:
+      version: 7.1.0
+      disks:
+      - {path: /d, total_bytes: 1073741824000, available_bytes: 1073741824000}
+    2:
+      version: 7.1.1
+      disks:
+      - {path: /d, total_bytes: 1073741824000, available_bytes: 1073741824000}
+    3:
+      instance: prod/es/node4
+      name: node4
+      version: 7.1.1
+      master: node1
+      disks:
+      - {path: /d, total_bytes: 1073741824000, available_bytes: 1073741824000}
+  members:
+    0: {version: 7.1.1}
+    1: {version: 7.1.0}
+    2: {version: 7.1.1}
+    3:
+      name: node4
+      id: id-node4
+      ephemeral_id: start-1-node4
+      roles: [data, ingest, master]
+      version: 7.1.1
+  shards:
+  - {index: logs, shard: 0, primary: true, state: STARTED, node: node1}
+  sizes:
+  - {index: logs, shard: 0, node: node1, docs: 1, store_bytes: 10737418240}
+  indices:
+  - name: logs
+    replicas: 0
+    blocks: [index.blocks.write]
+    allocation: {index.routing.allocation.require._id: id-node2}
+  settings:
+    defaults: {cluster.routing.allocation.balance.shard: '0.45', cluster.routing.allocation.balance.index: '0.55', cluster.routing.allocation.balance.threshold: '1.0'}
+  coordination:
+    voting: {3: node4}
+  lifecycle:
+    indices: RUNNING
+    stuck:
+    - {index: logs, action: shrink, step: check-shrink-allocation, since: '2026-11-23T00:00:00Z'}
+checks:
+  ES_LIFECYCLE:
+    severity: warning
+    objects: [logs]
+    causes: [es.lifecycle.allocation_blocked, es.decider.node_version]

@@ -1,0 +1,7 @@
+description: 'The check reports ok: node1 is the master of 3 nodes.'
+state: healthy
+checks:
+  ES_MASTER:
+    severity: ok
+    objects: []
+    causes: []

@@ -1,0 +1,13 @@
+description: 'The check reports critical: 1 of 3 nodes down or not in the cluster: prod/es/node3.'
+source: https://github.com/elastic/elasticsearch/issues/24361
+state: healthy
+changes:
+  servers:
+    2: {master: $remove, disks: $remove, error: connection refused, error_kind: unreachable, refused: true}
+  members: {2: $remove}
+  indices: []
+checks:
+  ES_NODES:
+    severity: critical
+    objects: [prod/es/node3]
+    causes: [es.nodes.process_down]

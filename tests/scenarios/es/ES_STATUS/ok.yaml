@@ -1,0 +1,7 @@
+description: 'The check reports ok: green.'
+state: healthy
+checks:
+  ES_STATUS:
+    severity: ok
+    objects: []
+    causes: []

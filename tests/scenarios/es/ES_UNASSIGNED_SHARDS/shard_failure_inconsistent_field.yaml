@@ -1,0 +1,20 @@
+description: 'The check reports warning: 1 shard unassigned (0 primaries): 1 ALLOCATION_FAILED.'
+source: https://github.com/opensearch-project/OpenSearch/issues/19660
+state: healthy
+changes:
+  health: {status: yellow}
+  shards:
+  - {index: logs, shard: 0, primary: true, state: STARTED, node: node1}
+  - index: logs
+    shard: 0
+    primary: false
+    state: UNASSIGNED
+    unassigned: {reason: ALLOCATION_FAILED, details: 'failure IllegalArgumentException[cannot change field "@timestamp"
+        from docValuesSkipIndexType=NONE to inconsistent docValuesSkipIndexType=RANGE]', failed_attempts: 5}
+  indices:
+  - {name: logs}
+checks:
+  ES_UNASSIGNED_SHARDS:
+    severity: warning
+    objects: [1 replica]
+    causes: [es.shard_failure.inconsistent_field, es.unassigned.retries_exhausted]

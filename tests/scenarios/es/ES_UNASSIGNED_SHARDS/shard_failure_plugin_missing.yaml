@@ -1,0 +1,19 @@
+description: 'The check reports warning: 1 shard unassigned (0 primaries): 1 ALLOCATION_FAILED.'
+state: healthy
+changes:
+  health: {status: yellow}
+  shards:
+  - {index: logs, shard: 0, primary: true, state: STARTED, node: node1}
+  - index: logs
+    shard: 0
+    primary: false
+    state: UNASSIGNED
+    unassigned: {reason: ALLOCATION_FAILED, details: 'failure MapperException[Unknown analyzer type [icu_analyzer] for
+        [names]]', failed_attempts: 5}
+  indices:
+  - {name: logs}
+checks:
+  ES_UNASSIGNED_SHARDS:
+    severity: warning
+    objects: [1 replica]
+    causes: [es.shard_failure.plugin_missing, es.unassigned.retries_exhausted]
