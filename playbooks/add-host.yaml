@@ -2,25 +2,25 @@
 version: 1
 help: |
   Start the servers of a new host and give them data.
-  Its DataNode, Kafka broker and Elasticsearch node each get their share. Its servers of YARN, Flink and Trino start after them.
-  This also takes back `decommission-host`. Elasticsearch moves shards to a new node by itself.
-  The host must be in the inventory and have its servers installed. Kafka's log directories must be formatted, and HDFS'
-  include file must name the host, if there is one.
-  A new ZooKeeper server, Kafka controller, NameNode or JournalNode must be in the configuration of the others already.
+  Its DataNode, Kafka broker and Elasticsearch node each get their share. Its YARN, Flink and Trino servers start after them.
+  This also reverses `decommission-host`. Elasticsearch moves shards to a new node automatically.
+  The host must be in the inventory, with its servers installed. Kafka's log directories must be formatted, and the HDFS
+  include file, if there is one, must list the host.
+  A new ZooKeeper server, Kafka controller, NameNode or JournalNode must already be in the other servers' configuration.
 parameters:
   host: {help: The host's name.}
-  throttle: {help: "What Kafka's brokers may copy: 50MB/s, none, auto.", default: auto}
-  tolerance: {help: How far a broker may be from its share of the bytes., default: 5%}
-  threshold: {type: number, help: "How many percent a DataNode may be from the average; 100 moves nothing.", default: 10}
+  throttle: {help: "The copy rate per Kafka broker: 50MB/s, none, auto.", default: auto}
+  tolerance: {help: How far a broker's size may differ from its share., default: 5%}
+  threshold: {type: number, help: "The percentage by which a DataNode may differ from the average. 100 moves nothing.", default: 10}
 steps:
-  - name: how it stands
+  - name: current status
     do: check
     exit_codes: [0, 1, 2, 3]
-  - name: the other servers know it
+  - name: confirm the quorum configuration
     for_each: {instances: "{{ host }}"}
     when: item.component == 'zk' or 'controller' in item.roles or item.process in ['namenode', 'journalnode', 'zkfc']
     approve: "{{ item.name }} has a vote. Do the other servers have it in their configuration?"
-  - name: the node may have shards
+  - name: allow shards on the node
     for_each: {instances: "{{ host }}"}
     when: item.component == 'es'
     do: es undrain
@@ -35,7 +35,7 @@ steps:
     when: item.component == 'hdfs'
     do: hdfs start
     with: {selector: "{{ item.name }}"}
-  - name: the DataNode may have blocks
+  - name: recommission the DataNode
     for_each: {instances: "{{ host }}"}
     when: item.process == 'datanode'
     do: hdfs recommission
@@ -73,9 +73,9 @@ steps:
     do: hdfs rebalance
     with: {threshold: "{{ threshold }}"}
     plan_late: it has to be registered first
-  - name: the host is well
+  - name: wait until the host is healthy
     wait_for: {check: "{{ host }}", at_most: warning, timeout: 12h, interval: 10s}
 finally:
-  - name: how it stands now
+  - name: final status
     do: check
     exit_codes: [0, 1, 2, 3]

@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=playbook.schema.json
 version: 1
 help: |
-  Empty a host and take it out for good.
-  Its servers of YARN, Flink and Trino are drained and stopped first.
-  Its Kafka broker, Elasticsearch node and DataNode are emptied and then stopped, so no
-  data ever has fewer copies. If any of them cannot be emptied, the playbook refuses before it changes anything.
-  A ZooKeeper server is stopped last, if the quorum allows it. In the end a person takes the host out of the inventory.
-  Not for a host with a NameNode, JournalNode or failover controller: move those first.
+  Drain a host and remove it permanently.
+  Its YARN, Flink and Trino servers are drained and stopped first.
+  Its Kafka broker, Elasticsearch node and DataNode are drained before they stop, so no data loses a replica.
+  If any of them cannot be drained, the playbook refuses before it changes anything.
+  A ZooKeeper server is stopped last, if the quorum allows it. Afterwards, remove the host from the inventory by hand.
+  If the host has a NameNode, JournalNode or failover controller, move that first.
 parameters:
   host: {help: The host's name.}
-  throttle: {help: "What Kafka's brokers may copy: 50MB/s, none, auto.", default: auto}
-  es_risk: {help: "A rule of Elasticsearch's gate that may be broken; none if absent.", default: ""}
-  hdfs_risk: {help: "A rule of HDFS' gate that may be broken, as HDFS_LEAVE_COPIES; none if absent.", default: ""}
-  engine_risk: {help: "A rule of the gate of YARN, Flink or Trino that may be broken; none if absent.", default: ""}
+  throttle: {help: "The copy rate per Kafka broker: 50MB/s, none, auto.", default: auto}
+  es_risk: {help: "An Elasticsearch safety rule to override.", default: ""}
+  hdfs_risk: {help: "An HDFS safety rule to override, such as HDFS_LEAVE_COPIES.", default: ""}
+  engine_risk: {help: "A YARN, Flink or Trino safety rule to override.", default: ""}
 steps:
   - name: all checks
     do: check
@@ -20,13 +20,13 @@ steps:
   - name: no NameNode is there
     for_each: {instances: "{{ host }}"}
     when: item.process in ['namenode', 'journalnode', 'zkfc']
-    approve: "{{ item.name }} must be moved first. Has it been, so that nothing of it is needed any more?"
+    approve: "{{ item.name }} must be moved first. Has it been moved, so that its data is no longer needed?"
   - name: no Doris is there
     for_each: {instances: "{{ host }}"}
     when: item.component == 'doris'
     approve: "bdops does not empty or stop {{ item.name }}. Has it been taken out of its cluster by hand?"
   - name: approval
-    approve: "Take {{ host }} out of {{ cluster.name }} for good?"
+    approve: "Remove {{ host }} from {{ cluster.name }} permanently?"
   - name: drain and stop the engines
     when: cluster.engines != []
     do: host drain
@@ -37,7 +37,7 @@ steps:
     do: kafka decommission
     with: {broker: "{{ item.host }}", throttle: "{{ throttle }}"}
     register: broker
-  - name: Kafka is whole
+  - name: wait until Kafka is in sync
     when: "'kafka' in cluster.components"
     wait_for: {check: kafka, codes: [KAFKA_UNDER*, KAFKA_OFFLINE*], at_most: ok, timeout: 1h, interval: 10s}
   - name: drain and stop the node
@@ -60,11 +60,11 @@ steps:
     when: item.component == 'zk'
     do: zk stop
     with: {selector: "{{ item.name }}"}
-  - name: what is left to do by hand
+  - name: remaining manual steps
     say: >-
-      Now take {{ host }} out of the inventory, of HDFS' include file, of the seed hosts and voting configuration of
-      Elasticsearch, and of ZooKeeper's members.
+      Now remove {{ host }} from the inventory, the HDFS include file, the seed hosts and voting configuration of
+      Elasticsearch, and the ZooKeeper members.
 on_failure:
-  - name: how it stands
+  - name: current status
     do: check
     exit_codes: [0, 1, 2, 3]

@@ -2,13 +2,13 @@
 version: 1
 help: |
   Collect checks, logs and stacks of an incident.
-  Nothing is changed, everything is kept. Checks with what explains them, and states of
-  all components; of what is named the end of the logs, the configuration files and the stacks of the JVMs, over SSH; all
-  in one archive, with secrets hidden as far as they can be told. What cannot be had is in the archive as that.
+  This changes nothing. It archives the checks, their diagnosis and the status of all components. For the selected
+  instances it adds recent logs, configuration files and JVM thread dumps, fetched over SSH.
+  Recognizable secrets are redacted. The archive also records what could not be collected.
 parameters:
-  of: {help: "Of which instances logs, configurations and stacks are kept: a selector.", default: "*"}
-  lines: {type: int, help: "Of each log, so many lines from its end.", default: 500}
-  folder: {help: Where the archive goes on this machine., default: .}
+  of: {help: "A selector for the instances whose logs, configuration and stacks are collected.", default: "*"}
+  lines: {type: int, help: "The number of lines from the end of each log.", default: 500}
+  folder: {help: The local directory for the archive., default: .}
 steps:
   - {name: checks, do: check, exit_codes: [0, 1, 2, 3], go_on: true}
   - {name: why, do: why, go_on: true}

@@ -2,14 +2,14 @@
 version: 1
 help: |
   Stop, patch and start hosts, one after the other.
-  On each host the gates of all components are asked first; then everything is stopped in order (YARN, Flink and Trino after
-  their drains; then Kafka, Elasticsearch, HDFS, ZooKeeper), the command runs, everything starts again, and each instance is
-  verified before the next host's turn.
-  The command runs detached and once: it may reboot the host. Whoever resumes goes on at the host in hand.
+  On each host, the safety checks of all components run first. Then YARN, Flink and Trino are drained and stopped, followed
+  by Kafka, Elasticsearch, HDFS and ZooKeeper. The command runs, everything starts again, and each instance is verified
+  before the next host.
+  The command runs once and detached, so it may reboot the host. A resumed job continues with the current host.
 parameters:
   hosts: {help: "Which hosts: a selector such as rack:r1."}
-  command: {help: "What a shell runs on each while all is stopped: apt-get -y upgrade && reboot."}
-  accept_risk: {help: "A rule of a gate that may be broken, as KAFKA_MIN_ISR; none if absent.", default: ""}
+  command: {help: "The shell command to run while a host's servers are stopped: apt-get -y upgrade && reboot."}
+  accept_risk: {help: "A safety rule to override, such as KAFKA_MIN_ISR.", default: ""}
 steps:
   - name: all checks
     do: check
@@ -24,13 +24,13 @@ steps:
       command: [sh, -c, "{{ command }}"]
       accept_risk: "{{ accept_risk }}"
     register: patched
-  - name: give leadership back
+  - name: elect the preferred leaders
     when: "'kafka' in cluster.components"
     do: kafka leaders elect
     plan_late: the restarts move it
-  - name: all is well again
+  - name: wait until everything is healthy
     wait_for: {at_most: warning, timeout: 30m, interval: 10s}
 on_failure:
-  - name: how it stands
+  - name: current status
     do: check
     exit_codes: [0, 1, 2, 3]

@@ -2,30 +2,30 @@
 version: 1
 help: |
   Bring up a new machine in the place of a dead host.
-  The old one is dead for good. The new one has the same name, address and packages, and empty data.
-  Servers start in order (ZooKeeper, HDFS, Kafka, Elasticsearch, engines), fill themselves from the others, and the playbook waits
-  until the checks say so. If the old host was drained or decommissioned in Elasticsearch or HDFS, that is taken back.
-  HDFS has copied the dead DataNode's blocks elsewhere by now, so its balancer gives the new one its share.
-  What bdops cannot do for you is asked: a NameNode and a JournalNode need their data first (bootstrapStandby, or a copy of
-  another JournalNode's folder), Kafka's log directories need to be formatted, ZooKeeper needs its myid. `prepare` runs
-  before anything starts.
-  A broker does not start while a partition has no leader: with its empty disk it could lead, and empty the other replicas.
-  A KRaft controller with an empty disk has no vote. The playbook fails until you give it one with kafka-metadata-quorum.sh
-  (remove-controller, then add-controller); resume the job after that.
+  The old host must be permanently dead. The new one has the same name, address and packages, and empty data directories.
+  Servers start in order (ZooKeeper, HDFS, Kafka, Elasticsearch, engines) and copy their data from the others. The playbook
+  waits until the checks pass. An earlier Elasticsearch drain or HDFS decommission of the host is reverted.
+  HDFS has already re-replicated the dead DataNode's blocks, so the balancer gives the new one its share.
+  You must prepare some things yourself, for example in `prepare`, which runs before anything starts. A NameNode and a
+  JournalNode need their data (bootstrapStandby, or a copy of another JournalNode's directory), Kafka's log directories
+  must be formatted, and ZooKeeper needs its myid.
+  A broker is not started while a partition has no leader, because it could become the leader and truncate the other replicas.
+  A KRaft controller with an empty disk has no vote. The playbook fails until you restore it with kafka-metadata-quorum.sh
+  (remove-controller, then add-controller). Then resume the job.
 parameters:
   host: {help: The host's name.}
-  prepare: {help: "What a shell runs on the new machine before anything starts; nothing if absent.", default: ""}
-  threshold: {type: number, help: "How many percent a DataNode may be from the average; 100 moves nothing.", default: 10}
+  prepare: {help: "An optional shell command to run on the new machine before anything starts.", default: ""}
+  threshold: {type: number, help: "The percentage by which a DataNode may differ from the average. 100 moves nothing.", default: 10}
 steps:
-  - name: how it stands
+  - name: current status
     do: check
     exit_codes: [0, 1, 2, 3]
     register: before
   - name: approval
     approve: >-
-      Is {{ host }} dead for good, and is the new machine there with its name, address, packages and configuration, and
+      Is {{ host }} permanently dead, and is the new machine there with its name, address, packages and configuration, and
       with empty data directories?
-  - name: it can be reached
+  - name: test the connection
     do: exec
     with: {selector: "{{ host }}", command: [df, -h]}
     register: disks
@@ -33,7 +33,7 @@ steps:
     when: prepare != ''
     do: exec
     with: {selector: "{{ host }}", command: [sh, -c, "{{ prepare }}"], timeout: 30m}
-  - name: the node may have shards
+  - name: allow shards on the node
     for_each: {instances: "{{ host }}"}
     when: item.component == 'es'
     do: es undrain
@@ -43,14 +43,14 @@ steps:
     when: item.component == 'zk'
     do: zk start
     with: {selector: "{{ item.name }}"}
-    plan_late: the new machine is only there then
+    plan_late: the new machine must be ready first
   - name: start
     for_each: {instances: "{{ host }}"}
     when: item.component == 'hdfs'
     do: hdfs start
     with: {selector: "{{ item.name }}"}
-    plan_late: the new machine is only there then
-  - name: the DataNode may have blocks
+    plan_late: the new machine must be ready first
+  - name: recommission the DataNode
     for_each: {instances: "{{ host }}"}
     when: item.process == 'datanode'
     do: hdfs recommission
@@ -65,28 +65,28 @@ steps:
     when: item.component == 'kafka'
     do: kafka start
     with: {selector: "{{ item.name }}"}
-    plan_late: the new machine is only there then
+    plan_late: the new machine must be ready first
   - name: start
     for_each: {instances: "{{ host }}"}
     when: item.component == 'es'
     do: es start
     with: {selector: "{{ item.name }}"}
-    plan_late: the new machine is only there then
+    plan_late: the new machine must be ready first
   - name: start the engines
     when: cluster.engines != []
     do: host undrain
     with: {host: "{{ host }}"}
-    plan_late: the new machine is only there then
-  - name: it is whole again
+    plan_late: the new machine must be ready first
+  - name: wait until the host has recovered
     wait_for: {check: "{{ host }}", at_most: warning, timeout: 12h, interval: 30s}
   - name: all KRaft voters vote
     for_each: {instances: "{{ host }}"}
     when: item.component == 'kafka' and 'controller' in item.roles
     wait_for: {check: kafka, codes: [KAFKA_QUORUM], at_most: ok, timeout: 1m, interval: 5s}
-  - name: give leadership back
+  - name: elect the preferred leaders
     when: "'kafka' in cluster.components"
     do: kafka leaders elect
-    plan_late: there is something to give back only then
+    plan_late: the broker must be in sync first
   - name: the DataNode gets its share
     for_each: {instances: "{{ host }}"}
     when: item.process == 'datanode'
@@ -94,6 +94,6 @@ steps:
     with: {threshold: "{{ threshold }}"}
     plan_late: it has to be registered first
 finally:
-  - name: how it stands now
+  - name: final status
     do: check
     exit_codes: [0, 1, 2, 3]

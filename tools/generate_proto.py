@@ -20,7 +20,7 @@ COMPILER = "grpcio-tools==1.73.1"
 
 
 def generate_proto(check: bool) -> list[str]:
-    """The stale files as paths in the repository; without `check` they are written anew, by a compiler from PyPI."""
+    """Return the paths of the stale files. Without `check`, regenerate them with the pinned compiler."""
     stale = [path for path in sorted(ROOT.glob("bdops/**/proto/*.proto")) if _described(path) != _compiled(path)]
     if stale and not check:
         with tempfile.TemporaryDirectory(prefix="bdops-proto-") as folder:
@@ -37,7 +37,7 @@ def _compile(python: Path, sources: list[Path]) -> None:
 
 
 def _described(path: Path) -> object:
-    """What the committed code describes; None when there is none."""
+    """Return the descriptor in the committed code, or None if there is no such code."""
     from google.protobuf.descriptor_pb2 import FileDescriptorProto
 
     name = ".".join(path.relative_to(ROOT).with_suffix("").parts) + "_pb2"
@@ -47,7 +47,7 @@ def _described(path: Path) -> object:
 
 
 def _compiled(path: Path) -> object:
-    """What the installed compiler makes of the .proto file."""
+    """Return the descriptor that the installed compiler produces from the .proto file."""
     from google.protobuf.descriptor_pb2 import FileDescriptorSet
 
     with tempfile.TemporaryDirectory(prefix="bdops-proto-") as folder:
@@ -57,7 +57,7 @@ def _compiled(path: Path) -> object:
         subprocess.run(command, check=True, cwd=ROOT)
         descriptor = FileDescriptorSet.FromString(out.read_bytes()).file[0]
     messages = list(descriptor.message_type)
-    while messages:  # the names for JSON are in the compiler's output and never in the code
+    while messages:  # JSON names occur only in the compiler's output.
         message = messages.pop()
         messages += message.nested_type
         for field in message.field:
@@ -66,6 +66,6 @@ def _compiled(path: Path) -> object:
 
 
 if __name__ == "__main__":
-    found = generate_proto(check="--check" in sys.argv[1:])
-    print("\n".join(found) or "up to date")
-    sys.exit(1 if found and "--check" in sys.argv[1:] else 0)
+    stale_files = generate_proto(check="--check" in sys.argv[1:])
+    print("\n".join(stale_files) or "up to date")
+    sys.exit(1 if stale_files and "--check" in sys.argv[1:] else 0)

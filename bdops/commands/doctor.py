@@ -109,7 +109,7 @@ def _fix(session: Session, site: Site, shown: StaleState, *, accepted: bool) -> 
     return replace(
         now,
         stale_settings=tuple(setting for setting in now.stale_settings if setting not in chosen),
-        acts=tuple(directory for directory in now.acts if directory not in removable),
+        directories=tuple(directory for directory in now.directories if directory not in removable),
     )
 
 
@@ -163,7 +163,7 @@ def report(stale: StaleState, cluster: str) -> Report:
     remedies = dict.fromkeys(stale.idle, "bdops doctor --fix") | dict.fromkeys(
         stale.foreign, "Ask the job's owner. If it is over: bdops doctor --fix --accept-risk FOREIGN_SETTING"
     )
-    for directory in stale.acts:
+    for directory in stale.directories:
         remedy = "wait for it" if directory.running else remedies.get(directory, "resume or abort its job")
         rows.append({"kind": "act", "what": f"{directory.host}: {directory.id}", "remedy": remedy})
     for job in stale.open_jobs:
@@ -181,7 +181,7 @@ def report(stale: StaleState, cluster: str) -> Report:
 
 def _setting_row(setting: StaleSetting, stale: StaleState) -> dict[str, Any]:
     key = setting.component, setting.object, setting.key
-    overridden_by, kept_by = stale.lent.get(key), stale.kept.get(key)
+    overridden_by, kept_by = stale.overridden_by.get(key), stale.kept.get(key)
     if overridden_by:
         remedy = f"bdops jobs abort {quote(overridden_by)}"
     elif setting.fixable:

@@ -211,7 +211,7 @@ def start(
         raise UsageError("this plan is already saved", hint="Remove --plan-out.")
     saved = load_startable(file, digest, store(), risks, datetime.now(UTC))
     limits = Limits(stop_after=stop_after, within_s=rolling.window_seconds(session, within, between))
-    with playbook_site(session, _with_inventory_of(session, saved)) as site:
+    with playbook_site(session, _adopt_inventory(session, saved)) as site:
         plan = revalidate(saved, site, unchecked=UNCHECKED in risks)
         session.say(f"the plan of {saved.made_at} by {saved.by} is still valid. Its digest is {saved.digest}")
         plan = assign_to_caller(plan, saved, reason=session.reason, inventory=str(session.inventory().source))
@@ -246,7 +246,7 @@ def resume(
     state = selected.state()
     if state.is_over:
         raise UsageError(f"job {selected.id} is {state.status}: there is nothing to resume")
-    plan = _with_inventory_of(session, selected.plan())
+    plan = _adopt_inventory(session, selected.plan())
     within_s = rolling.window_seconds(session, within, between)
     if within_s is not None and "playbook" in plan.components:
         raise UsageError(
@@ -338,7 +338,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     elif not selected.state().is_over:
         confirm(session, f"Job {selected.id} is open. Close it, so that it cannot be resumed, and plan its undo?")
         _close_job(session, selected.id, quiet=True)
-    plan = _with_inventory_of(session, selected.plan())
+    plan = _adopt_inventory(session, selected.plan())
     with playbook_site(session, plan) as site:
         staying: list[Target] = []
         parts = undoing_parts(plan, selected.state(), site, staying.append)
@@ -367,7 +367,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
         run_planned(session, replace(planned, plan=plan), site, Limits())
 
 
-def _with_inventory_of(session: Session, plan: Plan) -> Plan:
+def _adopt_inventory(session: Session, plan: Plan) -> Plan:
     """Default the session's inventory to the plan's, and return the plan.
 
     Raises UsageError if `-c` names a different cluster.
@@ -397,7 +397,7 @@ def _close_job(session: Session, name: str | None, *, quiet: bool = False) -> No
     state = selected.state()
     if state.is_over:
         raise UsageError(f"job {selected.id} is already {state.status}")
-    plan = _with_inventory_of(session, selected.plan())
+    plan = _adopt_inventory(session, selected.plan())
     with playbook_site(session, plan) as site:
         progress = JobProgress(plan, (), verbose=session.verbose, show_reason=False)
         listener = Listener(event=progress.event, waiting=progress.waiting, say=progress.say)

@@ -96,7 +96,7 @@ def run(
     parameters = resolve_parameters(book, extra or ())
     cluster = _one_cluster(session)
     targets = tuple(
-        map(_with_absolute_archive, plan_targets(book, parameters, _surroundings(session, cluster), operations()))
+        map(_resolve_archive_path, plan_targets(book, parameters, _surroundings(session, cluster), operations()))
     )
     _require_no_secret(targets, accept_risk or ())
     with open_site(session, cluster.name, ["playbook"], {"playbook": playbook_driver}) as site:
@@ -151,10 +151,10 @@ def _planned(
     session.say(f"inventory: {session.inventory().source}; cluster: {site.cluster.name}")
     _require_known_checks(planned, site.cluster)
     previews = _previews(session, playbook_runner.operations, planned)
-    return _with_review(session, site, planned, previews), previews
+    return _merge_previews(session, site, planned, previews), previews
 
 
-def _with_review(session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]]) -> Planned:
+def _merge_previews(session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]]) -> Planned:
     """Add the consequences, losses, waits and accepted risks of the operations to the playbook's plan."""
     from dataclasses import replace
 
@@ -208,7 +208,7 @@ def _confirmation(questions: Sequence[str]) -> str:
     return "\n".join((*(f"- {question}" for question in questions), "If yes to all, run this plan?"))
 
 
-def _with_absolute_archive(target: Target) -> Target:
+def _resolve_archive_path(target: Target) -> Target:
     """Make a step's archive directory absolute, because a resume may run in another directory."""
     from dataclasses import replace
 

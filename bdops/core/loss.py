@@ -1,6 +1,6 @@
 """Declarations of what an action destroys or overwrites.
 
-Every action has an entry in its actor's `effects`. The job engine (`bdops.jobs.losses`) measures the losses when it
+Every action has an entry in its driver's `effects`. The job engine (`bdops.jobs.losses`) measures the losses when it
 plans, lists them, refuses those that the operator has not asked for, and measures again just before the action.
 """
 
@@ -106,6 +106,6 @@ def describe_amount(loss: Loss) -> str:
 
 
 def describe_loss(loss: Loss) -> str:
-    """Return the amount, the kind and the way back."""
+    """Return the amount, the kind and the recovery."""
     recovery = f"to recover: {loss.recovery}" if loss.recovery else "this cannot be undone"
     return f"{describe_amount(loss)} will be {loss.kind} ({recovery})"

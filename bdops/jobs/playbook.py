@@ -31,7 +31,7 @@ from bdops.jobs.store import Job, JobStore
 from bdops.plugin.driver import Action, ActionContext, ActionTable, RestartRules, StatelessDriver
 from bdops.storage.atomic import atomic_replace
 
-ACT_TIMEOUT_S = 30 * 86400.0
+ACTION_TIMEOUT_S = 30 * 86400.0
 SIGNAL_SLICE_S = 0.3
 """How often a wait between two checks looks for a pause request."""
 MAX_RESULT_BYTES = 8 << 20
@@ -91,7 +91,7 @@ class PlaybookDriver(StatelessDriver):
     """Runs the steps of one playbook."""
 
     component = "playbook"
-    rules = RestartRules(act_timeout_s=ACT_TIMEOUT_S, stable_reads=1)
+    rules = RestartRules(act_timeout_s=ACTION_TIMEOUT_S, stable_reads=1)
 
     def __init__(self, cluster: str, operations: Operations) -> None:
         super().__init__(cluster)

@@ -20,7 +20,7 @@ class ProgressTimeout:
     limit_s: float = field(default_factory=lambda: PROGRESS_TIMEOUT_S)
     _lost_at: float | None = field(default=None, init=False)
 
-    def require(self, error: str | None) -> None:
+    def record(self, error: str | None) -> None:
         """Record a poll's error, or None for a success. Raises StateUnknown once polls have failed for `limit_s`."""
         if error is None:
             self._lost_at = None

@@ -45,16 +45,16 @@ class ActionDirectory:
 class StaleState:
     """Everything that was left behind.
 
-    `lent` maps (component, object, key) to the job that still overrides that setting. `kept` maps it to the newest job
+    `overridden_by` maps (component, object, key) to the job that still overrides that setting. `kept` maps it to the newest job
     that set its current value permanently. `tunings` are informational. `unread` has the errors by source.
     """
 
     stale_settings: tuple[StaleSetting, ...]
-    lent: Mapping[tuple[str, str, str], str]
+    overridden_by: Mapping[tuple[str, str, str], str]
     kept: Mapping[tuple[str, str, str], str]
     tunings: tuple[StaleSetting, ...]
     leases: tuple[Held, ...]
-    acts: tuple[ActionDirectory, ...]
+    directories: tuple[ActionDirectory, ...]
     open_jobs: tuple[Job, ...]
     is_over: Mapping[str, bool]
     """By the ID of each job of this user, in any cluster. The job of a playbook's step counts as the playbook does."""
@@ -67,22 +67,26 @@ class StaleState:
     @property
     def found(self) -> bool:
         """Whether anything was left behind. An expired lease is harmless and does not count."""
-        return bool(self.stale_settings or self.acts or self.open_jobs or self.live_lease)
+        return bool(self.stale_settings or self.directories or self.open_jobs or self.live_lease)
 
     @property
     def fixable(self) -> list[StaleSetting]:
         """The settings that appear unused. A job restores its own, so all of these were set by others."""
-        return [x for x in self.stale_settings if x.fixable and (x.component, x.object, x.key) not in self.lent]
+        return [
+            x for x in self.stale_settings if x.fixable and (x.component, x.object, x.key) not in self.overridden_by
+        ]
 
     @property
     def idle(self) -> list[ActionDirectory]:
         """The directories of actions that have ended. An open job needs its own, or a resume would run them again."""
-        return [a for a in self.acts if not a.running and (self.is_over.get(a.job) if a.job else not self.open_jobs)]
+        return [
+            a for a in self.directories if not a.running and (self.is_over.get(a.job) if a.job else not self.open_jobs)
+        ]
 
     @property
     def foreign(self) -> list[ActionDirectory]:
         """The directories of ended actions of other users' jobs, which may only be paused."""
-        return [a for a in self.acts if not a.running and a.job and a.job not in self.is_over]
+        return [a for a in self.directories if not a.running and a.job and a.job not in self.is_over]
 
 
 def find_stale_state(site: Site, store: JobStore) -> StaleState:
@@ -97,11 +101,11 @@ def find_stale_state(site: Site, store: JobStore) -> StaleState:
     parents = store.jobs() if directories else []
     return StaleState(
         stale_settings=tuple(s for s in settings if not s.tuning),
-        lent=overridden,
+        overridden_by=overridden,
         kept=kept,
         tunings=tuple(s for s in settings if s.tuning and _key(s) in kept),
         leases=tuple(held),
-        acts=tuple(directories),
+        directories=tuple(directories),
         open_jobs=tuple(open_jobs),
         is_over={job.id: parent.is_over() for parent in parents for job in (parent, *parent.children())},
         unread=errors,

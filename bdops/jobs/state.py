@@ -37,12 +37,12 @@ class StepState:
 class OverrideEntry:
     """An override in the ledger, with the steps that hold it. It is active until it is restored or kept.
 
-    `acts` has the action that recorded it in each step. `kept_by` is the step that made it permanent.
+    `actions` has the action that recorded it in each step. `kept_by` is the step that made it permanent.
     """
 
     override: Override
     holders: set[str]
-    acts: dict[str, str] = field(default_factory=dict)
+    actions: dict[str, str] = field(default_factory=dict)
     restored: bool = False
     kept_by: str | None = None
 
@@ -151,7 +151,7 @@ class JobState:
         action = self.step(event["step"]).last_announced
         if entry and not entry.restored:
             entry.holders.add(event["step"])
-            entry.acts[event["step"]] = action
+            entry.actions[event["step"]] = action
             return
         override = Override(
             component=event["component"],
@@ -168,8 +168,8 @@ class JobState:
         for holder in entry.holders:
             step = self.step(holder)
             if not TAKES_DOWN & step.attempts.keys():
-                step.verified.discard(entry.acts.get(holder, ""))
-                step.begun_at.pop(entry.acts.get(holder, ""), None)
+                step.verified.discard(entry.actions.get(holder, ""))
+                step.begun_at.pop(entry.actions.get(holder, ""), None)
 
 
 def replay(events: Iterable[Mapping[str, Any]]) -> JobState:

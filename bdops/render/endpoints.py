@@ -13,7 +13,7 @@ from bdops.core.units import plural
 from bdops.plugin.endpoints import ProbeResult
 from bdops.render.text import DIM, GREEN, MAGENTA, RED, TextWriter
 
-_COLOURS = {"open": GREEN, "shut": RED, "none": MAGENTA}
+_LABELS = {"open": ("ok  ", GREEN), "shut": ("FAIL", RED), "none": ("none", MAGENTA)}
 _FINGERPRINT = re.compile(r"SHA256:\S+")
 """A host key fingerprint, which differs in messages that are otherwise the same for many hosts."""
 
@@ -28,7 +28,7 @@ def show_endpoints(results: Sequence[ProbeResult], *, verbose: int, stream: Text
         widths = [max(len(head[n]) for head in heads) for n in (0, 1)]
         for similar, (endpoints, servers) in zip(lines, heads, strict=True):
             state = similar[0].state
-            painted = page.painted(state, _COLOURS[state])
+            painted = page.painted(*_LABELS[state])
             page.line(
                 f"  {painted}  {endpoints:<{widths[0]}}  {servers:<{widths[1]}}  {_description(similar, verbose)}",
                 hang=10,

@@ -7,7 +7,11 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
+from bdops.core.model import Cluster
+from bdops.jobs import lease
 from bdops.jobs.journal import Journal
+from bdops.jobs.launch import Site
+from bdops.jobs.stale import find_stale_state
 from bdops.jobs.store import JobStore
 from bdops.transport.detached import start_detached, wait_detached
 from bdops.transport.ssh.pool import SshPool
@@ -49,3 +53,19 @@ def test_only_directories_of_jobs_that_are_known_to_be_over_go_without_consent(
 
         assert left_after_fix() == {other_cluster, COLLEAGUES_JOB}
         assert left_after_fix("--accept-risk", "FOREIGN_SETTING") == {other_cluster}
+
+
+def test_output_from_the_login_shell_disturbs_neither_the_lease_nor_the_listing(
+    tmp_path: Path, eventually: Callable[..., object]
+) -> None:
+    """An `echo` in ~/.bashrc precedes every reply (https://github.com/ansible/ansible/issues/2268)."""
+    shell = tmp_path / "login"
+    shell.write_text('#!/bin/sh\necho "hello from .bashrc: $(date +%N)"\nexec sh -c "$SSH_ORIGINAL_COMMAND"\n')
+    shell.chmod(0o755)
+    with running_sshd(tmp_path, own_address(66), eventually, f"ForceCommand {shell}") as sshd, SshPool() as pool:
+        host = replace(sshd, work_dir=str(tmp_path / "work"))
+        assert lease.call(pool, host, "prod", "take", token="a") == "taken"
+        start_detached(pool, host, "first", ["true"], timeout_s=60)
+        assert wait_detached(pool, host, "first", timeout_s=60).exit_status == 0
+        site = Site(cluster=Cluster(name="prod", hosts=(host,), deployments=()), pool=pool, drivers={})
+        assert [directory.id for directory in find_stale_state(site, JobStore(tmp_path)).directories] == ["first"]

@@ -16,7 +16,7 @@ def test_only_consecutive_failed_polls_end_a_wait(monkeypatch: pytest.MonkeyPatc
     sight = ProgressTimeout("the moves", limit_s=60)
     for at, unread in ((100, "down"), (150, None), (300, "down"), (360, "down")):
         clock[0] = at
-        sight.require(unread)
+        sight.record(unread)
     clock[0] = 361
     with pytest.raises(StateUnknown, match="the moves could not be read for 1 m 1 s: refused"):
-        sight.require("refused")
+        sight.record("refused")

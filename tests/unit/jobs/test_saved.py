@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.commands.jobs import _with_inventory_of
+from bdops.commands.jobs import _adopt_inventory
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Cluster, Deployment
 from bdops.core.plan import Plan, Step
@@ -140,9 +140,9 @@ def test_a_plan_of_another_cluster_than_the_one_that_is_named_is_refused(plan: P
     def session(cluster: str | None) -> Any:
         return SimpleNamespace(cluster=cluster, inventory_path=Path("inventory.yaml"))
 
-    assert _with_inventory_of(session(None), plan) == _with_inventory_of(session(plan.cluster), plan) == plan
+    assert _adopt_inventory(session(None), plan) == _adopt_inventory(session(plan.cluster), plan) == plan
     with pytest.raises(UsageError, match="staging"):
-        _with_inventory_of(session("staging"), plan)
+        _adopt_inventory(session("staging"), plan)
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ def hosts(count: int, said: str = "") -> list[ProbeResult]:
 
 def test_300_servers_are_a_line() -> None:
     found = [replace(v, state="open", login="ops") for v in hosts(300)]
-    assert text(found) == "prod/host\n  open  SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
+    assert text(found) == "prod/host\n  ok    SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
 
 
 def test_unknown_host_keys_are_grouped_with_the_first_hint() -> None:
@@ -47,7 +47,7 @@ def test_a_failure_of_all_endpoints_of_a_server_is_shown_once_and_last() -> None
     up = [replace(down, server=f"node{n}", state="open", listens=True, said="ZooKeeper 3.9") for n in (1, 2)]
     lines = text([down, replace(down, door="AdminServer", port=8080), *up]).splitlines()
     assert lines[1].split() == ["open", "clients", "2181", "node[1-2]", "ZooKeeper", "3.9"]
-    assert lines[2].split()[:6] == ["shut", "clients", "2181,", "AdminServer", "8080", "node3"]
+    assert lines[2].split()[:6] == ["FAIL", "clients", "2181,", "AdminServer", "8080", "node3"]
     assert lines[-1] == "2 of 4 endpoints are unreachable"
 
 

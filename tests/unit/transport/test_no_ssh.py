@@ -121,13 +121,13 @@ def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
         (
             ["run", "replace-dead-host", "-e", "host=k1", "--yes"],
             4,
-            "it can be reached: the inventory disables SSH",
+            "test the connection: the inventory disables SSH",
         ),
         (["run", "patch-rack", "-e", "hosts=k1", "-e", "command=true", "--yes"], 3, "cannot be restarted from here"),
         (
             ["run", "add-broker", "-e", "host=k1", "--yes"],
             3,
-            "start it: managed/kafka/k1 cannot be restarted from here",
+            "start the broker: managed/kafka/k1 cannot be restarted from here",
         ),
     ],
 )

@@ -153,7 +153,7 @@ def with_progress_timeout(read: Callable[[], EsState]) -> Callable[[], EsState]:
 
     def watched() -> EsState:
         state = read()
-        timeout.require(None if state.shards is not None else state.unread.get("shards", "no response"))
+        timeout.record(None if state.shards is not None else state.unread.get("shards", "no response"))
         return state
 
     return watched

@@ -307,10 +307,10 @@ def _wait_for_end(deployment: Deployment, id: int, args: Compact, context: Actio
                 elif now.state == "working":
                     _require_living_worker(deployment, now, worker)
         except Unreachable as e:
-            sight.require(e.message)
+            sight.record(e.message)
             context.waiting(f"a metastore: {e.message}")
         else:
-            sight.require(None)
+            sight.record(None)
             is_needless = now.state == "refused" and NOTHING_TO_COMPACT in (now.error or "")
             if is_needless or now.state in ("succeeded", parse.UNCLEANED, OLD_FILES_KEPT):
                 return now

@@ -334,7 +334,7 @@ class Decommissioner:
             elif own_progress.is_stalled(left, at_work=bool(unread)):
                 self._require_feasible(request, waiting[0], context)
                 own_progress = Rate(LONG_WAIT_S)
-            timeout.require(unread)
+            timeout.record(unread)
             context.waiting("; ".join(waiting) + progress.words)
             context.pause_if_due()
             context.wait(INTERVAL_S)

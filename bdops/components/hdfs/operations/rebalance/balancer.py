@@ -272,7 +272,7 @@ class Balancer:
             if state.datanodes is not None:
                 return state
             why = state.unread.get("datanodes", "no response")
-            timeout.require(why)
+            timeout.record(why)
             context.waiting(f"an active NameNode to report the DataNode usage: {why}")
             context.wait(POLL_INTERVAL_S)
 

@@ -42,9 +42,9 @@ class Watch:
         """Every move's stand; none when the cluster cannot be read for the moment. Raises BdopsError to pause."""
         now = time.monotonic()
         if state.topics is None or state.reassignments is None or state.brokers is None:
-            self.sight.require(next(iter(state.unread.values()), "no answer"))
+            self.sight.record(next(iter(state.unread.values()), "no answer"))
             return ()
-        self.sight.require(None)
+        self.sight.record(None)
         if self.in_sync_before is None:
             self.in_sync_before = throttle.in_sync(state)
         found = self._holding_back(stands(state, self.moves), now)
