@@ -45,8 +45,8 @@ class ActionDirectory:
 class StaleState:
     """Everything that was left behind.
 
-    `overridden_by` maps (component, object, key) to the job that still overrides that setting. `kept` maps it to the newest job
-    that set its current value permanently. `tunings` are informational. `unread` has the errors by source.
+    `overridden_by` maps (component, object, key) to the job that still overrides that setting. `kept` maps it to the
+    newest job that set its current value permanently. `tunings` are informational. `unread` has the errors by source.
     """
 
     stale_settings: tuple[StaleSetting, ...]
