@@ -36,7 +36,7 @@ fast: prepared unit  ## Everything that needs no servers: three minutes
 prepared: setup
 	@$(MAKE) --no-print-directory -j2 lint compiled
 
-# Tests start thousands of Pythons. None of them is to compile bdops or the tests anew, whatever the environment says.
+# Tests start thousands of Pythons. Compile once, so that none of them has to.
 compiled: setup
 	env -u PYTHONDONTWRITEBYTECODE $(PY) -m compileall -q bdops
 	env -u PYTHONDONTWRITEBYTECODE $(PY) -m pytest --collect-only -qq >/dev/null || true
@@ -47,14 +47,14 @@ lint: setup
 	$(PY) -m mypy
 
 unit: setup
-	$(PYTEST) tests/unit tests/contract tests/plans tests/field -n auto --dist worksteal $(PYTEST_ARGS)
+	$(PYTEST) tests/unit tests/scenarios tests/contract -n auto --dist worksteal $(PYTEST_ARGS)
 
 # Not before the quick tests have passed, in a parallel make either.
 lab-tests: prepared unit
 	$(PYTEST) $(ON_SERVERS) -m "not slow and not thorough" $(PYTEST_ARGS)
 
 examples: setup  ## More random examples than `make test` tries
-	$(PYTEST) tests/unit tests/contract tests/plans -n auto --dist worksteal -m hypothesis --hypothesis-profile=thorough $(PYTEST_ARGS)
+	$(PYTEST) tests/unit tests/contract -n auto --dist worksteal -m hypothesis --hypothesis-profile=thorough $(PYTEST_ARGS)
 
 every-event: prepared unit
 	$(PYTEST) $(ON_SERVERS) -m thorough $(PYTEST_ARGS)

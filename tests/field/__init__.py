@@ -1,1 +1,0 @@
-"""Cases from public reports of operators, each with its source. None needs servers: what does is in lab and faults."""
