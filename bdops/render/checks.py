@@ -66,11 +66,11 @@ def write_detail(text: str, writer: TextWriter, *, label: str = "", paint: str =
 
 
 def write_advice(advice: Sequence[Hint], writer: TextWriter, *, label: str = "") -> None:
-    """Write each entry with its command. The command is on a line of its own, so that it can be copied."""
+    """Write each entry with its command on a line of its own. Later entries can be alternatives or last resorts."""
     for position, hint in enumerate(advice):
         write_detail(hint.sentences, writer, label="" if position else label)
         if hint.command:
-            write_detail(f"{'Then' if position and advice[0].command else 'Next'}: {hint.command_line}", writer)
+            write_detail(f"{'Command' if position else 'Next'}: {hint.command_line}", writer)
 
 
 def _write_incidents(survey: Survey, writer: TextWriter) -> None:
