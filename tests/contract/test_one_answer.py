@@ -195,7 +195,7 @@ def test_hdfs_servers_that_reject_the_credentials_are_not_down() -> None:
 def test_hdfs_status_check_and_gate_agree_on_which_datanodes_are_up(path: Path) -> None:
     state, checks = checked_state("hdfs", path)
     view = HdfsView(state)
-    gone = set(view.of_role("datanode")) - view.up_datanodes
+    gone = set(view.names_by_role("datanode")) - view.up_datanodes
     named = blamed(checks, "HDFS_DATANODE_DEAD", "HDFS_DATANODE_STALE", "HDFS_DATANODE_MISSING") & view.names
     # Those that were taken out of service are meant to be down.
     left = {name for name, node in view.datanodes.items() if node.admin_state != "normal"}
