@@ -7,8 +7,8 @@ from pathlib import Path
 from bdops.components.flink.lab import servers as flink
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.test_init import roles_found
 from tests.support import job_control
+from tests.support.discovery import roles_found
 from tests.support.flink.tally import counting
 
 

@@ -7,40 +7,38 @@ import shutil
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, suppress
-from dataclasses import dataclass
+from contextlib import suppress
 from pathlib import Path
 from threading import Event
 from typing import Any
 
 import pytest
 
-from bdops.components.hive.advisor.advise import Analysis, analyze
-from bdops.components.hive.advisor.examine import Hive, open_hive
-from bdops.components.hive.advisor.plan import counters_in
-from bdops.components.hive.advisor.prove import MEASURING, MOST_ROWS, Proof, same_rows
+from bdops.components.hive.advisor.advise import analyze
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.sql import Statement
-from bdops.components.hive.advisor.tables.problems import Problem
-from bdops.components.hive.client.server import Answer, Server, StatementFailed
+from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import servers, warehouse
-from bdops.components.hive.settings import SERVER
-from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support.hive import recorded
-from tests.support.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN
+from tests.support.hive.lab.session import (
+    STATEMENT_S,
+    UNCACHED,
+    Owner,
+    advised,
+    compared,
+    owner,
+    problem_of,
+    problems,
+    real,
+)
+from tests.support.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN, nested
 from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.advisor.test_bloat import nested
 
-UNCACHED = {**MEASURING, "hive.query.results.cache.enabled": "false", "hive.optimize.index.filter": "true"}
-STATEMENT_S = 900
+__all__ = ["owner", "real"]
+
 BY_DAY = "((e.ds = '2026-01-01' AND e.code <= c.name) OR (e.ds = '2026-01-02' AND e.code > c.name))"
 Eventually = Callable[..., Any]
-
-
-@pytest.fixture(scope="module")
-def real(optional_lab: Lab) -> Iterator[Hive]:
-    with open_hive(optional_lab.deployment("hive"), timeout_s=120, deadline_s=STATEMENT_S) as one:
-        yield one
 
 
 @pytest.fixture(scope="module")
@@ -48,68 +46,6 @@ def hive(real: Hive) -> Iterator[Recorded]:
     yield (recording := Recorded({}, real))
     if os.environ.get("BDOPS_RECORD"):
         recorded.save(recording.kept)
-
-
-@dataclass(frozen=True, slots=True)
-class Owner:
-    """Somebody who follows the advice, in a session of their own. What they make is dropped after the test."""
-
-    lab: Lab
-    server: Server
-    undo: ExitStack
-
-    def run(self, *statements: str) -> None:
-        for statement in statements:
-            self.server.execute(statement, deadline_s=STATEMENT_S)
-
-    def measured(self, text: str) -> Answer:
-        return self.server.execute(text, conf=UNCACHED, log=True, deadline_s=STATEMENT_S, most_rows=MOST_ROWS + 1)
-
-    def own(self, table: str) -> str:
-        """The name, free for a table of this test."""
-        warehouse.drop(self.lab, self.run, table)
-        self.undo.callback(warehouse.drop, self.lab, self.run, table)
-        return table
-
-    def twin(self, table: str) -> str:
-        """The name of another table with the same fault."""
-        warehouse.TABLES[table](self.lab, self.run, twin := self.own(f"{table}_twin"))
-        return twin
-
-    def files_of_ten_rows(self, count: int) -> list[Path]:
-        """ORC files that share no row: copies of one would pack far too well together."""
-        made = f"SELECT *, id DIV 10 n FROM orders WHERE id < {10 * count}"
-        self.run(
-            *(f"SET hive.exec.max.dynamic.partitions{where}={count}" for where in ("", ".pernode")),
-            f"CREATE EXTERNAL TABLE {self.own('tens')} PARTITIONED BY (n) STORED AS ORC AS {made}",
-        )
-        return list(warehouse.folder(self.lab, "tens").glob("*/0*"))
-
-
-@pytest.fixture
-def owner(optional_lab: Lab) -> Iterator[Owner]:
-    with Server(servers.instance(optional_lab, SERVER, "node3"), timeout_s=300) as server, ExitStack() as undo:
-        server.execute("USE shop")
-        yield Owner(optional_lab, server, undo)
-
-
-def advised(hive: Hive, text: str, within_bytes: int | None = 1 << 30) -> Analysis:
-    found = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
-    assert found
-    assert not found.not_proved
-    return found
-
-
-def problem_of(hive: Hive, rule: str, text: str) -> Problem:
-    (problem,) = (tip.problem for tip in advised(hive, text).tips if tip.problem.rule == rule)
-    return problem
-
-
-def compared(rule: str, old: Answer, new: Answer) -> Proof:
-    before, after = (counters_in(answer.log, answer.seconds) for answer in (old, new))
-    proof = Proof(old=before, new=after, equal=same_rows(old.rows, new.rows), result_rows=len(old.rows), on="")
-    print(rule, proof)
-    return proof
 
 
 @pytest.mark.parametrize(("rule", "text"), [*BAD.items(), *MORE_BAD.items()])
@@ -366,11 +302,6 @@ def test_a_query_that_runs_gets_its_advice(optional_bdops: Bdops, owner: Owner, 
             assert eventually(rules, 120) == ["HIDDEN_FILTER"]
         finally:
             seen.set()
-
-
-def problems(bdops: Bdops, *words: str) -> set[tuple[str, str]]:
-    rows = bdops("hive", "tables", *words, "--problems", "-o", "json", timeout_s=120).json["data"]["problems"]
-    return {(row["table"], row["rule"]) for row in rows}
 
 
 def test_the_files_of_a_partition_are_counted_from_another_database(real: Hive) -> None:

@@ -18,8 +18,8 @@ from bdops.components.hive.state import Lock
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_losses import FULL, GO
-from tests.lab.hive.test_restore import ids, start_anew
+from tests.support.hive.lab.acid import FULL, GO
+from tests.support.hive.lab.database import ids, start_anew
 from tests.support.hive.states import result
 
 pytestmark = pytest.mark.thorough

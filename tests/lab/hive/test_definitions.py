@@ -7,7 +7,8 @@ import pytest
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import servers
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
+from tests.support.hive.lab.notes import table_notes
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 
@@ -17,18 +18,14 @@ ORC = "org.apache.hadoop.hive.ql.io.orc.Orc"
 SHOP = f"{servers.WAREHOUSE_URI}/external/shop.db"
 
 
-def notes(bdops: Bdops, name: str) -> list[str]:
-    return bdops("hive", "tables", f"shop.{name}", "--problems", "-o", "json").json["data"]["notes"]
-
-
 def test_the_statement_for_a_wrong_serde_mends_the_table(optional_bdops: Bdops, owner: Owner) -> None:
     name, formats = owner.own("misread"), f"INPUTFORMAT '{ORC}InputFormat' OUTPUTFORMAT '{ORC}OutputFormat'"
     owner.run(f"CREATE EXTERNAL TABLE {name} (id bigint) STORED AS {formats} LOCATION '{SHOP}/tiny'")
     with pytest.raises(StatementFailed, match="ClassCastException"):
         owner.run(text := f"SELECT id FROM {name} LIMIT 1")
-    (note,) = notes(optional_bdops, name)
+    (note,) = table_notes(optional_bdops, name)
     owner.run(note.rpartition(": ")[2], text)
-    assert notes(optional_bdops, name) == []
+    assert table_notes(optional_bdops, name) == []
 
 
 @pytest.mark.parametrize(
@@ -42,9 +39,9 @@ def test_the_statement_for_a_wrong_serde_mends_the_table(optional_bdops: Bdops, 
 def test_an_alter_leaves_the_partitions_behind(optional_bdops: Bdops, owner: Owner, change: str, words: str) -> None:
     name = owner.own("altered")
     owner.run(f"CREATE EXTERNAL TABLE {name} (id int) PARTITIONED BY (d int)", f"INSERT INTO {name} VALUES (1, 1)")
-    assert notes(optional_bdops, name) == []
+    assert table_notes(optional_bdops, name) == []
     owner.run(f"ALTER TABLE {name} {change}")
-    assert words in " ".join(notes(optional_bdops, name))
+    assert words in " ".join(table_notes(optional_bdops, name))
 
 
 @pytest.mark.parametrize(
@@ -62,7 +59,7 @@ def test_a_delimiter_may_be_given_by_its_code(
         "INSERT INTO coded PARTITION (d=1) VALUES (1, 'x')",
         f"ALTER TABLE coded SET SERDEPROPERTIES ({change})",
     )
-    assert ("delimiter" in " ".join(notes(optional_bdops, "coded"))) != is_read
+    assert ("delimiter" in " ".join(table_notes(optional_bdops, "coded"))) != is_read
     assert (owner.measured("SELECT s FROM coded").rows == (("x",),)) == is_read
 
 
@@ -71,7 +68,7 @@ def test_a_drop_takes_the_rows_of_a_table_in_the_same_folder(optional_bdops: Bdo
     owner.run(
         f"CREATE TABLE {first} AS SELECT 1 id", f"CREATE EXTERNAL TABLE {second} (id int) LOCATION '{SHOP}/{first}'"
     )
-    (note,) = notes(optional_bdops, "shared_*")
+    (note,) = table_notes(optional_bdops, "shared_*")
     assert f"shop.{first} also has the files of shop.{second}" in note
     assert owner.server.execute(f"SELECT id FROM {second}").rows == ((1,),)
     owner.run(f"DROP TABLE {first}")
@@ -87,6 +84,6 @@ def test_old_columns_are_found_between_mended_partitions(optional_bdops: Bdops, 
         f"ALTER TABLE {name} ADD COLUMNS (code string)",
         f"ALTER TABLE {name} ADD PARTITION (d=1) PARTITION (d=4)",
     )
-    (note,) = (note for note in notes(optional_bdops, name) if "other columns" in note)
+    (note,) = (note for note in table_notes(optional_bdops, name) if "other columns" in note)
     assert "d=2" in note
     assert "d=3" in note

@@ -7,10 +7,11 @@ import os
 import pytest
 
 from bdops.components.hive.advisor.examine import Hive
-from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.support.hive import recorded
+from tests.support.hive.lab.notes import query_notes
+from tests.support.hive.lab.session import Owner, advised, owner, real
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.advisor.test_warehouse_sql import CASES, FILE
+from tests.support.hive.warehouse_sql import CASES, FILE
 
 __all__ = ["owner", "real"]
 
@@ -23,10 +24,6 @@ TOTALS = (
     "GROUP BY t.user_id) b ON a.user_id = b.user_id"
 )
 STAR = "SELECT 1 FROM tiny t, orders o, users, days, (SELECT 1 n) k WHERE t.id = {}"
-
-
-def notes(hive: Hive, text: str) -> str:
-    return " ".join(advised(hive, text, None).notes)
 
 
 @pytest.mark.parametrize(
@@ -71,7 +68,7 @@ def test_a_condition_that_hive_drops_is_named(real: Hive, owner: Owner, source: 
     rows = owner.measured(text).rows
     owner.run("SET hive.cbo.enable=false")
     assert (rows != owner.measured(text).rows) == is_dropped
-    assert ("HIVE-29084" in notes(real, text)) == is_dropped
+    assert ("HIVE-29084" in query_notes(real, text)) == is_dropped
 
 
 @pytest.mark.parametrize(
@@ -88,7 +85,7 @@ def test_a_note_comes_only_where_it_applies(
     real: Hive, owner: Owner, text: str, wrong: str, right: str, words: str
 ) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('days')} (id bigint) PARTITIONED BY (ds string) STORED AS ORC")
-    assert [words in notes(real, text.format(one)) for one in (wrong, right)] == [True, False]
+    assert [words in query_notes(real, text.format(one)) for one in (wrong, right)] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -113,11 +110,11 @@ def test_a_hidden_filter_is_seen_from_above(real: Hive, owner: Owner, text: str,
 def test_an_insert_into_a_table_that_skips_a_header_loses_a_row(real: Hive, owner: Owner) -> None:
     insert = "INSERT INTO headed SELECT id FROM tiny WHERE id < 3"
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('headed')} (id bigint)", insert)
-    assert "adds no such lines" not in notes(real, insert)
+    assert "adds no such lines" not in query_notes(real, insert)
     owner.run("ALTER TABLE headed SET TBLPROPERTIES ('skip.header.line.count'='1')")
     owner.run(insert.replace("INTO", "OVERWRITE TABLE"))
     assert len(owner.server.execute("SELECT * FROM headed").rows) == 2
-    assert "adds no such lines" in notes(real, insert)
+    assert "adds no such lines" in query_notes(real, insert)
 
 
 def test_a_count_from_statistics_does_not_lack_its_partitions(real: Hive, owner: Owner) -> None:
@@ -126,7 +123,9 @@ def test_a_count_from_statistics_does_not_lack_its_partitions(real: Hive, owner:
         f"CREATE TABLE {table} (id int) PARTITIONED BY (k int) STORED AS ORC TBLPROPERTIES ('transactional'='true')",
         f"INSERT INTO {table} PARTITION (k = 1) VALUES (1)",
     )
-    lacking = ["no_partition_matches" in notes(real, f"SELECT count(*) FROM {table} WHERE k = {k}") for k in (1, 5)]
+    lacking = [
+        "no_partition_matches" in query_notes(real, f"SELECT count(*) FROM {table} WHERE k = {k}") for k in (1, 5)
+    ]
     assert lacking == [False, True]
 
 

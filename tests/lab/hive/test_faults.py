@@ -2,44 +2,10 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
-from typing import Any
-
-import pytest
-
-from bdops.components.hive.lab.recipe import RECIPE
-from bdops.lab.lab import Lab
-from bdops.lab.recipe import Fault
 from tests.conftest import Bdops
+from tests.support.hive.lab.fault_cases import test_a_fault_is_found_and_named
 
-
-def codes(explained: list[dict[str, Any]]) -> Iterator[str]:
-    for one in explained:
-        yield one["code"]
-        yield from codes(one["because"])
-
-
-def last_causes(explained: list[dict[str, Any]]) -> Iterator[str]:
-    """Among Hive's own checks."""
-    for one in explained:
-        yield from list(last_causes(one["because"])) or ([one["code"]] if one["code"].startswith("HIVE_") else [])
-
-
-@pytest.mark.parametrize("fault", RECIPE.faults, ids=lambda fault: fault.name)
-def test_a_fault_is_found_and_named(fault: Fault, optional_lab: Lab, optional_bdops: Bdops) -> None:
-    def why() -> list[dict[str, Any]]:
-        return optional_bdops("why", f"{optional_lab.name}/hive", "--timeout", "15s", "-o", "json").json["data"]["why"]
-
-    assert fault.shows[0] not in codes(why())
-    try:
-        fault.inject(optional_lab, None)
-        found = why()
-    finally:
-        fault.heal(optional_lab, None)
-    assert set(fault.shows) <= set(codes(found)), found
-    assert set(last_causes(found)) == {fault.shows[0]}, json.dumps(found)
-    assert "HOST_DISK_USE" not in codes(found), json.dumps(found)
+__all__ = ["test_a_fault_is_found_and_named"]
 
 
 def test_all_is_healed(optional_bdops: Bdops, eventually) -> None:

@@ -15,9 +15,9 @@ from bdops.components.hive.advisor.tables.problems import Problem
 from bdops.components.hive.lab import warehouse
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
-from tests.lab.hive.test_losses import FULL, GO, put
 from tests.support import job_control
+from tests.support.hive.lab.acid import FULL, GO, put
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 

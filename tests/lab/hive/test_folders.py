@@ -13,18 +13,12 @@ from bdops.components.hive.advisor.tables.statements import copy
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import warehouse
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
+from tests.support.hive.lab.notes import noted
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 
 pytestmark = pytest.mark.thorough
-
-
-def noted(bdops: Bdops, pattern: str, unlisted: tuple[str, ...] = ()) -> str:
-    done = bdops("hive", "tables", pattern, "--problems", "--files", "-o", "json")
-    told = json.loads(done.stdout)["data"]
-    assert tuple(told["not_listed"]) == unlisted
-    return " ".join(told["notes"])
 
 
 def test_the_lab_has_nothing_odd_in_its_folders(optional_bdops: Bdops) -> None:

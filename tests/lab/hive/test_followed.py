@@ -11,27 +11,21 @@ import pytest
 
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.prove import restrict_to
-from bdops.components.hive.advisor.tables import catalog, statements
+from bdops.components.hive.advisor.tables import statements
 from bdops.components.hive.lab import warehouse
 from bdops.components.hive.lab.servers import WAREHOUSE_URI
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner, real
+from tests.support.hive.lab.acid import fetched
+from tests.support.hive.lab.session import Owner, owner, real
+from tests.support.hive.lab.table_cases import made, test_a_shared_folder_is_seen_in_any_partition
 from tests.support.hive.recorded import printed
 
-__all__ = ["owner", "real"]
+__all__ = ["owner", "real", "test_a_shared_folder_is_seen_in_any_partition"]
 
 pytestmark = pytest.mark.thorough
 
 ODD = f"{WAREHOUSE_URI}/external/shop.db/odd"
 PURGE = "TBLPROPERTIES ('external.table.purge'='true')"
-
-
-def made(owner: Owner, definition: str, *folders: str) -> None:
-    """The text table `odd`, with a row in each of these folders."""
-    owner.run(f"CREATE EXTERNAL TABLE {owner.own('odd')} {definition}")
-    for number, name in enumerate(folders):
-        (folder := warehouse.folder(owner.lab, "odd") / name).mkdir(parents=True, exist_ok=True)
-        (folder / "rows").write_text(f"{number}\n")
 
 
 def told(bdops: Bdops) -> dict[str, Any]:
@@ -40,11 +34,6 @@ def told(bdops: Bdops) -> dict[str, Any]:
 
 def ids(owner: Owner, table: str = "odd") -> list[int]:
     return sorted((row[0] for row in owner.measured(f"SELECT id FROM {table}").rows), key=str)
-
-
-def fetched(owner: Owner, table: str) -> list[tuple[Any, ...]]:
-    """The rows as HiveServer2 reads them without a job."""
-    return sorted(owner.server.execute(f"SELECT * FROM {table}").rows, key=str)
 
 
 def test_a_number_in_two_spellings_is_copied_and_not_dropped(optional_bdops: Bdops, owner: Owner) -> None:
@@ -258,19 +247,6 @@ def test_no_copy_where_hives_readers_disagree(
     owner.run(*(f"ALTER TABLE odd {change}" for change in changes), *copy)
     assert fetched(owner, "odd_new") != fetched(owner, "odd")
     assert not statements.copy(real.table("shop.odd", ("m=1", "m=2") if "PARTITIONED" in definition else ()))
-
-
-@pytest.mark.parametrize("folder", ["odd/m=2", "odd/m=2/in", "odd_beside", "apart"])
-def test_a_shared_folder_is_seen_in_any_partition(owner: Owner, real: Hive, folder: str) -> None:
-    made(owner, "(id int) PARTITIONED BY (m int)")
-    table = real.table("shop.odd", ())
-    inner = f"{table.database_location}/{folder}"
-    owner.run(
-        f"ALTER TABLE odd ADD PARTITION (m=1) PARTITION (m=2) LOCATION '{inner.removesuffix('/in')}'"
-        f" PARTITION (m=3) LOCATION '{inner}' PARTITION (m=20)"
-    )
-    table = catalog.with_parts(real.metastore, table, compared=2)
-    assert (table.sharing, table.partly_compared) == (("m=2", "m=3"), True)
 
 
 def test_not_in_loses_rows_without_the_optimizer(optional_bdops: Bdops, owner: Owner) -> None:

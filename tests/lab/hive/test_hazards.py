@@ -11,8 +11,8 @@ from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.hazards import ANTI_JOIN
 from bdops.components.hive.advisor.sql import Statement
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.lab.hive.test_everyday_sql import notes
+from tests.support.hive.lab.notes import query_notes
+from tests.support.hive.lab.session import Owner, advised, owner, real
 
 __all__ = ["owner", "real"]
 
@@ -43,7 +43,7 @@ def test_a_constant_changes_the_rows(real: Hive, owner: Owner, text: str, forms:
     assert set(owner.measured(broken).rows) != rows
     (held,) = (tip.problem for tip in advised(real, sound, None).tips if "does not rewrite" in tip.problem.remedy)
     assert not held.statements
-    assert [remedy in notes(real, one) for one in (broken, sound)] == [True, False]
+    assert [remedy in query_notes(real, one) for one in (broken, sound)] == [True, False]
     if remedy.startswith("SET"):
         owner.run(remedy)
     else:
@@ -54,7 +54,7 @@ def test_a_constant_changes_the_rows(real: Hive, owner: Owner, text: str, forms:
 def test_a_key_that_is_fixed_on_both_sides_is_safe(real: Hive, owner: Owner) -> None:
     text = GONE.format(f"{NEWEST[1]} AND id % 2 = 0") + f" AND a.{NEWEST[1]}"
     assert owner.measured(text).rows == ((5000,),)
-    assert "without a match" not in notes(real, text)
+    assert "without a match" not in query_notes(real, text)
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_an_anti_join_that_loses_rows_is_named(real: Hive, owner: Owner, rest: s
     text = f"SELECT count(t.id) FROM tiny t {rest}"
     rows = owner.measured(text).rows
     owner.run(f"SET {ANTI_JOIN}=false")
-    assert (rows != owner.measured(text).rows, ANTI_JOIN in notes(real, text)) == (is_wrong, is_wrong)
+    assert (rows != owner.measured(text).rows, ANTI_JOIN in query_notes(real, text)) == (is_wrong, is_wrong)
 
 
 def test_a_proof_on_one_partition_would_hide_the_fault(real: Hive) -> None:
@@ -108,7 +108,7 @@ def test_a_frame_with_other_rows_is_named(
     text = f"SELECT n, sum(n) OVER (PARTITION BY k ORDER BY {frame}) FROM daily"
     sums = [row[1] for row in sorted(owner.measured(text).rows)]
     # The note on the speed of a RANGE says nothing of its rows.
-    is_named = bool(re.search(r"RANGE (?:starts|ends|ignores|over)", notes(real, text)))
+    is_named = bool(re.search(r"RANGE (?:starts|ends|ignores|over)", query_notes(real, text)))
     assert (sums != by_the_standard) == is_named == is_wrong
 
 
@@ -171,7 +171,7 @@ def test_each_way_to_ask_for_null_after_a_left_join_is_doubted(real: Hive, owner
     assert not owner.measured(text).rows
     owner.run(f"SET {ANTI_JOIN}=false")
     assert sorted(owner.measured(text).rows) == [(1,), (3,)]
-    assert "a match in which u.user_id is NULL" in notes(real, text)
+    assert "a match in which u.user_id is NULL" in query_notes(real, text)
 
 
 @pytest.mark.parametrize(
@@ -183,7 +183,7 @@ def test_each_way_to_ask_for_null_after_a_left_join_is_doubted(real: Hive, owner
 )
 def test_a_subquery_that_needs_the_optimizer_is_named(real: Hive, owner: Owner, text: str, words: str) -> None:
     rows = set(owner.measured(text).rows)
-    assert words not in notes(real, text)
+    assert words not in query_notes(real, text)
     owner.run("SET hive.cbo.enable=false")
     assert set(owner.measured(text).rows) != rows
     off = Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"})
@@ -193,7 +193,7 @@ def test_a_subquery_that_needs_the_optimizer_is_named(real: Hive, owner: Owner, 
 def test_a_second_distinct_count_changes_the_first(real: Hive, owner: Owner) -> None:
     alone, beside = (f"SELECT count(DISTINCT id, user_id){more} FROM tiny" for more in ("", ", count(DISTINCT id)"))
     assert [owner.measured(text).rows[0][0] for text in (alone, beside)] == [500, 1000]
-    assert ["second_count_distinct" in notes(real, text) for text in (alone, beside)] == [False, True]
+    assert ["second_count_distinct" in query_notes(real, text) for text in (alone, beside)] == [False, True]
 
 
 @pytest.mark.parametrize("stored", ["ORC", "PARQUET"])
@@ -204,7 +204,7 @@ def test_a_distribute_by_lets_the_indexes_lose_rows(real: Hive, owner: Owner, st
     plain = f"SELECT id FROM {table} WHERE {condition}"
     spread = f"{plain} DISTRIBUTE BY id"
     assert [len(owner.measured(text).rows) for text in (plain, spread)] == [1, 0]
-    assert ["indexes can lose rows" in notes(real, text) for text in (plain, spread)] == [False, True]
+    assert ["indexes can lose rows" in query_notes(real, text) for text in (plain, spread)] == [False, True]
     assert advised(real, spread).has_other_rows
     owner.run("SET hive.optimize.index.filter=false")
     assert len(owner.server.execute(spread).rows) == 1

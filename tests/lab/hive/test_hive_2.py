@@ -14,17 +14,15 @@ from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import warehouse
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_acts import (
+from tests.support.hive.lab.bucket_cases import test_altered_buckets_are_noted
+from tests.support.hive.lab.job_cases import (
     PATIENT,
     server,
     test_a_metastore_is_not_restarted_under_a_long_ddl,
     test_a_snapshot_is_proved_and_a_damaged_one_is_not,
     test_no_statement_fails_in_a_rolling_restart,
 )
-from tests.lab.hive.test_advice import Owner, advised, owner, problems, real
-from tests.lab.hive.test_buckets import test_altered_buckets_are_noted
-from tests.lab.hive.test_followed import test_a_shared_folder_is_seen_in_any_partition
-from tests.lab.hive.test_hive_3 import (
+from tests.support.hive.lab.old_version_cases import (
     BY_HAND,
     lab_of,
     numbers,
@@ -39,7 +37,12 @@ from tests.lab.hive.test_hive_3 import (
     test_counters_and_settings_are_read_and_raise_no_alarm,
     test_the_count_of_a_copy_sees_the_files_of_others,
 )
-from tests.lab.hive.test_queues import test_one_statement_that_compiles_holds_up_all, test_statements_wait_for_a_thread
+from tests.support.hive.lab.queue_cases import (
+    test_one_statement_that_compiles_holds_up_all,
+    test_statements_wait_for_a_thread,
+)
+from tests.support.hive.lab.session import Owner, advised, owner, problems, real
+from tests.support.hive.lab.table_cases import test_a_shared_folder_is_seen_in_any_partition
 from tests.support.hive.queries import BAD, GOOD
 
 __all__ = [

@@ -23,7 +23,7 @@ from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_queues import later
+from tests.support.hive.lab.queue_cases import later
 from tests.support.hive.states import result
 
 pytestmark = pytest.mark.thorough

@@ -17,31 +17,15 @@ from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import SERVER
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner, problem_of, real
-from tests.lab.hive.test_followed import fetched
+from tests.support.hive.lab.acid import FULL, GO, TEXT, fetched, filled, put
+from tests.support.hive.lab.session import Owner, owner, problem_of, real
+from tests.support.hive.lab.table_cases import test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction
 from tests.support.hive.queries import BAD
 from tests.support.plan_files import UNCHECKED, saved
 
-__all__ = ["owner", "real"]
+__all__ = ["owner", "real", "test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction"]
 
 pytestmark = pytest.mark.thorough
-
-GO = ("--yes", "--timeout", "30s")
-
-
-def put(owner: Owner, name: str, kind: str, path: str, *, base: bool = False, loads: int = 2) -> Path:
-    """A file of 1,000 rows that is copied into the partition d=1 of a new table. Each load has as many."""
-    (file,) = warehouse.folder(owner.lab, "tiny").glob("0*")
-    properties = f"'transactional'='true', 'transactional_properties'='{kind}', 'no_auto_compaction'='true'"
-    owner.run(
-        f"CREATE TABLE {owner.own(name)} ({warehouse.COLUMNS}) PARTITIONED BY (d string) STORED AS ORC"
-        f" TBLPROPERTIES ({properties})",
-        *[f"LOAD DATA LOCAL INPATH '{file}' {'OVERWRITE' * base} INTO TABLE {name} PARTITION (d='1')"] * loads,
-        f"ALTER TABLE {name} ADD PARTITION (d='2') PARTITION (d='a}}b')",
-    )
-    stray = servers.warehouse(owner.lab) / "managed" / "shop.db" / name / "d=1" / path
-    stray.parent.mkdir(exist_ok=True)
-    return shutil.copyfile(file, stray)
 
 
 @pytest.mark.parametrize(
@@ -88,20 +72,6 @@ def test_a_folder_that_cannot_be_listed_is_not_called_clean(optional_bdops: Bdop
     done = optional_bdops(*argv)
     assert (done.returncode, "HIVE_FOLDER_UNKNOWN" in done.stderr) == (5, True), done.stderr
     assert optional_bdops(*argv, "--accept-risk", "HIVE_FOLDER_UNKNOWN").returncode == 0
-
-
-FULL = "STORED AS ORC TBLPROPERTIES ('transactional'='true', 'no_auto_compaction'='true')"
-TEXT = "STORED AS TEXTFILE TBLPROPERTIES ('transactional'='true', 'transactional_properties'='insert_only')"
-
-
-def filled(owner: Owner, key: str, value: str, stored: str = FULL) -> tuple[str, ...]:
-    """The command that compacts the one partition of a new table, which has two rows."""
-    owner.run(
-        f"CREATE TABLE {owner.own('keyed')} (id int) PARTITIONED BY (p {key}) {stored}",
-        *[f"INSERT INTO keyed VALUES (1, {value})"] * 2,
-    )
-    ((partition,),) = owner.server.execute("SHOW PARTITIONS keyed").rows
-    return ("hive", "compact", "shop.keyed", "--partition", partition, *GO)
 
 
 @pytest.mark.parametrize(
@@ -217,14 +187,6 @@ def test_deltas_behind_an_open_write_are_not_called_compacted(
         was_open = not writing.done()
     optional_bdops("jobs", "abort")
     assert (was_open, done.returncode, words in done.stderr) == (True, code, True), done.stderr
-
-
-def test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction(optional_bdops: Bdops, owner: Owner) -> None:
-    owner.run(f"CREATE TABLE {owner.own('pair')} (id int) {FULL}", "INSERT INTO pair VALUES (1), (2)")
-    owner.run("DELETE FROM pair WHERE id = 1")
-    done = optional_bdops("hive", "compact", "shop.pair", "--minor", *GO, timeout_s=300)
-    optional_bdops("jobs", "abort")
-    assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.parametrize(("is_held", "code", "words"), [(True, 7, "merged none of"), (False, 0, "nothing to merge")])

@@ -10,7 +10,7 @@ from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.script import statements
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.lab.warehouse import ROWS
-from tests.lab.hive.test_advice import Owner, compared, owner, real
+from tests.support.hive.lab.session import Owner, compared, owner, real
 from tests.support.hive.recorded import printed
 
 __all__ = ["owner", "real"]

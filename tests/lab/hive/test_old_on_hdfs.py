@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bdops.lab.lab import Lab
-from tests.lab.hive.test_on_hdfs import (
+from tests.support.hive.lab.hdfs_cases import (
     far,
     test_a_folder_that_hive_may_not_read_is_not_empty,
     test_a_namenode_on_standby_is_no_deleted_folder,

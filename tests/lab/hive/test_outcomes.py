@@ -13,8 +13,8 @@ from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.lab import servers
 from bdops.components.hive.settings import SERVER
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
-from tests.lab.hive.test_losses import FULL, GO, put
+from tests.support.hive.lab.acid import FULL, GO, put
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 

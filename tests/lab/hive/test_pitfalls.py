@@ -10,7 +10,7 @@ from bdops.components.hive.advisor import decimals, lineage, reading
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.advisor.tables.facts import Table
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 

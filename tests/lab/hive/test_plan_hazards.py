@@ -13,10 +13,9 @@ import pytest
 from bdops.components.hive.advisor.examine import CACHE, Hive
 from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
 from bdops.components.hive.advisor.tables.statements import VECTORIZED
-from tests.lab.hive.test_advice import real
 from tests.support.hive import recorded
-from tests.support.hive.recorded import Recorded
-from tests.unit.components.hive.advisor.test_plan_hazards import (
+from tests.support.hive.lab.session import real
+from tests.support.hive.plan_hazards import (
     BROADCASTS,
     FILE,
     QUERIES,
@@ -26,6 +25,7 @@ from tests.unit.components.hive.advisor.test_plan_hazards import (
     test_an_insert_has_tasks_where_its_select_has_none,
     test_the_values_of_an_update_or_a_merge_are_looked_at,
 )
+from tests.support.hive.recorded import Recorded
 
 __all__ = [
     "real",

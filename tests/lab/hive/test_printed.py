@@ -13,8 +13,8 @@ from bdops.components.hive.advisor.tables.problems import with_reason
 from bdops.components.hive.advisor.tables.statements import copy
 from bdops.components.hive.client.server import StatementFailed
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.lab.hive.test_definitions import notes
+from tests.support.hive.lab.notes import table_notes
+from tests.support.hive.lab.session import Owner, advised, owner, real
 
 __all__ = ["owner", "real"]
 
@@ -235,7 +235,7 @@ def test_no_alter_is_printed_for_a_partition_without_a_name(
         "MSCK REPAIR TABLE printed",
         "ALTER TABLE printed ADD COLUMNS (s string)",
     )
-    (note,) = (note for note in notes(optional_bdops, "printed") if "other columns" in note)
+    (note,) = (note for note in table_notes(optional_bdops, "printed") if "other columns" in note)
     assert ("ADD COLUMNS" in note, "new external table" in note) == (False, True)
 
 
@@ -248,10 +248,10 @@ def test_a_partition_gets_the_format_of_its_files_again(
         "INSERT INTO printed PARTITION (k='a') VALUES (1, 'x')",
         f"ALTER TABLE printed PARTITION (k='a') SET FILEFORMAT {wrong}",
     )
-    (note,) = (note for note in notes(optional_bdops, "printed") if "already: " in note)
+    (note,) = (note for note in table_notes(optional_bdops, "printed") if "already: " in note)
     owner.run(*note.partition("already: ")[2].split("; "))
     assert owner.server.execute("SELECT * FROM printed").rows == ((1, "x", "a"),)
-    assert notes(optional_bdops, "printed") == []
+    assert table_notes(optional_bdops, "printed") == []
 
 
 def test_a_copy_does_not_lie_in_another_table(real: Hive, owner: Owner) -> None:

@@ -11,8 +11,8 @@ from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS, RESERVED
 from bdops.components.hive.client.server import StatementFailed
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.unit.components.hive.advisor.test_refusals import CASES, WRITES
+from tests.support.hive.lab.session import Owner, advised, owner, real
+from tests.support.hive.refusals import CASES, WRITES
 
 __all__ = ["owner", "real"]
 

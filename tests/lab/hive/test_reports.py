@@ -1,4 +1,4 @@
-"""Public reports on queries and tables, each rebuilt on a real Hive. They are listed with the other field tests."""
+"""Problems from public reports on queries and tables, each reproduced on a real Hive."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from bdops.components.hive.advisor.tables.facts import NULL_PARTITION
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from tests.conftest import Bdops
-from tests.field.test_hive_doris_saved_reports import FOLDER
-from tests.lab.hive.test_advice import Owner, advised, owner, real
+from tests.support.hive.lab.session import Owner, advised, owner, real
+from tests.support.hive.states import DATA
 
 __all__ = ["owner", "real"]
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.thorough
 
 
 @pytest.mark.parametrize(
-    "case", yaml.safe_load((FOLDER / "on-a-server.yaml").read_text()), ids=lambda case: case["name"]
+    "case", yaml.safe_load((DATA / "public-reports.yaml").read_text()), ids=lambda case: case["name"]
 )
 def test_the_answer_leads_to_the_cause(case: dict[str, Any], optional_bdops: Bdops, owner: Owner) -> None:
     owner.undo.callback(shutil.rmtree, servers.warehouse(owner.lab) / "external" / "field.db", ignore_errors=True)

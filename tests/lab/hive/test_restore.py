@@ -3,25 +3,24 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from bdops.components.hive.client import database
-from bdops.components.hive.client.server import Server
 from bdops.components.hive.lab import servers
-from bdops.components.hive.settings import METASTORE, SERVER
+from bdops.components.hive.settings import METASTORE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.hive.test_acts import PATIENT
-from tests.lab.hive.test_folders import noted
-from tests.lab.hive.test_losses import FULL, GO
+from tests.support.hive.lab.acid import FULL, GO
+from tests.support.hive.lab.database import URL, ids, start_anew
+from tests.support.hive.lab.job_cases import PATIENT
+from tests.support.hive.lab.notes import noted
 
 pytestmark = pytest.mark.thorough
 
-URL = "javax.jdo.option.ConnectionURL"
 UNUSED = "nobody is connected"
 SWAP = ("DROP TABLE back.report", "ALTER TABLE back.draft RENAME TO back.report")
 NEW = f"CREATE TABLE back.fresh (id int) {FULL}"
@@ -31,23 +30,6 @@ NO_CHORES = {
     "metastore.compactor.cleaner.on": "false",
     "metastore.housekeeping.threads.on": "false",
 }
-
-
-def ids(lab: Lab, *statements: str) -> list[int]:
-    """The first column of the last answer."""
-    with Server(servers.instance(lab, SERVER, "node3"), timeout_s=300) as server:
-        return sorted(row[0] for row in [server.execute(statement) for statement in statements][-1].rows)
-
-
-def start_anew(lab: Lab, changed: Mapping[str, str]) -> None:
-    for role in (SERVER, METASTORE):
-        for host in servers.HOSTS[role]:
-            lab.stop(role, host)
-            servers.write_site(lab, role, host, changed)
-    for role in (METASTORE, SERVER):
-        for host in servers.HOSTS[role]:
-            lab.start(role, host)
-        servers.await_serving(lab, role, servers.HOSTS[role])
 
 
 def test_what_was_written_since_the_dump_is_found(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor.examine import Hive
-from tests.lab.hive.test_advice import real
+from tests.support.hive.lab.session import real
 from tests.support.hive.recorded import printed
 
 __all__ = ["real"]

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.model import CheckResult, Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.client import database
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.collect.collector import read_database, read_state
+from bdops.components.hive.collect.collector import read_database
 from bdops.components.hive.collect.site_files import USER
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.lab import servers
@@ -23,12 +23,11 @@ from bdops.lab import security
 from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
-from tests.lab.hive.test_acts import PATIENT
-from tests.lab.hive.test_advice import Owner, owner
-from tests.lab.hive.test_folders import noted
-from tests.lab.hive.test_losses import FULL
-from tests.lab.hive.test_restore import URL, ids, start_anew
-from tests.support.hive.states import result
+from tests.support.hive.lab.acid import FULL
+from tests.support.hive.lab.database import URL, checked, ids, start_anew
+from tests.support.hive.lab.job_cases import PATIENT
+from tests.support.hive.lab.notes import noted
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 
@@ -48,10 +47,6 @@ FAULTS = {
     "queries can miss rows": (TXNS_AT.format(1), TXNS_AT.format('(SELECT max("TXN_ID") FROM "TXNS")')),
     "has 2 rows": ('INSERT INTO "NEXT_LOCK_ID" VALUES (0)', 'DELETE FROM "NEXT_LOCK_ID" WHERE "NL_NEXT" = 0'),
 }
-
-
-def checked(lab: Lab, code: str) -> CheckResult:
-    return result(read_state(lab.deployment("hive"), timeout_s=60), code)
 
 
 @pytest.mark.parametrize("said", FAULTS)

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.hive.lab import warehouse
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 

@@ -18,9 +18,9 @@ from bdops.components.hive.lab import servers
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
 from bdops.lab.lab import Lab
-from tests.lab.hive.test_advice import Owner, owner
-from tests.lab.hive.test_losses import FULL
-from tests.lab.hive.test_silent_faults import checked
+from tests.support.hive.lab.acid import FULL
+from tests.support.hive.lab.database import checked
+from tests.support.hive.lab.session import Owner, owner
 
 __all__ = ["owner"]
 

@@ -12,11 +12,11 @@ from bdops.components.hive.advisor import examine, old_plan, reading, text_plan
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.plan import Plan
 from bdops.components.hive.advisor.sql import Statement
-from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.support.hive import recorded
+from tests.support.hive.lab.session import Owner, advised, owner, real
 from tests.support.hive.queries import BAD, GOOD, MORE_BAD
 from tests.support.hive.recorded import Recorded, printed
-from tests.unit.components.hive.advisor.test_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
+from tests.support.hive.text_plans import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
 
 __all__ = ["owner", "real"]
 

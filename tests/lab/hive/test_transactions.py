@@ -24,13 +24,13 @@ from bdops.components.hive.state import HiveState
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, StillRunning
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, owner
-from tests.lab.hive.test_followed import fetched
-from tests.lab.hive.test_losses import FULL, GO, TEXT, filled, put
+from tests.support.hive.lab.acid import FULL, GO, TEXT, fetched, filled, put
+from tests.support.hive.lab.session import Owner, owner
+from tests.support.hive.lab.table_cases import test_a_delta_that_the_metastore_does_not_know_is_seen
 from tests.support.job_control import newest_plan
 from tests.support.plan_files import saved
 
-__all__ = ["owner"]
+__all__ = ["owner", "test_a_delta_that_the_metastore_does_not_know_is_seen"]
 
 pytestmark = pytest.mark.thorough
 
@@ -71,19 +71,6 @@ def test_two_folders_for_one_write_are_not_compacted(
         shutil.copytree(first, first.with_name(first.name.rpartition("_")[0] + ending))
     done = optional_bdops(*argv, "--dry-run")
     assert (done.returncode, "HIVE_DOUBLED_WRITES" in done.stderr) == (5, True), done.stderr
-
-
-def test_a_delta_that_the_metastore_does_not_know_is_seen(optional_bdops: Bdops, owner: Owner) -> None:
-    owner.run(f"CREATE TABLE {owner.own('ahead')} (id int) {FULL}", *["INSERT INTO ahead VALUES (1)"] * 2)
-    look, compact = ("hive", "tables", "shop.ahead", "--problems", "--files"), ("hive", "compact", "shop.ahead", *GO)
-    assert "unknown_write_ids" not in optional_bdops(*look, "-o", "json").stdout
-    assert optional_bdops(*compact, "--dry-run").returncode == 0
-    first = min(servers.warehouse(owner.lab).glob("*/shop.db/ahead/delta_*"))
-    shutil.copytree(first, first.with_name("delta_0000003_0000003_0000"))
-    assert len(owner.server.execute("SELECT id FROM ahead").rows) == 2
-    assert "write id in the metastore is 2" in optional_bdops(*look, "-o", "json").stdout
-    done = optional_bdops(*compact, "--dry-run")
-    assert (done.returncode, "HIVE_UNKNOWN_WRITES" in done.stderr) == (5, True), done.stderr
 
 
 def test_an_unknown_delta_is_seen_in_a_partition_with_its_own_location(optional_bdops: Bdops, owner: Owner) -> None:

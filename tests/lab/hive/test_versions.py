@@ -11,7 +11,7 @@ import pytest
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.lab import warehouse
 from tests.conftest import Bdops
-from tests.lab.hive.test_advice import Owner, advised, owner, problem_of, real
+from tests.support.hive.lab.session import Owner, advised, owner, problem_of, real
 
 __all__ = ["owner", "real"]
 

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.lab import warehouse
-from tests.lab.hive.test_advice import Owner, advised, owner, real
+from tests.support.hive.lab.session import Owner, advised, owner, real
 
 __all__ = ["owner", "real"]
 

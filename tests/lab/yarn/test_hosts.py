@@ -13,8 +13,8 @@ import pytest
 from bdops.components.yarn.lab import applications, servers
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.test_init import roles_found
 from tests.support import job_control
+from tests.support.discovery import roles_found
 from tests.support.yarn import lab as kit
 
 pytestmark = pytest.mark.lab("yarn", "hdfs")

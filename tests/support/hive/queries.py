@@ -63,3 +63,11 @@ NOT_REWRITTEN = (
     ),
 )
 """Hive could give other rows for `id = 7`. Only the plan or the rest of the statement shows that."""
+
+
+def nested(depth: int, step: str = "SELECT concat(x, x, x, x) AS x FROM ({}) t") -> str:
+    """https://issues.apache.org/jira/browse/HIVE-28264"""
+    text = "SELECT title AS x FROM books"
+    for _ in range(depth):
+        text = step.format(text)
+    return f"SELECT x FROM ({text}) t WHERE x = 'a'"

@@ -8,15 +8,7 @@ import pytest
 
 from bdops.components.hive.advisor import bloat, reading
 from bdops.components.hive.advisor.sql import Statement
-from tests.support.hive.queries import BAD, GOOD
-
-
-def nested(depth: int, step: str = "SELECT concat(x, x, x, x) AS x FROM ({}) t") -> str:
-    """https://issues.apache.org/jira/browse/HIVE-28264"""
-    text = "SELECT title AS x FROM books"
-    for _ in range(depth):
-        text = step.format(text)
-    return f"SELECT x FROM ({text}) t WHERE x = 'a'"
+from tests.support.hive.queries import BAD, GOOD, nested
 
 
 def chained(depth: int, step: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor import conversions
-from tests.unit.components.hive.advisor.test_lineage import explained
+from tests.support.hive.contexts import explained
 
 
 def calls(text: str) -> list[conversions.Call]:

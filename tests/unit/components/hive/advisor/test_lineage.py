@@ -11,30 +11,20 @@ from bdops.components.hive.advisor import (
     hidden_nulls,
     lineage,
     optimizer,
-    reading,
     results,
     rewrites,
     sql,
     writing,
 )
-from bdops.components.hive.advisor.context import Issue, QueryContext
+from bdops.components.hive.advisor.context import Issue
 from bdops.components.hive.advisor.plan import Plan, Scan
-from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.advisor.tables.facts import NULL_PARTITION, Part, Table
 from bdops.components.hive.advisor.tables.problems import Problem
+from tests.support.hive.contexts import explained
 
 FULL_JOINS = "SELECT 1 FROM t FULL JOIN v ON t.id = v.id FULL JOIN v w ON w.id = coalesce(t.id, v.id)"
 ORPHANS = "SELECT t.id FROM t LEFT JOIN (SELECT * FROM v WHERE x = 'a') b ON b.x = t.code WHERE b.id IS NULL {}"
 EXPLODED = "SELECT id, x FROM d.t LATERAL VIEW explode(array(1, 2)) e AS x"
-
-
-def explained(text: str, view: str = "SELECT id, code x FROM d.t") -> QueryContext:
-    (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
-    tables = {
-        "d.t": Table(database="d", name="t", format="orc", columns={"id": "bigint", "code": "string"}),
-        "d.v": Table(database="d", name="v", format="view", columns={"id": "bigint", "x": "string"}, view_text=view),
-    }
-    return QueryContext(query=query, plan=Plan(anti_joins="IS NULL" in text or "NOT EXISTS" in text), tables=tables)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.hive.advisor import hazards, optimizer
 from bdops.components.hive.advisor.context import INDEX_FILTER
 from bdops.components.hive.advisor.plan import Plan, without_cbo
-from tests.unit.components.hive.advisor.test_lineage import explained
+from tests.support.hive.contexts import explained
 
 
 @pytest.mark.parametrize(

@@ -6,14 +6,11 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-import yaml
 
 from bdops.components.hive.advisor import reading, refusals, script, sql, writing
 from bdops.components.hive.checks.verdicts import diagnose_error
-from tests.support.hive.states import DATA
-from tests.unit.components.hive.advisor.test_lineage import explained
-
-CASES = yaml.safe_load((DATA / "refusals.yaml").read_text(encoding="utf-8"))
+from tests.support.hive.contexts import explained
+from tests.support.hive.refusals import CASES, WRITES
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["says"] or "not told")
@@ -36,28 +33,6 @@ def test_the_statement_tells_the_cause(case: dict[str, Any]) -> None:
 )
 def test_a_place_in_another_text_tells_nothing(error: str) -> None:
     assert refusals.cause(error, "SELECT date, id FROM t") is None
-
-
-JOINED = "FROM t a JOIN t b ON a.id = b.id"
-WRITES = {
-    "INSERT OVERWRITE t SELECT * FROM t": "needs the word TABLE",
-    "INSERT OVERWRITE TABLE t SELECT * FROM t": None,
-    "INSERT OVERWRITE TABLE t INSERT OVERWRITE TABLE t SELECT * FROM t": "another INSERT",
-    "INSERT OVERWRITE LOCAL DIRECTORY '/tmp/a insert into b' SELECT * FROM t": None,
-    "INSERT OVERWRITE LOCAL DIRECTORY '/tmp/unused' SELECT * FROM t": None,
-    "INSERT INTO t WITH w AS (SELECT * FROM t) SELECT * FROM w": "before the INSERT",
-    "WITH w AS (SELECT * FROM t) INSERT INTO t SELECT * FROM w": None,
-    "INSERT INTO t PARTITION (ds = '1') SELECT * FROM t": "ds is no partition key",
-    "CREATE TABLE made STORED AS ORC SELECT id FROM t": "AS is missing",
-    "CREATE TABLE made STORED AS ORC AS -- all\n(SELECT id, id FROM t)": None,
-    f"CREATE TABLE made AS SELECT * {JOINED}": "are called id",
-    f"CREATE TABLE made AS SELECT a.id, b.id {JOINED}": "are called id",
-    f"CREATE TABLE IF NOT EXISTS t AS SELECT a.id, b.id {JOINED}": None,
-    "CREATE TABLE made AS SELECT a.id, b.id FROM (SELECT named_struct('id', 1) a, named_struct('id', 2) b) s": None,
-    f"CREATE TABLE made AS SELECT a.*, b.id AS other {JOINED}": None,
-    f"CREATE TABLE made AS SELECT * {JOINED.replace('JOIN', 'LEFT SEMI JOIN')}": None,
-}
-"""Statements on a table `t` without partitions, and why Hive refuses them."""
 
 
 @pytest.mark.parametrize(("text", "why"), WRITES.items())

@@ -12,7 +12,7 @@ from bdops.components.hive.advisor.batch import BatchResult
 from bdops.components.hive.advisor.plan import counters_in
 from bdops.components.hive.advisor.prove import ALL_DATA, Proof
 from bdops.components.hive.advisor.tables.facts import Part
-from tests.unit.components.hive.advisor.test_lineage import explained
+from tests.support.hive.contexts import explained
 
 PLAIN, PART = "SELECT id FROM t", "2 of 9 partitions of d.t"
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.advisor.tables.extended import on_disk_in
-from bdops.components.hive.advisor.tables.facts import Part, Table, part_of
+from bdops.components.hive.advisor.tables.facts import Part, part_of
 from bdops.components.hive.advisor.tables.notes import notes
 from bdops.components.hive.advisor.tables.problems import (
     MIB,
@@ -17,22 +17,7 @@ from bdops.components.hive.advisor.tables.problems import (
     no_column_statistics,
     problems,
 )
-
-
-def table(count: int = 1, *, format: str = "orc", transactional: bool = False, buckets: int = 1, **told: Any) -> Table:
-    numbers = {"files": 1, "size_bytes": 200 * MIB, "rows": 1000, "accurate": True, **told}
-    parts = tuple(Part(name=f"ds={n}", **numbers) for n in range(count))
-    return Table(
-        database="d",
-        name="t",
-        format=format,
-        transactional=transactional,
-        buckets=buckets,
-        keys={"ds": "string"},
-        partitions=tuple(part.name for part in parts),
-        parts=parts,
-    )
-
+from tests.support.hive.tables import table
 
 CASES = {
     "sound": (table(30), []),

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.hive.advisor.tables import lines, sample
 from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
-from tests.unit.components.hive.advisor.tables.test_problems import table
+from tests.support.hive.tables import table
 
 TEXT = replace(table(3, format="text"), serde=PLAIN_SERDE, delimiter=",")
 

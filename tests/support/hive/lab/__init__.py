@@ -1,0 +1,1 @@
+"""Fixtures, helpers and shared cases for the tests against a real Hive."""
