@@ -109,6 +109,5 @@ class DiskBalancerClient:
 
 @contextmanager
 def open_disk_balancer(datanode: Instance) -> Iterator[DiskBalancerClient]:
-
     with connections.rpc(datanode, datanode.settings.ipc_port, timeout_s=CALL_S) as connection:
         yield DiskBalancerClient(connection)

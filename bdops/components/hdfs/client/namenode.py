@@ -189,7 +189,6 @@ class NameNode:
             raise
 
     def datanode_reports(self, kind: ReportType = "all") -> tuple[DataNodeReport, ...]:
-
         request = pb.GetDatanodeStorageReportRequestProto(type=pb.DatanodeReportTypeProto.Value(kind.upper()))
         response = self.connection.call(
             CLIENT, "getDatanodeStorageReport", request, pb.GetDatanodeStorageReportResponseProto

@@ -74,7 +74,6 @@ class DataNodeServer:
         self.connection.call(CLIENT_DATANODE, "shutdownDatanode", request, pb.ShutdownDatanodeResponseProto)
 
     def trigger_block_report(self, *, incremental: bool = False) -> None:
-
         request = pb.TriggerBlockReportRequestProto(incremental=incremental)
         self.connection.call(CLIENT_DATANODE, "triggerBlockReport", request, pb.TriggerBlockReportResponseProto)
 

@@ -245,7 +245,6 @@ def read_quota(namenode: NameNode, path: str) -> QuotaUse:
 
 
 def quota_use(path: str, use: pb.QuotaUsageProto) -> QuotaUse:
-
     return QuotaUse(
         path=path,
         names=use.fileAndDirectoryCount,

@@ -277,7 +277,6 @@ def journal_id(settings: Settings) -> str:
 
 
 def expected_instances(deployment: Deployment) -> tuple[ExpectedInstance, ...]:
-
     return tuple(
         ExpectedInstance(
             name=i.name,

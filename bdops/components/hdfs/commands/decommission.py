@@ -25,7 +25,6 @@ DataNodesArgument = Annotated[
 
 
 def register(app: App) -> None:
-
     @app.command(task=Task.MOVE)
     def decommission(
         ctx: typer.Context,

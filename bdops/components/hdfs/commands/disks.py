@@ -40,7 +40,6 @@ def _validate_paths(texts: list[str] | None) -> list[str] | None:
 
 
 def register(app: App) -> None:
-
     @app.command(task=Task.MOVE)
     def disks(
         ctx: typer.Context,

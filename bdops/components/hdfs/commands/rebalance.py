@@ -59,7 +59,6 @@ Threshold = Annotated[
 
 
 def register(app: App) -> None:
-
     @app.command()
     def rebalance(
         ctx: typer.Context,

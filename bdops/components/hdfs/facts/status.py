@@ -347,7 +347,7 @@ class HdfsView:
         """
         if not self.state.journal_streams:
             return frozenset()
-        others = frozenset(self.names_by_role("journalnode")) - self.streams.keys()
+        others = frozenset(self.names_by_role("journalnode")).difference(self.streams)
         if not self.unknown_streams:
             return others
         written = min(s.written_txid for s in self.unknown_streams)

@@ -48,7 +48,6 @@ ENV = {"HADOOP_USER_NAME": config.USER}
 
 
 def node(lab: Lab, host: str) -> config.Node:
-
     lab_host = lab.host(host)
     return config.Node(
         name=lab_host.name,
@@ -342,7 +341,6 @@ def failed_volumes(lab: Lab) -> dict[str, int]:
 
 
 def inventory(lab: Lab) -> Mapping[str, Any]:
-
     return {
         "restart": {"interval_s": 0.4},
         "nameservice": config.NAMESERVICE,

@@ -31,6 +31,7 @@ from bdops.components.hdfs.operations.decommission.maintenance import add_hosts_
 from bdops.components.hdfs.operations.disks import balance, reconfigure
 from bdops.components.hdfs.operations.job_marker import open_notes
 from bdops.components.hdfs.operations.rebalance import balancer, bandwidth
+from bdops.components.hdfs.operations.rebalance.balancer import Balancer
 from bdops.components.hdfs.operations.usage import empty_trash
 from bdops.components.hdfs.operations.usage import rules as trash_rules
 from bdops.components.hdfs.settings import HdfsRules, Settings
@@ -398,16 +399,13 @@ class HdfsDriver(BaseDriver):
             else replication.read_replication_change(self._deployment, len(stay), copies)
         )
 
-    def balancer(self) -> balancer.Balancer:
-
-        return balancer.Balancer(self._pool, self._deployment, self._datanodes)
+    def balancer(self) -> Balancer:
+        return Balancer(self._pool, self._deployment, self._datanodes)
 
     def disk_balancer(self) -> balance.DiskBalancer:
-
         return balance.DiskBalancer(self._instances, self._datanodes)
 
     def volume_changer(self) -> reconfigure.VolumeChanger:
-
         read_full = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
         return reconfigure.VolumeChanger(self._pool, self._deployment, self._datanodes, read_full)
 

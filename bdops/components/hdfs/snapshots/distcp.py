@@ -188,7 +188,6 @@ def _next_copy_conditions(target: Side | None, new: Snapshot) -> tuple[Condition
 
 
 def report(copy_plan: CopyPlan) -> Report:
-
     words = {True: "yes", False: "no", None: "not known"}
     rows = [
         {"condition": c.text, "holds": words[c.holds], "detail": None if c.holds else c.detail or None}

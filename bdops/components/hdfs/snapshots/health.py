@@ -18,7 +18,6 @@ from bdops.snapshots.status import SnapshotStatus, read_directory_status
 
 
 def snapshot_policy(settings: Settings) -> SnapshotsWanted:
-
     return SnapshotsWanted(
         directories=settings.snapshot_dirs,
         max_age_h=settings.snapshot_max_age_h,

@@ -295,7 +295,6 @@ def _block_row(b: BlockState) -> dict[str, Any]:
 
 
 def block_status(block: BlockState) -> str:
-
     if block.corrupt:
         return "corrupt"
     if block.being_written:

@@ -193,7 +193,6 @@ class Decommissioner:
 
     @classmethod
     def of(cls, deployment: Deployment, pool: SshPool, whole: Callable[[], HdfsState]) -> Decommissioner:
-
         services = (deployment, *deployment.beside)
         return cls(
             files=HostsFiles(pool, [i for d in services for i in d.instances if "namenode" in i.roles]),
@@ -218,7 +217,6 @@ class Decommissioner:
         return (*reasons, *(self.streams.obstacles() if request.streams else ()))
 
     def act(self, name: str) -> Action:
-
         return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._remove_from_service))
 
     def _remove_from_service(self, step: Step, context: ActionContext) -> None:

@@ -127,7 +127,6 @@ class VolumeChanger:
         return tuple(reasons)
 
     def act(self) -> Action:
-
         return Action(self._change, abandon=self._abandon)
 
     def _change(self, step: Step, context: ActionContext) -> None:

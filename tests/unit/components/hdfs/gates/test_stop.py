@@ -48,7 +48,6 @@ def test_an_empty_state_allows_no_stop() -> None:
 
 
 def test_300000_degraded_blocks_on_300_datanodes() -> None:
-
     expected = [
         ExpectedInstance(name="prod/hdfs/nn/namenode", role="namenode", host="nn", address="10.0.0.1", port=8020),
         *(

@@ -49,7 +49,6 @@ def driver_for(*instances: Instance) -> HdfsDriver:
 
 
 def test_a_block_survey_is_outdated_once_the_count_changes(monkeypatch: pytest.MonkeyPatch) -> None:
-
     walks = []
     monkeypatch.setattr(
         driver, "read_survey", lambda *_, **__: walks.append(1) or BlockSurvey(scanned_files=1, complete=True)
