@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -15,40 +14,16 @@ from bdops.components.flink.settings import JOBMANAGER
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support import job_control
-from tests.support.cli import Ran, ran
+from tests.support.cli import ran
+from tests.support.flink.job_commands import START, UPGRADE, error_of, ok, savepoints, with_job
 from tests.support.flink.tally import counting
 
-UPGRADE = ("flink", "job", "upgrade", flink.JOB, "--yes")
-START = ("flink", "job", "start", flink.JOB, "--yes")
 EVENTS = 21
 """In the journal of an upgrade."""
 
 
-@pytest.fixture
-def flink_lab(optional_lab: Lab, optional_bdops: Bdops) -> Iterator[Lab]:
-    """With one job that counts, whatever the test before has done."""
-    flink.start(optional_lab, optional_lab.say)
-    yield optional_lab
-    job_control.abort_open(optional_lab, optional_bdops)
-
-
-def ok(done: Ran) -> Ran:
-    assert done.returncode == 0, done.stderr
-    return done
-
-
-def error_of(bdops: Bdops, *argv: str) -> dict[str, Any]:
-    done = bdops(*argv, "-o", "json")
-    assert done.returncode != 0
-    return done.json["errors"][0]
-
-
 def newest_job(lab: Lab) -> str:
     return job_control.job_folders(lab)[0].name
-
-
-def savepoints(lab: Lab) -> set[str]:
-    return {folder.name for folder in flink.shared(lab, "savepoints").iterdir()}
 
 
 def listed(bdops: Bdops) -> list[dict[str, Any]]:
@@ -57,14 +32,6 @@ def listed(bdops: Bdops) -> list[dict[str, Any]]:
 
 def jars(lab: Lab) -> list[str]:
     return [file["name"] for host in flink.HOSTS[JOBMANAGER] for file in flink.ask(lab, "/jars", host)["files"]]
-
-
-def with_job(lab: Lab, folder: Path, **settings: Any) -> tuple[str, str]:
-    """The option for an inventory that says something else of the job."""
-    inventory = yaml.safe_load(lab.inventory.read_text())
-    inventory["clusters"][lab.name]["components"]["flink"]["jobs"][flink.JOB] |= settings
-    (folder / "inventory.yaml").write_text(yaml.safe_dump(inventory))
-    return "-i", str(folder / "inventory.yaml")
 
 
 def test_an_upgrade_goes_on_with_the_state(flink_lab: Lab, optional_bdops: Bdops) -> None:

@@ -8,11 +8,9 @@ from bdops.components.flink.lab import servers as flink
 from bdops.components.flink.settings import JOBMANAGER
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.flink.test_jobs import START, UPGRADE, error_of, flink_lab, ok, savepoints, with_job
 from tests.support import job_control
+from tests.support.flink.job_commands import START, UPGRADE, error_of, ok, savepoints, with_job
 from tests.support.flink.tally import counting
-
-__all__ = ["flink_lab"]
 
 STOP = ("flink", "job", "stop", flink.JOB, "--yes")
 CANARY = "canary-7Hq2x9"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +12,8 @@ from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
 from bdops.components.flink.component import COMPONENT
-from bdops.components.flink.state import FlinkState, Job
+from bdops.components.flink.state import Checkpoint, FlinkState, Job
+from bdops.snapshots.record import SnapshotRecord
 
 HERE = Path(__file__).parents[2] / "unit/components/flink"
 ANSWERS = json.loads((HERE / "answers-2.3.json").read_text())
@@ -51,3 +53,16 @@ def results(state: FlinkState) -> tuple[CheckResult, ...]:
 def wrong(state: FlinkState) -> dict[str, str]:
     """The severity of each check that is not ok, by its code without FLINK_."""
     return {r.code.removeprefix("FLINK_"): r.severity.value for r in results(state) if r.severity is not Severity.OK}
+
+
+def record(name: str, hours: int = 0, **state: Any) -> SnapshotRecord:
+    values = {"job": "orders", "path": f"hdfs:///sp/{name}", **state}
+    at = HEALTHY.taken_at - timedelta(hours=hours)
+    return SnapshotRecord(id=name, destination="/list", what=("orders",), taken_at=at, status="complete", state=values)
+
+
+def ended(**changes: Any) -> Job:
+    return job(**{"id": "run", "state": "CANCELED", "completed": None, **changes})
+
+
+KEPT, NOT_KEPT = Checkpoint(id=9, age_s=1, path="hdfs:///chk-9"), Checkpoint(id=9, age_s=1)

@@ -267,21 +267,27 @@ def _add_metrics(state: DorisState, pages: Collected, find: parse.Finder) -> Dor
     return replace(state, figures=tuple(metrics) or None, unread={**state.unread, **unread})
 
 
+def _resolver(hosts: set[str], until: float) -> Callable[[str], set[str]]:
+    """Resolve these hosts, and return a function that gives a host's normalized name and addresses."""
+    tasks = {host: partial(addresses_of, host) for host in hosts if not is_ip(host)}
+    timeout_s = max(0.0, min(DNS_TIMEOUT_S, until - time.monotonic()))
+    resolved = read_all(tasks, timeout_s=timeout_s, at_once=MAX_PARALLEL).values
+
+    def places(host: str) -> set[str]:
+        bare = (name.strip("[]") for name in (host, *resolved.get(host, ())))
+        return {str(ip_address(name)) if is_ip(name) else name.lower().rstrip(".") for name in bare}
+
+    return places
+
+
 def _instance_finder(instances: Sequence[Instance], role: str, addresses: Sequence[str], until: float) -> parse.Finder:
     """Return a function that maps a listed address to its instance: by host, and by port if a host has several."""
     key = PORTS[role][0]
     candidates = [i for i in instances if role in i.roles]
     hosts = {i.name: i.settings.known_as or i.host.address for i in candidates}
     neighbours = Counter(address.rpartition(":")[0].strip("[]") for address in addresses)
-    # Where both sides use the same names, DNS need not answer.
-    names = {name for name in {*hosts.values()} ^ {*neighbours} if not is_ip(name)}
-    timeout_s = max(0.0, min(DNS_TIMEOUT_S, until - time.monotonic()))
-    leads_to = read_all({n: partial(addresses_of, n) for n in names}, timeout_s=timeout_s, at_once=MAX_PARALLEL).values
-
-    def places(host: str) -> set[str]:
-        bare = (name.strip("[]") for name in (host, *leads_to.get(host, ())))
-        return {str(ip_address(name)) if is_ip(name) else name.lower().rstrip(".") for name in bare}
-
+    # Names that both sides use need no DNS lookup.
+    places = _resolver({*hosts.values()} ^ {*neighbours}, until)
     at: dict[str, list[Instance]] = {}
     for instance in candidates:
         for place in places(hosts[instance.name]):

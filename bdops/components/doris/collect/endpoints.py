@@ -12,19 +12,18 @@ from bdops.components.doris.collect.servers import CONFIG_STATEMENTS, check_heal
 from bdops.components.doris.settings import Settings
 from bdops.core.model import Instance
 from bdops.errors import Unreachable
-from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+from bdops.plugin.endpoints import Endpoint, Endpoints, Signature, http_signature
 
 QUERY_PORT, FE_HTTP, BE_HTTP = (
     "a MySQL protocol port",
     "the HTTP port of a Doris FE",
     "the HTTP port of a Doris BE",
 )
-_HEALTH = b"GET /api/health HTTP/1.0\r\nHost: bdops\r\n\r\n"
 SIGNATURES = (
     # The server speaks first: a packet with the number 0, protocol 10, and its version.
     Signature(system=QUERY_PORT, ask=b"", answer=rb"^.\x00\x00\x00\x0a\d+\.\d+"),
-    Signature(system=FE_HTTP, ask=_HEALTH, answer=rb"online_backend_num"),
-    Signature(system=BE_HTTP, ask=_HEALTH, answer=rb'\{"status": ?"OK", ?"msg"'),
+    http_signature(FE_HTTP, "/api/health", rb"online_backend_num"),
+    http_signature(BE_HTTP, "/api/health", rb'\{"status": ?"OK", ?"msg"'),
 )
 
 

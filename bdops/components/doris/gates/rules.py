@@ -321,15 +321,21 @@ def _budgets(replicas: int, holders: list[Backend], unavailable: set[int], loads
     down = [be.name for be in holders if be.id in unavailable]
     have = plural(replicas, "replica") + (f", and down already: {format_list(down, 3)}" if down else "")
     up = [be for be in holders if be.id not in unavailable]
-    rules = [("DORIS_LAST_REPLICA", 1, "queries would fail", "disable_query", [be for be in up if be.queries_off])]
-    if replicas > 1:
-        most = max(majority(replicas), min(loads_need, replicas))
-        need = f"loads need {most}" + " (`min_load_replica_num`)" * (most > majority(replicas))
-        rules.append(("DORIS_WRITE_MAJORITY", most, need, "disable_load", [be for be in up if be.loads_off]))
-    for rule, needed, harm, switch, off in rules:
+
+    def budget(rule: str, needed: int, harm: str, switch: str, off: list[Backend]) -> Budget:
         spare = replicas - needed - len(down) - len(off)
-        # A BE that is only unreachable or disabled may still serve. Without a spare, its stop counts like any other.
-        members = [be for be in holders if be.alive] if spare < 0 else [be for be in up if be not in off]
         switched = f", and {switch} on {format_list((be.name for be in off), 3)}" if off else ""
-        names = frozenset(be.instance for be in members if be.instance)
-        yield Budget(rule, names, spare, f"{have}{switched}: {harm}", acceptable=True)
+        members = _counted_instances(holders, [be for be in up if be not in off], spare)
+        return Budget(rule, members, spare, f"{have}{switched}: {harm}", acceptable=True)
+
+    yield budget("DORIS_LAST_REPLICA", 1, "queries would fail", "disable_query", [be for be in up if be.queries_off])
+    if replicas > 1:
+        needed = max(majority(replicas), min(loads_need, replicas))
+        harm = f"loads need {needed}" + (" (`min_load_replica_num`)" if needed > majority(replicas) else "")
+        yield budget("DORIS_WRITE_MAJORITY", needed, harm, "disable_load", [be for be in up if be.loads_off])
+
+
+def _counted_instances(holders: list[Backend], serving: list[Backend], spare: int) -> frozenset[str]:
+    """A BE that is only unreachable or disabled may still serve. Without a spare, its stop counts like any other."""
+    backends = [be for be in holders if be.alive] if spare < 0 else serving
+    return frozenset(be.instance for be in backends if be.instance)

@@ -51,6 +51,7 @@ CAUSATION = Causation(
             ExternalDependency(("ZK_QUORUM",), sign="Failure to finalize"),
         ),
     },
+    defers_to={"flink.ha.unknown": "FLINK_JOBMANAGER"},
     unseen={
         "flink": "Not checked in Flink: source lag (`bdops kafka lag`), sink output, most watermarks and late records, "
         "and jobs that Flink rejected or forgot. `bdops flink log FILE` explains a client's error or an older log."

@@ -9,16 +9,10 @@ from bdops.components.flink.client.rest import Rejected, Rest
 from bdops.components.flink.settings import JOBMANAGER, RESOURCEMANAGER, Settings
 from bdops.components.flink.state import NO_LEADER
 from bdops.core.model import Instance
-from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+from bdops.plugin.endpoints import Endpoint, Endpoints, http_signature
 
 REST_PORT = "Flink's REST port"
-SIGNS = (
-    Signature(
-        system=REST_PORT,
-        ask=b"GET /config HTTP/1.0\r\nHost: bdops\r\n\r\n",
-        answer=rb'"flink-version"|due to an ongoing leader election',
-    ),
-)
+SIGNS = (http_signature(REST_PORT, "/config", rb'"flink-version"|due to an ongoing leader election'),)
 
 
 def ports(instance: Instance) -> Sequence[Endpoint]:

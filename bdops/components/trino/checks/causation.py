@@ -39,6 +39,7 @@ CAUSATION = Causation(
             ExternalDependency(_METASTORE, sign=SLOW_METASTORE),
         ),
     ),
+    defers_to={"trino.unknown.no_coordinator": "TRINO_COORDINATOR", "trino.unknown.no_workers": "TRINO_WORKERS"},
     unseen={
         "trino": "Not checked in Trino: single queries (`bdops trino failures`, `bdops why QUERY`), client logins, "
         "proxies, disks and the network. If all queries are slow, see `bdops docs TRINO_QUERY_RUNAWAY`."

@@ -8,10 +8,10 @@ from bdops.components.trino.client import SOURCE, Trino
 from bdops.components.trino.collect import parse
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown
-from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+from bdops.plugin.endpoints import Endpoint, Endpoints, http_signature
 
 SYSTEM = "Trino's HTTP port"
-SIGNS = (Signature(system=SYSTEM, ask=b"GET /v1/info HTTP/1.0\r\nHost: bdops\r\n\r\n", answer=rb'"nodeVersion"\s*:'),)
+SIGNS = (http_signature(SYSTEM, "/v1/info", rb'"nodeVersion"\s*:'),)
 
 
 def ports(instance: Instance) -> Sequence[Endpoint]:

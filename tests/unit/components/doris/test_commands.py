@@ -91,4 +91,4 @@ def test_host_maintain_refuses_beside_doris_and_host_restart_says_that_it_is_lef
     assert (refused.returncode, "bdops doris can-stop" in refused.stderr) == (5, True), refused.stderr
     for argv in (("maintain", *asked, "--accept-risk", "HOST_SHARED", "--", "true"), ("restart", *asked)):
         done = bdops("host", *argv, home=tmp_path)
-        assert (done.returncode, "does not stop, start or verify it" in done.stderr) == (0, True), done.stderr
+        assert (done.returncode, "is not stopped, started or verified" in done.stderr) == (0, True), done.stderr

@@ -120,11 +120,11 @@ PRINTED = "2027-01-09 02:09:19,003 ERROR (MASTER fe_e8f6(1)|1) [Throwable$Wrappe
         ),
         (
             "2027-01-09 02:09:16,217 ERROR (main|1) [Util.report():128] SLF4J: Actual binding",
-            "no message",
+            "No log rule matches",
             "this error",
         ),
-        ('<Logger name="audit" level="ERROR" additivity="false">', "no message", "has this error"),
-        ("W0101 10:00:00.0 1 heartbeat_server.cpp:1] invalid cluster id: 42. ignore.", "the BE belongs", "an FE has"),
+        ('<Logger name="audit" level="ERROR" additivity="false">', "No log rule matches", "has this error"),
+        ("W0101 10:00:00.0 1 heartbeat_server.cpp:1] invalid cluster id: 42. ignore.", "BE belongs", "FE has made"),
         (
             (
                 "Failed to find enough backend, please check the replication num. Backends details: "

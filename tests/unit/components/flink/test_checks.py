@@ -101,12 +101,12 @@ def critical(code: str, object: str) -> CheckResult:
     return CheckResult(code=code, severity=Severity.CRITICAL, subject=subject, summary="", objects=found)
 
 
-def test_no_checkpoints_for_want_of_slots_for_want_of_taskmanagers() -> None:
+def test_old_checkpoints_lead_to_missing_slots_and_lost_taskmanagers() -> None:
     state = cluster(job(tasks_running=0, tasks_waiting=4, completed=OLD), without=(BUSY, IDLE, OTHER_IDLE))
     assert chain(state, "FLINK_CHECKPOINT_AGE") == ["FLINK_CHECKPOINT_AGE", "FLINK_SLOTS", "FLINK_TASKMANAGERS"]
 
 
-def test_a_job_s_own_error_is_not_blamed_on_a_lost_taskmanager() -> None:
+def test_an_application_error_is_not_blamed_on_a_lost_taskmanager() -> None:
     assert chain(cluster(job(failures=(OOPS,)), without=(IDLE,)), "orders") == ["FLINK_JOB_RESTARTING"]
 
 
@@ -117,7 +117,7 @@ def test_a_job_restarts_for_the_partition_that_its_error_names() -> None:
     assert chain(state, "orders", critical("KAFKA_OFFLINE_PARTITIONS", "clicks-3")) == ["FLINK_JOB_RESTARTING"]
 
 
-def test_nobody_leads_because_of_zookeeper() -> None:
+def test_a_missing_leader_leads_to_zookeeper() -> None:
     waiting = tuple(JobManager(name=name, error=NO_LEADER) for name in (LEADER, STANDBY))
     state = cluster(jobmanagers=waiting, jobs=None, unread={"jobs": NO_LEADER})
     assert chain(state, "prod/flink", critical("ZK_QUORUM", "the quorum")) == ["FLINK_JOBMANAGER", "ZK_QUORUM"]

@@ -66,11 +66,11 @@ CASES = [
 
 
 @pytest.mark.parametrize(("state", "going", "rules"), CASES)
-def test_the_gate_names_these_rules(state: FlinkState, going: list[str], rules: list[str]) -> None:
+def test_the_safety_check_reports_these_rules(state: FlinkState, going: list[str], rules: list[str]) -> None:
     assert [reason.rule.removeprefix("FLINK_") for reason in evaluate(gate_facts(state), going).reasons] == rules
 
 
-def test_nobody_waits_for_a_job_that_was_not_steady_before() -> None:
+def test_a_restart_does_not_wait_for_a_job_that_was_already_unhealthy() -> None:
     state = cluster(job(state="RESTARTING"))
     assert evaluate(gate_facts(state, restart.baseline(state)["wounded"]), [IDLE]).reasons == ()
 

@@ -21,8 +21,7 @@ from bdops.core.step_arguments import from_json
 from bdops.errors import ConfigError
 from bdops.jobs.losses import unrequested
 from bdops.snapshots.record import SnapshotRecord
-from tests.support.flink.builders import BUSY, HEALTHY, IDLE, LEADER, ORDERS, STANDBY, cluster, job
-from tests.unit.components.flink.test_savepoints import KEPT, ended, record
+from tests.support.flink.builders import BUSY, HEALTHY, IDLE, KEPT, LEADER, ORDERS, STANDBY, cluster, ended, job, record
 
 ARGS = ("--password", "canary-7Hq2")
 STOPPED = record("stop", final=True, job_id="run", parallelism=6)

@@ -142,7 +142,7 @@ def test_the_jobs_are_read_past_a_standby_that_is_cut_off(behind_a_cut_off_stand
     assert wrong(state)["JOBMANAGER"] == "warning"
 
 
-def test_such_a_standby_is_named_in_any_order_and_beside_slow_jobs(
+def test_a_cut_off_standby_is_reported_in_any_order_and_with_slow_jobs(
     behind_a_cut_off_standby: Deployment, pages: Pages
 ) -> None:
     pages["hangs"] = ("/applications/overview", "/exceptions")
@@ -160,7 +160,7 @@ def test_a_jobmanager_that_misses_one_reading_is_not_cut_off(
     assert not any(jobmanager.cut_off for jobmanager in state.jobmanagers or ())
 
 
-def test_the_jobmanager_that_tells_the_jobs_is_not_cut_off(
+def test_the_jobmanager_that_reports_the_jobs_is_not_cut_off(
     behind_a_cut_off_standby: Deployment, standby: Pages
 ) -> None:
     standby["hangs"] = ()
@@ -169,7 +169,7 @@ def test_the_jobmanager_that_tells_the_jobs_is_not_cut_off(
     assert not any(jobmanager.cut_off for jobmanager in state.jobmanagers or ())
 
 
-def test_an_act_passes_over_such_a_standby(behind_a_cut_off_standby: Deployment) -> None:
+def test_an_action_skips_a_cut_off_standby(behind_a_cut_off_standby: Deployment) -> None:
     assert FlinkCluster(behind_a_cut_off_standby).jobs()
 
 
@@ -177,7 +177,7 @@ def application(number: int, name: str, **more: Any) -> dict[str, Any]:
     return {"id": f"application_1_000{number}", "name": name, "state": "RUNNING", **more}
 
 
-def test_on_yarn_a_jobmanager_is_read_through_the_proxy_where_its_port_is_shut(pages: Pages, tmp_path: Path) -> None:
+def test_on_yarn_an_unreachable_jobmanager_is_read_through_the_proxy(pages: Pages, tmp_path: Path) -> None:
     proxy = f"http://node1:{pages['port']}/proxy/application_1_0001/"
     apps = [
         application(1, "counting", amRPCAddress="127.0.0.1:1", trackingUrl=proxy),
@@ -195,7 +195,7 @@ def test_on_yarn_a_jobmanager_is_read_through_the_proxy_where_its_port_is_shut(p
     assert "refused" in (state.jobmanagers[0].port_shut or "")
 
 
-def test_on_yarn_a_job_is_not_missing_while_an_application_cannot_be_asked(pages: Pages, tmp_path: Path) -> None:
+def test_on_yarn_a_job_is_not_missing_while_an_application_is_unreadable(pages: Pages, tmp_path: Path) -> None:
     pages["/ws/v1/cluster/apps"] = {"apps": {"app": [application(1, "counting", amRPCAddress="127.0.0.1:1")]}}
     assert set(wrong(read(tmp_path, "resourcemanager", pages["port"])).values()) == {"unknown"}
     pages["/ws/v1/cluster/apps"] = {"apps": None}
@@ -215,7 +215,7 @@ def test_on_yarn_an_application_that_has_not_submitted_its_job_is_not_empty(page
         cluster.jobs()
 
 
-def test_a_job_without_a_slot_is_running_and_not_whole() -> None:
+def test_a_job_without_a_slot_reports_running_but_runs_no_tasks() -> None:
     job = parse.job(ANSWERS["overview without slots"]["jobs"][0], 0)
     assert (job.state, job.all_tasks_running, job.tasks_waiting) == ("RUNNING", False, 4)
 
@@ -234,7 +234,7 @@ def test_older_keys_of_the_configuration_are_known() -> None:
     assert (found.savepoint_dir, found.restarts, found.heartbeat_s) == ("hdfs:///sp", False, 5)
 
 
-def test_the_leader_s_address_is_found_in_its_znode() -> None:
+def test_the_leader_address_is_found_in_its_znode() -> None:
     znode = b"\xac\xed\x00\x05w:\x008pekko.tcp://flink@127.164.1.1:6123/user/rpc/dispatcher_4sr\x00\x0ejava.util.UUID"
     assert address_in(znode) == "127.164.1.1:6123"
     assert address_in(b"") is None
@@ -246,7 +246,7 @@ def test_taskmanagers_are_known_by_name_or_address() -> None:
     assert [one.instance for one in found] == ["one", "two", None]
 
 
-def test_a_server_that_ends_again_and_again_is_explained_by_its_last_run() -> None:
+def test_a_crash_loop_is_explained_by_the_last_run() -> None:
     start = "03:47:{} INFO Starting StandaloneSessionClusterEntrypoint (Version: 2.3.0, Scala: 2.12)"
     thrown = "Caused by: java.lang.IllegalStateException: Application ID is missing in the recovered job result."
     lines = [line for second in (11, 22, 33) for line in (start.format(second), thrown)]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import zipfile
 from dataclasses import replace
-from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -32,21 +31,21 @@ from bdops.core.plan import GATE, Step
 from bdops.core.step_arguments import as_json, from_json
 from bdops.errors import ConfigError, Refused
 from bdops.snapshots.record import SnapshotRecord
-from tests.support.flink.builders import ANSWERS, HEALTHY, IDLE, ORDERS, OTHER_IDLE, cluster, job
-
-
-def record(name: str, hours: int = 0, **state: Any) -> SnapshotRecord:
-    told = {"job": "orders", "path": f"hdfs:///sp/{name}", **state}
-    at = HEALTHY.taken_at - timedelta(hours=hours)
-    return SnapshotRecord(id=name, destination="/list", what=("orders",), taken_at=at, status="complete", state=told)
-
-
-def ended(**changes: Any) -> Job:
-    return job(**{"id": "run", "state": "CANCELED", "completed": None, **changes})
-
+from tests.support.flink.builders import (
+    ANSWERS,
+    HEALTHY,
+    IDLE,
+    KEPT,
+    NOT_KEPT,
+    ORDERS,
+    OTHER_IDLE,
+    cluster,
+    ended,
+    job,
+    record,
+)
 
 STOPPED, USED = record("stop", final=True), record("stop", final=True, started_as="run")
-KEPT, NOT_KEPT = Checkpoint(id=9, age_s=1, path="hdfs:///chk-9"), Checkpoint(id=9, age_s=1)
 
 
 @pytest.mark.parametrize(
@@ -80,7 +79,7 @@ def test_the_newest_state_is_taken_or_none(records: list[SnapshotRecord], runs: 
     assert found.path == path
 
 
-def test_a_stopped_job_tells_its_savepoint_when_the_request_is_forgotten() -> None:
+def test_a_stopped_job_reports_its_savepoint_when_the_request_is_forgotten() -> None:
     def final(answer: str) -> str | None:
         return final_path(parse.checkpoints(ANSWERS["checkpoints config"], ANSWERS[answer], 0))
 
@@ -94,7 +93,7 @@ def test_completed_is_not_success() -> None:
     assert failure_of(ANSWERS["stop done"]) is failure_of(ANSWERS["disposed"]) is None
 
 
-def test_what_a_job_needs_stays() -> None:
+def test_savepoints_that_a_job_needs_are_kept() -> None:
     old, new = record("old", 9), record("new")
     from_old = job(restored=Checkpoint(age_s=1, path="hdfs://ns1/sp/old/_metadata"))
     assert [bool(why_needed(one, [old, new], [ORDERS])) for one in (old, new)] == [False, False]
@@ -115,14 +114,14 @@ def test_what_a_job_needs_stays() -> None:
         (cluster(jobs=None), None, ["FLINK_UNKNOWN"]),
     ],
 )
-def test_the_gate_of_a_start(state: FlinkState, older: str | None, rules: list[str]) -> None:
+def test_the_safety_check_of_a_start(state: FlinkState, older: str | None, rules: list[str]) -> None:
     launch = Launch(job="orders", job_id="ours", jar="/orders.jar", sha256="", parallelism=2)
     args = as_json(Starting(launch=launch, destination="/list", older=older))
     step = Step(id="1", component="flink", name="start orders", acts=(GATE, START), args=args)
     assert [reason.rule for reason in obstacles(state, step)] == rules
 
 
-def test_a_job_that_has_not_told_what_it_restores_may_need_any_savepoint() -> None:
+def test_a_starting_job_may_need_any_savepoint() -> None:
     old, new = record("old", 9), record("new")
     assert why_needed(old, [old, new], [job(state="INITIALIZING", completed=None, restored=None)])
 
@@ -138,7 +137,7 @@ def test_a_job_that_has_not_told_what_it_restores_may_need_any_savepoint() -> No
         (cluster(shared_dirs=("/data",)), "file:///data/sp", []),
     ],
 )
-def test_the_gate_of_a_stop(state: FlinkState, folder: str, rules: list[str]) -> None:
+def test_the_safety_check_of_a_stop(state: FlinkState, folder: str, rules: list[str]) -> None:
     saving = Saving(id="s", destination="/list", by="me", job=ORDERS.name, job_id=ORDERS.id, folder=folder, request="")
     step = Step(id="1", component="flink", name="stop orders", acts=(GATE, STOP), args=as_json(saving))
     assert [reason.rule for reason in obstacles(state, step)] == rules
@@ -155,7 +154,7 @@ def test_a_run_since_the_plan_shows_and_the_start_itself_does_not() -> None:
     assert runs([stop, record("next", job_id="ours")]) == ("old", "ours")
 
 
-def test_a_folder_that_two_records_name_goes_with_the_last() -> None:
+def test_a_directory_of_two_records_is_deleted_with_the_last() -> None:
     first, second = record("first"), record("second", path="hdfs:///sp/first")
     assert own_path(first, [first, second]) is None
     assert own_path(second, [second, record("other")]) == "hdfs:///sp/first"
@@ -173,7 +172,7 @@ def test_a_job_that_is_ending_does_not_count_as_started() -> None:
 
 
 @pytest.mark.parametrize("drill_args", [None, ("--to", "orders")])
-def test_no_drill_writes_where_the_real_job_does(drill_args: tuple[str, ...] | None) -> None:
+def test_a_restore_test_needs_its_own_arguments(drill_args: tuple[str, ...] | None) -> None:
     declared = JobSettings(jar="orders.jar", args=("--to", "orders"), drill_args=drill_args)
     vault: Any = SimpleNamespace(cluster=SimpleNamespace(settings=Settings(jobs={"orders": declared})))
     with pytest.raises(ConfigError, match="next to the real job"):
@@ -202,7 +201,7 @@ def start_of(folder: Path, records: list[SnapshotRecord], runs: list[Job], sourc
 
 
 @pytest.mark.parametrize(("records", "runs", "folder"), [([], AT_ONCE, "hdfs://"), (FORGOTTEN, [], "hdfs:///sp")])
-def test_of_two_jobs_that_ran_at_once_under_one_name_the_id_is_asked_for(
+def test_concurrent_runs_of_one_name_require_an_id(
     tmp_path: Path, records: list[SnapshotRecord], runs: list[Job], folder: str
 ) -> None:
     with pytest.raises(Refused, match="2 jobs") as refused:

@@ -69,7 +69,7 @@ def test_a_job_needs_one_clear_session(state: FlinkState, pattern: str | None, f
         (on_yarn(ONE, SILENT), ["FLINK_UNKNOWN"]),
     ],
 )
-def test_the_gate_of_a_start_looks_at_all_applications(state: FlinkState, found: list[str]) -> None:
+def test_the_safety_check_of_a_start_covers_all_applications(state: FlinkState, found: list[str]) -> None:
     assert rules(state, START, Starting(launch=replace(LAUNCH, application=ONE.name), destination="/list")) == found
 
 
@@ -82,7 +82,7 @@ def test_another_application_holds_up_an_upgrade_before_the_stop_and_no_plain_st
     assert rules(on_yarn(ONE, WAITING), STOP, replace(saving, application=TWO.name)) == ["FLINK_UNKNOWN"]
 
 
-def test_application_mode_is_refused_with_flink_s_own_commands() -> None:
+def test_application_mode_is_refused_with_the_equivalent_flink_commands() -> None:
     assert sessions.not_in_a_session(TWO.name, "abc", "hdfs:///sp", LAUNCH).hint == (
         "`flink stop -t yarn-application -Dyarn.application.id=application_1_0002 -p hdfs:///sp abc`, then with the "
         "path that it prints `flink run -t yarn-application -Dyarn.application.name=two -s SAVEPOINT -p 2 "

@@ -46,7 +46,7 @@ def test_the_states_of_real_servers() -> None:
 
 
 @pytest.mark.parametrize("condition", ["down", "just killed", "silent", "just told", "unlisted"])
-def test_a_worker_that_takes_no_work_is_named_by_either_word(condition: str) -> None:
+def test_an_inactive_worker_is_reported_by_itself_or_by_the_coordinator(condition: str) -> None:
     found = results(state_of(*NINE, condition))["WORKERS"]
     assert [(f.object, f.severity.value) for f in found.objects] == [("node10", "warning")]
 
@@ -56,7 +56,7 @@ def test_it_is_critical_below_four_fifths() -> None:
     assert wrong(state_of(*NINE[:7], "down", "down", "down"))["WORKERS"] == "critical"
 
 
-def test_workers_behind_a_firewall_are_judged_by_the_coordinator() -> None:
+def test_workers_behind_a_firewall_are_evaluated_through_the_coordinator() -> None:
     state = state_of("firewalled", "firewalled", memory=Memory(max_bytes=20 * GIB, reserved_bytes=GIB, blocked=0))
     assert wrong(state) == {}
     assert wrong(replace(state, memory=replace(state.memory, blocked=1))) == {"MEMORY": "critical"}

@@ -29,7 +29,7 @@ def test_queries_and_failures_without_our_own() -> None:
     assert parse.ended(LISTED, NOW, 10).total == 0
 
 
-def test_what_a_version_does_not_tell_is_not_zero() -> None:
+def test_a_field_that_a_version_lacks_is_not_zero() -> None:
     assert parse.query({"queryId": "q", "state": "RUNNING"}).memory_bytes is None
     assert parse.status_fields({})["memory"] is None
     old = {"memoryInfo": {"pools": {"general": {"maxBytes": 9, "reservedBytes": 3}}}}
@@ -56,7 +56,7 @@ def test_a_probe_that_never_reached_the_catalog_does_not_blame_it(result: Result
     assert parse.probed(Catalog(name="shop"), result).probe == probe
 
 
-def test_since_when_a_worker_drains() -> None:
+def test_the_start_of_a_drain_is_read_from_the_log() -> None:
     told = "2026-12-26T04:20:00.000+0100\tINFO\thttp-worker-58\tio.trino.server.NodeStateManager\tShutdown requested"
     waits = "2026-12-26T03:21:00.000Z\tINFO\tshutdown-handler-0\tNodeStateManager\tWaiting for 1 active tasks to finish"
     assert [parse.draining_s(log, NOW) for log in ([told, waits], [waits], ["nothing"])] == [120, 60, None]

@@ -35,20 +35,20 @@ def waves(state: TrinoState, verb: str = "restart") -> list[list[int]]:
     return [[int(step.name.rpartition("node")[2]) for step in wave] for wave in planned]
 
 
-def test_one_of_few_may_go_and_never_the_last() -> None:
+def test_one_of_few_workers_may_stop_but_never_the_last() -> None:
     assert against(state_of(*THREE), 1) == {}
     assert against(state_of(*THREE), 1, 2) == {"WORKERS_STAY": "refuse"}
     assert against(state_of("active"), 1)["WORKERS_STAY"] == "refuse"
 
 
 @pytest.mark.parametrize("condition", ["down", "just told", "draining", "old"])
-def test_a_worker_that_takes_no_work_may_go_and_no_other_beside_it(condition: str) -> None:
+def test_an_inactive_worker_may_stop_but_no_other_with_it(condition: str) -> None:
     state = state_of("active", "active", condition, used_gib=8.9)
     assert against(state, 3) == {}
     assert against(state, 1)["WORKERS_STAY"] == "refuse"
 
 
-def test_the_others_need_room_for_its_load() -> None:
+def test_the_other_workers_need_memory_for_its_load() -> None:
     assert against(state_of(*THREE, used_gib=5), 1) == {}
     assert against(state_of(*THREE, used_gib=7), 1) == {"MEMORY_ROOM": "wait"}
 
@@ -56,11 +56,11 @@ def test_the_others_need_room_for_its_load() -> None:
 @pytest.mark.parametrize(
     ("condition", "verdict"), [("silent", "refuse"), ("firewalled", "refuse"), ("just killed", "wait")]
 )
-def test_a_worker_that_gets_work_and_cannot_be_told_is_not_stopped(condition: str, verdict: str) -> None:
+def test_an_active_worker_that_cannot_be_drained_is_not_stopped(condition: str, verdict: str) -> None:
     assert against(state_of("active", "active", condition), 3)["NO_DRAIN"] == verdict
 
 
-def test_no_worker_goes_while_the_list_of_nodes_is_not_known() -> None:
+def test_no_worker_stops_while_the_node_list_is_unknown() -> None:
     assert against(state_of(*THREE, nodes=None), 1) == {"UNREAD": "unknown"}
 
 
