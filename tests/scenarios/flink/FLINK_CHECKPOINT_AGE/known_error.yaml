@@ -11,4 +11,4 @@ checks:
   FLINK_CHECKPOINT_AGE:
     severity: critical
     objects: [orders]
-    causes: [flink.asynchronous_task_checkpoint_failed]
+    causes: [flink.async_checkpoint_failed]

@@ -12,4 +12,4 @@ checks:
   FLINK_JOB_RESTARTING:
     severity: critical
     objects: [orders]
-    causes: [flink.out_memory_error_direct_buffer]
+    causes: [flink.direct_memory_full]

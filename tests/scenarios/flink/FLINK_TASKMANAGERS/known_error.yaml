@@ -12,4 +12,4 @@ checks:
   FLINK_TASKMANAGERS:
     severity: warning
     objects: [node4/taskmanager]
-    causes: [flink.could_not_resolve_resource_manager_address]
+    causes: [flink.jobmanager_unreachable]

@@ -7,4 +7,4 @@ checks:
   TRINO_CATALOG:
     severity: critical
     objects: [shop]
-    causes: [trino.password_authentication_failed]
+    causes: [trino.source_login_failed]
