@@ -14,7 +14,8 @@ from bdops.diagnosis.causes import Causation, CauseGraph, Problem, Tier, host_of
 CheckKey = tuple[str, str]
 """A subject and a check code."""
 
-_QUERY_FAILED = {"check.query_failed", "check.no_leader", "check.absent_from_file"}
+_CLUSTER_TIERS = (Tier.QUORUM, Tier.LEADER)
+_UNRELATED_TO_QUORUM = ("backup.", "check.crashed")
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +75,8 @@ def group_incidents(
     """Return the incidents of these results, the worst first. Every result that is not OK is in at least one."""
     by_key = {(result.subject, result.code): result for result in results}
     incidents = [
-        _incident(root, members, by_key, causation) for (root, _), members in _group_by_root(graph, by_key).items()
+        _incident(root, members, by_key, causation)
+        for (root, _), members in _group_by_root(graph, by_key, causation).items()
     ]
     incidents.sort(key=_importance)
     unexplained: dict[Hashable, list[Part]] = defaultdict(list)
@@ -100,20 +102,24 @@ def _importance(incident: Incident) -> tuple[int, int, int]:
 
 
 def _group_by_root(
-    graph: CauseGraph, results: Mapping[CheckKey, CheckResult]
+    graph: CauseGraph, results: Mapping[CheckKey, CheckResult], causation: Causation
 ) -> dict[tuple[CheckKey, str], dict[CheckKey, list[Problem]]]:
     """Group the problems by the check of their root cause, and then by their own check."""
     groups: dict[tuple[CheckKey, str], dict[CheckKey, list[Problem]]] = defaultdict(lambda: defaultdict(list))
     roots: dict[Hashable, tuple[CheckKey, str]] = {}
+    # A quorum or a leader is one fact about the whole cluster. It goes with the first of its findings that has a cause.
+    cluster_wide = [problem for problem in graph.problems if causation.tier_of.get(problem.code) in _CLUSTER_TIERS]
+    anchors = {(problem.subject, problem.code): problem for problem in reversed(cluster_wide) if graph.of(problem)}
     for problem in graph.problems:
-        if results[problem.subject, problem.code].severity is Severity.OK:
+        key = (problem.subject, problem.code)
+        if results[key].severity is Severity.OK:
             continue
         # Thousands of partitions can blame the same brokers. One of them is enough to find the root.
-        kind = (problem.subject, problem.code, problem.severity, problem.cause, problem.blames or problem.object)
+        kind = (key, problem.severity, problem.cause, problem.blames or problem.object)
         if kind not in roots:
-            root = graph.root_of(problem)
+            root = graph.root_of(anchors.get(key, problem))
             roots[kind] = ((root.subject, root.code), _system_of(root))
-        groups[roots[kind]][problem.subject, problem.code].append(problem)
+        groups[roots[kind]][key].append(problem)
     return groups
 
 
@@ -159,7 +165,8 @@ def _effect_order(part: Part) -> tuple[bool, int, int, int]:
 
 
 def _part(result: CheckResult, problems: Sequence[Problem], causation: Causation) -> Part:
-    problems = sorted(problems, key=lambda problem: -problem.severity.rank)
+    restates = causation.repeats.get(result.code, "")
+    problems = sorted(problems, key=lambda problem: (-problem.severity.rank, problem.cause == restates))
     findings = tuple(problem.finding for problem in problems if problem.finding)
     is_whole = len(findings) == sum(f.severity in (Severity.WARNING, Severity.CRITICAL) for f in result.objects)
     advice_by_cause = {problem.cause: problem.advice for problem in problems}
@@ -196,7 +203,8 @@ def _explains(incident: Incident, down: set[str], unknown: Part, outages: Mappin
     local = [part for part in incident.parts if part.result.subject == subject and part.severity is Severity.CRITICAL]
     if subject in outages:
         return any(part.result.code in outages[subject].codes for part in local)
-    return unknown.result.cause in _QUERY_FAILED and any(part.tier in (Tier.QUORUM, Tier.LEADER) for part in local)
+    is_related = not (unknown.result.cause or "").startswith(_UNRELATED_TO_QUORUM)
+    return is_related and any(part.tier in _CLUSTER_TIERS for part in local)
 
 
 def _is_down(names: Iterable[str], down: set[str]) -> bool:

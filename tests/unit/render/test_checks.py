@@ -95,6 +95,15 @@ def test_a_result_joins_the_block_of_the_check_that_it_defers_to():
     assert len(Survey((SKEW, unknown), NOW, causation=rules).incidents) == 2
 
 
+def test_a_missing_leader_is_not_split_between_blocks():
+    standby, killed = "prod/hdfs/node1/namenode", "prod/hdfs/node2/namenode"
+    leader = result("HDFS_ACTIVE_NAMENODE", (standby, "standby", (standby,)), (killed, "refused", (killed,)))
+    lag = result("HDFS_STANDBY_LAG", severity=Severity.UNKNOWN)
+    (incident,) = survey(leader, lag, result("HDFS_NAMENODE_DOWN", (killed, "refused", (killed,)))).incidents
+    assert codes(incident) == ["HDFS_NAMENODE_DOWN", leader.code, lag.code]
+    assert incident.effects[0].is_whole
+
+
 def test_a_block_has_the_severity_that_sets_the_exit_code():
     raised = replace(SKEW, severity=Severity.CRITICAL)
     assert [incident.severity for incident in survey(raised).incidents] == [Severity.CRITICAL]
