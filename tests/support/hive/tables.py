@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from concurrent.futures import Future
 from typing import Any
 
+from bdops.components.hive.advisor.tables import overview
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE
 from bdops.components.hive.advisor.tables.facts import Part, Table
 from bdops.components.hive.advisor.tables.problems import (
     MIB,
@@ -23,3 +26,16 @@ def table(count: int = 1, *, format: str = "orc", transactional: bool = False, b
         partitions=tuple(part.name for part in parts),
         parts=parts,
     )
+
+
+def seen(one: Table) -> overview.Overview:
+    answer: Future[Table] = Future()
+    answer.set_result(one)
+    return overview._overview([(one, answer)], None, lambda _: None)
+
+
+def notes(one: Table) -> str:
+    return " ".join(overview.note_lines(seen(one), 20))
+
+
+TEXT = Table(database="d", name="t", format="text", serde=PLAIN_SERDE, location="hdfs://new/t")

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advisor.timeline import slow_steps
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.render.logs import log_report
+from tests.support.hive.timelines import told
 
 TABLE = """
         VERTICES      MODE        STATUS  TOTAL  COMPLETED  RUNNING  PENDING  FAILED  KILLED
@@ -18,10 +18,6 @@ VERTICES: 01/02  [=========================>>-] 99%   ELAPSED TIME: {} s
 
 def lasting(progress: str, until: str = "10:20:00", thread: str = "") -> list[str]:
     return [f"INFO {thread} : 2026-03-01 {at},974\t{progress}\t" for at in ("10:00:00", until)]
-
-
-def told(lines: list[str]) -> str:
-    return "; ".join(trouble.meaning for trouble, _, _ in slow_steps(lines))
 
 
 @pytest.mark.parametrize(

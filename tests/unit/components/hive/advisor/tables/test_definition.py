@@ -7,10 +7,9 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE, SERDES, notes
-from bdops.components.hive.advisor.tables.facts import Storage, Table
+from bdops.components.hive.advisor.tables.facts import Storage
 from bdops.components.hive.advisor.tables.shared_locations import Home, shared_folders
-
-TEXT = Table(database="d", name="t", format="text", serde=PLAIN_SERDE, location="hdfs://new/t")
+from tests.support.hive.tables import TEXT
 
 
 @pytest.mark.parametrize(

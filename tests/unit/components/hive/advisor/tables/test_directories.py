@@ -10,16 +10,7 @@ from bdops.components.hive.advisor.tables import deltas, folders, listing, state
 from bdops.components.hive.advisor.tables.facts import Part, Table
 from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from bdops.components.hive.advisor.tables.notes import notes
-
-AT = "hdfs://ns1/wh/t"
-FLAT = Table(database="shop", name="t", format="text")
-BY_DAY = replace(FLAT, keys={"ds": "string", "h": "int"}, partitions=("ds=1/h=0", "ds=2%3A0/h=0"))
-
-
-def folder(*names: str, at: str = AT, size_bytes: int = 9) -> Folder:
-    """A name that ends with / is a folder."""
-    entries = (Entry(name=n.rstrip("/"), is_folder=n.endswith("/"), size_bytes=size_bytes) for n in names)
-    return Folder(location=at, entries=tuple(entries))
+from tests.support.hive.listings import AT, BY_DAY, FLAT, folder
 
 
 def test_a_listing_has_only_the_lines_of_its_own_folder() -> None:
