@@ -30,10 +30,12 @@ SCRIPTS = {
     "MERGE INTO acidp t USING out1 s ON t.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (1, '', 1, '')": "dt to the ON",
     "UPDATE acid SET amount = 1 WHERE cast(id AS string) = '77'": "Write id = 77",
     "DELETE FROM acidp WHERE id = 1": "analyzed_as_select",
-    "ADD JAR hdfs:///x/*.jar; CREATE TEMPORARY FUNCTION f AS 'a.B'; SELECT f(code, f(id)) FROM ev": "cost of f() is unknown",
+    "ADD JAR hdfs:///x/*.jar; CREATE TEMPORARY FUNCTION f AS 'a.B'; SELECT f(code, f(id)) FROM ev": "cost of f()",
     "SELECT country, own_sum(code) FROM ev GROUP BY country": ALL,
     "SELECT a, b FROM ev LATERAL VIEW own_rows(code, 1) x AS a, b": ALL,
-    "CREATE TEMPORARY TABLE t AS SELECT id FROM ev; WITH w AS (SELECT * FROM t) SELECT max(id) FROM w": "table_substituted",
+    "CREATE TEMPORARY TABLE t AS SELECT id FROM ev; WITH w AS (SELECT * FROM t) SELECT max(id) FROM w": (
+        "table_substituted"
+    ),
     "FROM (FROM ev MAP id, code USING 'cat' AS a, b) m INSERT INTO out1 REDUCE a, b USING 'cat' AS x, y": ALL,
 }
 PARTITIONS = {

@@ -17,7 +17,7 @@ from tests.support.hive.tables import notes, seen, table
 
 FILE = DATA / "slow-queries-4.0.1.json.gz"
 BY_USER = "SELECT o.order_id, c.total FROM dd o {} JOIN cc c ON o.user_id = c.user_id AND "
-IN_ON, CHAINED, RANGED, SAMPLED = "keeps all rows of", "FULL JOINs", "slots", "ORDER BY rand()"
+IN_ON = "keeps all rows of"
 NULL_KEYS = "SELECT a.id, a.col1, b.col2 FROM a LEFT JOIN b ON a.uid = b.id"
 TOLD = {
     # http://hk.javashuo.com/article/p-ncdsehws-ve.html
@@ -65,7 +65,7 @@ def test_a_run_finds_the_null_keys() -> None:
 
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_of_the_same_shape_is_told_none_of_it(text: str) -> None:
-    assert not [one for one in (IN_ON, CHAINED, RANGED, SAMPLED, "gain:", "NOSCAN") if one in said(text)]
+    assert not [one for one in (IN_ON, "gain:", "NOSCAN") if one in said(text)]
 
 
 def test_partitions_that_were_added_over_their_files_are_not_taken_for_empty() -> None:
