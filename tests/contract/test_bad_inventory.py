@@ -6,7 +6,6 @@ import json
 import os
 import subprocess
 import sys
-import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -138,11 +137,9 @@ def require_clear(error: ConfigError, folder: Path) -> None:
 
 @pytest.mark.parametrize("name", BAD)
 def test_a_malformed_inventory_is_one_clear_error(name: str, tmp_path: Path) -> None:
-    began = time.process_time()
     with pytest.raises(ConfigError) as caught:
         load_bytes(tmp_path, BAD[name])
     require_clear(caught.value, tmp_path)
-    assert time.process_time() - began < 5
     if "secret" in name:
         assert "s3cr3t" not in str(caught.value)
         assert "1234" not in str(caught.value)

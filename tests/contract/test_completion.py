@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import resource
 import subprocess
 import sys
 from pathlib import Path
@@ -15,8 +14,6 @@ from tests.support import requirements
 from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
-LIGHT = "import dataclasses, json, pathlib, re, subprocess"
-"""Half of the allowed cost of one completion. Importing typer or pydantic would exceed it."""
 
 
 @pytest.fixture(scope="module")
@@ -118,16 +115,13 @@ def test_a_tab_finishes_the_word(shell: pexpect.spawn, typed: str, whole: str) -
 @pytest.mark.parametrize(
     "words", [["kaf"], ["check", "production/"], ["jobs", "show", ""], ["kafka", "partitions", "--topic", ""], ["-"]]
 )
-def test_completion_is_cheap(home: Path, words: list[str]) -> None:
-    def cpu_s(*argv: str) -> float:
-        before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        env = {**environment(home), "_BDOPS_COMPLETE": "fish"}
-        subprocess.run([sys.executable, *argv], env=env, check=True, capture_output=True)
-        after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-
-    both = [(cpu_s("-m", "bdops", *words), cpu_s("-c", LIGHT)) for _ in range(5)]
-    assert min(answer for answer, _ in both) <= 2 * min(light for _, light in both)
+def test_completion_imports_no_heavy_library(home: Path, words: list[str]) -> None:
+    argv = [sys.executable, "-X", "importtime", "-m", "bdops", *words]
+    env = {**environment(home), "_BDOPS_COMPLETE": "fish"}
+    result = subprocess.run(argv, env=env, check=True, capture_output=True, text=True)
+    imported = {line.rpartition("|")[2].strip() for line in result.stderr.splitlines()}
+    assert "bdops" in imported
+    assert not imported & {"typer", "pydantic", "rich", "yaml"}
 
 
 def test_the_script_is_printed(home: Path) -> None:

@@ -122,7 +122,7 @@ def test_an_accepted_deadline_continues_and_journals_the_lost_work(tmp_path: Pat
     job.killed(ago_s=2 * HOUR_S)
     assert job.run(counting_down(2), DRAIN_DEADLINE).exit_code is ExitCode.OK
     assert job.is_stopped
-    assert "still has 2 queries: going on" in job.path.read_text()
+    assert "still has 2 queries: continuing" in job.path.read_text()
 
 
 def test_a_drain_reverted_by_a_pause_gets_its_full_timeout_again(tmp_path: Path) -> None:

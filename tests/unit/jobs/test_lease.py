@@ -89,7 +89,7 @@ def test_a_majority_of_the_hosts_gives_it_and_no_fewer(hosts: Hosts) -> None:
     first.take()
     first.drop()
     hosts.away = {"node2", "node3"}
-    with pytest.raises(StateUnknown, match="needs 2 of 3 hosts, and 1 gave it"):
+    with pytest.raises(StateUnknown, match="needs 2 of 3 hosts, and 1 granted it"):
         hosts.lease(ANN).take()
 
 

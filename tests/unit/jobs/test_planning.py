@@ -208,7 +208,7 @@ def test_a_short_stop_timeout_is_refused_and_an_unknown_one_is_noted(
         make(SlowToEnd(World(THREE)), THREE[0])
     monkeypatch.setattr(planning, "stop_timeout", lambda pool, instance: StopTimeout(None, "plain commands"))
     (said,) = make(SlowToEnd(World(THREE)), THREE[0]).plan.consequences
-    assert "is not told (plain commands)" in said
+    assert "is unknown (plain commands)" in said
 
 
 def test_a_job_beside_others_takes_no_lease(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

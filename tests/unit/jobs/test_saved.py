@@ -113,7 +113,7 @@ def test_a_wave_that_is_no_longer_safe_together_makes_a_plan_stale(world: World,
 
 
 def test_another_inventory_or_cluster_makes_a_plan_stale(world: World, plan: Plan) -> None:
-    with pytest.raises(StalePlan, match="n5 is not in the inventory"):
+    with pytest.raises(StalePlan, match="n5 is no longer in the inventory"):
         revalidate(plan, site_of(world, NAMES[:4]))
     with pytest.raises(StalePlan, match="was made for other"):
         revalidate(replace(plan, identities={"sim": "other"}), site_of(world))
@@ -121,7 +121,7 @@ def test_another_inventory_or_cluster_makes_a_plan_stale(world: World, plan: Pla
 
 def test_a_step_that_nothing_can_check_must_be_accepted(world: World, plan: Plan) -> None:
     blind = replace(plan, waves=((Step(id="1", component="sim", name="old snapshot", acts=("delete",)),),))
-    with pytest.raises(Refused, match=r"cannot tell .* old snapshot \(delete\)"):
+    with pytest.raises(Refused, match=r"cannot verify .* old snapshot \(delete\)"):
         revalidate(blind, site_of(world))
     assert revalidate(blind, site_of(world), unchecked=True).waves == blind.waves
     with pytest.raises(UsageError):

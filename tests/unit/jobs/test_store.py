@@ -39,8 +39,8 @@ def test_a_child_job_is_found_by_its_id_or_a_part_of_it(family: tuple[JobStore, 
 def test_resuming_a_child_job_points_to_its_parent(family: tuple[JobStore, Job, Job]) -> None:
     store, parent, child = family
     with pytest.raises(UsageError, match=f"is a step of job {parent.id}") as refused:
-        store.find(child.id)
-    assert f"bdops jobs show {child.id}" in str(refused.value.hint)
+        store.find(child.id, "resume")
+    assert f"bdops jobs resume {parent.id}" in str(refused.value.hint)
 
 
 def test_a_name_of_several_jobs_or_of_none_names_no_job(family: tuple[JobStore, Job, Job]) -> None:

@@ -114,7 +114,7 @@ steps:
 @pytest.mark.parametrize(
     ("given", "says"),
     [
-        ((), "must be told rack"),
+        ((), "requires rack"),
         (("rack",), "expected name=value"),
         (("rack=r1", "rack=r2"), "given twice"),
         (("rack=r1", "limmit=3"), "no such parameter"),

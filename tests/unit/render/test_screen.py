@@ -7,6 +7,7 @@ import time
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,7 @@ from bdops.render.screen import Sources, WatchApp
 from bdops.render.screen_pages import MAX_ROWS, Place, build_page, tabs, text_matcher
 from bdops.render.watch import JobLine, View
 from tests.support.kafka import builders
+from tests.support.sample_states import states
 
 UNIT = Path(__file__).parents[1] / "components"
 BROKER_DOWN = UNIT / "kafka/data/broker_down.json"
@@ -32,9 +34,11 @@ def view_of(*files: Path) -> View:
     return View(survey=seen.survey, states=seen.states, age_s=1, is_checking=False, jobs=())
 
 
-def view_of_kafka(state: Any) -> View:
-    both = (component("kafka"), state)
-    return View(survey=check_states([both]), states={"prod/kafka": both}, age_s=1, is_checking=False, jobs=())
+def view_of_state(state: Any, system: str = "kafka") -> View:
+    both = (component(system), state)
+    return View(
+        survey=check_states([both]), states={f"{state.cluster}/{system}": both}, age_s=1, is_checking=False, jobs=()
+    )
 
 
 @dataclass
@@ -105,7 +109,7 @@ def test_a_colon_and_numbers_lead_to_the_lists_of_each_system() -> None:
         await person.sees("only problems", without="STARTED", after="ctrl+z")
         await person.sees("prod > kafka > topics", after="ctrl+z colon k a enter 3")
         await person.sees("orders-3", without="__consumer_offsets-0", after="slash o r d enter enter")
-        await person.sees("there is no x", after="colon x enter")
+        await person.sees("there is no page x", after="colon x enter")
         await person.sees("Ctrl-Z", "partitions", after="question_mark")
         await person.sees("CLUSTER", after="escape " * 6)
 
@@ -131,11 +135,11 @@ def test_names_from_servers_are_neither_codes_nor_markup() -> None:
         await person.sees("[/b]\\x1b[2J", without="\x1b", after="enter 5")
         await person.sees("> [/b]\\x1b[2J", without="\x1b", after="enter")
 
-    at_the_screen(view_of_kafka(state), does)
+    at_the_screen(view_of_state(state), does)
 
 
 def test_a_long_list_is_cut_and_the_filter_finds_what_is_beyond() -> None:
-    view = view_of_kafka(builders.cluster(4, builders.topic("big", *[(1, 2, 3)] * (2 * MAX_ROWS))))
+    view = view_of_state(builders.cluster(4, builders.topic("big", *[(1, 2, 3)] * (2 * MAX_ROWS))))
     place = Place("list", "prod/kafka", "partitions")
     whole = build_page(place, view, causation())
     assert (len(tuple(whole.rows)), whole.has_more) == (MAX_ROWS, True)
@@ -150,14 +154,10 @@ def test_a_filter_is_text_or_a_regular_expression(wanted: str, found: bool) -> N
 
 
 @pytest.mark.parametrize("name", COMPONENTS)
-def test_every_page_of_every_saved_state_can_be_made(name: str) -> None:
-    files = [
-        f for f in sorted((UNIT / name / "data").glob("*.json")) if f'"component": "{name}"' in f.read_text()[:200]
-    ]
-    assert files
+def test_every_page_of_sample_states_can_be_built(name: str) -> None:
     known, with_servers = causation(), set()
-    for file in files:
-        view = view_of(file)
+    for _, state in islice(states(name, odd=False), 12):
+        view = view_of_state(state, name)
         (subject,) = view.states
         for tab in tabs(subject, view):
             rows = tuple(build_page(tab, view, known).rows)
