@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
+from bdops.checks.advice import Advice
 from bdops.components.yarn.checks.app_failures import advise_failure, failure_cause
 from bdops.components.yarn.collect import parse
 from bdops.components.yarn.state import App
@@ -126,3 +128,10 @@ def test_only_attempts_of_the_last_hour_count_as_restarts() -> None:
 def test_memory_seconds_show_whether_only_the_master_has_run(memory_seconds: int, only_master: bool) -> None:
     app = {"state": "RUNNING", "runningContainers": 1, "allocatedMB": 1000, "elapsedTime": 3_610_000}
     assert parse.runs_only_master({**app, "memorySeconds": memory_seconds}) is only_master
+
+
+def test_an_application_id_stays_one_argument_of_the_suggested_command() -> None:
+    name = "a$(touch X); <b>"
+    (advice,) = advise_failure(replace(failed(""), id=name))
+    assert isinstance(advice, Advice)
+    assert advice.render().command_line == f"yarn logs -applicationId '{name}'"
