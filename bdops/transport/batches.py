@@ -1,4 +1,4 @@
-"""How many hosts at a time: `1,10%,50%`. Pure."""
+"""Batch sizes for work on many hosts, such as `1,10%,50%`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _SIZE = re.compile(r"([1-9]\d{0,5})|(100|[1-9]\d?)%")
 
 
 def batch_sizes(text: str, count: int) -> tuple[int, ...]:
-    """The sizes of the batches of `count` hosts; the last size that is named is repeated until all are done.
+    """Return the batch sizes for `count` hosts. The last given size repeats until all hosts are covered.
 
     `1,10%,50%` of 100 hosts is 1, 10, 50, 39. A percentage is of all hosts, rounded down, and at least one. Raises
     ValueError.
@@ -30,5 +30,5 @@ def batch_sizes(text: str, count: int) -> tuple[int, ...]:
 
 
 def split(items: Sequence[T], sizes: Sequence[int]) -> list[Sequence[T]]:
-    """The items in batches of these sizes."""
+
     return [items[sum(sizes[:i]) : sum(sizes[: i + 1])] for i in range(len(sizes))]

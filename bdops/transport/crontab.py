@@ -11,9 +11,9 @@ TIMEOUT_S = 20.0
 
 
 def read_crontab() -> str:
-    """The crontab's text; "" when the user has none. Writing the text back gives the same bytes.
+    """Return the crontab's exact text, or "" if the user has none.
 
-    Raises ConfigError when there is no `crontab` here, OperationFailed when it would not tell.
+    Raises ConfigError if `crontab` is not installed, and OperationFailed if it fails.
     """
     done = _crontab("-l")
     if done.returncode == 0 and b"\\r" in done.stdout:
@@ -27,17 +27,19 @@ def read_crontab() -> str:
 
 
 def write_crontab(text: str, before: str) -> None:
-    """Replace the crontab, unless it is not `before` any more; an empty one is removed.
+    """Replace the crontab if it still equals `before`. Empty text removes it.
 
-    Raises OperationFailed, and ConfigError when somebody else changed it meanwhile.
+    Raises ConfigError if it changed in the meantime, and OperationFailed if `crontab` fails.
     """
     if read_crontab() != before:
-        raise ConfigError("the crontab was changed by somebody else meanwhile", hint="run it again", where="crontab -l")
+        raise ConfigError(
+            "the crontab was changed by someone else meanwhile", hint="Run the command again.", where="crontab -l"
+        )
     done = _crontab("-", text=text) if text else _crontab("-r")
     if done.returncode != 0:
-        raise _failed("was not taken", done)
+        raise _failed("was rejected", done)
     if read_crontab() != text:
-        raise OperationFailed("the crontab is not what was written to it", where="crontab -l", hint="look at it")
+        raise OperationFailed("the crontab differs from what was written", where="crontab -l", hint="Inspect it.")
 
 
 def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProcess[bytes]:
@@ -54,7 +56,7 @@ def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProc
     except FileNotFoundError:
         raise ConfigError(
             "there is no `crontab` on this machine",
-            hint="install cron (cronie, or Debian's cron), or put what `bdops cron print` says where it belongs",
+            hint="Install cron (cronie, or Debian's cron), or schedule the output of `bdops cron print` yourself.",
             code="CRON_MISSING",
         ) from None
     except subprocess.TimeoutExpired:
@@ -62,5 +64,5 @@ def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProc
 
 
 def _failed(what: str, done: subprocess.CompletedProcess[bytes]) -> OperationFailed:
-    said = (os.fsdecode(done.stderr).strip() or f"exit code {done.returncode}").splitlines()[0]
-    return OperationFailed(f"the crontab {what}: {said}", where="crontab", code="CRON_REFUSED")
+    reason = (os.fsdecode(done.stderr).strip() or f"exit code {done.returncode}").splitlines()[0]
+    return OperationFailed(f"the crontab {what}: {reason}", where="crontab", code="CRON_REFUSED")

@@ -1,8 +1,7 @@
-"""Acts that run on a host detached from the connection, so that a lost one neither kills nor repeats them.
+"""Commands that run on a host detached from the SSH connection, so a lost connection neither kills nor repeats them.
 
-An act is an argv with an id. `start_act` starts it at most once, whoever asks for it and how often; `wait_act` follows
-it to its end over as many connections as that takes; `forget_act` removes what it left. Its folder on the host and
-the scripts are in `act_scripts`.
+Each command has an ID. `start_detached` runs it at most once, however often it is called. `wait_detached` follows it
+across reconnects, and `forget_detached` removes its files. The host side is in `detached_scripts`.
 """
 
 from __future__ import annotations
@@ -22,22 +21,24 @@ from bdops.transport.ssh.pool import CommandTimeout, SshPool
 
 DetachedStatus = Literal["absent", "running", "ended", "lost"]
 OUTPUT_BYTES = PIECE_BYTES
-"""What is kept of an act's output: its end."""
+"""Only this much of the end of a command's output is kept."""
 
 _ID = re.compile(r"[A-Za-z0-9._-]{1,200}")
 _READ_TIMEOUT_S = 10.0
-# The last look, at the deadline, gets this long all the same: without it nobody knows what became of the act.
+# The final read gets this long even after the deadline, because otherwise the outcome stays unknown.
 _LAST_READ_S = 2.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DetachedState:
-    """What a host tells of an act.
+    """The state of a detached command.
 
-    `lost`: no status and no live process, because it was killed or the host went down. With `started` False it never
-    began and may be started; with True it did, nobody knows how far it came, and `start_act` will not run it again.
-    `exit_status` is a shell's: 128 + n of a program that signal n ended, 126 or 127 of one that could not be run.
-    `output` is the end of both its streams, at most 64 KiB.
+    `lost` means that there is no exit status and no live process: it was killed, or the host went down. If `started` is
+    false, it never ran and may be started. Otherwise its progress is unknown, and `start_detached` will not run it
+    again.
+
+    `exit_status` follows the shell: 128 + n after signal n, and 126 or 127 if the program could not be run. `output` is
+    the last 64 KiB of both streams.
     """
 
     state: DetachedStatus
@@ -49,12 +50,12 @@ class DetachedState:
 def start_detached(
     pool: SshPool, host: Host, action_id: str, argv: Sequence[str], *, timeout_s: float, sudo: bool = False
 ) -> None:
-    """Start `argv` on the host under this id, or adopt what was started under it before: then nothing is run.
+    """Start `argv` on the host, unless a command with this ID was already started.
 
-    When this returns the act has begun. After an error it may have: asking again is always safe. Raises what
-    SshPool.run does, and OperationFailed: ACT_NOT_STARTED, or ACT_FOREIGN when the folder is another user's.
+    On return, the command has started. After an error it may have started, and calling again is always safe. Raises the
+    errors of SshPool.run, and OperationFailed (ACT_NOT_STARTED, or ACT_FOREIGN if another user owns the directory).
     """
-    action_id = _checked(action_id)
+    action_id = _validated_id(action_id)
     command = ("sudo", "-n", "--", *argv) if sudo else tuple(argv)
     script = (
         "sh",
@@ -67,17 +68,19 @@ def start_detached(
         *command,
     )
     done = pool.run(host, script, timeout_s=timeout_s)
-    said = (done.stdout.strip().splitlines() or [done.stderr.strip()])[-1]
-    if said in ("started", "adopted"):
+    reply = (done.stdout.strip().splitlines() or [done.stderr.strip()])[-1]
+    if reply in ("started", "adopted"):
         return
-    _refuse_foreign(host, said)
-    why = said.removeprefix("failed: ") or f"exit {done.exit_status}"
-    raise OperationFailed(f"act {action_id} could not be started: {why}", where=host.address, code="ACT_NOT_STARTED")
+    _refuse_foreign(host, reply)
+    why = reply.removeprefix("failed: ") or f"exit {done.exit_status}"
+    raise OperationFailed(
+        f"command {action_id} could not be started: {why}", where=host.address, code="ACT_NOT_STARTED"
+    )
 
 
 def read_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> DetachedState:
-    """What has become of the act. Raises what SshPool.run does, and OperationFailed ACT_FOREIGN."""
-    return _read(pool, host, _checked(action_id), _Output(), timeout_s)
+    """Return the command's state. Raises the errors of SshPool.run, and OperationFailed (ACT_FOREIGN)."""
+    return _read(pool, host, _validated_id(action_id), _Output(), timeout_s)
 
 
 def wait_detached(
@@ -89,13 +92,12 @@ def wait_detached(
     poll_s: float = 0.2,
     on_output: Callable[[str], None] | None = None,
 ) -> DetachedState:
-    """Wait until the act no longer runs; what it says goes to `on_output` as it comes.
+    """Wait until the command stops running, passing new output to `on_output`.
 
-    A connection that is lost meanwhile is made again. At the deadline the state is what it is, `running` as a rule; the
-    connection's error is raised when the host did not answer any more, up to two seconds later. Raises NotAuthorised
-    at once.
+    Lost connections are reopened. At the deadline, the current state is returned, or the connection error is raised up
+    to two seconds later if the host no longer responds. NotAuthorised is raised immediately.
     """
-    action_id = _checked(action_id)
+    action_id = _validated_id(action_id)
     end = time.monotonic() + timeout_s
     output = _Output(on_output)
     while True:
@@ -110,7 +112,7 @@ def wait_detached(
             if not isinstance(e, Unreachable | CommandTimeout) and e.code != "SSH_COMMAND_SIGNALLED":
                 raise
             if isinstance(e, CommandTimeout) or e.code == "SSH_SESSION":
-                # A connection that is cut without a word answers nothing and never breaks.
+                # A silently dropped connection neither responds nor fails.
                 pool.drop(host)
             if time.monotonic() >= end:
                 raise
@@ -118,11 +120,11 @@ def wait_detached(
 
 
 def cancel_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> None:
-    """End the act and what it has started, and forget it. One that is not there is ended.
+    """Kill the command and its children, then forget it. A missing command is not an error.
 
-    Raises what forget_act does: ACT_RUNNING when it does not end, by SIGKILL either.
+    Raises the errors of `forget_detached`, including ACT_RUNNING if even SIGKILL does not stop it.
     """
-    action_id = _checked(action_id)
+    action_id = _validated_id(action_id)
     for signal in ("TERM", "KILL"):
         state = read_detached(pool, host, action_id, timeout_s=_READ_TIMEOUT_S)
         if state.state != "running":
@@ -135,27 +137,27 @@ def cancel_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: flo
 
 
 def forget_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> None:
-    """Remove the act's folder, and the work folder when it was the last one. One that is not there is forgotten.
+    """Remove the command's directory, and the work directory if it is then empty. A missing command is not an error.
 
-    Raises what SshPool.run does, and OperationFailed: ACT_RUNNING, ACT_FOREIGN, or ACT_NOT_FORGOTTEN.
+    Raises the errors of SshPool.run, and OperationFailed (ACT_RUNNING, ACT_FOREIGN or ACT_NOT_FORGOTTEN).
     """
-    action_id = _checked(action_id)
+    action_id = _validated_id(action_id)
     end = time.monotonic() + timeout_s
     state = read_detached(pool, host, action_id, timeout_s=timeout_s)
     if state.state == "running":
-        raise OperationFailed(f"act {action_id} still runs", where=host.address, code="ACT_RUNNING")
+        raise OperationFailed(f"command {action_id} is still running", where=host.address, code="ACT_RUNNING")
     script = ("sh", "-c", detached_scripts.FORGET, "bdops-act", host.work_dir, action_id)
     done = pool.run(host, script, timeout_s=max(0.1, end - time.monotonic()))
     _refuse_foreign(host, done.last_line)
     if done.exit_status != 0:
         why = done.stderr.strip() or f"exit {done.exit_status}"
         raise OperationFailed(
-            f"act {action_id} cannot be forgotten: {why}", where=host.address, code="ACT_NOT_FORGOTTEN"
+            f"the files of command {action_id} cannot be removed: {why}", where=host.address, code="ACT_NOT_FORGOTTEN"
         )
 
 
 class _Output:
-    """An act's output as it grows: its end is kept, what is new is handed on. Bytes are counted from the start."""
+    """The growing output of a command. Keeps its end and forwards new text. Offsets count from the start."""
 
     def __init__(self, on_output: Callable[[str], None] | None = None) -> None:
         self.end = 0
@@ -164,7 +166,7 @@ class _Output:
         self._decoder = codecs.getincrementaldecoder("utf-8")("replace")
 
     def add(self, pieces: Sequence[tuple[int, bytes]]) -> None:
-        """Take `(first byte, content)` pieces over, in order; what is missing before one was more than is kept."""
+        """Append `(offset, content)` pieces in order. A gap is output that the host has already discarded."""
         for first, content in sorted(pieces):
             new = content[max(0, self.end - first) :]
             if not new:
@@ -185,9 +187,9 @@ def _read(pool: SshPool, host: Host, action_id: str, output: _Output, timeout_s:
     found = parse_detached(done.stdout_bytes)
     if found is None:
         _refuse_foreign(host, done.last_line)
-        said = (done.stderr or done.stdout).strip().splitlines()
+        lines = (done.stderr or done.stdout).strip().splitlines()
         raise OperationFailed(
-            f"the host's shell did not run our script (exit {done.exit_status}): {said[-1] if said else 'silent'}",
+            f"the host's shell did not run our script (exit {done.exit_status}): {lines[-1] if lines else 'silent'}",
             where=host.address,
             code="SSH_SHELL",
         )
@@ -202,7 +204,7 @@ _PIECE = re.compile(rb"@output (\d+) (\d+)\n")
 
 
 def parse_detached(answer: bytes) -> Answer | None:
-    """The answer of the reading script: state, whether it started, exit status, pieces of output; None: no answer."""
+    """Parse the READ script's output into (state, started, exit status, output pieces), or None if it did not run."""
     head = _HEAD.search(answer)
     if head is None:
         return None
@@ -212,7 +214,7 @@ def parse_detached(answer: bytes) -> Answer | None:
         first, length = int(piece[1]), int(piece[2])
         content = answer[piece.end() : piece.end() + length]
         at = piece.end() + length + 1
-        # A piece that was removed at this moment is cut short, and where the next one begins is not known.
+        # A piece that was being deleted is truncated, so the start of the next one is unknown.
         if len(content) < length or answer[at - 1 : at] != b"\n":
             break
         pieces.append((first, content))
@@ -220,18 +222,18 @@ def parse_detached(answer: bytes) -> Answer | None:
     return state, head[2] == b"1", int(head[3]) if head[3] else None, pieces
 
 
-def _checked(action_id: str) -> str:
+def _validated_id(action_id: str) -> str:
     if not _ID.fullmatch(action_id) or action_id in (".", ".."):
-        raise ValueError(f"{action_id!r} is not an act's id: letters, digits, dots, dashes and underscores")
+        raise ValueError(f"{action_id!r} is not a valid command ID: use letters, digits, dots, dashes and underscores")
     return action_id
 
 
-def _refuse_foreign(host: Host, said: str) -> None:
-    if said.startswith("foreign "):
-        folder = said.removeprefix("foreign ")
+def _refuse_foreign(host: Host, reply: str) -> None:
+    if reply.startswith("foreign "):
+        folder = reply.removeprefix("foreign ")
         raise OperationFailed(
-            f"{folder} is not ours: another user's, a link, or closed to us",
+            f"{folder} is not ours: it belongs to another user, is a symlink or is not accessible",
             where=host.address,
-            hint="set work_dir in the inventory, for the cluster or the host, to a folder of the user that logs in",
+            hint="In the inventory, set the cluster's or host's work_dir to a directory that the SSH user owns.",
             code="ACT_FOREIGN",
         )

@@ -1,22 +1,20 @@
-"""The POSIX sh that starts, reads and forgets detached acts: fixed texts; folder and argv are their parameters.
+"""The POSIX sh scripts that start, read, signal and forget detached commands. Paths and argv are passed as arguments.
 
-What an act's folder holds:
+Each command has a directory with these entries:
 
-| name | what |
-| --- | --- |
-| started/ | made by the one runner that may run the argv: mkdir is atomic, so a second one sees that it is late |
-| pid | a symbolic link that leads nowhere: `PID:START_TICKS:BOOT_ID` of the runner, which leads the act's session |
-| output.N | what the act said, from byte N on; the last two or three pieces of 64 KiB |
-| exit, status | symbolic links, likewise: the exit status, before and after the output is complete |
+- `started/`: created by the one runner that may run the command. mkdir is atomic, so a second runner sees it is late.
+- `pid`: a dangling symlink to `PID:START_TICKS:BOOT_ID` of the runner, which is the session leader.
+- `output.N`: the output from byte N. Only the last two or three pieces of 64 KiB are kept.
+- `exit`, `status`: dangling symlinks to the exit status, before and after the output is complete.
 
-A symbolic link is made whole or not at all, and needs no free block on a full disk.
+Symlinks are used because they are created atomically and need no free block on a full disk.
 """
 
 from __future__ import annotations
 
 PIECE_BYTES = 65536
 
-# Parameters: the act's folder, the argv. Standard output is the starter's until the act has begun.
+# Arguments: the command's directory, then its argv. Stdout goes to the caller until the command has started.
 RUNNER = f"""\
 act=$1; shift
 mkdir "$act/started" 2>/dev/null || {{ [ -d "$act/started" ] && echo adopted; exit 0; }}
@@ -40,17 +38,17 @@ keep() {{
 }}
 {{
   {{
-    # exec, or a word of ours (`keep`) or of the shell's (`exit`) would be taken for the program of that name.
+    # Without exec, a function (`keep`) or builtin (`exit`) would shadow the program of that name.
     (exec "$@") 2>&1
     ln -s "$?" "$act/exit"
     exec >/dev/null
-    # A child of the act may keep the output open for ever; all that the act itself said is read by then.
+    # A child may keep the output open forever. After a second, the command's own output has been read.
     sleep 1; publish
   }} | {{ keep; publish; exec cat >/dev/null; }}
 }} </dev/null
 """
 
-# Parameters: RUNNER, the work folder, the act's id, the argv.
+# Arguments: RUNNER, the work directory, the command's ID, then its argv.
 START = """\
 runner=$1 work=$2 act=$2/acts/$3; shift 3
 command -v setsid >/dev/null || { echo "failed: there is no setsid (util-linux) on the host"; exit 0; }
@@ -63,7 +61,7 @@ make() (
   done
 )
 tries=0
-# Whoever forgets the last act at this moment takes the folders away.
+# A concurrent FORGET of the last command removes the parent directories.
 until said=$(make 2>&1); do
   tries=$((tries + 1))
   [ "$tries" -lt 5 ] || { echo "failed: ${said:-cannot make $act}"; exit 0; }
@@ -72,27 +70,27 @@ case $said in foreign*) echo "$said"; exit 0 ;; esac
 if setsid -f true 2>/dev/null; then
   said=$(setsid -f sh -c "$runner" bdops-act "$act" "$@" </dev/null 2>&1)
 else
-  # busybox's setsid. What a shell puts into the background ignores SIGINT, and so does all that it starts.
+  # busybox's setsid. A background job ignores SIGINT, and so do its children.
   said=$(setsid sh -c "$runner" bdops-act "$act" "$@" </dev/null 2>&1 &)
 fi
 echo "${said:-failed: the runner said nothing}"
 """
 
-# Parameters: the work folder, the act's id, the first byte of the output that is wanted.
+# Arguments: the work directory, the command's ID, and the output offset to read from.
 READ = """\
 work=$1 act=$1/acts/$2 from=$3
-alive() { # PID TICKS BOOT: whether that process lives
+alive() { # PID TICKS BOOT: whether that process is alive
   [ "$3" = "$boot_now" ] || return 1
   ticks=$2 stat=$(cat "/proc/$1/stat" 2>/dev/null) || return 1
   set -- ${stat##*) }
   case $1 in Z | X | x) return 1 ;; esac
   [ "${20-}" = "$ticks" ]
 }
-left_behind() { # PID TICKS BOOT: whether anything lives in the session that PID led
+left_behind() { # PID TICKS BOOT: whether any process remains in that PID's session
   [ "$3" = "$boot_now" ] || return 1
   leader=$1 ticks=$2
   if stat=$(cat "/proc/$1/stat" 2>/dev/null); then
-    # Another process under the same number: it would not be free while the session lived.
+    # The PID was reused, which cannot happen while the session exists.
     set -- ${stat##*) }
     [ "${20-}" = "$ticks" ] || return 1
   fi
@@ -112,7 +110,7 @@ boot_now=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)
 id=$(readlink "$act/pid"); pid=${id%%:*} boot=${id##*:}; ticks=${id#*:}; ticks=${ticks%:*}
 state=lost started=0
 [ ! -d "$act/started" ] || started=1
-# Alive first: one that ends between the two questions has left its status.
+# Check liveness first: a command that exits between the two checks has written its status.
 if [ "$pid" ] && { alive "$pid" "$ticks" "$boot" || left_behind "$pid" "$ticks" "$boot"; }; then state=running; fi
 status=$(readlink "$act/status") || { ! alive "$pid" "$ticks" "$boot" && status=$(readlink "$act/exit"); } || status=
 [ -z "$status" ] || state=ended
@@ -129,7 +127,7 @@ for piece in "$act"/output.*; do
 done
 """
 
-# Parameters: the work folder, the act's id, the signal. All that is in the act's session gets it.
+# Arguments: the work directory, the command's ID, and the signal to send to its whole session.
 SIGNAL = """\
 work=$1 act=$1/acts/$2
 [ ! -h "$act" ] || { echo "foreign $act"; exit 0; }
@@ -138,7 +136,7 @@ id=$(readlink "$act/pid") || exit 0
 pid=${id%%:*} boot=${id##*:}; ticks=${id#*:}; ticks=${ticks%:*}
 [ "$boot" = "$boot_now" ] || exit 0
 if stat=$(cat "/proc/$pid/stat" 2>/dev/null); then
-  # Another process under the same number: it would not be free while the session lived.
+  # The PID was reused, which cannot happen while the session exists.
   set -- "$3" ${stat##*) }
   [ "${21-}" = "$ticks" ] || exit 0
 else
@@ -148,11 +146,11 @@ kill -s "$1" -- "-$pid" 2>/dev/null
 exit 0
 """
 
-# Parameters: the work folder, the act's id. Not while it runs: the caller has looked.
+# Arguments: the work directory and the command's ID. The caller has checked that it is not running.
 FORGET = """\
 work=$1 act=$1/acts/$2
 [ ! -h "$act" ] || { echo "foreign $act"; exit 0; }
-# What still writes there gets nowhere to write to.
+# The first attempt fails if a leftover process is still writing there.
 rm -rf "$act" 2>/dev/null || rm -rf "$act" || exit
 rmdir "$work/acts" 2>/dev/null && rmdir "$work" 2>/dev/null
 exit 0

@@ -1,4 +1,4 @@
-"""What one looks at first of a server that is not well: the end of its log, its configuration files, its stacks."""
+"""Collects the first things to look at on an unhealthy server: its log tail, configuration files and thread dump."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _OWN_NAMES = ("log.txt", "stacks.txt", "process")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Diagnostics:
-    """Of one instance: texts by a file's name, and what could not be had, and why."""
+    """The diagnostics of one instance. `texts` and the reasons in `missing` are keyed by file name."""
 
     instance: str
     pid: int | None
@@ -29,20 +29,20 @@ class Diagnostics:
 
 
 def collect_diagnostics(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Diagnostics:
-    """Everything that can be had; never raises for what cannot. `stacks` are a JVM's, by its own JDK's jstack."""
+    """Collect what is available, and record failures instead of raising them. `stacks` runs the JVM's own jstack."""
     service = instance.service
     if instance.host.ssh.none or service is None:
         why = (
-            "its host takes no logins (`ssh: none`)"
+            "the inventory disables SSH for its host (`ssh: none`)"
             if instance.host.ssh.none
-            else "the inventory has no `service` of it"
+            else "the inventory has no `service` for it"
         )
         return Diagnostics(instance=instance.name, pid=None, texts={}, missing={"log.txt": f"cannot be read: {why}"})
     texts: dict[str, str] = {}
     missing: dict[str, str] = {}
     pid: int | None = None
 
-    def have(name: str, argv: tuple[str, ...]) -> None:
+    def read_into(name: str, argv: tuple[str, ...]) -> None:
         try:
             done = pool.run(instance.host, argv, timeout_s=TIMEOUT_S, max_output_bytes=MAX_BYTES)
         except BdopsError as e:
@@ -60,9 +60,9 @@ def collect_diagnostics(pool: SshPool, instance: Instance, *, lines: int, stacks
     except BdopsError as e:
         missing["log.txt" if "log.txt" not in texts else "process"] = e.message
     for path, name in _file_names(service.files).items():
-        have(name, file_argv(service, path))
+        read_into(name, file_argv(service, path))
     if stacks and pid is not None:
-        have("stacks.txt", stack_argv(service, pid))
+        read_into("stacks.txt", stack_argv(service, pid))
     elif stacks:
         missing["stacks.txt"] = "no process"
     return Diagnostics(instance=instance.name, pid=pid, texts=texts, missing=missing)

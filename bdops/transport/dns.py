@@ -1,4 +1,4 @@
-"""What DNS says of hosts, with a deadline: a resolver that hangs must not hold a check or a job."""
+"""DNS lookups with a deadline, so a hung resolver cannot block a check or a job."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from typing import TypeVar
 T = TypeVar("T")
 
 LOOKUP_S = 3.0
-"""Who has not answered by then is away: the system's own patience is 5 s for each server and try."""
+"""Shorter than the system resolver's timeout, which is 5 s per server and attempt."""
 
 
 def call_with_deadline(call: Callable[[], T], timeout_s: float) -> T:
-    """What `call` returns, in time, for a library without deadlines: its thread is left behind, and ends with bdops.
+    """Run `call` in a daemon thread, for libraries without timeouts. The thread is abandoned on timeout.
 
-    Raises what `call` does, and TimeoutError, which is an OSError.
+    Raises the errors of `call`, and TimeoutError, which is an OSError.
     """
     answer: Future[T] = Future()
 
@@ -28,12 +28,12 @@ def call_with_deadline(call: Callable[[], T], timeout_s: float) -> T:
         except BaseException as e:
             answer.set_exception(e)
 
-    threading.Thread(target=run, name="timely", daemon=True).start()
+    threading.Thread(target=run, name="deadline", daemon=True).start()
     return answer.result(timeout_s)
 
 
 def reverse_lookup(address: str) -> str | None:
-    """The name of an IP address; None where DNS has none, or does not answer."""
+    """Return the name of an IP address, or None if the lookup fails."""
     try:
         return call_with_deadline(partial(socket.gethostbyaddr, address), LOOKUP_S)[0]
     except OSError:
@@ -41,16 +41,16 @@ def reverse_lookup(address: str) -> str | None:
 
 
 def full_name(name: str) -> str | None:
-    """What DNS calls a host of this name, which may be short or an alias; None where it does not tell."""
-    look = partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM, flags=socket.AI_CANONNAME)
+    """Return the canonical name for a short name or alias, or None if the lookup fails."""
+    lookup = partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM, flags=socket.AI_CANONNAME)
     try:
-        return call_with_deadline(look, LOOKUP_S)[0][3] or None
+        return call_with_deadline(lookup, LOOKUP_S)[0][3] or None
     except OSError:
         return None
 
 
 def resolve_addresses(name: str) -> frozenset[str]:
-    """The IP addresses that a host's name leads to; none where DNS does not tell."""
+    """Return the IP addresses of a host name, or none if the lookup fails."""
     try:
         found = call_with_deadline(partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM), LOOKUP_S)
     except OSError:

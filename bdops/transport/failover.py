@@ -1,4 +1,4 @@
-"""In which order to try servers that can stand in for each other."""
+"""The order in which to try interchangeable servers."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ K = TypeVar("K", bound=Hashable)
 
 
 class Failover:
-    """Remembers who did not answer, so that a server that hangs costs one timeout, and not one for each call."""
+    """Remembers which servers failed, so a hung server costs one timeout instead of one per call."""
 
     def __init__(self) -> None:
         self._failed_at: dict[Hashable, float] = {}
 
     def order(self, servers: Iterable[K]) -> list[K]:
-        """All of them. Those that failed at their last try come last, and the latest failure at the very end."""
-        return sorted(servers, key=lambda one: self._failed_at.get(one, -inf))
+        """Sort servers whose last attempt failed to the end, the most recent failure last."""
+        return sorted(servers, key=lambda server: self._failed_at.get(server, -inf))
 
     @contextmanager
     def trying(self, server: Hashable) -> Iterator[None]:
-        """Notes whether the block raises Unreachable. Any error is passed on."""
+        """Record whether the block raises Unreachable. All errors propagate."""
         try:
             yield
         except Unreachable:

@@ -1,4 +1,4 @@
-"""The same work on many hosts: so many at a time, batch by batch, stopped at the first batch in which one failed."""
+"""Runs the same work on many hosts in parallel batches, and stops after the first batch with a failure."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ DEFAULT_PARALLEL = 32
 
 @dataclass(frozen=True, slots=True)
 class FanOutTarget:
-    """A host under the name that it has for people: its own, or `cluster/host` where two clusters are meant."""
+    """A host and its display name, which is `cluster/host` when several clusters are selected."""
 
     name: str
     host: Host
@@ -28,7 +28,7 @@ class FanOutTarget:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostResult(Generic[T]):
-    """What came of one host: a value, or why there is none. `not_run`: an earlier batch had failed."""
+    """The value or error for one host. `not_run` means that an earlier batch failed."""
 
     target: FanOutTarget
     outcome: Outcome
@@ -38,7 +38,7 @@ class HostResult(Generic[T]):
 
 
 class Interrupted(BdopsError):
-    """^C while hosts were at work. `results` are those that had ended."""
+    """Ctrl-C was pressed while hosts were running. `results` has the hosts that had finished."""
 
     exit_code = ExitCode.INTERRUPTED
     default_code = "INTERRUPTED"
@@ -58,28 +58,28 @@ def fan_out(
     keep_going: bool = False,
     on_result: Callable[[HostResult[T]], None] | None = None,
 ) -> list[HostResult[T]]:
-    """Do the work on every host, `parallel` at a time, each batch after the one before; results in the hosts' order.
+    """Run `work` on every host, batch by batch and `parallel` at a time. Results are in host order.
 
-    A batch in which a host failed or could not be reached is the last one unless `keep_going`; the hosts of the others
-    are `not_run`. Errors of bdops are results; any other one is raised. Raises Interrupted for ^C.
+    Unless `keep_going` is set, a failed or unreachable host makes the later batches `not_run`. A BdopsError becomes a
+    result, and any other error is raised. Raises Interrupted on Ctrl-C.
     """
     results: dict[str, HostResult[T]] = {}
     running: dict[str, None] = {}
     done: SimpleQueue[HostResult[T] | BaseException] = SimpleQueue()
-    over = threading.Event()
+    cancelled = threading.Event()
     stopped = False
     try:
         for batch in batches:
             if stopped:
                 results |= {target.name: HostResult(target=target, outcome="not_run") for target in batch}
                 continue
-            for result in _batch(batch, work, parallel, failed, running, done, over):
+            for result in _run_batch(batch, work, parallel, failed, running, done, cancelled):
                 results[result.target.name] = result
                 if on_result:
                     on_result(result)
             stopped = not keep_going and any(results[t.name].outcome != "ok" for t in batch)
     except KeyboardInterrupt:
-        over.set()
+        cancelled.set()
         while not done.empty():
             if isinstance(late := done.get(), HostResult):
                 results[late.target.name] = late
@@ -87,59 +87,61 @@ def fan_out(
     return [results[target.name] for batch in batches for target in batch]
 
 
-def _batch(
+def _run_batch(
     batch: Sequence[FanOutTarget],
     work: Callable[[FanOutTarget], T],
     parallel: int,
     failed: Callable[[T], bool],
     running: dict[str, None],
     done: SimpleQueue[HostResult[T] | BaseException],
-    over: threading.Event,
+    cancelled: threading.Event,
 ) -> Iterator[HostResult[T]]:
-    """The results as they come. `running` has the hosts that are at work; none begins after `over`."""
+    """Yield results as they arrive. `running` tracks the active hosts, and no host starts once `cancelled` is set."""
     waiting: SimpleQueue[FanOutTarget] = SimpleQueue()
     for target in batch:
         waiting.put(target)
 
-    def labour() -> None:
-        while not over.is_set():
+    def worker() -> None:
+        while not cancelled.is_set():
             try:
                 target = waiting.get_nowait()
             except Empty:
                 return
             running[target.name] = None
             try:
-                result: HostResult[T] | BaseException = _one(target, work, failed)
+                result: HostResult[T] | BaseException = _run_on_host(target, work, failed)
             except BaseException as e:
                 result = e
             del running[target.name]
             done.put(result)
 
-    # Daemons: on ^C they do not keep the process from ending.
+    # Daemon threads, so they do not keep the process alive after Ctrl-C.
     for number in range(min(parallel, len(batch))):
-        threading.Thread(target=labour, name=f"host {number}", daemon=True).start()
+        threading.Thread(target=worker, name=f"host {number}", daemon=True).start()
     for _ in batch:
         result = done.get()
         if isinstance(result, BaseException):
-            over.set()
+            cancelled.set()
             raise result
         yield result
 
 
-def _one(target: FanOutTarget, work: Callable[[FanOutTarget], T], failed: Callable[[T], bool]) -> HostResult[T]:
+def _run_on_host(target: FanOutTarget, work: Callable[[FanOutTarget], T], failed: Callable[[T], bool]) -> HostResult[T]:
     started = time.monotonic()
     try:
         value = work(target)
     except BdopsError as e:
-        away = isinstance(e, Unreachable | NotAuthorised)
+        is_unreachable = isinstance(e, Unreachable | NotAuthorised)
         seconds = time.monotonic() - started
-        return HostResult(target=target, outcome="unreachable" if away else "failed", error=e, seconds=seconds)
+        return HostResult(
+            target=target, outcome="unreachable" if is_unreachable else "failed", error=e, seconds=seconds
+        )
     outcome: Outcome = "failed" if failed(value) else "ok"
     return HostResult(target=target, outcome=outcome, value=value, seconds=time.monotonic() - started)
 
 
 def exit_code(results: Sequence[HostResult[Any]]) -> ExitCode:
-    """0 when all is well, 1 when the work failed on a host, else 4: a host was not reached, or refused the login."""
+    """Return FAILED if the work failed on any host, else UNREACHABLE if a host was unreachable or denied the login."""
     outcomes = {result.outcome for result in results}
     if "failed" in outcomes:
         return ExitCode.FAILED
@@ -147,6 +149,6 @@ def exit_code(results: Sequence[HostResult[Any]]) -> ExitCode:
 
 
 def counts(results: Sequence[HostResult[Any]]) -> dict[Outcome, int]:
-    """How many hosts came to each outcome."""
+    """Count the hosts by outcome."""
     order: tuple[Outcome, ...] = ("ok", "failed", "unreachable", "not_run")
     return {outcome: sum(result.outcome == outcome for result in results) for outcome in order}

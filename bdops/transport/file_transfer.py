@@ -1,7 +1,6 @@
-"""Files to and from hosts: whole or not at all, proved by their checksum, and left alone when they are equal.
+"""Atomic, checksum-verified file copies to and from hosts. Identical files are left alone.
 
-A push writes a temporary file beside the target and renames it over the target once its content is proved and on the
-disk; a pull does the same here. What travels is streamed in pieces.
+Both directions stream to a temporary file next to the target, verify and sync it, and then rename it over the target.
 """
 
 from __future__ import annotations
@@ -37,9 +36,9 @@ PAGE_BYTES = 65536
 """Files in /proc and /sys report a size of 0 or one page, whatever they hold."""
 MAX_UNSIZED_BYTES = 256 << 20
 
-# Parameters: the file, how many bytes of it count. Nothing is printed where there is no sha256sum.
+# Arguments: the file and the number of bytes to hash. Prints nothing if sha256sum is missing.
 _SUM = 'head -c "$2" <"$1" | sha256sum 2>/dev/null'
-# Parameters: the temporary file, its size, its checksum, the target, the path for the replaced file.
+# Arguments: the temporary file, its size, its checksum, the target, and the backup path for the replaced file.
 _FINISH = """\
 sum=$(head -c "$2" <"$1" | sha256sum 2>/dev/null)
 case ${sum%% *} in "$3" | '') ;; *) echo "checksum ${sum%% *}"; exit 0 ;; esac
@@ -54,7 +53,7 @@ echo "done ${sum%% *}"
 
 @dataclass(frozen=True, slots=True)
 class LocalFile:
-    """A file of this machine as it was when it was read. `mode` are its permission bits."""
+    """A local file's size, checksum and permission bits at the time it was read."""
 
     path: Path
     size_bytes: int
@@ -64,7 +63,7 @@ class LocalFile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Copied:
-    """What came of one file and one host. `verified`: by its checksum; else by its size alone."""
+    """The result of copying one file to or from one host. `verified` is false if only the size was compared."""
 
     change: Change
     path: str
@@ -79,7 +78,7 @@ class Copied:
 
 
 def local_file(path: Path) -> LocalFile:
-    """The file with its checksum. Raises UsageError when it cannot be read or is not a regular file."""
+    """Hash a local file. Raises UsageError if it is unreadable or not a regular file."""
     try:
         with path.open("rb") as file:
             status = os.fstat(file.fileno())
@@ -102,26 +101,28 @@ def push(
     dry_run: bool = False,
     planned: Copied | None = None,
 ) -> Copied:
-    """Make `target` (an absolute path, or a folder to put it into) on the host equal to the source.
+    """Copy the source to `target`, an absolute file or directory path on the host.
 
-    The mode is `mode`, else the one of the file that is replaced, else the source's; a file that is replaced keeps its
-    owner. With `dry_run` nothing is written, and `changed` is what would be. The replaced file is kept beside
-    the new one, and must be the one that the `planned` dry run found. Raises what SshPool.run does and
-    OperationFailed: FILE_CHANGED, FILE_LINK, FILE_TARGET, FILE_CHECKSUM, FILE_FAILED.
+    The mode is `mode`, else the replaced file's, else the source's. The owner of a replaced file is preserved, and the
+    old file is kept next to the new one. It must be the file that the `planned` dry run found. With `dry_run`, nothing
+    is written.
+
+    Raises the errors of SshPool.run, and OperationFailed (FILE_CHANGED, FILE_LINK, FILE_TARGET, FILE_CHECKSUM or
+    FILE_FAILED).
     """
     end = time.monotonic() + timeout_s
     with open_sftp(pool, host, timeout_s=timeout_s) as remote:
-        path, there = _target(remote, source, target)
-        wanted = mode if mode is not None else there.mode if there else source.mode
-        digest = _remote_sum(pool, host, path, there.size_bytes, end) if there else None
-        replaces = f"{there.size_bytes} {digest}" if there else None
-        same = there is not None and (there.size_bytes, digest) == (source.size_bytes, source.sha256)
+        path, existing = _target(remote, source, target)
+        wanted = mode if mode is not None else existing.mode if existing else source.mode
+        digest = _remote_sum(pool, host, path, existing.size_bytes, end) if existing else None
+        replaces = f"{existing.size_bytes} {digest}" if existing else None
+        same = existing is not None and (existing.size_bytes, digest) == (source.size_bytes, source.sha256)
         copied = Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=same, replaces=replaces)
-        if there and same and there.mode == wanted:
+        if existing and same and existing.mode == wanted:
             return replace(copied, change="unchanged")
         if dry_run:
-            mode_change = [f"mode {there.mode:04o} -> {wanted:04o}"] if there and there.mode != wanted else []
-            content_change = _diff(remote, path, there, source, end) if there and not same else []
+            mode_change = [f"mode {existing.mode:04o} -> {wanted:04o}"] if existing and existing.mode != wanted else []
+            content_change = _diff(remote, path, existing, source, end) if existing and not same else []
             return replace(copied, diff=(*mode_change, *content_change))
         if planned and planned.replaces != replaces and not same:
             raise OperationFailed(
@@ -131,8 +132,8 @@ def push(
             remote.chmod(path, wanted)
             return copied
         backup = posixpath.join(posixpath.dirname(path), _backup_name(posixpath.basename(path)))
-        verified = _upload(pool, host, remote, source, path, wanted, there, end, backup)
-    return replace(copied, verified=verified, saved_as=backup if there else None)
+        verified = _upload(pool, host, remote, source, path, wanted, existing, end, backup)
+    return replace(copied, verified=verified, saved_as=backup if existing else None)
 
 
 def _backup_name(name: str) -> str:
@@ -140,13 +141,13 @@ def _backup_name(name: str) -> str:
     return f".{name[:200]}.before-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
 
 
-def _diff(remote: SftpSession, path: str, there: RemoteStat, source: LocalFile, end: float) -> list[str]:
-    sizes = [f"{format_size(there.size_bytes)} are replaced by {format_size(source.size_bytes)}"]
+def _diff(remote: SftpSession, path: str, existing: RemoteStat, source: LocalFile, end: float) -> list[str]:
+    sizes = [f"{format_size(existing.size_bytes)} are replaced by {format_size(source.size_bytes)}"]
     # A file such as `jmxremote.password` has secrets without names, which the redactor cannot find.
-    is_private = not there.mode & 0o044 or any(_SECRET_FILE.search(Path(name).name) for name in (path, source.path))
-    if is_private or max(there.size_bytes, source.size_bytes) > MAX_DIFF_BYTES:
+    is_private = not existing.mode & 0o044 or any(_SECRET_FILE.search(Path(name).name) for name in (path, source.path))
+    if is_private or max(existing.size_bytes, source.size_bytes) > MAX_DIFF_BYTES:
         return sizes
-    contents = b"".join(remote.read(path, there.size_bytes, deadline=end)), b"".join(_pieces(source.path))
+    contents = b"".join(remote.read(path, existing.size_bytes, deadline=end)), b"".join(_pieces(source.path))
     try:
         before, after = (redact_config(content.decode()).split("\n") for content in contents)
     except UnicodeDecodeError:
@@ -155,28 +156,33 @@ def _diff(remote: SftpSession, path: str, there: RemoteStat, source: LocalFile, 
 
 
 def _target(remote: SftpSession, source: LocalFile, target: str) -> tuple[str, RemoteStat | None]:
-    """The target file's path, and what is there. A link is refused: what it leads to may be anywhere."""
+    """Return the target's path and status. A symlink is refused, because it could point anywhere."""
     if not target.startswith("/"):
         raise UsageError(f"the target {target!r} is not an absolute path")
     path = target
-    there = remote.status(path)
-    if there and there.kind == "link" and (behind := remote.status(path, follow=True)) and behind.kind == "folder":
-        there = behind
-    if target.endswith("/") or (there and there.kind == "folder"):
+    existing = remote.status(path)
+    if (
+        existing
+        and existing.kind == "link"
+        and (behind := remote.status(path, follow=True))
+        and behind.kind == "folder"
+    ):
+        existing = behind
+    if target.endswith("/") or (existing and existing.kind == "folder"):
         path = posixpath.join(target, source.path.name)
-        there = remote.status(path)
-    if there and there.kind == "link":
+        existing = remote.status(path)
+    if existing and existing.kind == "link":
         raise OperationFailed(
             f"{path} is a link to {remote.link(path)}",
             where=describe_host(remote.host),
-            hint="push to where it leads, or remove it",
+            hint="Push to the link's target, or remove the link.",
             code="FILE_LINK",
         )
-    if there and there.kind != "file":
+    if existing and existing.kind != "file":
         raise OperationFailed(
-            f"{path} is there and is not a file", where=describe_host(remote.host), code="FILE_TARGET"
+            f"{path} exists and is not a regular file", where=describe_host(remote.host), code="FILE_TARGET"
         )
-    return path, there
+    return path, existing
 
 
 def _upload(
@@ -186,11 +192,11 @@ def _upload(
     source: LocalFile,
     path: str,
     mode: int,
-    there: RemoteStat | None,
+    existing: RemoteStat | None,
     end: float,
     backup: str,
 ) -> bool:
-    """Write, prove, rename. Tells whether the checksum was compared."""
+    """Write, verify and rename the file. Return whether the checksum was compared."""
     temporary = posixpath.join(
         posixpath.dirname(path), f".{posixpath.basename(path)[:200]}.bdops-{os.urandom(6).hex()}"
     )
@@ -198,23 +204,23 @@ def _upload(
         remote.write(temporary, _pieces(source.path), deadline=end)
         if (size := remote.size(temporary)) != source.size_bytes:
             raise _changed_meanwhile(host, f"{size} bytes arrived, and {source.path} had {source.size_bytes}")
-        if there:
-            remote.take_owner(temporary, there)
+        if existing:
+            remote.take_owner(temporary, existing)
         remote.chmod(temporary, mode)
         argv = ("sh", "-c", _FINISH, "bdops-push", temporary, str(source.size_bytes), source.sha256, path, backup)
         done = pool.run(host, argv, timeout_s=max(0.1, end - time.monotonic()))
     finally:
-        # It is gone when all went well.
+        # After a successful rename, the temporary file no longer exists.
         with suppress(Exception):
             remote.remove(temporary)
-    said, _, digest = done.last_line.partition(" ")
-    if said == "checksum":
-        raise _changed_meanwhile(host, f"the checksum is {digest}, and {source.sha256} was wanted")
-    if said == "target":
+    reply, _, digest = done.last_line.partition(" ")
+    if reply == "checksum":
+        raise _changed_meanwhile(host, f"the checksum is {digest} instead of {source.sha256}")
+    if reply == "target":
         raise OperationFailed(
             f"{path} became a link or a folder meanwhile", where=describe_host(host), code="FILE_TARGET"
         )
-    if said != "done":
+    if reply != "done":
         why = done.stderr.strip() or f"exit {done.exit_status}"
         raise OperationFailed(f"{path} could not be put in place: {why}", where=describe_host(host), code="FILE_FAILED")
     return bool(digest)
@@ -229,29 +235,29 @@ def _pieces(path: Path) -> Iterator[bytes]:
 
 
 def pull(pool: SshPool, host: Host, source: str, folder: Path, *, timeout_s: float) -> Copied:
-    """Make `folder`/NAME here equal to the host's file `source`; one that grows is cut at its present end.
+    """Copy the host's file `source` into the local `folder`. A growing file is cut at its current size.
 
-    Raises what SshPool.run does, OperationFailed (FILE_MISSING, FILE_TARGET, FILE_CHECKSUM, FILE_FAILED), and
-    UsageError (FILE_LOCAL) when nothing can be written here.
+    Raises the errors of SshPool.run, OperationFailed (FILE_MISSING, FILE_TARGET, FILE_CHECKSUM or FILE_FAILED), and
+    UsageError (FILE_LOCAL) if the local file cannot be written.
     """
     if not source.startswith("/") or source.endswith("/"):
         raise UsageError(f"{source!r} is not the absolute path of a file")
     end = time.monotonic() + timeout_s
     path = folder / posixpath.basename(source)
     with open_sftp(pool, host, timeout_s=timeout_s) as remote:
-        there = remote.status(source, follow=True)
-        if there is None:
+        existing = remote.status(source, follow=True)
+        if existing is None:
             raise OperationFailed(f"there is no {source}", where=describe_host(host), code="FILE_MISSING")
-        if there.kind != "file":
+        if existing.kind != "file":
             raise OperationFailed(f"{source} is not a file", where=describe_host(host), code="FILE_TARGET")
-        size = there.size_bytes
+        size = existing.size_bytes
         if size <= PAGE_BYTES and len(content := remote.read_all(source, MAX_UNSIZED_BYTES, deadline=end)) != size:
-            # The file is generated for each reader, so the host's checksum would be of another text.
+            # The file is generated on each read, so the host's checksum would not match.
             return _store(path, [content], len(content), None, host)
-        theirs = _remote_sum(pool, host, source, size, end)
-        if theirs and _is_prefix(path, size, theirs) and path.stat().st_size == size:
+        remote_sum = _remote_sum(pool, host, source, size, end)
+        if remote_sum and _is_prefix(path, size, remote_sum) and path.stat().st_size == size:
             return Copied(change="unchanged", path=str(path), size_bytes=size, verified=True)
-        return _store(path, remote.read(source, size, deadline=end), size, theirs, host)
+        return _store(path, remote.read(source, size, deadline=end), size, remote_sum, host)
 
 
 def _store(path: Path, pieces: Iterable[bytes], size_bytes: int, sha256: str | None, host: Host) -> Copied:
@@ -291,7 +297,7 @@ def _is_prefix(path: Path, size_bytes: int, sha256: str) -> bool:
 
 
 def _remote_sum(pool: SshPool, host: Host, path: str, size_bytes: int, end: float) -> str | None:
-    """The checksum of the file's first bytes, by the host; None where it has no sha256sum."""
+    """Return the checksum of a remote file's first bytes, or None if the host has no sha256sum."""
     argv = ("sh", "-c", _SUM, "bdops-sum", path, str(size_bytes))
     done = pool.run(host, argv, timeout_s=max(0.1, end - time.monotonic()))
     match = re.match(r"\\?([0-9a-f]{64})\b", done.last_line)
@@ -300,8 +306,8 @@ def _remote_sum(pool: SshPool, host: Host, path: str, size_bytes: int, end: floa
 
 def _changed_meanwhile(host: Host, why: str) -> OperationFailed:
     return OperationFailed(
-        f"the copy is not what was to be copied: {why}",
+        f"the copy differs from the source: {why}",
         where=describe_host(host),
-        hint="the file changed meanwhile, or was damaged on its way; nothing was replaced: try again",
+        hint="The file changed or was corrupted in transit. Nothing was replaced. Try again.",
         code="FILE_CHECKSUM",
     )

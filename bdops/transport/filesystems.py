@@ -1,4 +1,4 @@
-"""The filesystems that folders of a host are on, by `df -P`."""
+"""The file systems of a host's directories, from `df -P`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.core.model import Host
 from bdops.transport.ssh.pool import SshPool
 
 KIB = 1024
-# Parameters: folders. What df says of each, after its number; nothing where it says nothing.
+# Arguments: directories. Prints the index of each, followed by its df output if there is any.
 _SCRIPT = """\
 export LC_ALL=C
 n=0
@@ -20,14 +20,14 @@ for folder; do echo "@folder $n"; df -P -k -- "$folder" 2>/dev/null; n=$((n + 1)
 
 @dataclass(frozen=True, slots=True)
 class Filesystem:
-    """Size and what is left to ordinary users, in bytes."""
+    """The total size and the space available to non-root users."""
 
     size_bytes: int
     available_bytes: int
 
 
 def df_numbers(lines: Sequence[str]) -> tuple[int | None, int | None, int | None, str | None]:
-    """Total, used, available and mount point of `df -P`: device, three numbers, a percentage, the mount point."""
+    """Parse `df -P` output into (total, used, available, mount point)."""
     for line in lines[1:]:
         if match := re.search(r"\s(\d+|-)\s+(\d+|-)\s+(-?\d+|-)\s+(?:\d+%|-)\s+(/.*)$", line):
             total, used, available = (None if v == "-" else max(0, int(v)) for v in match.groups()[:3])
@@ -36,7 +36,7 @@ def df_numbers(lines: Sequence[str]) -> tuple[int | None, int | None, int | None
 
 
 def read_filesystems(pool: SshPool, host: Host, folders: Sequence[str], *, timeout_s: float) -> dict[str, Filesystem]:
-    """By folder; without those of which the host tells nothing. Raises what SshPool.run does."""
+    """Return the file system of each directory that df reports. Raises the errors of SshPool.run."""
     done = pool.run(host, ("sh", "-c", _SCRIPT, "bdops-df", *folders), timeout_s=timeout_s)
     found = {}
     for part in done.stdout.split("@folder ")[1:]:

@@ -1,7 +1,7 @@
-"""The HTTP client of everything but Elasticsearch: deadlines that hold, kept connections, typed errors.
+"""The HTTP client for every system except Elasticsearch, with hard deadlines, keep-alive and typed errors.
 
-Servers are asked directly: proxies of the environment are for the way out, not for the nodes of a cluster. Redirects
-are answers like others: who expects one asks the server that it names by `Http.sent_to`, without the login.
+Proxy environment variables are ignored, because cluster nodes are reached directly. Redirects are returned like any
+other response; `Http.sent_to` follows one without forwarding credentials.
 """
 
 from __future__ import annotations
@@ -26,23 +26,22 @@ if TYPE_CHECKING:
     import urllib3
 
 LARGEST_BYTES = 64 << 20
-"""Of an answer that is read at once."""
+"""The size limit of a response that is not streamed."""
 MAX_LINE_BYTES = 16 << 20
 CHUNK_BYTES = 1 << 18
 ERROR_BYTES = 64 << 10
 CHALLENGE = "WWW-Authenticate"
 NEVER_DELAYED = ("PUT", "DELETE")
-"""They cancel queries and shut servers down, which relieves a server that is overloaded."""
+"""These methods cancel queries and shut down servers, which relieves an overloaded server."""
 
 Login = Callable[[str], str]
-"""What proves to the server at an address who asks: the value of the header `Authorization`. One that needs the
-server's name, as SPNEGO does, is a function like `basic`."""
+"""Returns the `Authorization` header for a server address."""
 Negotiate = Callable[[], tuple[str, str | None]]
-"""Gives the header `Authorization` of SPNEGO, and the name for `Host` if any: Hadoop 2.7 picks its key by that."""
+"""Returns the SPNEGO `Authorization` header and an optional `Host` name, which Hadoop 2.7 uses to pick its key."""
 
 
 def basic(user: str, password: SecretRef) -> Login:
-    """A name and a password, which is read here, once. Raises ConfigError when it is not to be had."""
+    """Return a Basic login. The password is read once, here. Raises ConfigError if it is unavailable."""
     from bdops.transport.secrets import reveal
 
     credentials = base64.b64encode(f"{user}:{reveal(password)}".encode()).decode()
@@ -50,25 +49,25 @@ def basic(user: str, password: SecretRef) -> Login:
     return lambda address: f"Basic {credentials}"
 
 
-InWords = Callable[[], AbstractContextManager[None]]
-"""Makes errors of ours of what the transport raises."""
+ErrorMapper = Callable[[], AbstractContextManager[None]]
+"""Converts transport exceptions to bdops errors."""
 
 
 class Response:
-    """A server's answer, of any status. `body` is empty where it is streamed: then `read`, `parts` or `lines` has it.
+    """A response with any status. If it is streamed, `body` is empty: use `read`, `parts` or `lines`.
 
-    They raise an HttpFailed when it ends too soon, or the server is silent for too long.
+    Those raise HttpFailed if the response is truncated or stalls.
     """
 
-    def __init__(self, response: urllib3.HTTPResponse, page: str, where: str, in_words: InWords) -> None:
+    def __init__(self, response: urllib3.HTTPResponse, page: str, where: str, mapping_errors: ErrorMapper) -> None:
         self.status = response.status
         self.reason = response.reason or ""
         self.headers = response.headers
         self.body = b""
-        self._response, self._page, self._where, self._in_words = response, page, where, in_words
+        self._response, self._page, self._where, self._mapping_errors = response, page, where, mapping_errors
 
     def expect(self, status: int = 200) -> Response:
-        """This answer, if it has this status. Raises LoginRefused, or BadStatus with what the server says."""
+        """Return this response if it has the status. Otherwise raise LoginRefused or BadStatus."""
         if self.status == status:
             return self
         body = self.body or self.read(ERROR_BYTES)
@@ -76,22 +75,22 @@ class Response:
         raise bad_status(self.status, self.reason, body, challenge, self._page, self._where)
 
     def read(self, size: int, /) -> bytes:
-        """So many bytes, or fewer at the end."""
-        with self._in_words():
+
+        with self._mapping_errors():
             return self._response.read(size)
 
     def parts(self) -> Iterator[bytes]:
-        """The rest, as it comes."""
+        """Yield the remaining body in full chunks."""
         while part := self.read(CHUNK_BYTES):
             yield part
 
     def pieces(self) -> Iterator[bytes]:
-        """The rest, in pieces as they arrive. `parts` waits for each chunk to be full."""
-        while piece := self._some():
+        """Yield the remaining body as it arrives, without waiting for full chunks."""
+        while piece := self._read_available():
             yield piece
 
     def lines(self) -> Iterator[str]:
-        """The rest in lines, as they come."""
+        """Yield the remaining body line by line, as it arrives."""
         rest = b""
         for part in self.pieces():
             *lines, rest = (rest + part).split(b"\n")
@@ -101,18 +100,17 @@ class Response:
         if rest:
             yield rest.decode(errors="replace")
 
-    def _some(self) -> bytes:
-        with self._in_words():
+    def _read_available(self) -> bytes:
+        with self._mapping_errors():
             return self._response.read1(CHUNK_BYTES)
 
 
 class Http:
-    """The HTTP port of one server. One connection is kept for the next question; threads may share it.
+    """The HTTP port of one server. Keeps one connection alive, and is thread-safe.
 
-    `timeout_s` is for an exchange from the connection to the last byte; with `stream`, for each wait. `until` is a
-    moment of time.monotonic() after which nothing goes on. `tls` may be a context that is made already. `negotiate`
-    gives the header `Authorization` for a server that asks for Kerberos (RFC 4559); its cookie serves from then on.
-    After a status 429 or 503 the next request waits, within its `timeout_s`, or raises Overloaded (net.backoff).
+    `timeout_s` covers a whole exchange, or each wait with `stream`. `until` is an overall time.monotonic() deadline.
+    `negotiate` is used when the server asks for Kerberos (RFC 4559), and its cookie is reused afterwards. After a 429
+    or 503, the next request waits within its `timeout_s` or raises Overloaded.
     """
 
     def __init__(
@@ -141,7 +139,7 @@ class Http:
         self.close()
 
     def close(self) -> None:
-        """Let go of the connection; the next question makes a new one."""
+        """Close the connection. The next request opens a new one."""
         if self._pool:
             self._pool.close()
         self._pool = None
@@ -153,7 +151,7 @@ class Http:
 
     @property
     def known_as(self) -> str | None:
-        """Our user's short name at a server of Hadoop, once SPNEGO has let us in. Its cookie says it (AuthToken)."""
+        """The short user name in Hadoop's authentication cookie (AuthToken), after a SPNEGO login."""
         fields = self._cookie.partition("=")[2].strip('"').split("&")
         return next((field[2:] for field in fields if field.startswith("u=")), None)
 
@@ -165,21 +163,21 @@ class Http:
         body: bytes | Iterable[bytes] | None = None,
         headers: Mapping[str, str] | None = None,
     ) -> Response:
-        """A whole exchange; any status is an answer. `target` is the path with its query.
+        """Send a request and read the whole response, whatever its status. `target` is the path and query.
 
-        Raises an HttpFailed, ConfigError for TLS files or a secret that cannot be used, LoginRefused when the server
-        wants a certificate.
+        Raises HttpFailed, ConfigError for unusable TLS files or secrets, and LoginRefused if the server requires a
+        client certificate.
         """
-        answer = self._open(target, method, body, headers or {}, whole=True)
+        response = self._open(target, method, body, headers or {}, whole=True)
         parts, size = [], 0
-        for part in answer.parts():
+        for part in response.parts():
             parts.append(part)
             size += len(part)
             if size > LARGEST_BYTES:
                 self.close()
                 raise NotHttp(f"the answer to {_page(target)} does not end", where=self.where)
-        answer.body = b"".join(parts)
-        return answer
+        response.body = b"".join(parts)
+        return response
 
     @contextmanager
     def stream(
@@ -190,17 +188,17 @@ class Http:
         body: Iterable[bytes] | BinaryIO | None = None,
         headers: Mapping[str, str] | None = None,
     ) -> Iterator[Response]:
-        """An answer, or a body to send, that may be long. Raises as `ask`; so do the answer's methods."""
-        answer = self._open(target, method, body, headers or {}, whole=False)
+        """Send a request whose body or response may be large. This and the response's methods raise as `ask` does."""
+        response = self._open(target, method, body, headers or {}, whole=False)
         try:
-            yield answer
+            yield response
         finally:
-            answer._response.close()
+            response._response.close()
 
     def sent_to(self, location: str, addresses: Mapping[str, str] | None = None) -> tuple[Http, str]:
-        """The server that a redirect names, and the target there. It is told no login; TLS is as here.
+        """Return a client and target for a redirect, with the same TLS settings and no credentials.
 
-        `addresses` are those of names that this machine need not know.
+        `addresses` maps host names that may not resolve on this machine.
         """
         to = urlsplit(urljoin(self.where, location))
         port = to.port or (443 if to.scheme == "https" else 80)
@@ -225,50 +223,50 @@ class Http:
             self._pool = urllib3_adapter.pool_of(self._address, self._port, context)
         login = {"Authorization": self._login(self._address)} if self._login else {}
         cookie = {"Cookie": self._cookie} if self._cookie else {}
-        everything = {"Accept": "*/*", "User-Agent": "bdops", **login, **cookie, **headers}
+        all_headers = {"Accept": "*/*", "User-Agent": "bdops", **login, **cookie, **headers}
         page = _page(target)
-        in_words = partial(self._mapping_errors, page)
+        mapping_errors = partial(self._mapping_errors, page)
         send = partial(urllib3_adapter.exchange, self._pool, method, body=body, whole=whole)
-        ends = time.monotonic() + self._left_s(page)
+        deadline = time.monotonic() + self._left_s(page)
         if method not in NEVER_DELAYED:
             self._backoff.wait(page, self._left_s(page))
-        with in_words():
-            left_s = ends - time.monotonic()
-            response = send(_nameless(target) if cookie else target, headers=everything, timeout_s=left_s)
+        with mapping_errors():
+            left_s = deadline - time.monotonic()
+            response = send(_without_user_name(target) if cookie else target, headers=all_headers, timeout_s=left_s)
             if response.status == 401 and self._negotiate and "Negotiate" in response.headers.get(CHALLENGE, ""):
                 response.drain_conn()
                 response.release_conn()
-                proof, name = self._negotiate()
+                authorization, name = self._negotiate()
                 host = {"Host": f"{name}:{self._port}"} if name and name != self._address else {}
-                proved = {**everything, **host, "Authorization": proof}
-                response = send(_nameless(target), headers=proved, timeout_s=self._left_s(page))
+                negotiated = {**all_headers, **host, "Authorization": authorization}
+                response = send(_without_user_name(target), headers=negotiated, timeout_s=self._left_s(page))
                 self._cookie = response.headers.get("Set-Cookie", "").partition(";")[0]
         self._backoff.record(response.status, response.headers.get("Retry-After"))
         if not whole:
-            urllib3_adapter.be_patient(response, each_s=self.timeout_s, until=self._until)
-        return Response(response, page, self.where, in_words)
+            urllib3_adapter.use_read_timeout(response, each_s=self.timeout_s, until=self._until)
+        return Response(response, page, self.where, mapping_errors)
 
     @contextmanager
     def _mapping_errors(self, page: str) -> Iterator[None]:
         from bdops.transport import urllib3_adapter
 
         try:
-            with urllib3_adapter.in_words(page, where=self.where, timeout_s=self.timeout_s):
+            with urllib3_adapter.mapping_errors(page, where=self.where, timeout_s=self.timeout_s):
                 yield
         except TimedOut:
             self._backoff.is_overloaded = True
             raise
 
     def _left_s(self, page: str) -> float:
-        """What an exchange may take. Raises TimedOut when the moment has come."""
+        """Return the time available for one exchange. Raises TimedOut after the deadline."""
         left_s = min(self.timeout_s, self._until - time.monotonic())
         if left_s <= 0:
             raise no_answer(TimeoutError(), page, where=self.where, timeout_s=self.timeout_s)
         return left_s
 
 
-def _nameless(target: str) -> str:
-    """Without the caller's name: older Hadoops refuse one that is not the principal's own."""
+def _without_user_name(target: str) -> str:
+    """Remove the user name parameters, which older Hadoop versions reject if they differ from the principal's."""
     path, _, query = target.partition("?")
     rest = "&".join(p for p in query.split("&") if not p.startswith(("user.name=", "ugi=")))
     return f"{path}?{rest}" if rest else path

@@ -1,4 +1,4 @@
-"""Why an HTTP exchange failed, as errors with a type for each reason, in words that fit every system."""
+"""Typed errors for failed HTTP exchanges, and advice for TLS failures. The wording fits every system."""
 
 from __future__ import annotations
 
@@ -13,50 +13,52 @@ from bdops.errors import BdopsError, NotAuthorised, Unreachable
 from bdops.transport.dns import resolve_addresses
 
 SHOWN_CHARS = 200
-"""So much of what a server says is shown."""
+"""How much of a server's message is shown."""
 
 _CERTIFICATE_WANTED = (
     "CERTIFICATE_REQUIRED", "BAD_CERTIFICATE", "CERTIFICATE_UNKNOWN", "UNKNOWN_CA", "CERTIFICATE_EXPIRED",
     "CERTIFICATE_REVOKED",
 )  # fmt: skip
-"""What a server's alerts say of a client without a certificate, or with one that it does not trust."""
+"""The TLS alerts for a missing or untrusted client certificate."""
 PLAIN_TEXT = ("WRONG_VERSION_NUMBER", "RECORD_LAYER_FAILURE", "UNKNOWN_PROTOCOL", "HTTP_REQUEST")
-"""What OpenSSL says when the other side answers a handshake with something that is not TLS."""
+"""OpenSSL's errors for a handshake response that is not TLS."""
 
 
 TLS_NOT_AGREED = "TLS_NOT_AGREED"
-"""The code where a server answers, and it and the inventory do not agree about TLS: it may well serve others."""
+"""The error code for a server that responds, but disagrees with the inventory about TLS. It may be serving other
+clients.
+"""
 
 
 NO_NAME = "NO_NAME"
-"""The code where a host's name leads nowhere from here. That says nothing of the server: DNS may be away."""
+"""The error code for a host name that does not resolve here. DNS may be down, so the server's state is unknown."""
 
 NO_POD = "Kubernetes has no ready pod of that name"
 
 
-def is_dns_down(said: str) -> bool:
-    """Whether nobody answers for a name, by the resolver's words: those of glibc, or of musl."""
-    return re.search("temporary failure|try again", said, re.IGNORECASE) is not None
+def is_dns_down(error: str) -> bool:
+    """Return whether a glibc or musl resolver error means that no DNS server responded."""
+    return re.search("temporary failure|try again", error, re.IGNORECASE) is not None
 
 
-def pod_is_gone(name: str, said: str) -> bool:
-    """Whether a name that leads nowhere is known to be the server's fault; `said` are the resolver's words.
+def pod_is_gone(name: str, error: str) -> bool:
+    """Return whether an unresolvable name means that its Kubernetes pod is down. `error` is the resolver's message.
 
-    A pod has a name while it is ready (Kubernetes, "DNS for Services and Pods"). So where the DNS of its cluster
-    answers, and has no such name, no client reaches it either.
+    A pod has a name only while it is ready (Kubernetes, "DNS for Services and Pods"). If the cluster's DNS responds and
+    lacks the name, no client can reach the pod either.
     """
     zone = re.search(r"\.svc(\.[^:]+)?$", name.rstrip("."))
-    return bool(zone and not is_dns_down(said) and resolve_addresses(f"kubernetes.default{zone[0]}"))
+    return bool(zone and not is_dns_down(error) and resolve_addresses(f"kubernetes.default{zone[0]}"))
 
 
-def unresolved(name: str, said: str) -> tuple[str, str | None]:
-    """What to say of a server whose name leads nowhere, and the error's code; `said` are the resolver's words."""
-    return (NO_POD, None) if pod_is_gone(name, said) else (f"the name does not resolve: {said}", NO_NAME)
+def unresolved(name: str, error: str) -> tuple[str, str | None]:
+    """Return the message and error code for a name that does not resolve. `error` is the resolver's message."""
+    return (NO_POD, None) if pod_is_gone(name, error) else (f"the name does not resolve: {error}", NO_NAME)
 
 
-def wants_certificate(said: str) -> bool:
-    """Whether an error of TLS, in OpenSSL's words, is that the server wants a certificate of ours, or another one."""
-    return any(sign in said.upper().replace(" ", "_") for sign in _CERTIFICATE_WANTED)
+def wants_certificate(error: str) -> bool:
+    """Return whether an OpenSSL error means that the client certificate is missing or rejected."""
+    return any(sign in error.upper().replace(" ", "_") for sign in _CERTIFICATE_WANTED)
 
 
 _NOTHING_IN_COMMON = (
@@ -65,86 +67,82 @@ _NOTHING_IN_COMMON = (
 )  # fmt: skip
 
 
-def disagreement_hint(said: str) -> str | None:
-    """What to do where a server speaks TLS, and has no version or cipher in common with us; None for other errors.
-
-    `said`: OpenSSL's words.
-    """
-    signs = said.upper().replace(" ", "_")
+def disagreement_hint(error: str) -> str | None:
+    """Return advice if an OpenSSL error means that there is no common TLS version or cipher."""
+    signs = error.upper().replace(" ", "_")
     if "DH_KEY_TOO_SMALL" in signs:
-        return "start that server's Java with -Djdk.tls.ephemeralDHKeySize=2048: clients of today take no shorter key"
+        return "Start that server's Java with -Djdk.tls.ephemeralDHKeySize=2048: current clients reject shorter keys."
     if not any(sign in signs for sign in _NOTHING_IN_COMMON):
         return None
     return (
-        "the server allows only versions of TLS before 1.2, or ciphers that nobody uses any more: update its Java, and "
-        "see its settings for them (`ssl.enabled.protocols` and `ssl.cipher.suites` of Kafka, `supported_protocols` "
-        "of Elasticsearch)"
+        "The server allows only TLS versions before 1.2, or obsolete ciphers. Update its Java, and check its TLS "
+        "settings (`ssl.enabled.protocols` and `ssl.cipher.suites` in Kafka, `supported_protocols` in Elasticsearch)."
     )
 
 
 def untrusted_code(why: str) -> str | None:
-    """The code for a certificate that is not accepted, by OpenSSL's words. One that has expired is nobody's."""
+    """Return the error code for a rejected server certificate.
+
+    An expired one fails for every client, so it has none.
+    """
     return None if "expired" in why else TLS_NOT_AGREED
 
 
 def untrusted_hint(why: str, key: str = "tls") -> str:
-    """What to do about a server's certificate that is not accepted, by OpenSSL's words for it. Pure.
-
-    `key`: the settings that say whom bdops trusts.
-    """
+    """Return advice for OpenSSL's reason for rejecting a server certificate. `key` is the inventory's TLS section."""
     if "expired" in why:
-        return "renew the server's certificate: clients and the other servers refuse it too"
+        return "Renew the server's certificate: clients and the other servers reject it too."
     if "not yet valid" in why:
-        return "the certificate begins later than now. Is the clock of this machine right? `timedatectl`"
+        return "The certificate is not valid yet. Check this machine's clock with `timedatectl`."
     if "IP address mismatch" in why:
         return (
-            "`address` in the inventory must be a name that the certificate has. An IP address counts only where it "
-            f"stands there as `IP:`, and not as `DNS:`. `{key}.verify_name: false` takes it with any name"
+            "`address` in the inventory must be a name in the certificate. An IP address matches only an `IP:` entry, "
+            f"not a `DNS:` entry. `{key}.verify_name: false` accepts any name."
         )
     if "match" in why:
         return (
-            "`address` in the inventory must be a name that the certificate has. "
-            f"`{key}.verify_name: false` takes it with any name"
+            f"`address` in the inventory must be a name in the certificate. `{key}.verify_name: false` accepts "
+            f"any name."
         )
     if "weak" in why or "small" in why:
-        return "the server needs a new certificate, with a longer key and a signature by SHA-256"
-    hint = f"set `{key}.ca` to the file of the authority that signed it"
+        return "The server needs a new certificate, with a longer key and a SHA-256 signature."
+    hint = f"Set `{key}.ca` to the certificate of the CA that signed it."
     if "issuer" in why or "first certificate" in why:
         hint += (
-            ". If it names that one already, the server does not send the certificates between them: add them to its "
-            "certificate file, behind its own"
+            " If it already is, the server does not send its intermediate certificates: append them to its "
+            "certificate file."
         )
     return hint
 
 
 class HttpFailed(Unreachable):
-    """There is no whole answer. `cause` is what the socket or the parser said."""
+    """There was no complete response. `cause` is the socket's or parser's exception."""
 
     cause: Exception | None = None
 
 
 class NoConnection(HttpFailed):
-    """Refused, no route, no such name, or no connection in time: `cause` tells which."""
+    """The connection was refused or timed out, or there is no route or no such name. See `cause`."""
 
 
 class TimedOut(HttpFailed):
-    """Connected, and the answer was not there in time."""
+    """The connection opened, but the response did not arrive in time."""
 
 
 class TlsFailed(HttpFailed):
-    """The server speaks no TLS, or has a certificate that is not accepted."""
+    """The server does not speak TLS, or its certificate is rejected."""
 
 
 class NotHttp(HttpFailed):
-    """What answers speaks something else."""
+    """The server speaks another protocol."""
 
 
 class BadStatus(Unreachable):
-    """A whole answer with a status that was not asked for."""
+    """A complete response with an unexpected status."""
 
 
 class LoginRefused(NotAuthorised):
-    """The server wants a login, or another one; or it wants a client's certificate: then there is a `cause`."""
+    """The server requires different credentials. `cause` is set if it requires a client certificate."""
 
     cause: Exception | None = None
 
@@ -153,7 +151,7 @@ FailedT = TypeVar("FailedT", HttpFailed, NoConnection, LoginRefused)
 
 
 def no_connection(cause: Exception, *, where: str, timeout_s: float) -> NoConnection:
-    """Why no connection came to be."""
+
     if isinstance(cause, ConnectionRefusedError):
         why = "connection refused: nothing listens there"
     elif isinstance(cause, TimeoutError):
@@ -163,36 +161,36 @@ def no_connection(cause: Exception, *, where: str, timeout_s: float) -> NoConnec
         why, _ = unresolved(host or "", cause.strerror or str(cause))
     else:
         why = f"no connection: {getattr(cause, 'strerror', None) or cause}"
-    return _caused(NoConnection(why, where=where), cause)
+    return _with_cause(NoConnection(why, where=where), cause)
 
 
 def no_answer(cause: Exception, page: str, *, where: str, timeout_s: float) -> BdopsError:
-    """Why a server that was reached gave no whole answer."""
+    """Return the error for a server that accepted the connection but sent no complete response."""
     if isinstance(cause, TimeoutError):
-        return _caused(TimedOut(f"no answer to {page} within {format_duration(timeout_s)}", where=where), cause)
+        return _with_cause(TimedOut(f"no answer to {page} within {format_duration(timeout_s)}", where=where), cause)
     if isinstance(cause, ssl.SSLError):
-        return _no_tls(cause, where)
+        return _tls_error(cause, where)
     if isinstance(cause, ConnectionError):  # http.client's RemoteDisconnected is one too
-        tls = "" if where.startswith("https") else "; a port that speaks TLS does so, or a full server"
-        return _caused(HttpFailed(f"the server closed the connection at {page}{tls}", where=where), cause)
+        tls = "" if where.startswith("https") else "; the port may use TLS, or the server may be saturated"
+        return _with_cause(HttpFailed(f"the server closed the connection at {page}{tls}", where=where), cause)
     if isinstance(cause, OSError):
-        return _caused(HttpFailed(f"the connection broke at {page}: {cause.strerror or cause}", where=where), cause)
+        return _with_cause(HttpFailed(f"the connection broke at {page}: {cause.strerror or cause}", where=where), cause)
     if isinstance(cause, EOFError):
-        return _caused(HttpFailed(f"the answer to {page} broke off", where=where), cause)
-    return _caused(
+        return _with_cause(HttpFailed(f"the answer to {page} broke off", where=where), cause)
+    return _with_cause(
         NotHttp(
             f"the answer to {page} is not HTTP: {type(cause).__name__}",
             where=where,
-            hint="check the port in the inventory: another protocol, or TLS, may be spoken there",
+            hint="Check the port in the inventory: it may use TLS or another protocol.",
         ),
         cause,
     )
 
 
-def _no_tls(cause: ssl.SSLError, where: str) -> BdopsError:
+def _tls_error(cause: ssl.SSLError, where: str) -> BdopsError:
     reason = getattr(cause, "reason", None) or str(cause)
     if isinstance(cause, ssl.SSLCertVerificationError):
-        return _caused(
+        return _with_cause(
             TlsFailed(
                 f"no TLS: the server's certificate is not accepted: {cause.verify_message}",
                 where=where,
@@ -201,57 +199,53 @@ def _no_tls(cause: ssl.SSLError, where: str) -> BdopsError:
             cause,
         )
     if wants_certificate(reason):
-        return _caused(
+        return _with_cause(
             LoginRefused(
-                f"the server wants a client certificate that it trusts ({reason})",
+                f"the server requires a client certificate that it trusts ({reason})",
                 where=where,
-                hint="set `cert` and `key` of `tls`, or renew that certificate",
+                hint="Set `cert` and `key` under `tls`, or renew that certificate.",
             ),
             cause,
         )
     if hint := disagreement_hint(reason):
-        why = f"the server and we have no TLS in common ({reason})"
-        return _caused(TlsFailed(why, where=where, hint=hint, code=TLS_NOT_AGREED), cause)
+        why = f"the server shares no TLS version or cipher with bdops ({reason})"
+        return _with_cause(TlsFailed(why, where=where, hint=hint, code=TLS_NOT_AGREED), cause)
     plain = any(sign in reason.upper().replace(" ", "_") for sign in PLAIN_TEXT)
-    return _caused(
+    return _with_cause(
         TlsFailed(
             "no TLS: the server answers in plain text" if plain else f"no TLS: the handshake failed: {reason}",
             where=where,
-            hint="the inventory says that this port speaks TLS: see `tls` and the port there",
+            hint="The inventory says that this port uses TLS: check `tls` and the port there.",
         ),
         cause,
     )
 
 
-def _caused(error: FailedT, cause: Exception) -> FailedT:
+def _with_cause(error: FailedT, cause: Exception) -> FailedT:
     error.cause = cause
     return error
 
 
 def bad_status(status: int, reason: str, body: bytes, challenge: str, page: str, where: str) -> BdopsError:
-    """The error that a status is. `challenge`: the header WWW-Authenticate; `body`: its start is enough."""
-    said = body_excerpt(body)
+    """Return the error for an unexpected status. `challenge` is the WWW-Authenticate header."""
+    excerpt = body_excerpt(body)
     text = f"HTTP {status} {short_reason(reason)}".rstrip() + f" for {page}"
     if status in (401, 403):
-        kerberos = "Negotiate" in challenge
-        more = (
-            ": Kerberos is demanded (`security: kerberos`), and it takes no other login"
-            if kerberos
-            else f": {said}"
-            if said and not (reason and short_reason(reason) in said)
-            else ""
-        )
-        return LoginRefused(text + more, where=where)
-    return BadStatus(text + (f": {said}" if said and said not in reason else ""), where=where)
+        if "Negotiate" in challenge:
+            text += ": the server accepts only Kerberos (`security: kerberos`)"
+        elif excerpt and not (reason and short_reason(reason) in excerpt):
+            text += f": {excerpt}"
+        return LoginRefused(text, where=where)
+    return BadStatus(text + (f": {excerpt}" if excerpt and excerpt not in reason else ""), where=where)
 
 
 def short_reason(reason: str) -> str:
-    """The reason of a status line: Hadoop puts a whole stack trace into it."""
+    """Shorten a status line's reason phrase, in which Hadoop puts a whole stack trace."""
     return re.split(r"[?\s]+at ", reason, maxsplit=1)[0][:SHOWN_CHARS]
 
 
 def body_excerpt(body: bytes) -> str:
-    """The first words of an answer, without the tags of a page."""
+    """Return the start of a response body, without HTML tags."""
     text = body[: 8 * SHOWN_CHARS].decode(errors="replace")
     plain = re.sub(r"(?s)<(style|script|title)\b.*?</\1>|<[^>]*>", " ", text)
     words = " ".join(plain.split())

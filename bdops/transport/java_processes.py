@@ -1,4 +1,4 @@
-"""The Java processes of a host, and which of them belong to no service that is known."""
+"""Lists a host's Java processes, and finds those that belong to no known service."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from bdops.core.model import Host
 from bdops.errors import StateUnknown
 from bdops.transport.ssh.pool import SshPool
 
-# By the first word of the command line: some launchers give the process another name.
-# Only the main class or the jar leaves the host: the rest of a command line may have passwords.
+# Matches the first word of the command line, because some launchers rename the process.
+# Only the main class or jar leaves the host: the rest of a command line may contain passwords.
 _SCRIPT = r"""
 export LC_ALL=C
 [ -r /proc/1/stat ] || exit 0
@@ -36,7 +36,7 @@ _LINE = re.compile(r"^@java (\d+(?:,\d+)*) (\S+) (\S+) (.+)$", re.MULTILINE)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JavaProcess:
-    """`name` is its main class or jar, `parents` are all processes above it, `unit` is systemd's where it is in one."""
+    """`name` is the main class or jar, `parents` are all ancestor PIDs, and `unit` is the systemd unit, if any."""
 
     pid: int
     user: str
@@ -46,7 +46,7 @@ class JavaProcess:
 
 
 def read_java_processes(pool: SshPool, host: Host, *, timeout_s: float) -> tuple[JavaProcess, ...]:
-    """All that run there. Raises StateUnknown where those of other users are hidden, and what SshPool.run does."""
+    """Raises StateUnknown if other users' processes are hidden, and the errors of SshPool.run."""
     output = pool.run(host, ("sh", "-c", _SCRIPT), timeout_s=timeout_s).stdout
     if "@end" not in output.splitlines():
         raise StateUnknown("the processes of other users cannot be seen there", where=host.name)
@@ -62,6 +62,6 @@ def read_java_processes(pool: SshPool, host: Host, *, timeout_s: float) -> tuple
 def unmanaged_processes(
     javas: Iterable[JavaProcess], pids: Collection[int], units: Collection[str]
 ) -> list[JavaProcess]:
-    """Those that are none of these processes, were not started by one, and are in none of these units of systemd."""
+    """Return the processes that are not in `pids`, not descended from them, and not in the systemd `units`."""
     whole_names = {unit if unit.endswith(".service") else f"{unit}.service" for unit in units}
     return [j for j in javas if set(pids).isdisjoint((j.pid, *j.parents)) and j.unit not in whole_names]

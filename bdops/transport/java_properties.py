@@ -1,4 +1,4 @@
-"""Java properties files and the logins (JAAS) that they configure, read as Java and Kafka's own tools do. Pure."""
+"""Parses Java properties files and JAAS configurations the way Java and Kafka's tools do."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v
 
 
 def parse_properties(raw: bytes, where: str) -> dict[str, str]:
-    """The properties of a file: escapes and continued lines as in Java. Raises ConfigError."""
+    """Parse a properties file with Java's escapes and line continuations. Raises ConfigError."""
     import javaproperties
 
     try:
         return javaproperties.load(BytesIO(raw))
-    except javaproperties.InvalidUEscapeError:  # it quotes what may be a part of a password
+    except javaproperties.InvalidUEscapeError:  # its message may quote part of a password
         raise ConfigError(
             r"there is a \u without four hexadecimal digits after it",
             where=where,
-            hint="a backslash that is meant as such is written twice",
+            hint="Write a literal backslash twice.",
         ) from None
 
 
 def login_modules(text: str, where: str) -> list[tuple[str, dict[str, str]]]:
-    """The modules of a login as in `sasl.jaas.config`, each with its options. Raises ConfigError, which quotes nothing.
+    """Parse a `sasl.jaas.config` value into (module, options) pairs. Its ConfigError never quotes the text.
 
     The grammar is that of Kafka's JaasConfig: `MODULE required name="value" ...;`.
     """
@@ -46,11 +46,11 @@ def login_modules(text: str, where: str) -> list[tuple[str, dict[str, str]]]:
         module, *rest = words or [""]
         names, signs, values = rest[1::3], rest[2::3], rest[3::3]
         if not rest or len(names) != len(values) or any(sign != "=" for sign in signs):
-            raise _not_understood(where)
+            raise _syntax_error(where)
         found.append((module, dict(zip(names, values, strict=True))))
         words = []
     if words:
-        raise _not_understood(where)
+        raise _syntax_error(where)
     return found
 
 
@@ -59,22 +59,22 @@ def _tokens(text: str, where: str) -> list[tuple[str, str]]:
     while at < len(text):
         match = _TOKEN.match(text, at)
         if match is None:
-            raise _not_understood(where)
+            raise _syntax_error(where)
         at = match.end()
         if kind := match.lastgroup:
             quoted = kind in ("double", "single")
-            found.append((kind, _ESCAPE.sub(_meant, match[kind]) if quoted else match[kind]))
+            found.append((kind, _ESCAPE.sub(_unescape, match[kind]) if quoted else match[kind]))
     return found
 
 
-def _meant(escape: re.Match[str]) -> str:
-    """What a backslash stands for in Java's StreamTokenizer."""
+def _unescape(escape: re.Match[str]) -> str:
+    """Decode a backslash escape as Java's StreamTokenizer does."""
     return chr(int(escape[1], 8)) if escape[1].isdigit() and escape[1] < "8" else _ESCAPED.get(escape[1], escape[1])
 
 
-def _not_understood(where: str) -> ConfigError:
+def _syntax_error(where: str) -> ConfigError:
     return ConfigError(
         "the login (JAAS) is not understood",
         where=where,
-        hint='it is: MODULE required name="value" ...;',
+        hint='The format is: MODULE required name="value" ...;',
     )

@@ -1,7 +1,7 @@
-"""A Java server as its host sees it: the connections to its port, and the counters of its garbage collector.
+"""A Java server as seen from its host: the connections to its port, and its garbage collection counters.
 
-The counters are those that `jstat` shows. They are read from the JVM's file in /tmp/hsperfdata_USER: that needs no JDK,
-and the JVM takes no part, so one that hangs still tells. Only root and the process's own user may read that file.
+The counters are those of `jstat`, read from the JVM's file in /tmp/hsperfdata_USER. That needs no JDK, and works even
+if the JVM hangs. Only root and the process's user can read the file.
 """
 
 from __future__ import annotations
@@ -19,16 +19,16 @@ from bdops.transport.ssh.pool import SshPool
 
 WILDCARDS = ("0.0.0.0", "::")
 CLOSE_WAIT = "08"
-"""As /proc/net/tcp has it; 01 is established, and 0A listens."""
+"""The state code in /proc/net/tcp. 01 is ESTABLISHED, and 0A is LISTEN."""
 COLLECTOR = "sun.gc.collector."
 _KNOWN_COLLECTOR = re.compile(r"MSC|CMS|PS|Serial|Parallel|G1")
-"""The timers of these count pauses. Shenandoah's also count what it does beside the program."""
+"""Collectors whose timers count only pauses. Shenandoah's also count concurrent work."""
 JUST_AFTER_S = 2
-"""Young collections so soon after a full one have added little to what that has left."""
+"""Young collections this soon after a full collection add little to the old generation."""
 
-# Of the JVM's file only these counters leave the host: it also has the command line, and that may have passwords.
-# Its header has the byte order at 4 and the first entry at 24. An entry has its length at 0, its name's place at 4,
-# its type at 12 (74 is a long) and its value's place at 16.
+# Only these counters leave the host, because the file also has the command line, which may contain passwords.
+# The header has the byte order at offset 4 and the first entry's offset at 24. An entry has its length at 0, its
+# name's offset at 4, its type at 12 (74 is a long) and its value's offset at 16.
 _JVM = r"""
 export LC_ALL=C
 for f in $(grep -lis -- "$2" /proc/[0-9]*/cmdline); do
@@ -69,11 +69,11 @@ echo "@end $(date +%s)"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Collections:
-    """A JVM's garbage collection. `gc_s` are all pauses since its start.
+    """A JVM's garbage collection. `gc_s` is the total pause time since startup.
 
-    `old_left_bytes` is told only while the last collection was a full one: after others the old generation has garbage.
-    `in_full_s`: for how long it has been in a full collection; `last_full_s` and `since_full_s` are of the last that
-    has ended, unless another has begun.
+    `old_left_bytes` is set only if the last collection was a full one, because otherwise it includes garbage.
+    `in_full_s` is the duration of the current full collection. `last_full_s` and `since_full_s` describe the last
+    completed one, unless another has started.
     """
 
     uptime_s: float
@@ -87,9 +87,9 @@ class Collections:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listener:
-    """`peers` are its connections by the address at their other end; `half_closed` of them were closed there.
+    """`peers` counts connections by remote address, and `half_closed` those that the peer has closed.
 
-    `untold` says why there are no `collections`.
+    `untold` says why `collections` is missing.
     """
 
     peers: Mapping[str, int] = field(default_factory=dict)
@@ -102,19 +102,20 @@ class Listener:
 def read_listener(
     pool: SshPool, server: Instance, *, port: int, addresses: Collection[str], word: str, timeout_s: float
 ) -> Listener:
-    """What listens on a port, at all addresses or at one of these, in one command. Its command line has the `word`.
+    """Inspect the process that listens on a port, at a wildcard or one of `addresses`. Its command line contains
+    `word`.
 
-    Raises StateUnknown where nothing does, and what SshPool.run does.
+    Raises StateUnknown if nothing listens there, and the errors of SshPool.run.
     """
     sudo = "sudo" if server.service and server.service.sudo else ""
     script = ("sh", "-c", _SCRIPT, "sh", f"{port:04X}", word, sudo, _JVM)
-    # SSH does not end a command when bdops gives it up.
+    # A command keeps running on the host after bdops times out.
     bounded = ("sh", "-c", 'command -v timeout >/dev/null && exec timeout 10 "$@"; exec "$@"', "sh", *script)
     return parse_listener(pool.run(server.host, bounded, timeout_s=timeout_s).stdout, addresses)
 
 
 def parse_listener(output: str, addresses: Collection[str]) -> Listener:
-    """The script's answer. Raises StateUnknown."""
+    """Parse the script's output. Raises StateUnknown."""
 
     def lines(kind: str, fields: int) -> list[list[str]]:
         return [line.split(" ", fields)[1:] for line in output.splitlines() if line.startswith(f"@{kind} ")]
@@ -145,14 +146,14 @@ def parse_listener(output: str, addresses: Collection[str]) -> Listener:
 
 
 def _address(digits: str) -> str:
-    """/proc/net prints words of 32 bits in the host's order, which is taken to be that of x86 and ARM."""
+    """Decode a /proc/net address, assuming little-endian 32-bit words as on x86 and ARM."""
     packed = b"".join(struct.pack("<I", int(digits[at : at + 8], 16)) for at in range(0, len(digits), 8))
     address = ipaddress.ip_address(packed)
     return str(getattr(address, "ipv4_mapped", None) or address)
 
 
 def collections_of(counters: Mapping[str, str], *, now_s: float) -> Collections | None:
-    """None where they are not those of a known collector. Collector 0 is the young one, 1 the full one."""
+    """Return None for an unknown collector. Collector 0 is the young collector, and 1 the full one."""
     kind = counters.get(f"{COLLECTOR}1.name", "")
     if not _KNOWN_COLLECTOR.match(kind):
         return None
@@ -163,21 +164,21 @@ def collections_of(counters: Mapping[str, str], *, now_s: float) -> Collections 
     try:
         if "sun.os.hrt.ticks" in counters:
             uptime_s = seconds("sun.os.hrt.ticks")
-        else:  # Java 25 has no such clock
+        else:  # Java 25 has no such counter
             uptime_s = now_s - int(counters["sun.rt.createVmBeginTime"]) / 1000
         gc_s = sum(seconds(name) for name in counters if name.startswith(COLLECTOR) and name.endswith(".time"))
         began_s, ended_s = seconds(f"{COLLECTOR}1.lastEntryTime"), seconds(f"{COLLECTOR}1.lastExitTime")
         young_s = seconds(f"{COLLECTOR}0.lastEntryTime")
-        used, most = (int(counters[f"sun.gc.generation.1.{name}"]) for name in ("space.0.used", "maxCapacity"))
+        used, max_bytes = (int(counters[f"sun.gc.generation.1.{name}"]) for name in ("space.0.used", "maxCapacity"))
     except (KeyError, ValueError, ZeroDivisionError):
         return None
-    # The pauses of CMS come before it sweeps.
+    # CMS pauses before it sweeps.
     is_fresh = ended_s > 0 and young_s <= ended_s + JUST_AFTER_S and not kind.startswith("CMS")
     has_ended = 0 < began_s <= ended_s
     return Collections(
         uptime_s=round(uptime_s, 1),
         gc_s=round(gc_s, 3),
-        old_max_bytes=most,
+        old_max_bytes=max_bytes,
         old_left_bytes=used if is_fresh else None,
         in_full_s=round(max(0.0, uptime_s - began_s), 1) if began_s > ended_s else None,
         last_full_s=round(ended_s - began_s, 3) if has_ended else None,

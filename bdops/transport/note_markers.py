@@ -1,4 +1,4 @@
-"""A board (core.board) of numbered notes, for systems that can keep a note and tell the time."""
+"""A job marker kept as numbered notes, for systems that can store a short text and have a clock."""
 
 from __future__ import annotations
 
@@ -15,33 +15,32 @@ TTL_MS = 60_000
 
 
 class NoteStore(Protocol):
-    """Numbered notes that a system keeps, one line of text each. All of it raises BdopsError."""
+    """Numbered one-line notes stored in a system. Every method can raise BdopsError."""
 
     def now_ms(self) -> int:
-        """The system's own clock."""
+        """Return the system's own time."""
         ...
 
-    def read(self) -> Mapping[int, str]:
-        """The notes by their number."""
-        ...
+    def read(self) -> Mapping[int, str]: ...
 
     def write(self, number: int, note: str, *, new: bool) -> None:
-        """Make one, or write one anew. Raises BdopsError for a new one that is there already."""
+        """Create or overwrite a note. Raises BdopsError if `new` is set and it already exists."""
         ...
 
     def delete(self, number: int) -> None:
-        """Nothing happens when it is not there."""
+        """Delete a note if it exists."""
         ...
 
     def removal(self, number: int) -> str:
-        """How an operator removes it: `zkCli.sh delete /bdops-lease-3`."""
+        """Return the command with which an operator removes a note, such as `zkCli.sh delete /bdops-lease-3`."""
         ...
 
 
 class NoteJobMarker:
-    """A Board of notices. Not for several threads at once.
+    """A JobMarker on a NoteStore. Not thread-safe.
 
-    Of two who come at once one makes the next number. It goes up with each owner: whoever is not the highest has lost.
+    Each new owner creates the next number, which only one of two competitors can do. The highest number holds the
+    lease.
     """
 
     def __init__(self, opened: Callable[[], AbstractContextManager[NoteStore]]) -> None:
@@ -51,66 +50,66 @@ class NoteJobMarker:
         self._until_ms = 0
 
     def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
-        with self._opened() as notices:
-            now, found = notices.now_ms(), _read(notices)
+        with self._opened() as store:
+            now, found = store.now_ms(), _read(store)
             newest = max(found, default=0)
-            mine = False
+            is_ours = False
             if newest:
-                there, until = found[newest]
-                # One that ends before ours is a relic: it came back with a snapshot that was restored.
-                if there.job != owner.job and until > max(now, self._until_ms):
-                    return there
-                # Once it has run out, others may be making the next: then we compete with them.
-                mine = newest == self._number and until > now
-            number = newest if mine else newest + 1
+                holder, until = found[newest]
+                # A note that expires before ours is stale: a restored snapshot brought it back.
+                if holder.job != owner.job and until > max(now, self._until_ms):
+                    return holder
+                # Once our note has expired, others may be creating the next one, so we must compete for it.
+                is_ours = newest == self._number and until > now
+            number = newest if is_ours else newest + 1
             self._job = owner.job
             try:
-                notices.write(number, _written(owner, now + TTL_MS), new=not mine)
+                store.write(number, _serialize(owner, now + TTL_MS), new=not is_ours)
             except BdopsError:
-                other = _read(notices).get(number)
-                if not mine and other and other[0].job != owner.job:
+                other = _read(store).get(number)
+                if not is_ours and other and other[0].job != owner.job:
                     return other[0]
                 raise
             self._number, self._until_ms = number, now + TTL_MS
             for old in found:
                 if old != number:
-                    notices.delete(old)
+                    store.delete(old)
         return None
 
     def holder(self) -> LeaseOwner | None:
-        with self._opened() as notices:
-            found = _read(notices)
+        with self._opened() as store:
+            found = _read(store)
             if not found:
                 return None
             owner, until = found[max(found)]
-            return owner if until > notices.now_ms() else None
+            return owner if until > store.now_ms() else None
 
     def clear(self) -> None:
         if self._job is not None:
-            # By whose they are: the numbers begin anew when there is none, and the answer to a write may be lost.
-            with self._opened() as notices:
-                for number, (owner, until) in _read(notices).items():
-                    if owner.job == self._job or until <= self._until_ms:  # what ends before ours is a relic
-                        notices.delete(number)
+            # Match by owner, because numbering restarts when there are no notes and a write's response may be lost.
+            with self._opened() as store:
+                for number, (owner, until) in _read(store).items():
+                    if owner.job == self._job or until <= self._until_ms:  # ours, or stale
+                        store.delete(number)
             self._job = self._number = None
 
 
-def _written(owner: LeaseOwner, until_ms: int) -> str:
+def _serialize(owner: LeaseOwner, until_ms: int) -> str:
     return json.dumps({**asdict(owner), "until_ms": until_ms})
 
 
-def _read(notices: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
-    """Owners by their number, each with the end of its time."""
+def _read(store: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
+    """Return (owner, expiry time) by note number."""
     found = {}
-    for number, note in notices.read().items():
+    for number, note in store.read().items():
         try:
             fields = json.loads(note)
             until_ms = int(fields.pop("until_ms"))
             found[number] = LeaseOwner(**fields), until_ms
         except (ValueError, TypeError, KeyError, AttributeError):
             raise StateUnknown(
-                f"who works on the cluster is not known: note {number} of its lease is damaged",
-                hint=f"does nobody else work on it? Then remove that note: `{notices.removal(number)}`",
+                f"the cluster's lease holder is unknown: note {number} of its lease is damaged",
+                hint=f"If nobody else is working on the cluster, remove that note: `{store.removal(number)}`",
                 code="LEASE_UNKNOWN",
             ) from None
     return found

@@ -1,7 +1,7 @@
-"""Which process is behind a service, and since when: the proof that it was restarted.
+"""Identifies the process behind a service, to prove that it was restarted.
 
-A process is told from every other one by its id, its start in clock ticks since the boot (proc(5), field 22 of
-/proc/PID/stat) and the boot's own id. All of it comes from the host, so no clock of ours is in it.
+A process is identified by its PID, its start time in clock ticks since boot (proc(5), field 22 of /proc/PID/stat) and
+the boot ID. All of these come from the host, so the local clock does not matter.
 """
 
 from __future__ import annotations
@@ -21,7 +21,10 @@ from bdops.transport.ssh.pool import Completed, SshPool
 
 @dataclass(frozen=True, slots=True)
 class ProcessIdentity:
-    """One process of one host and no other. `started_at`, by the host's clock, good to a second, is not compared."""
+    """A unique process on one host.
+
+    `started_at` uses the host's clock, is accurate to a second, and is not compared.
+    """
 
     pid: int
     start_ticks: int
@@ -31,10 +34,10 @@ class ProcessIdentity:
 
 @dataclass(frozen=True, slots=True)
 class ServiceProcess:
-    """What the manager says of a service, and its main process.
+    """A service's status and main process.
 
-    None is no live process (a zombie is dead), or one that nobody names: plain commands without `pid`. Where the
-    process is there and may not be looked at, the status is `unknown`.
+    `process` is None if there is no live process (zombies are dead), or the service uses plain commands without `pid`.
+    If the process exists but cannot be inspected, the status is `unknown`.
     """
 
     status: ServiceStatus
@@ -44,28 +47,31 @@ class ServiceProcess:
 def read_processes(
     pool: SshPool, host: Host, services: Mapping[str, Service], *, timeout_s: float
 ) -> Mapping[str, ServiceProcess]:
-    """Status and main process of services of one host, by the caller's names, in two commands.
+    """Read the status and main process of one host's services, in two commands.
 
-    Raises what SshPool.run does, OperationFailed (SSH_SHELL) when the host's shell does not run our script, and
-    StateUnknown (NO_PROC) when the host has no /proc.
+    Raises the errors of SshPool.run, OperationFailed (SSH_SHELL) if the shell does not run the script, and StateUnknown
+    (NO_PROC) if the host has no /proc.
     """
     end = time.monotonic() + timeout_s
     status = _read_statuses(pool, host, services, timeout_s=timeout_s)
     identities = _read_identities(pool, host, services, status, timeout_s=max(0.1, end - time.monotonic()))
     found: dict[str, ServiceProcess] = {}
-    for name, said in status.items():
+    for name, reported in status.items():
         identity = identities.get(name)
         if identity == _HIDDEN:
-            why = f"process {said.pid or ''} may not be looked at: /proc is mounted with hidepid"
-            found[name] = ServiceProcess(ServiceStatus("unknown", why, said.pid), None)
+            why = f"process {reported.pid or ''} cannot be inspected: /proc is mounted with hidepid"
+            found[name] = ServiceProcess(ServiceStatus("unknown", why, reported.pid), None)
         else:
             process = identity if isinstance(identity, ProcessIdentity) else None
-            found[name] = ServiceProcess(replace(said, pid=process.pid) if process else said, process)
+            found[name] = ServiceProcess(replace(reported, pid=process.pid) if process else reported, process)
     return found
 
 
 def is_alive(pool: SshPool, host: Host, process: ProcessIdentity, *, timeout_s: float) -> bool:
-    """Whether this very process still lives: the service manager is not asked. Raises what read_processes does."""
+    """Return whether this exact process is alive, without asking the service manager.
+
+    Raises as `read_processes` does.
+    """
     done = pool.run(host, ("sh", "-c", f"{_IDENTITIES}identity 0 {process.pid}\n"), timeout_s=timeout_s)
     return parse_identities(done, host).get(0) == process
 
@@ -73,11 +79,10 @@ def is_alive(pool: SshPool, host: Host, process: ProcessIdentity, *, timeout_s: 
 def read_stale(
     pool: SshPool, host: Host, services: Mapping[str, Service], *, timeout_s: float
 ) -> Mapping[str, tuple[str, ...]]:
-    """Of each service with a live process, those of its `files` that changed after the process had started.
+    """Return, for each running service, those of its `files` that changed after its process started.
 
-    A folder stands for all that is in it. "Changed" is the inode's change time (ctime): packages and `cp -p` set
-    an old modification time. Raises StateUnknown (STALE_UNKNOWN) when a file is not there or may not be looked at,
-    and what read_processes does.
+    A directory covers its contents. Changes are detected by ctime, because packages and `cp -p` set an old mtime.
+    Raises StateUnknown (STALE_UNKNOWN) if a file is missing or inaccessible, and the errors of `read_processes`.
     """
     end = time.monotonic() + timeout_s
     listed = {name: service for name, service in services.items() if service.files}
@@ -103,31 +108,31 @@ def read_stale(
 def _read_statuses(
     pool: SshPool, host: Host, services: Mapping[str, Service], *, timeout_s: float
 ) -> dict[str, ServiceStatus]:
-    questions = status_queries(services)
-    if not questions:
+    queries = status_queries(services)
+    if not queries:
         return {}
     script = "".join(
         f'echo "@service {index}"\n{shlex.join(question.argv)} </dev/null 2>&1\nexit=$?; echo; echo "@exit $exit"\n'
-        for index, question in enumerate(questions)
+        for index, question in enumerate(queries)
     )
     done = pool.run(host, ("sh", "-c", f"export LC_ALL=C\n{script}"), timeout_s=timeout_s)
-    return _parse_statuses(done, host, services, questions)
+    return _parse_statuses(done, host, services, queries)
 
 
 def _parse_statuses(
-    done: Completed, host: Host, services: Mapping[str, Service], questions: Sequence[StatusQuery]
+    done: Completed, host: Host, services: Mapping[str, Service], queries: Sequence[StatusQuery]
 ) -> dict[str, ServiceStatus]:
     found: dict[str, ServiceStatus] = {}
-    for index, body, exit_status in _answers(done.stdout):
-        if index < len(questions):
-            found |= statuses(questions[index], exit_status, body)
+    for index, body, exit_status in _split_outputs(done.stdout):
+        if index < len(queries):
+            found |= statuses(queries[index], exit_status, body)
     if not found:
-        raise _no_script(done, host)
-    return {name: found.get(name, ServiceStatus("unknown", "not told by the host")) for name in services}
+        raise _script_not_run(done, host)
+    return {name: found.get(name, ServiceStatus("unknown", "not reported by the host")) for name in services}
 
 
-def _answers(output: str) -> Iterator[tuple[int, str, int]]:
-    """The output of each command, by its number, with its exit status."""
+def _split_outputs(output: str) -> Iterator[tuple[int, str, int]]:
+    """Yield (index, output, exit status) for each command."""
     for match in re.finditer(r"^@service (\d+)\n(.*?)\n?^@exit (\d+)$", output, re.MULTILINE | re.DOTALL):
         yield int(match[1]), match[2], int(match[3])
 
@@ -154,14 +159,14 @@ def _read_identities(
     *,
     timeout_s: float,
 ) -> dict[str, ProcessIdentity | str]:
-    """By name; `_HIDDEN` for a process that is there and whose start may not be read."""
+    """Return identities by service name. `_HIDDEN` marks a process whose start time cannot be read."""
     names = list(status)
     lines = []
     for index, name in enumerate(names):
         if status[name].pid is not None:
             lines.append(f"identity {index} {status[name].pid}\n")
         elif status[name].state in ("running", "starting", "stopping") and (argv := pid_argv(services[name])):
-            # supervisord names the process of a program that starts or stops only when asked for it.
+            # supervisord reports the PID of a starting or stopping program only on request.
             lines.append(f'identity {index} "$({shlex.join(argv)} </dev/null 2>/dev/null)"\n')
     if not lines:
         return {}
@@ -170,17 +175,19 @@ def _read_identities(
 
 
 def parse_identities(done: Completed, host: Host) -> dict[int, ProcessIdentity | str]:
-    """The script's answer, by the numbers that it was given. Raises OperationFailed and StateUnknown."""
+    """Parse the script's output into identities by index. Raises OperationFailed and StateUnknown."""
     boot = re.search(r"^@boot(?: ([0-9a-f-]{36}) (\d+) (\d+))?", done.stdout, re.MULTILINE)
     if boot is None:
-        raise _no_script(done, host)
+        raise _script_not_run(done, host)
     if boot[1] is None:
-        raise StateUnknown("the host has no /proc to tell its processes by", where=host.address, code="NO_PROC")
+        raise StateUnknown(
+            "the host has no /proc, so its processes cannot be identified", where=host.address, code="NO_PROC"
+        )
     found: dict[int, ProcessIdentity | str] = {}
     for line in done.stdout.splitlines():
         if hidden := re.fullmatch(r"@hidden (\d+)", line):
             found[int(hidden[1])] = _HIDDEN
-        # The name of the program, in parentheses, may have anything in it.
+        # The program name in parentheses may contain any character.
         if match := re.fullmatch(r"@process (\d+) (\d+) \(.*\) (\S) (.*)", line):
             state, fields = match[3], match[4].split()
             if state in "ZXx":
@@ -191,7 +198,7 @@ def parse_identities(done: Completed, host: Host) -> dict[int, ProcessIdentity |
     return found
 
 
-# The newest change of each file: whole seconds, and with a fraction where stat has one (GNU's; busybox prints a ?).
+# Prints each file's latest change in whole seconds, and with a fraction if stat supports it (busybox prints `?`).
 _CHANGES = """\
 export LC_ALL=C
 newest() { "$@" -exec stat -L -c '%Z %.9Z' '{}' + 2>/dev/null | sort -n | tail -n 1; }
@@ -208,7 +215,7 @@ done
 
 @dataclass(frozen=True, slots=True)
 class _Boot:
-    """When the host was booted, by its own clock as it goes now; finer than the whole seconds of btime."""
+    """The boot time by the host's current clock, more precise than btime's whole seconds."""
 
     seconds: float
     ticks_per_s: int
@@ -218,29 +225,29 @@ class _Boot:
 
 
 def _changes(done: Completed, host: Host, files: Sequence[str]) -> tuple[_Boot, dict[str, float]]:
-    """The boot, and when each file last changed, in seconds since the epoch by the host's clock."""
+    """Return the boot time and each file's last change, in epoch seconds by the host's clock."""
     now = re.search(r"^@now (\d+(?:\.\d+)?)\S* (\d+\.\d+) (\d+)$", done.stdout, re.MULTILINE)
     lines = re.findall(r"^@changed ?(.*)$", done.stdout, re.MULTILINE)
     if now is None or len(lines) != len(files):
-        raise _no_script(done, host)
+        raise _script_not_run(done, host)
     changed: dict[str, float] = {}
     for path, line in zip(files, lines, strict=True):
         if not (match := re.match(r"(\d+) (\d+\.\d+)?", line)):
             raise StateUnknown(
-                f"{path} is not there or may not be looked at: whether a process is older than it is not known",
+                f"{path} is missing or inaccessible, so bdops cannot tell whether it changed after the process started",
                 where=host.address,
-                hint="correct `files` of the service in the inventory",
+                hint="Correct the service's `files` in the inventory.",
                 code="STALE_UNKNOWN",
             )
-        # Without a fraction the change may have been at the second's end: rather restarted twice than not at all.
+        # Without a fraction, assume the end of the second: an extra restart is safer than a missed one.
         changed[path] = float(match[2]) if match[2] else float(match[1]) + 1
     return _Boot(float(now[1]) - float(now[2]), int(now[3])), changed
 
 
-def _no_script(done: Completed, host: Host) -> OperationFailed:
-    said = (done.stderr or done.stdout).strip().splitlines()
+def _script_not_run(done: Completed, host: Host) -> OperationFailed:
+    lines = (done.stderr or done.stdout).strip().splitlines()
     return OperationFailed(
-        f"the host's shell did not run our script (exit {done.exit_status}): {said[-1] if said else 'silent'}",
+        f"the host's shell did not run our script (exit {done.exit_status}): {lines[-1] if lines else 'silent'}",
         where=host.address,
         code="SSH_SHELL",
     )

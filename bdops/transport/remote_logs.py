@@ -1,4 +1,4 @@
-"""A server's log over SSH: where it is, its last lines, and the lines that come."""
+"""Locates, tails and follows a server's log over SSH."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ MAX_BYTES = 64 << 20
 _USUAL_LINE_BYTES = 128
 _WITH_CLOCKS = ("sh", "-c", """echo "@now $(date '+%F %T')/$(date -u '+%F %T')"; exec "$@" """, "sh")
 OVERLAP_LINES = 200
-"""More than there are in the kilobyte with which supervisord begins."""
+"""More lines than fit in the old kilobyte that supervisord prints first."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogSource:
-    """Where a log is read: a file's path, or (None) the service manager. `sudo`: the file is read as root."""
+    """A log file's path, or None for the service manager's log. With `sudo`, the file is read as root."""
 
     instance: Instance
     path: str | None = None
@@ -39,16 +39,16 @@ class LogSource:
 
 
 def log_source(pool: SshPool, instance: Instance, *, timeout_s: float) -> LogSource:
-    """The server's own file, which has more than its service manager; else the manager.
+    """Prefer the server's own log file, which has more than the service manager's log.
 
-    Raises StateUnknown (LOG_UNKNOWN) where there is neither, and what the host raises.
+    Raises StateUnknown (LOG_UNKNOWN) if there is neither, and the errors of SshPool.run.
     """
     _require_login(instance)
     places, names = log_locations(instance)
     unreadable = None
     for argv in log_commands(instance, managers.own_log_path_argv(places, names)):
         path = pool.run(instance.host, argv, timeout_s=timeout_s).last_line
-        if path.startswith(places):  # anything else is said by a login shell
+        if path.startswith(places):  # anything else is output of a login shell
             for sudo, read in enumerate(log_commands(instance, managers.end_of_file_argv(path, 1))):
                 if pool.run(instance.host, read, timeout_s=timeout_s).exit_status == 0:
                     return LogSource(instance=instance, path=path, sudo=bool(sudo))
@@ -58,25 +58,25 @@ def log_source(pool: SshPool, instance: Instance, *, timeout_s: float) -> LogSou
         raise StateUnknown(
             f"the SSH user may not read {unreadable}",
             where=instance.name,
-            hint="put the user into the file's group, or set `service.sudo`. `--service` asks the service manager",
+            hint="Add the user to the file's group, set `service.sudo`, or use `--service` for the service's log.",
             code="LOG_UNKNOWN",
         )
     if instance.service is None or instance.service.manager == "commands":
         raise StateUnknown(
             f"no log of the last 30 days in {', '.join(places) or 'a known place'}, and no service manager has one",
             where=instance.name,
-            hint="name its folder in the inventory: `log_dir`",
+            hint="Set `log_dir` in the inventory.",
             code="LOG_UNKNOWN",
         )
     return LogSource(instance=instance)
 
 
 def service_source(instance: Instance) -> LogSource:
-    """The service manager's log, which alone tells how a process ended. Raises as `log_source` does."""
+    """Return the service manager's log, the only one that shows how a process exited. Raises as `log_source` does."""
     _require_login(instance)
     if instance.service is None or instance.service.manager == "commands":
         raise StateUnknown(
-            "it has no service manager with a log", where=instance.name, hint="leave out --service", code="LOG_UNKNOWN"
+            "it has no service manager with a log", where=instance.name, hint="Omit --service.", code="LOG_UNKNOWN"
         )
     return LogSource(instance=instance)
 
@@ -84,27 +84,27 @@ def service_source(instance: Instance) -> LogSource:
 def _require_login(instance: Instance) -> None:
     if instance.host.ssh.none:
         raise Unreachable(
-            "its host takes no logins (`ssh: none`), so bdops cannot read its log",
+            "the inventory disables SSH for its host (`ssh: none`), so bdops cannot read its log",
             where=instance.name,
-            hint=f"get the log from whoever runs it: kubectl logs POD | bdops {quote(instance.component)} log",
+            hint=f"Pipe the log in instead: kubectl logs POD | bdops {quote(instance.component)} log",
             code=NONE,
         )
 
 
 def last_lines(pool: SshPool, source: LogSource, count: int, *, timeout_s: float) -> list[str]:
-    """So many lines from the end. Raises StateUnknown with the host's words, and what the host raises."""
+    """Return the last `count` lines. Raises StateUnknown with the host's error, and the errors of SshPool.run."""
     instance = source.instance
     if source.path:
-        argv = _as_its_reader(source, managers.end_of_file_argv(source.path, count))
+        argv = _with_sudo_if_needed(source, managers.end_of_file_argv(source.path, count))
     else:
         assert instance.service is not None
-        # More than is wanted: supervisord counts bytes, and begins in the middle of a line.
+        # Request extra lines, because supervisord counts bytes and starts in the middle of a line.
         argv = managers.log_argv(instance.service, 2 * count + 50)
     done = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=MAX_BYTES)
-    # journalctl ends well for a user who may not read the journal, and says so beside it.
+    # journalctl exits 0 for a user who may not read the journal, and reports that on stderr.
     if done.exit_status != 0 or (done.stderr.strip() and not done.stdout.strip()):
-        said = " ".join((done.stderr or done.stdout).split())
-        raise StateUnknown(f"could not read {source}: {said}", where=instance.name, code="LOG_UNKNOWN")
+        error = " ".join((done.stderr or done.stdout).split())
+        raise StateUnknown(f"could not read {source}: {error}", where=instance.name, code="LOG_UNKNOWN")
     text = done.stdout.removesuffix("\n") if source.path else done.stdout.rstrip("\n")
     return text.split("\n")[-count:] if text and count else []
 
@@ -112,33 +112,34 @@ def last_lines(pool: SshPool, source: LogSource, count: int, *, timeout_s: float
 def read_recent_log(
     pool: SshPool, instance: Instance, *, size_bytes: int, within_s: int, timeout_s: float
 ) -> tuple[tuple[str, ...], float | None] | None:
-    """The whole lines among the last bytes of its log, and the age of the last one if that is told; None without a log.
+    """Return the complete lines at the end of the log and the last line's age, if known. Return None without a log.
 
-    Without a file it is what the service manager has, of systemd's journal `within_s`. Raises what the host raises.
+    Without a file, the service manager's log is read, limited to `within_s` for systemd. Raises the errors of
+    SshPool.run.
     """
     for argv in log_commands(instance, managers.recent_log_argv(*log_locations(instance), size_bytes)):
-        said = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=2 * size_bytes).stdout
-        if head := re.search(r"^@log (\d+) (\d*)\n", said, re.MULTILINE):  # before it is what a login shell says
+        output = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=2 * size_bytes).stdout
+        if head := re.search(r"^@log (\d+) (\d*)\n", output, re.MULTILINE):  # after any login shell output
             quiet_s = max(0, int(head[1]) - int(head[2])) if head[2] else None
-            return _whole_lines(said[head.end() :], size_bytes), quiet_s
+            return _whole_lines(output[head.end() :], size_bytes), quiet_s
     if instance.service is None or instance.service.manager == "commands":
         return None
-    # supervisord gives more than is wanted, so a first line that is cut is known for that.
+    # supervisord returns more than requested, so a truncated first line is detected.
     argv = managers.log_argv(instance.service, size_bytes // _USUAL_LINE_BYTES)
     if instance.service.manager == "systemd":
         argv = (*argv, f"--since=-{within_s}s")
     done = pool.run(instance.host, (*_WITH_CLOCKS, *argv), timeout_s=timeout_s, max_output_bytes=4 * size_bytes)
     head = re.search(r"^@now (.*)/(.*)\n", done.stdout, re.MULTILINE)
-    said = done.stdout[head.end() :] if head else ""
-    # A server that logs to a file somewhere else leaves the journal empty: that is no sign of health.
-    if not head or done.exit_status != 0 or not said.strip() or said.startswith("-- No entries"):
+    output = done.stdout[head.end() :] if head else ""
+    # A server that logs to a file elsewhere leaves the journal empty, which does not mean that it is healthy.
+    if not head or done.exit_status != 0 or not output.strip() or output.startswith("-- No entries"):
         return None
-    lines = _whole_lines(said[-size_bytes:], size_bytes)
+    lines = _whole_lines(output[-size_bytes:], size_bytes)
     return lines, silent_s(lines, head.groups())
 
 
 def _whole_lines(end: str, size_bytes: int) -> tuple[str, ...]:
-    """Without the rest of an entry whose start is cut off."""
+    """Drop the leading remainder of a truncated entry."""
     lines = end.splitlines()
     if len(end.encode(errors="replace")) < size_bytes:
         return tuple(lines)
@@ -146,26 +147,26 @@ def _whole_lines(end: str, size_bytes: int) -> tuple[str, ...]:
 
 
 def follow_log(pool: SshPool, source: LogSource, count: int, take: Callable[[str], None], *, timeout_s: float) -> None:
-    """Hand on so many lines from the end, and each new one, until the pool is closed. Never returns.
+    """Pass the last `count` lines and every new line to `take`, until the pool is closed. Never returns.
 
-    Raises Unreachable when the connection ends, OperationFailed (LOG_ENDED) when the command on the host does.
+    Raises Unreachable when the connection ends, and OperationFailed (LOG_ENDED) when the remote command does.
     """
     instance, service = source.instance, source.instance.service
     if source.path:
-        argv = _as_its_reader(source, managers.growing_file_argv(source.path, count))
+        argv = _with_sudo_if_needed(source, managers.growing_file_argv(source.path, count))
     else:
         assert service is not None
         argv = managers.follow_argv(service, count)
-        # Also for systemd: who may not read the journal would wait for ever.
+        # Also for systemd, where a user who may not read the journal would otherwise wait forever.
         old = last_lines(pool, source, max(count, OVERLAP_LINES), timeout_s=timeout_s)
         if service.manager == "supervisord":
             for line in old[-count:] if count else ():
                 take(line)
-            take = _without_start(old, take)
-    lines, complaints = _Lines(take), deque[bytes](maxlen=3)
+            take = _skip_replayed_lines(old, take)
+    lines, stderr_tail = _LineSplitter(take), deque[bytes](maxlen=3)
 
     def on_output(stream: Stream, data: bytes) -> None:
-        (lines.feed if stream == "stdout" else complaints.append)(data)
+        (lines.feed if stream == "stdout" else stderr_tail.append)(data)
 
     try:
         done = pool.follow(instance.host, argv, on_output, timeout_s=timeout_s)
@@ -173,20 +174,20 @@ def follow_log(pool: SshPool, source: LogSource, count: int, take: Callable[[str
         if e.code == "SSH_LOST":
             e.message = f"the connection was lost while {source} was followed"
         raise
-    said = b"".join(complaints).decode(errors="replace").strip().rpartition("\n")[2]
+    error = b"".join(stderr_tail).decode(errors="replace").strip().rpartition("\n")[2]
     raise OperationFailed(
-        f"could not follow {source} any longer: {said or f'the command exits {done.exit_status}'}",
+        f"could not follow {source} any longer: {error or f'the command exits {done.exit_status}'}",
         where=instance.name,
         code="LOG_ENDED",
     )
 
 
-def _as_its_reader(source: LogSource, argv: tuple[str, ...]) -> tuple[str, ...]:
+def _with_sudo_if_needed(source: LogSource, argv: tuple[str, ...]) -> tuple[str, ...]:
     return managers.with_sudo(argv) if source.sudo else argv
 
 
-def _without_start(old: Sequence[str], take: Callable[[str], None]) -> Callable[[str], None]:
-    """Drops what supervisorctl begins with: a line of its own, and old lines, of which the first is cut."""
+def _skip_replayed_lines(old: Sequence[str], take: Callable[[str], None]) -> Callable[[str], None]:
+    """Drop supervisorctl's banner and the old lines that it prints first."""
     is_new = False
 
     def take_new(line: str) -> None:
@@ -198,8 +199,8 @@ def _without_start(old: Sequence[str], take: Callable[[str], None]) -> Callable[
     return take_new
 
 
-class _Lines:
-    """Makes lines of the pieces of a stream. One without an end is cut, so that it cannot fill the memory."""
+class _LineSplitter:
+    """Splits a byte stream into lines. Overlong lines are cut to bound memory use."""
 
     def __init__(self, take: Callable[[str], None]) -> None:
         self._take = take

@@ -1,6 +1,6 @@
-"""A small text on a server's host, such as a list of names, changed in its place: whole or not at all.
+"""Atomically edits a small text file on a server's host, such as an exclude list.
 
-It is written beside, proved by its checksum, and renamed over the old one. Who else changes it meanwhile loses nothing.
+The new text is written next to the file, verified by checksum and renamed over it. Concurrent edits are not lost.
 """
 
 from __future__ import annotations
@@ -15,15 +15,13 @@ from bdops.transport.ssh.pool import SshPool
 from bdops.transport.ssh.results import Completed, describe_host
 
 TRIES = 5
-_HINT = (
-    "can the user that logs in read and change it? If not, set `sudo: true` for the server's service in the inventory"
-)
+_HINT = "Check that the SSH user can read and write it, or set `sudo: true` for the server's service in the inventory."
 
-# Parameter: the file. A login shell may say things of its own before the mark.
+# Argument: the file. The marker separates its content from any login shell output.
 _MARK = "bdops-text"
 _READ = f'echo {_MARK}; exec cat -- "$1"'
-# Parameters: the file, the checksum of what was read, that of the new text, which comes at the standard input. What a
-# link leads to is changed. Who reads the file by its group still may: a copy with another owner is not put in place.
+# Arguments: the file, the old text's checksum and the new text's checksum. The new text is on stdin. Symlinks are
+# followed. The file is replaced only if the copy has the same owner and group, so its readers keep their access.
 _REPLACE = """\
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
 file=$(readlink -f -- "$1") || exit
@@ -41,9 +39,9 @@ mv -f -- "$new" "$file" && echo replaced
 
 
 def read_text(pool: SshPool, server: Instance, path: str, *, timeout_s: float, sudo: bool = True) -> str:
-    """The text of a file on a server's host, by sudo if both `sudo` and its service say so.
+    """Read a file on a server's host. Uses sudo if both `sudo` and the service's setting allow it.
 
-    Raises what SshPool.run does, and OperationFailed (FILE_FAILED).
+    Raises the errors of SshPool.run, and OperationFailed (FILE_FAILED).
     """
     argv = ("sh", "-c", _READ, "sh", path)
     done = _run(pool, server, argv, b"", timeout_s) if sudo else pool.run(server.host, argv, timeout_s=timeout_s)
@@ -56,12 +54,12 @@ def read_text(pool: SshPool, server: Instance, path: str, *, timeout_s: float, s
 
 
 def is_one_file(pool: SshPool, server: Instance, path: str, other: str, *, timeout_s: float) -> bool:
-    """Whether two paths on a server's host lead to one file. Raises what SshPool.run does."""
+    """Return whether two paths on a server's host are the same file. Raises the errors of SshPool.run."""
     return _run(pool, server, ("test", path, "-ef", other), b"", timeout_s).exit_status == 0
 
 
 def change_text(pool: SshPool, server: Instance, path: str, change: Callable[[str], str], *, timeout_s: float) -> None:
-    """Make a file what `change` makes of it. Raises what `read_text` does."""
+    """Replace a file's text with `change(text)`. Raises as `read_text` does."""
     for _ in range(TRIES):
         before = read_text(pool, server, path, timeout_s=timeout_s)
         after = change(before)
@@ -78,7 +76,7 @@ def change_text(pool: SshPool, server: Instance, path: str, change: Callable[[st
                 f"{path} cannot be changed: {why}", where=describe_host(server.host), hint=_HINT, code="FILE_FAILED"
             )
     raise OperationFailed(
-        f"{path} is changed by somebody else all the time", where=describe_host(server.host), code="FILE_FAILED"
+        f"{path} keeps being changed by someone else", where=describe_host(server.host), code="FILE_FAILED"
     )
 
 

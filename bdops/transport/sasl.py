@@ -1,4 +1,4 @@
-"""Mechanisms of SASL that several systems have, each as a sequence of messages of the client."""
+"""The client side of SASL mechanisms that several systems share."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from bdops.transport.kerberos.login import KerberosLogin
 
 AUTHENTICATION, INTEGRITY, PRIVACY = 1, 2, 4
 """The protections of GSSAPI, as bits (RFC 4752, 3.3)."""
-MOST_BYTES = b"\xff\xff\xff"
-"""The largest sealed message that a client can say it takes."""
+MAX_MESSAGE_SIZE = b"\xff\xff\xff"
+"""The largest wrapped message size that a client can announce."""
 _PAIR = re.compile(r'([\w-]+)=(?:"((?:[^"\\]|\\.)*)"|([^",\s]*))')
 
 
 class Mechanism(Protocol):
-    """What the client says, and what it makes of the answers. Raises ValueError for one that is wrong."""
+    """Produces the client's messages and consumes the server's. Raises ValueError for an invalid one."""
 
     def auth_bytes(self) -> bytes: ...
     def receive(self, answer: bytes, /) -> None: ...
@@ -26,17 +26,15 @@ class Mechanism(Protocol):
 
 
 class Gssapi:
-    """Kerberos, as in RFC 4752: the login, then the choice of a protection."""
+    """Kerberos (RFC 4752): authentication, followed by the choice of a protection level."""
 
     def __init__(
         self, login: KerberosLogin, service: str, hosts: Iterable[str], protections: Sequence[int] = (AUTHENTICATION,)
     ) -> None:
-        """`hosts` are the names that the server's may have: the first one counts that the KDC knows.
+        """Use the first of `hosts` that the KDC knows, and the first of `protections` that the server offers.
 
-        Of `protections` the first is taken that the server offers. Who names others than AUTHENTICATION passes all
-        that follows the login through `sealed` and `opened`.
-
-        Raises ConfigError, NotAuthorised and Unreachable when there is no ticket for it.
+        With a protection other than AUTHENTICATION, all later traffic must pass through `sealed` and `opened`. Raises
+        ConfigError, NotAuthorised or Unreachable if no ticket is available.
         """
         self._context, self._next = login.first_known(service, hosts)
         self._protections, self._chosen, self._done = protections, 0, False
@@ -58,8 +56,10 @@ class Gssapi:
                     (protection for protection in self._protections if offered and offered[0] & protection), 0
                 )
                 if not chosen:
-                    raise ValueError("it wants all that follows sealed by Kerberos, which is left to TLS")
-                size = bytes(3) if chosen == AUTHENTICATION else MOST_BYTES
+                    raise ValueError(
+                        "it requires Kerberos to protect all traffic, and bdops supports only TLS for that"
+                    )
+                size = bytes(3) if chosen == AUTHENTICATION else MAX_MESSAGE_SIZE
                 self._next = self._context.wrap(bytes([chosen]) + size, encrypted=False)
                 self._chosen = chosen
         except GssError as e:
@@ -69,7 +69,7 @@ class Gssapi:
         return self._done
 
     def sealed(self, message: bytes) -> bytes:
-        """A message as it is sent. Raises OSError."""
+        """Wrap an outgoing message. Raises OSError."""
         from bdops.transport.kerberos.gssapi import GssError
 
         if self._chosen == AUTHENTICATION:
@@ -80,7 +80,7 @@ class Gssapi:
             raise OSError(f"Kerberos cannot seal the message: {e}") from None
 
     def opened(self, sent: bytes) -> bytes:
-        """What the server says. Raises OSError for what was changed on its way, or is not protected as agreed."""
+        """Unwrap an incoming message. Raises OSError if it was tampered with or lacks the agreed protection."""
         from bdops.transport.kerberos.gssapi import GssError
 
         if self._chosen == AUTHENTICATION:
@@ -95,9 +95,9 @@ class Gssapi:
 
 
 class DigestMd5:
-    """A password that is not sent, as in RFC 2831. The server proves that it knows it too.
+    """DIGEST-MD5 (RFC 2831): both sides prove that they know the password without sending it.
 
-    `service` and `host` are what the server takes itself for.
+    `service` and `host` must be the names that the server uses for itself.
     """
 
     def __init__(self, user: str, password: str, service: str, host: str) -> None:
@@ -110,22 +110,22 @@ class DigestMd5:
         return self._next
 
     def receive(self, answer: bytes, /) -> None:
-        told = {name: quoted or plain for name, quoted, plain in _PAIR.findall(answer.decode(errors="replace"))}
+        fields = {name: quoted or plain for name, quoted, plain in _PAIR.findall(answer.decode(errors="replace"))}
         if self._proof is not None:
-            if told.get("rspauth") != self._proof:
+            if fields.get("rspauth") != self._proof:
                 raise ValueError("it does not know the password itself")
             self._done = True
             return
-        if "nonce" not in told or "auth" not in told.get("qop", "auth").split(","):
-            raise ValueError("its challenge is none of DIGEST-MD5")
-        self._next, self._proof = self._response(told.get("realm", ""), told["nonce"], secrets.token_hex(16))
+        if "nonce" not in fields or "auth" not in fields.get("qop", "auth").split(","):
+            raise ValueError("its challenge is not valid DIGEST-MD5")
+        self._next, self._proof = self._response(fields.get("realm", ""), fields["nonce"], secrets.token_hex(16))
 
     def is_done(self) -> bool:
         return self._done
 
     def _response(self, realm: str, nonce: str, own_nonce: str) -> tuple[bytes, str]:
-        """The answer to a challenge, and what the server has to say to that (RFC 2831, 2.1.2.1 and 2.1.3)."""
-        secret = _md5(b":".join(map(_bytes, (self._user, _plain(realm), self._password))))
+        """Return the response to a challenge and the expected `rspauth` (RFC 2831, 2.1.2.1 and 2.1.3)."""
+        secret = _md5(b":".join(map(_bytes, (self._user, _unquote(realm), self._password))))
         key = _md5(secret + f":{nonce}:{own_nonce}".encode()).hex()
 
         def proof(method: str) -> str:
@@ -133,23 +133,23 @@ class DigestMd5:
             return _md5(f"{key}:{nonce}:00000001:{own_nonce}:auth:{what}".encode()).hex()
 
         user = re.sub(r'(["\\])', r"\\\1", self._user)
-        said = (
+        response = (
             f'charset=utf-8,username="{user}",realm="{realm}",nonce="{nonce}",nc=00000001,cnonce="{own_nonce}",'
             f'digest-uri="{self._uri}",maxbuf=65536,response={proof("AUTHENTICATE")},qop=auth'
         )
-        return said.encode(), proof("")
+        return response.encode(), proof("")
 
 
 def _md5(data: bytes) -> bytes:
     return hashlib.md5(data, usedforsecurity=False).digest()
 
 
-def _plain(quoted: str) -> str:
+def _unquote(quoted: str) -> str:
     return re.sub(r"\\(.)", r"\1", quoted)
 
 
 def _bytes(text: str) -> bytes:
-    """ISO 8859-1 where that has all of the characters, else UTF-8 (RFC 2831, 2.1.2.1)."""
+    """Encode as ISO 8859-1 if possible, else as UTF-8 (RFC 2831, 2.1.2.1)."""
     try:
         return text.encode("latin-1")
     except UnicodeEncodeError:

@@ -1,4 +1,4 @@
-"""Reveals secrets at the moment of use. The value is returned and nothing else: it is in no error and no log."""
+"""Resolves secret references at the moment of use. Values never appear in errors or logs."""
 
 from __future__ import annotations
 
@@ -20,22 +20,21 @@ MAX_SECRET_BYTES = 64 * 1024
 
 
 def reveal(ref: SecretRef, *, command_timeout_s: float = COMMAND_TIMEOUT_S, public: bool = False) -> str:
-    """The secret that `ref` refers to, less one trailing newline.
+    """Return the secret that `ref` refers to, without one trailing newline.
 
-    Raises ConfigError (code SECRET_UNAVAILABLE) when it is not there, is empty, or its file may be read by
-    everyone, unless it is `public`: a password that guards nothing. A command's own words go to stderr, never into
-    the error.
+    Raises ConfigError (SECRET_UNAVAILABLE) if it is missing or empty, or if its file is open to other users and the
+    secret is not `public`. A command's stderr is passed through and never included in the error.
     """
     if isinstance(ref, PropertyRef):
-        value = _of_properties(ref, public)
+        value = _from_properties(ref, public)
     elif ref.file is not None:
-        value = _text(*_of_file(ref.file, public))
+        value = _decode(*_from_file(ref.file, public))
     elif ref.env is not None:
-        value = _of_environment(ref.env)
+        value = _from_environment(ref.env)
     elif ref.keyring is not None:
-        value = _of_keyring(ref.keyring)
+        value = _from_keyring(ref.keyring)
     elif ref.command:
-        value = _of_command(ref.command, command_timeout_s)
+        value = _from_command(ref.command, command_timeout_s)
     else:
         raise _error("a secret's reference names no source", "in the inventory", "give file, env, keyring or command")
     if not value:
@@ -45,21 +44,21 @@ def reveal(ref: SecretRef, *, command_timeout_s: float = COMMAND_TIMEOUT_S, publ
     return value
 
 
-def _of_properties(ref: PropertyRef, public: bool) -> str:
+def _from_properties(ref: PropertyRef, public: bool) -> str:
     from bdops.transport.java_properties import login_modules, parse_properties
 
-    raw, where = _of_file(ref.file or "", public)
+    raw, where = _from_file(ref.file or "", public)
     value = parse_properties(raw, where).get(ref.key, "")
     if ref.option is None:
         return value.strip()  # as Kafka does
     return next((options.get(ref.option, "") for _, options in login_modules(value, where)), "")
 
 
-def _of_file(name: str, public: bool) -> tuple[bytes, str]:
-    """What is in a file, and its path."""
+def _from_file(name: str, public: bool) -> tuple[bytes, str]:
+    """Return a file's content and path."""
     path = Path(name).expanduser()
     try:
-        # Not blocking: a pipe in place of the file must not hang the command.
+        # Non-blocking, so a FIFO in place of the file cannot hang the command.
         descriptor = os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_CLOEXEC)
     except OSError as e:
         raise _error(f"cannot read the secret's file: {e.strerror}", str(path)) from None
@@ -81,13 +80,13 @@ def _of_file(name: str, public: bool) -> tuple[bytes, str]:
     return raw, str(path)
 
 
-def _of_environment(name: str) -> str:
+def _from_environment(name: str) -> str:
     if name not in os.environ:
         raise _error("the secret's environment variable is not set", f"env {name}", f"export {name}=...")
     return os.environ[name]
 
 
-def _of_keyring(name: str) -> str:
+def _from_keyring(name: str) -> str:
     service, slash, user = name.rpartition("/")
     if not slash or not service or not user:
         raise _error("a keyring reference is SERVICE/USER", f"keyring {name}")
@@ -111,7 +110,7 @@ def _of_keyring(name: str) -> str:
     return str(value)
 
 
-def _of_command(argv: tuple[str, ...], timeout_s: float) -> str:
+def _from_command(argv: tuple[str, ...], timeout_s: float) -> str:
     where = f"command {argv[0]}"
     try:
         done = subprocess.run(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=timeout_s, check=False)
@@ -124,10 +123,10 @@ def _of_command(argv: tuple[str, ...], timeout_s: float) -> str:
     if done.returncode != 0:
         end = f"exit code {done.returncode}" if done.returncode > 0 else f"signal {-done.returncode}"
         raise _error(f"the command that prints the secret failed with {end}", where, "run it by hand")
-    return _text(done.stdout, where)
+    return _decode(done.stdout, where)
 
 
-def _text(raw: bytes, where: str) -> str:
+def _decode(raw: bytes, where: str) -> str:
     try:
         text = raw.decode()
     except UnicodeDecodeError:

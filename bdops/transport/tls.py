@@ -1,4 +1,4 @@
-"""A client's side of TLS, made of what the inventory says."""
+"""Builds client TLS contexts from the inventory's settings."""
 
 from __future__ import annotations
 
@@ -17,31 +17,31 @@ from bdops.transport.keystores import stores
 
 KEPT_S = 60.0
 _Failure = tuple[Exception, str | SecretRef | None]
-"""Why there is no context, and the file that was at hand."""
-_kept: dict[Tls, tuple[float, ssl.SSLContext | _Failure]] = {}
-_making: dict[Tls, Lock] = {}
+"""The error, and the file that was being loaded."""
+_cache: dict[Tls, tuple[float, ssl.SSLContext | _Failure]] = {}
+_build_locks: dict[Tls, Lock] = {}
 
 
 def tls_context(tls: Tls, *, where: str | None = None, code: str | None = None) -> ssl.SSLContext:
-    """One for all servers with the same settings: each costs 20 ms or more, and there may be hundreds of servers.
+    """Return a context, cached per settings because each costs 20 ms or more and there may be hundreds of servers.
 
-    It is made anew after a minute, as certificates are renewed while a job runs. Raises ConfigError for files that
-    cannot be used, and for a secret that is not to be had. `where` and `code` are those of the error.
+    It is rebuilt after a minute, because certificates can be renewed during a job. Raises ConfigError, with `where` and
+    `code`, for unusable files or an unavailable secret.
     """
     asked_at = time.monotonic()
-    with _making.setdefault(tls, Lock()):
-        since, made = _kept.get(tls, (float("-inf"), None))
-        # Who waited for an attempt that failed does not try again: a password's command may take long to fail.
+    with _build_locks.setdefault(tls, Lock()):
+        since, made = _cache.get(tls, (float("-inf"), None))
+        # A caller that waited for a failed attempt does not retry, because a password command can be slow to fail.
         if made is None or since < (asked_at if isinstance(made, tuple) else time.monotonic() - KEPT_S):
-            made = _made(tls)
-            _kept[tls] = time.monotonic(), made
+            made = _build_context(tls)
+            _cache[tls] = time.monotonic(), made
     if isinstance(made, ssl.SSLContext):
         return made
-    error, at_hand = made
+    error, source = made
     if isinstance(error, ConfigError):
         raise error
     if isinstance(error, stores.BadStore):
-        file, why = _name(at_hand), str(error)
+        file, why = _name(source), str(error)
         for key, ref in (("`ca_password`", tls.ca_password), ("`key_password`", tls.key_password)):
             why = why.replace(key, str(ref)) if ref else why
         hint = error.hint.replace("FILE", file)
@@ -55,46 +55,46 @@ def tls_context(tls: Tls, *, where: str | None = None, code: str | None = None) 
     )
 
 
-def _made(tls: Tls) -> ssl.SSLContext | _Failure:
-    at_hand: str | SecretRef | None = tls.ca
+def _build_context(tls: Tls) -> ssl.SSLContext | _Failure:
+    source: str | SecretRef | None = tls.ca
     try:
-        context = _trusting(tls)
+        context = _verifying_context(tls)
         if tls.cert:
-            at_hand = tls.key or tls.cert
-            _show_who_we_are(context, tls, tls.cert)
+            source = tls.key or tls.cert
+            _load_client_certificate(context, tls, tls.cert)
     except (ConfigError, stores.BadStore, OSError, ValueError) as e:
-        return e.with_traceback(None), at_hand  # it is kept, and the passwords there are not to be
+        return e.with_traceback(None), source  # the traceback's frames hold passwords
     return context
 
 
-def _trusting(tls: Tls) -> ssl.SSLContext:
-    """What is said of the servers: whom we trust, and with what."""
+def _verifying_context(tls: Tls) -> ssl.SSLContext:
+    """Return a context that verifies servers as configured."""
     if tls.ca is None:
         context = ssl.create_default_context()
     elif stores.is_pem(data := _content(tls.ca)):
-        # Comments in such files may have any letters.
+        # Comments in PEM files may contain non-ASCII characters.
         context = ssl.create_default_context(cadata=data.decode("ascii", "ignore"))
     else:
-        # It opens what everybody may know: others may read this password too.
+        # A truststore holds only public data, so its password file may be world-readable.
         password = _revealed(tls.ca_password, public=True)
         context = ssl.create_default_context(cadata=stores.authorities(data, password))
-    # Python 3.13 refuses authorities without a key usage, such as those that Elasticsearch makes.
+    # Python 3.13 rejects CAs without a key usage, such as those that Elasticsearch generates.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-    # As Java does: what is named is trusted, be it no root but the server's own certificate.
+    # Trust any listed certificate even if it is not a root, as Java does.
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     context.check_hostname = tls.verify and tls.verify_name
     if not tls.verify:
         context.verify_mode = ssl.CERT_NONE
-        # urllib3 warns with every connection, and the inventory wants it so.
+        # urllib3 would warn on every connection, although the inventory asks for this.
         warnings.filterwarnings("ignore", message="Unverified HTTPS request")
     return context
 
 
-def _show_who_we_are(context: ssl.SSLContext, tls: Tls, cert: str) -> None:
+def _load_client_certificate(context: ssl.SSLContext, tls: Tls, cert: str) -> None:
     password, own = _revealed(tls.key_password), _content(cert)
     if not stores.is_pem(own):
         if tls.key not in (None, cert):
-            raise stores.BadStore(f"the key is in {cert}, which is a keystore", "leave out `key`")
+            raise stores.BadStore(f"the key is in {cert}, which is a keystore", "Remove `key`.")
         own, password = stores.identity(own, password, tls.key_alias), None
     elif isinstance(tls.key, SecretRef):
         own = stores.rewrap_pem(_revealed(tls.key) or "").encode() + b"\n" + own
@@ -102,16 +102,16 @@ def _show_who_we_are(context: ssl.SSLContext, tls: Tls, cert: str) -> None:
         own = _content(tls.key) + b"\n" + own
     with _in_memory(own) as file:
         try:
-            # Without any password OpenSSL would ask for one at the terminal.
+            # Without a password argument, OpenSSL would prompt on the terminal.
             context.load_cert_chain(file, password=password or "")
         except ssl.SSLError as e:
             if "MISMATCH" in (e.reason or ""):
                 raise stores.BadStore(
                     "it is not the key of the certificate",
-                    f"was only one of the two renewed? Our own certificate must be the first one in {_name(cert)}",
+                    f"Check that both were renewed, and that the client certificate comes first in {_name(cert)}.",
                 ) from None
             if b"PRIVATE KEY-----" not in own:
-                raise stores.BadStore("it has no private key in PEM", "let `key` name the key's file") from None
+                raise stores.BadStore("it has no private key in PEM", "Set `key` to the key's file.") from None
             if b"ENCRYPTED" in own:
                 wrong = stores.wrong_password("key_password", "openssl pkey -noout -in FILE")
                 raise (wrong if password else stores.no_password("key_password")) from None
@@ -120,8 +120,8 @@ def _show_who_we_are(context: ssl.SSLContext, tls: Tls, cert: str) -> None:
 
 @contextmanager
 def _in_memory(data: bytes) -> Iterator[str]:
-    """A file for who takes nothing else: on no disk, and gone with this process whatever ends it."""
-    # Not by memfd_create: Python has it only where it was built for a newer glibc, and those of uv and conda are not.
+    """Yield a path for APIs that accept only files. The data is never on disk, and disappears with the process."""
+    # Python builds from uv and conda lack memfd_create, because they target an older glibc.
     with TemporaryFile(dir="/dev/shm") as file:
         file.write(data)
         file.flush()
@@ -134,9 +134,9 @@ def _content(text_or_file: str) -> bytes:
     return Path(text_or_file).expanduser().read_bytes()
 
 
-def _name(said: str | SecretRef | None) -> str:
-    """For messages."""
-    return "the certificates in the inventory" if stores.is_pem(str(said).encode()) else str(said)
+def _name(source: str | SecretRef | None) -> str:
+    """Name a certificate source in a message."""
+    return "the certificates in the inventory" if stores.is_pem(str(source).encode()) else str(source)
 
 
 def _revealed(ref: SecretRef | None, *, public: bool = False) -> str | None:

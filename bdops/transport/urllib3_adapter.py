@@ -1,4 +1,4 @@
-"""urllib3 below the HTTP client. Imported with the first question: it takes a while to load."""
+"""The urllib3 layer under the HTTP client. It is imported on the first request, because urllib3 loads slowly."""
 
 from __future__ import annotations
 
@@ -28,16 +28,16 @@ if TYPE_CHECKING:
     import socket
 
 
-class _Timely(HTTPConnection):
-    """A connection whose reads end by `until`, and none of which waits for longer than `each_s`.
+class _DeadlineConnection(HTTPConnection):
+    """A connection whose reads all finish by `until` and each take at most `each_s`.
 
-    urllib3's own limits are for each read: a server that drips a byte now and then is never too slow for them.
+    urllib3's timeouts apply per read, so a server that drips bytes would never trigger them.
     """
 
     each_s = until = math.inf
 
     def getresponse(self) -> urllib3.HTTPResponse:  # type: ignore[override]
-        # urllib3 has just put there what is left of the time.
+        # urllib3 has just set the timeout to the remaining time.
         assert self.timeout is not None
         self.each_s, self.until = math.inf, time.monotonic() + self.timeout
         return super().getresponse()
@@ -46,34 +46,34 @@ class _Timely(HTTPConnection):
         return super().response_class(_Reader(sock, self), *args, **more)  # type: ignore[arg-type]
 
     def wait_s(self) -> float:
-        """How long the next read may take. Raises TimeoutError when there is no time left."""
+        """Return the timeout for the next read. Raises TimeoutError if no time is left."""
         if (left_s := min(self.each_s, self.until - time.monotonic())) <= 0:
             raise TimeoutError
         return left_s
 
 
 class TlsConnection(HTTPSConnection):
-    """With TLS 1.3 a server refuses our certificate after the handshake: this one hears why."""
+    """Reads the alert with which a TLS 1.3 server rejects the client certificate after the handshake."""
 
     def send(self, data: Any) -> None:
         try:
             super().send(data)
         except ssl.SSLEOFError as e:
-            raise BrokenPipeError from e  # urllib3 then reads what the server said
+            raise BrokenPipeError from e  # urllib3 then reads the server's alert
 
 
-class _TimelyTls(_Timely, TlsConnection):
+class _DeadlineTlsConnection(_DeadlineConnection, TlsConnection):
     def connect(self) -> None:
         try:
             super().connect()
-        except ConnectionError as e:  # of the handshake: without a connection urllib3 has an error of its own
+        except ConnectionError as e:  # in the handshake; urllib3 has its own error for a failed connect
             raise ssl.SSLError("the server hung up") from e
 
 
 class _Reader(io.RawIOBase):
-    """A socket's bytes; http.client takes it for the socket."""
+    """A socket reader with deadlines, which http.client uses in place of the socket."""
 
-    def __init__(self, sock: socket.socket, connection: _Timely) -> None:
+    def __init__(self, sock: socket.socket, connection: _DeadlineConnection) -> None:
         self._sock, self._connection = sock, connection
         self._raw = sock.makefile("rb", buffering=0)
 
@@ -93,18 +93,18 @@ class _Reader(io.RawIOBase):
 
 
 class _Pool(urllib3.HTTPConnectionPool):
-    ConnectionCls = _Timely
+    ConnectionCls = _DeadlineConnection
 
 
 class _TlsPool(urllib3.HTTPSConnectionPool):
-    ConnectionCls = _TimelyTls
+    ConnectionCls = _DeadlineTlsConnection
 
 
 def pool_of(address: str, port: int, tls: ssl.SSLContext | None) -> urllib3.HTTPConnectionPool:
-    """The connections to one server, of which one is kept. Proxies of the environment are not asked."""
+    """Return a pool that keeps one connection to a server and ignores proxy environment variables."""
     if tls is None:
         return _Pool(address, port)
-    # Where the context does not look at names, urllib3 would.
+    # urllib3 would verify the host name even if the context does not.
     return _TlsPool(address, port, ssl_context=tls, assert_hostname=None if tls.check_hostname else False)
 
 
@@ -118,7 +118,7 @@ def exchange(
     timeout_s: float,
     whole: bool,
 ) -> urllib3.HTTPResponse:
-    """The answer's head. `timeout_s` is for all of the exchange where it is `whole`, else for each wait."""
+    """Send a request and read the response headers. `timeout_s` covers the exchange if `whole`, else each wait."""
     began, made = time.monotonic(), pool.num_connections
 
     def once() -> urllib3.HTTPResponse:
@@ -140,22 +140,22 @@ def exchange(
     try:
         return once()
     except ProtocolError as e:
-        # Servers close idle connections, and may do so while a question is on its way: that one was not heard.
+        # A server may close an idle connection while a request is in flight. That request was not processed.
         was_kept = pool.num_connections == made
         if not was_kept or method != "GET" or not isinstance(e.args[-1], ConnectionError):
             raise
     return once()
 
 
-def be_patient(response: urllib3.HTTPResponse, *, each_s: float, until: float) -> None:
-    """From now on only each read has a limit, and the moment after which nothing goes on."""
-    if isinstance(response.connection, _Timely):
+def use_read_timeout(response: urllib3.HTTPResponse, *, each_s: float, until: float) -> None:
+    """Switch a response from a total timeout to a per-read timeout and an overall deadline."""
+    if isinstance(response.connection, _DeadlineConnection):
         response.connection.each_s, response.connection.until = each_s, until
 
 
 @contextmanager
-def in_words(page: str, *, where: str, timeout_s: float) -> Iterator[None]:
-    """What urllib3 raises, as an error of ours."""
+def mapping_errors(page: str, *, where: str, timeout_s: float) -> Iterator[None]:
+    """Convert urllib3 exceptions to bdops errors."""
     try:
         yield
     except (NewConnectionError, ConnectTimeoutError) as e:
@@ -166,7 +166,7 @@ def in_words(page: str, *, where: str, timeout_s: float) -> Iterator[None]:
     except ReadTimeoutError:
         raise no_answer(TimeoutError(), page, where=where, timeout_s=timeout_s) from None
     except HTTPError as e:
-        # urllib3 puts the first error last among the arguments of its own.
+        # urllib3 passes the original error as the last argument.
         cause = e.args[-1] if e.args and isinstance(e.args[-1], Exception) else e
         if isinstance(cause, IncompleteRead):
             cause = EOFError()
