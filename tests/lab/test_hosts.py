@@ -69,13 +69,13 @@ def make_key(path: Path, kind: str = "ed25519") -> Path:
 
 
 class TestCommands:
-    def test_words_arrive_as_they_are_and_never_as_shell(self, pool: SshPool, host: Host) -> None:
+    def test_arguments_are_never_parsed_by_the_shell(self, pool: SshPool, host: Host) -> None:
         words = ["a b", "$HOME", "'", '"', "*", "; false", "ünï", ""]
         done = pool.run(host, ["printf", "%s|", *words], timeout_s=10)
         assert done.stdout == "".join(f"{w}|" for w in words)
         assert done.exit_status == 0
 
-    def test_both_streams_the_input_and_the_exit_status_are_told(self, pool: SshPool, host: Host) -> None:
+    def test_both_streams_stdin_and_the_exit_status_work(self, pool: SshPool, host: Host) -> None:
         done = pool.run(host, ["sh", "-c", "cat; echo oops >&2; exit 7"], stdin=b"hello", timeout_s=10)
         assert (done.exit_status, done.stdout, done.stderr) == (7, "hello", "oops\n")
 
@@ -109,7 +109,7 @@ class TestCommands:
         assert len(set(seen)) == 1
 
     @pytest.mark.parametrize("stdin", [b"", b"x" * 100_000], ids=["nothing", "unread"])
-    def test_input_that_comes_after_the_end_breaks_no_connection(self, pool: SshPool, host: Host, stdin: bytes) -> None:
+    def test_late_input_does_not_break_the_connection(self, pool: SshPool, host: Host, stdin: bytes) -> None:
         held = []
 
         def hold_back(frame: FrameType, event: str, arg: object) -> None:
@@ -140,7 +140,7 @@ class TestCommands:
         assert done.truncated
         assert done.exit_status == 0
 
-    def test_a_command_that_does_not_end_is_given_up_at_the_deadline(self, pool: SshPool, host: Host) -> None:
+    def test_a_command_times_out_at_the_deadline(self, pool: SshPool, host: Host) -> None:
         pool.run(host, ["true"], timeout_s=10)
         started = time.monotonic()
         error = error_of(lambda: pool.run(host, ["sleep", "30"], timeout_s=1), OperationFailed)
@@ -148,7 +148,7 @@ class TestCommands:
         assert time.monotonic() - started < 3
         assert pool.run(host, ["echo", "still here"], timeout_s=10).stdout == "still here\n"
 
-    def test_what_a_command_said_before_its_deadline_is_kept(self, pool: SshPool, host: Host) -> None:
+    def test_output_before_a_timeout_is_kept(self, pool: SshPool, host: Host) -> None:
         with pytest.raises(CommandTimeout) as caught:
             pool.run(host, ["sh", "-c", "echo first; sleep 30"], timeout_s=2)
         assert caught.value.partial.stdout == "first\n"
@@ -161,15 +161,15 @@ class TestCommands:
         assert [d.exists for d in observed.data_dirs or ()] == [True]
         assert [(s.instance, s.state) for s in observed.services or ()] == [("x", "unknown")]
 
-    def test_a_child_that_keeps_the_output_open_does_not_keep_us(self, pool: SshPool, host: Host) -> None:
+    def test_a_child_that_keeps_the_output_open_does_not_block(self, pool: SshPool, host: Host) -> None:
         done = pool.run(host, ["sh", "-c", "sleep 20 & echo done"], timeout_s=10)
         assert done.stdout == "done\n"
 
-    def test_a_command_ended_by_a_signal_is_no_exit_status(self, pool: SshPool, host: Host) -> None:
+    def test_a_signal_is_an_error_and_not_an_exit_status(self, pool: SshPool, host: Host) -> None:
         error = error_of(lambda: pool.run(host, ["sh", "-c", "kill -9 $$"], timeout_s=10), OperationFailed)
         assert error.code == "SSH_COMMAND_SIGNALLED"
 
-    def test_a_lost_connection_is_told_and_the_next_command_connects_again(self, pool: SshPool, host: Host) -> None:
+    def test_a_lost_connection_is_reported_and_reopened(self, pool: SshPool, host: Host) -> None:
         # The shell's parent is the sshd process of this connection.
         error = error_of(lambda: pool.run(host, ["sh", "-c", "kill -9 $PPID"], timeout_s=10), BdopsError)
         assert error.code in ("SSH_LOST", "SSH_COMMAND_SIGNALLED")
@@ -195,7 +195,7 @@ class TestCommands:
         done = run(behind, "sh", "-c", "echo $SSH_CONNECTION")
         assert done.stdout.split()[0] == second.address or done.stdout.split()[2] == second.address
 
-    def test_so_many_connect_through_one_jump_host_at_once_and_no_more(self, lab, host: Host) -> None:
+    def test_concurrent_connects_through_a_jump_host_are_limited(self, lab, host: Host) -> None:
         with Silent().running() as server:
             behind = [
                 replace(
@@ -212,7 +212,7 @@ class TestCommands:
             # A channel's end reaches the far server a moment late.
             assert MAX_CONNECTS_PER_JUMP // 2 <= server.most <= MAX_CONNECTS_PER_JUMP * 1.5
 
-    def test_output_is_handed_on_as_it_comes_and_what_is_kept_stays_bounded(
+    def test_output_is_streamed_and_the_kept_part_is_bounded(
         self, pool: SshPool, host: Host, tmp_path: Path
     ) -> None:
         go = tmp_path / "go"
@@ -229,13 +229,13 @@ class TestCommands:
         assert len(done.stdout) + len(done.stderr) == 1000
         assert done.truncated
 
-    def test_a_command_that_never_falls_silent_does_not_outrun_its_deadline(self, pool: SshPool, host: Host) -> None:
+    def test_a_command_with_endless_output_still_times_out(self, pool: SshPool, host: Host) -> None:
         started = time.monotonic()
         error = error_of(lambda: pool.run(host, ["yes"], timeout_s=2, on_output=lambda *_: None), CommandTimeout)
         assert error.code == "SSH_COMMAND_TIMEOUT"
         assert time.monotonic() - started < 10
 
-    def test_more_commands_than_a_connection_has_sessions_for_take_turns(self, pool: SshPool, host: Host) -> None:
+    def test_commands_beyond_the_session_limit_take_turns(self, pool: SshPool, host: Host) -> None:
         done: list[Completed] = []
 
         def ask() -> None:
@@ -248,7 +248,7 @@ class TestCommands:
             thread.join(60)
         assert [d.exit_status for d in done] == [0] * len(threads)
 
-    def test_a_dropped_connection_is_made_again(self, pool: SshPool, host: Host) -> None:
+    def test_a_dropped_connection_is_reopened(self, pool: SshPool, host: Host) -> None:
         ask = ["sh", "-c", "echo $SSH_CONNECTION"]
         before = pool.run(host, ask, timeout_s=10).stdout
         pool.drop(host)
@@ -290,14 +290,14 @@ def agent(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[
 
 class TestKeys:
     @pytest.mark.parametrize("kind", ["ed25519", "ecdsa", "rsa"])
-    def test_keys_of_each_kind_are_let_in(
+    def test_each_key_type_is_accepted(
         self, host: Host, tmp_path: Path, authorize: Callable[[Path], Path], kind: str
     ) -> None:
         key = authorize(make_key(tmp_path / "key", kind))
         assert run_with_key(host, key, "echo", "in").stdout == "in\n"
 
     @pytest.mark.parametrize("kind", ["ed25519", "ecdsa", "rsa"])
-    def test_the_agents_keys_are_let_in(
+    def test_agent_keys_are_accepted(
         self, host: Host, tmp_path: Path, authorize: Callable[[Path], Path], agent: Callable[[Path], None], kind: str
     ) -> None:
         key = authorize(make_key(tmp_path / "key", kind))
@@ -359,13 +359,13 @@ class TestRefusals:
         assert error.code == "HOST_KEY_REVOKED"
 
     @pytest.mark.parametrize("kind", ["ed25519", "ecdsa", "rsa"])
-    def test_a_key_that_the_host_does_not_take_is_named(self, host: Host, tmp_path: Path, kind: str) -> None:
+    def test_a_rejected_key_is_named(self, host: Host, tmp_path: Path, kind: str) -> None:
         key = make_key(tmp_path / "wrong", kind)
         error = error_of(lambda: run_with_key(host, key), NotAuthorised)
         assert error.code == "SSH_AUTH"
         assert f"key {key}: not accepted" in error.message
 
-    def test_a_key_that_is_not_there_or_no_key_at_all_is_named(self, host: Host, tmp_path: Path) -> None:
+    def test_a_missing_or_invalid_key_is_named(self, host: Host, tmp_path: Path) -> None:
         (tmp_path / "garbage").write_text("no key")
         keys = (str(tmp_path / "absent"), str(tmp_path / "garbage"))
         error = error_of(lambda: run(with_ssh(host, keys=keys)), NotAuthorised)
@@ -400,12 +400,12 @@ class TestUnreachable:
         assert "ssh banner" in error.message
         assert time.monotonic() - started < 5
 
-    def test_a_server_that_is_not_sshd_is_told_as_such(self, lab, host: Host) -> None:
+    def test_a_server_that_is_not_sshd_is_reported(self, lab, host: Host) -> None:
         port = lab.deployment("zk").instances[0].settings.admin_port
         error = error_of(lambda: run(with_ssh(host, port=port, connect_timeout_s=2)), Unreachable)
         assert error.code in ("SSH_BANNER", "SSH_TIMEOUT")
 
-    def test_a_name_that_does_not_resolve_is_told(self, host: Host) -> None:
+    def test_an_unresolvable_name_is_reported(self, host: Host) -> None:
         error = error_of(lambda: run(replace(host, address="no-such-host.invalid")), Unreachable)
         assert error.code in ("SSH_NO_NAME", "SSH_NO_ROUTE")
 

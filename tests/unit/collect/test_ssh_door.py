@@ -40,7 +40,7 @@ def test_who_is_let_in(host: Host) -> None:
     ("ssh", "said", "hint"),
     [
         ({"known_hosts": "/dev/null"}, "the host key is not known", "then accept it"),
-        ({"keys": ("/nowhere",)}, "is not let in; key /nowhere", "set ssh.user and ssh.keys"),
+        ({"keys": ("/nowhere",)}, "; key /nowhere", "Set ssh.user and ssh.keys"),
         ({"port": 1}, "nothing listens there", "Is this its port?"),
     ],
 )

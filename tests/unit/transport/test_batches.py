@@ -28,7 +28,7 @@ def test_sizes(text: str, count: int, sizes: tuple[int, ...]) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "0", "0%", "101%", "-1", "1.5", "a", "1,,2", "10 %", "٣"])
-def test_what_is_no_size_is_an_error(text: str) -> None:
+def test_an_invalid_size_is_an_error(text: str) -> None:
     with pytest.raises(ValueError, match="neither a number of hosts nor a percentage"):
         batch_sizes(text, 10)
 

@@ -49,7 +49,7 @@ CLIENTS = [by_kafka, by_elasticsearch, by_zookeeper, by_http]
 
 @pytest.mark.parametrize("ask", CLIENTS)
 @pytest.mark.parametrize("version", [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3])
-def test_one_that_has_expired(
+def test_an_expired_certificate_is_rejected(
     ask: Callable[[int, Tls], object], version: ssl.TLSVersion, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     authority, ca = security.CertificateAuthority.make("test"), tmp_path / "ca.pem"
@@ -65,7 +65,7 @@ def test_one_that_has_expired(
 
 @pytest.mark.parametrize("ask", CLIENTS)
 @pytest.mark.parametrize("alert", [CERTIFICATE_UNKNOWN, CERTIFICATE_EXPIRED])
-def test_what_servers_in_java_say(ask: Callable[[int, Tls], object], alert: int) -> None:
+def test_java_servers_alerts_are_recognized(ask: Callable[[int, Tls], object], alert: int) -> None:
     """Of whatever they do not like in a certificate, `certificate_unknown`."""
 
     def refuses(connection: socket.socket) -> None:

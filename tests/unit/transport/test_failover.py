@@ -19,7 +19,7 @@ from tests.support.hdfs.servers import hadoop, status
 from tests.support.servers import Handler, http, serving
 
 
-def test_the_latest_failure_is_last_until_it_answers() -> None:
+def test_the_latest_failure_is_tried_last_until_it_responds() -> None:
     failover = Failover()
     for name in "ba":
         with pytest.raises(Unreachable), failover.trying(name):
@@ -30,7 +30,7 @@ def test_the_latest_failure_is_last_until_it_answers() -> None:
     assert failover.order("abcd") == list("acdb")
 
 
-def test_a_refusal_is_an_answer() -> None:
+def test_a_refusal_is_not_a_failure_to_respond() -> None:
     failover = Failover()
     with pytest.raises(NotAuthorised), failover.trying("a"):
         raise NotAuthorised("wrong password")
@@ -55,7 +55,7 @@ CLIENTS: dict[str, tuple[str, str, Handler, Callable[[Deployment], Callable[[], 
 
 
 @pytest.mark.parametrize("system", CLIENTS)
-def test_a_first_server_without_an_answer_is_not_asked_again(system: str) -> None:
+def test_an_unresponsive_first_server_is_not_tried_again(system: str) -> None:
     role, key, handler, client = CLIENTS[system]
     tries: list[socket] = []
     with serving(tries.append) as broken, serving(handler) as sound:

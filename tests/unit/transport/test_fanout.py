@@ -27,7 +27,7 @@ def outcomes(batches: Sequence[Sequence[FanOutTarget]], errors: dict[str, Except
     return [result.outcome for result in fan_out(batches, work, **more)]
 
 
-def test_results_come_in_the_hosts_order_whatever_ends_first() -> None:
+def test_results_are_in_host_order() -> None:
     def work(target: FanOutTarget) -> str:
         time.sleep(0.05 if target.name == "n0" else 0)
         return target.name
@@ -35,7 +35,7 @@ def test_results_come_in_the_hosts_order_whatever_ends_first() -> None:
     assert [r.value for r in fan_out([targets(5)], work)] == [f"n{i}" for i in range(5)]
 
 
-def test_so_many_are_at_work_at_once_and_no_more() -> None:
+def test_parallelism_is_limited() -> None:
     lock, gate = threading.Lock(), threading.Barrier(3, timeout=20)
     now, most = 0, 0
 
@@ -52,7 +52,7 @@ def test_so_many_are_at_work_at_once_and_no_more() -> None:
     assert most == 3
 
 
-def test_a_batch_that_failed_is_the_last_one() -> None:
+def test_a_failed_batch_is_the_last() -> None:
     one, two, three = targets(2), targets(4)[2:], targets(5)[4:]
     assert outcomes([one, two, three], {"n2": OperationFailed("no")}) == ["ok", "ok", "failed", "ok", "not_run"]
     assert outcomes([one, two, three], {"n2": Unreachable("no")}) == ["ok", "ok", "unreachable", "ok", "not_run"]
@@ -85,12 +85,12 @@ def test_failed_and_unreachable_end_in_different_codes(errors: dict[str, Excepti
     assert sum(counts(results).values()) == 3
 
 
-def test_a_bug_is_no_result() -> None:
+def test_an_unexpected_exception_is_raised() -> None:
     with pytest.raises(ZeroDivisionError):
         outcomes([targets(3)], {"n1": ZeroDivisionError()})
 
 
-def test_an_interrupt_tells_who_still_runs_and_begins_nobody_else() -> None:
+def test_an_interrupt_lists_the_running_hosts_and_starts_no_more() -> None:
     release, begun = threading.Event(), list[str]()
 
     def work(target: FanOutTarget) -> str:

@@ -63,7 +63,7 @@ def unused_port() -> int:
         return int(one.getsockname()[1])
 
 
-def test_several_questions_go_over_one_connection() -> None:
+def test_requests_share_one_connection() -> None:
     said: list[bytes] = []
     connections: list[int] = []
     with serving(keeps(said, page("yes"), connections)) as port, http(port) as one:
@@ -75,14 +75,14 @@ def test_several_questions_go_over_one_connection() -> None:
     assert [r.split()[1] for r in said] == [b"/0", b"/1", b"/2", b"/long", b"/last"]
 
 
-def test_a_kept_connection_that_the_server_has_closed_is_made_anew() -> None:
+def test_a_closed_keep_alive_connection_is_reopened() -> None:
     with serving(answers(page("yes"))) as port, http(port) as one:
         for pause_s in (0, 0, 0, 0.05, 0.1):
             time.sleep(pause_s)
             assert one.ask("/").body == b"yes"
 
 
-def test_only_a_question_is_asked_again() -> None:
+def test_only_a_get_is_retried() -> None:
     """A change may have been made before the connection broke."""
     said: list[bytes] = []
 
@@ -100,7 +100,7 @@ def test_only_a_question_is_asked_again() -> None:
     assert [r.split()[1] for r in said if r] == [b"/1", b"/2", b"/3", b"/4", b"/4"]
 
 
-def test_proxies_of_the_environment_are_not_asked(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_proxy_variables_are_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("http_proxy", "HTTP_PROXY", "all_proxy"):
         monkeypatch.setenv(name, f"http://127.0.0.1:{unused_port()}")
     with serving(answers(page("yes"))) as port, http(port) as one:
@@ -113,13 +113,13 @@ def test_nothing_listens() -> None:
 
 
 @pytest.mark.parametrize("name", ["no-such-host.invalid", "a..b", "x" * 70])
-def test_a_name_that_is_none(name: str) -> None:
+def test_an_unresolvable_name(name: str) -> None:
     with Http(name, 80, timeout_s=5) as one, pytest.raises(NoConnection):
         one.ask("/")
 
 
 @pytest.mark.parametrize("head", [b"", page("x" * 9000)[:-8990], b"HTTP/1.1 200 OK\r\nX: "])
-def test_the_deadline_is_for_the_whole_exchange(head: bytes) -> None:
+def test_the_deadline_covers_the_whole_exchange(head: bytes) -> None:
     """However often a byte comes."""
 
     def handle(connection: socket.socket) -> None:
@@ -136,14 +136,14 @@ def test_the_deadline_is_for_the_whole_exchange(head: bytes) -> None:
     assert 0.4 < time.monotonic() - began < 5
 
 
-def test_a_server_that_is_silent(tmp_path: Path) -> None:
+def test_a_silent_server(tmp_path: Path) -> None:
     with serving(silent) as port:
         for tls in (None, Tls()):
             with http(port, 0.3, tls=tls) as one, pytest.raises(TimedOut):
                 one.ask("/")
 
 
-def test_no_question_goes_on_after_a_moment() -> None:
+def test_no_request_continues_after_the_overall_deadline() -> None:
     with serving(silent) as port, http(port, 30, until=time.monotonic() + 0.3) as one:
         began = time.monotonic()
         for _ in range(2):
@@ -169,7 +169,7 @@ def test_a_stream_may_last_longer_than_its_longest_silence() -> None:
             assert answer.read(10) == b"line 0000\n"
 
 
-def test_a_stream_that_falls_silent_or_ends_too_soon() -> None:
+def test_a_stream_that_stalls_or_is_truncated() -> None:
     def falls_silent(connection: socket.socket) -> None:
         connection.recv(4096)
         connection.sendall(page("x" * 100)[:-50])
@@ -187,7 +187,7 @@ def test_a_stream_that_falls_silent_or_ends_too_soon() -> None:
 CHUNKS = b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\none\nt\r\n3\r\nwo\n\r\n"
 
 
-def test_an_answer_in_chunks_or_up_to_the_end_of_the_connection() -> None:
+def test_a_chunked_or_close_delimited_response() -> None:
     for data in (CHUNKS + b"0\r\n\r\n", b"HTTP/1.0 200 OK\r\n\r\none\ntwo\n"):
         with serving(answers(data)) as port, http(port) as one:
             assert one.ask("/").body == b"one\ntwo\n"
@@ -196,7 +196,7 @@ def test_an_answer_in_chunks_or_up_to_the_end_of_the_connection() -> None:
 
 
 @pytest.mark.parametrize("end", [b"", b"5\r\nth", b"zz\r\n"])
-def test_chunks_that_break_off(end: bytes) -> None:
+def test_truncated_chunks(end: bytes) -> None:
     with serving(answers(CHUNKS + end)) as port, http(port) as one:
         with pytest.raises(HttpFailed):
             one.ask("/")
@@ -204,7 +204,7 @@ def test_chunks_that_break_off(end: bytes) -> None:
             list(answer.lines())
 
 
-def test_what_is_sent_may_be_long_and_take_its_time() -> None:
+def test_a_request_body_may_be_large_and_slow() -> None:
     said: list[bytes] = []
 
     def parts() -> Iterator[bytes]:
@@ -222,18 +222,18 @@ def test_what_is_sent_may_be_long_and_take_its_time() -> None:
 
 
 @pytest.mark.parametrize("data", [b"\x15\x03\x03\x00\x02\x02\x28", b"SSH-2.0-x\r\n", b"HTTP/1.1 abc\r\n\r\n"])
-def test_what_answers_does_not_speak_http(data: bytes) -> None:
+def test_a_response_that_is_not_http(data: bytes) -> None:
     with serving(answers(data)) as port, http(port) as one, pytest.raises(NotHttp):
         one.ask("/")
 
 
 @given(st.binary(max_size=80))
-def test_garbage_is_an_answer_or_an_error_of_ours(data: bytes) -> None:
+def test_garbage_gives_a_response_or_a_bdops_error(data: bytes) -> None:
     with serving(answers(data)) as port, http(port, 0.5) as one, suppress(BdopsError):
         one.ask("/").expect()
 
 
-def test_a_status_is_told_with_what_the_server_says() -> None:
+def test_a_bad_status_includes_the_servers_message() -> None:
     html = "<html><head><title>Error</title><style>p {}</style></head><body><p>the disk\nis full</p></body></html>"
     trace = "500 java.io.IOException: no image?     at org.apache.X.y(X.java:1)?  at a.b"
     with serving(answers(page(html, trace))) as port, http(port) as one:
@@ -244,7 +244,7 @@ def test_a_status_is_told_with_what_the_server_says() -> None:
             answer.expect()
 
 
-def test_a_login_is_sent_and_a_refused_one_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_login_is_sent_and_its_refusal_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PASSWORD", "s3cret")
     said: list[bytes] = []
     login = basic("ops", SecretRef(env="PASSWORD"))
@@ -259,13 +259,13 @@ def test_a_login_is_sent_and_a_refused_one_is_told(monkeypatch: pytest.MonkeyPat
     assert b"Authorization" not in said[1]
 
 
-def test_a_refusal_without_a_reason_is_told_with_what_the_server_says() -> None:
+def test_a_refusal_without_a_reason_includes_the_servers_message() -> None:
     refused = pytest.raises(LoginRefused, match="HTTP 403 for /: not you")
     with serving(answers(page("not you", "403"))) as port, http(port) as one, refused:
         one.ask("/").expect()
 
 
-def test_who_has_proved_who_it_is_states_no_other_name() -> None:
+def test_an_authenticated_client_sends_no_user_name() -> None:
     """Older Hadoops refuse a name that is not the principal's own."""
     said: list[str] = []
 
@@ -296,7 +296,7 @@ def test_a_redirect_is_not_followed() -> None:
 
 
 class TestTls:
-    def test_with_the_authority_that_signed(self, tmp_path: Path) -> None:
+    def test_a_trusted_ca(self, tmp_path: Path) -> None:
         ca, server = certificate(tmp_path)
         connections: list[int] = []
         with serving(keeps([], page("yes"), connections), tls=server) as port:
@@ -316,14 +316,14 @@ class TestTls:
             with http(port, tls=replace(tls, verify_name=False)) as one:
                 assert one.ask("/").status == 200
 
-    def test_a_client_certificate_that_is_wanted(self, tmp_path: Path) -> None:
+    def test_a_required_client_certificate(self, tmp_path: Path) -> None:
         ca, server = certificate(tmp_path)
         server.load_verify_locations(ca)
         server.verify_mode = ssl.CERT_REQUIRED
         with (
             serving(answers(page("")), tls=server) as port,
             http(port, tls=Tls(ca=str(ca))) as one,
-            pytest.raises(LoginRefused, match="wants a client certificate"),
+            pytest.raises(LoginRefused, match="requires a client certificate"),
         ):
             one.ask("/")
 
@@ -340,12 +340,12 @@ class TestTls:
             one.ask("/")
         assert "TLS" in f"{raised.value.message} {raised.value.hint}"
 
-    def test_files_that_are_not_there(self) -> None:
+    def test_missing_files(self) -> None:
         with http(1, tls=Tls(ca="/nowhere/ca.pem")) as one, pytest.raises(ConfigError, match=r"/nowhere/ca\.pem"):
             one.ask("/")
 
 
-def test_a_drip_without_end_is_held_to_the_deadline() -> None:
+def test_an_endless_drip_is_cut_off_at_the_deadline() -> None:
     with serving(drips) as port, http(port, 0.3) as one, pytest.raises(HttpFailed):
         one.ask("/")
 

@@ -85,7 +85,7 @@ def test_a_refusal_says_what_to_do(
     assert hint in (raised.value.hint or "")
 
 
-def test_a_ticket_of_a_cache_ends_and_that_of_a_keytab_does_not(
+def test_a_cached_ticket_expires_and_a_keytab_ticket_is_renewed(
     realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, eventually: Callable[..., object]
 ) -> None:
     assert login(realm).ticket() is None
@@ -103,13 +103,13 @@ def test_a_ticket_of_a_cache_ends_and_that_of_a_keytab_does_not(
     eventually(lambda: left_s() == 0, 10)
 
 
-def test_of_several_names_the_one_that_the_kdc_knows(realm: Lab) -> None:
+def test_the_first_name_that_the_kdc_knows_is_used(realm: Lab) -> None:
     assert login(realm).first_known("hdfs", ["node1", "node1.lab.test"])[1]
     with pytest.raises(NotAuthorised, match="the KDC knows no hdfs/node1@LAB"):
         login(realm).first_known("hdfs", ["node1", "node9"])
 
 
-def test_the_door_of_the_kdc(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_kdc_endpoint(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     """It needs no server: who can get no ticket has no other door to go to."""
     enter = kdc_endpoint(settings(realm)).probe
     assert enter
@@ -122,7 +122,7 @@ def test_the_door_of_the_kdc(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> Non
             enter(10)
 
 
-def test_the_door_of_the_kdc_for_whoever_ran_kinit(realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_kdc_endpoint_after_kinit(realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Which realm that is only the library knows."""
     cache = f"FILE:{tmp_path}/cache"
     monkeypatch.setenv("KRB5CCNAME", cache)
@@ -162,7 +162,7 @@ def test_the_systems_krb5_conf_is_still_read(monkeypatch: pytest.MonkeyPatch) ->
     assert os.environ["KRB5_CONFIG"] == "/two:/one:/etc/krb5.conf"
 
 
-def test_a_ticket_that_another_thread_renews_just_now(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_ticket_that_another_thread_is_renewing(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     """The cache is empty for a moment."""
     missing, step = [gssapi.GssError(13 << 16, kerberos.FIRST_CODE + kerberos.NO_TICKET)], gssapi.Context.step
 
@@ -187,7 +187,7 @@ def test_a_key_that_the_kdc_has_changed(realm: Lab) -> None:
     )
 
 
-def test_a_silent_kdc_is_waited_for_no_longer_than_asked(realm: Lab) -> None:
+def test_a_silent_kdc_times_out(realm: Lab) -> None:
     """The library itself would wait for a minute."""
     server = int((kdc.folder(realm) / "kdc.pid").read_text())
     os.kill(server, signal.SIGSTOP)
@@ -198,7 +198,7 @@ def test_a_silent_kdc_is_waited_for_no_longer_than_asked(realm: Lab) -> None:
         os.kill(server, signal.SIGCONT)
 
 
-def test_a_resolver_that_hangs_takes_no_more_than_the_logins_time(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_hung_resolver_stays_within_the_login_timeout(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     """Else a server whose login comes too late is taken for one that is down."""
     gone = Event()
     monkeypatch.setattr(socket, "gethostbyaddr", lambda _: gone.wait(20))
@@ -210,7 +210,7 @@ def test_a_resolver_that_hangs_takes_no_more_than_the_logins_time(realm: Lab, mo
     gone.set()
 
 
-def test_who_is_in_a_keytab(realm: Lab, tmp_path: Path) -> None:
+def test_the_principals_of_a_keytab(realm: Lab, tmp_path: Path) -> None:
     assert principals(kdc.keytab(realm, "node1")) == ("hdfs/node1.lab.test@LAB.TEST",)
     (tmp_path / "none").write_bytes(b"ticket?")
     with pytest.raises(ValueError, match="not a keytab"):
@@ -220,11 +220,11 @@ def test_who_is_in_a_keytab(realm: Lab, tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("code", "words"), [(32, "expired"), (18, "locked"), (37, "clocks"), (999, "Kerberos refuses: said")]
 )
-def test_every_code_has_words(code: int, words: str) -> None:
+def test_every_code_has_a_message(code: int, words: str) -> None:
     assert words in kerberos_error(code, "said", Kerberos(), "hdfs/x").message
 
 
-def test_a_realm_of_an_older_bdops_gets_the_services_that_are_new(realm: Lab) -> None:
+def test_a_realm_from_an_older_bdops_gets_the_new_services(realm: Lab) -> None:
     def keys(name: str) -> tuple[str, ...]:
         return tuple(principals(kdc.keytab(realm, name)))
 

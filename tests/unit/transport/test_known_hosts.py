@@ -52,7 +52,7 @@ def keys(tmp_path: Path, text: str, address: str = "10.0.0.1", port: int = 22) -
         (hashed("10.0.0.1"), "10.0.0.1", 2222, False),
     ],
 )
-def test_a_line_is_about_the_hosts_that_it_names(
+def test_a_line_applies_to_the_hosts_that_it_names(
     tmp_path: Path, names: str, address: str, port: int, found: bool
 ) -> None:
     assert bool(keys(tmp_path, f"{names} ssh-ed25519 {KEY_A} a comment\n", address, port)) == found
@@ -65,11 +65,11 @@ def test_all_keys_of_a_host_are_found_in_order(tmp_path: Path) -> None:
     assert keys(tmp_path, text) == (KnownKey("ssh-ed25519", A), KnownKey("ssh-rsa", B))
 
 
-def test_a_revoked_key_is_told_apart(tmp_path: Path) -> None:
+def test_a_revoked_key_is_recognized(tmp_path: Path) -> None:
     assert keys(tmp_path, f"@revoked * ssh-ed25519 {KEY_A}\n") == (KnownKey("ssh-ed25519", A, revoked=True),)
 
 
-def test_a_certificate_authority_vouches_for_nothing(tmp_path: Path) -> None:
+def test_a_certificate_authority_line_is_ignored(tmp_path: Path) -> None:
     assert keys(tmp_path, f"@cert-authority * ssh-ed25519 {KEY_A}\n") == ()
 
 
@@ -77,11 +77,11 @@ def test_a_certificate_authority_vouches_for_nothing(tmp_path: Path) -> None:
     "line",
     ["10.0.0.1", "10.0.0.1 ssh-ed25519", "10.0.0.1 ssh-ed25519 !!!", "|1|x|y ssh-rsa AAAA", "|1|", "@revoked", "\xff"],
 )
-def test_a_damaged_line_is_passed_over(tmp_path: Path, line: str) -> None:
+def test_a_malformed_line_is_skipped(tmp_path: Path, line: str) -> None:
     assert keys(tmp_path, f"{line}\n10.0.0.1 ssh-ed25519 {KEY_A}\n") == (KnownKey("ssh-ed25519", A),)
 
 
-def test_a_file_that_does_not_exist_knows_nobody(tmp_path: Path) -> None:
+def test_a_missing_file_has_no_keys(tmp_path: Path) -> None:
     assert known_keys(tmp_path / "absent", "10.0.0.1", 22) == ()
 
 
@@ -95,7 +95,7 @@ def test_a_file_that_has_changed_is_read_again(tmp_path: Path) -> None:
     assert keys(tmp_path, f"10.0.0.1 ssh-ed25519 {KEY_B}\n# longer\n") == (KnownKey("ssh-ed25519", B),)
 
 
-def test_sixty_hosts_in_eight_thousand_lines_take_a_moment_only(tmp_path: Path) -> None:
+def test_a_large_file_is_searched_quickly(tmp_path: Path) -> None:
     plain = [f"10.1.{i // 250}.{i % 250} ssh-ed25519 {KEY_B}" for i in range(4000)]
     salted = [f"{hashed(f'10.2.{i // 250}.{i % 250}', str(i).encode())} ssh-ed25519 {KEY_B}" for i in range(4000)]
     path = tmp_path / "known_hosts"
@@ -118,7 +118,7 @@ def test_the_commands_name_the_port_and_the_file() -> None:
     )
 
 
-def test_the_fingerprint_is_openssh_s() -> None:
+def test_the_fingerprint_matches_openssh() -> None:
     # printf '' | openssl dgst -sha256 -binary | base64
     assert known_hosts.fingerprint(b"") == "SHA256:47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU"
 

@@ -67,20 +67,20 @@ def readers_of(file: Path) -> list[Path]:
     return [process for process in Path("/proc").glob("[0-9]*") if reads(process)]
 
 
-def test_the_end_of_a_log_comes_without_secrets_and_codes(home: Path) -> None:
+def test_a_log_tail_has_no_secrets_or_control_codes(home: Path) -> None:
     (home / "inner/server.log").write_text("old\nssl.key.password=hunter2\n\x1b[2Jgroup\n")
     done = bdops(*words(home, "logs", "kafka/inner", "-n", "2"), home=home)
     assert (done.returncode, done.stdout) == (0, "ssl.key.password=***\n\\x1b[2Jgroup\n"), done.stderr
     assert str(home / "inner/server.log") in done.stderr
 
 
-def test_of_several_servers_each_line_is_named_and_one_that_fails_stops_no_other(home: Path) -> None:
+def test_lines_are_prefixed_by_server_and_one_failure_stops_no_other(home: Path) -> None:
     done = bdops(*words(home, "logs", "kafka", "-n", "1"), home=home)
     assert (done.returncode, done.stdout) == (4, "gate  | second of gate\ninner | second of inner\n"), done.stderr
     assert "kubectl logs POD | bdops kafka log" in done.stderr
 
 
-def test_without_a_log_it_says_which_key_is_missing(home: Path) -> None:
+def test_a_missing_log_names_the_inventory_key(home: Path) -> None:
     (home / "gate/server.log").unlink()
     done = bdops(*words(home, "logs", "gate"), home=home)
     assert (done.returncode, "`log_dir`" in done.stderr) == (3, True), done.stderr
@@ -117,7 +117,7 @@ def test_a_shell_through_the_jump_host_ends_with_its_own_exit_code(home: Path) -
     assert child.exitstatus == 7
 
 
-def test_several_hosts_and_one_without_logins_are_refused(home: Path) -> None:
+def test_several_hosts_and_a_host_without_ssh_are_refused(home: Path) -> None:
     many, pod = (bdops(*words(home, "ssh", name), home=home) for name in ("kafka", "pod"))
     assert (many.returncode, "bdops ssh prod/gate" in many.stderr, pod.returncode) == (2, True, 4)
 
@@ -136,7 +136,7 @@ def test_paths_with_spaces_and_percent_signs_get_through_two_jumps(hosts: tuple[
     assert done.stdout == "in\n", done.stderr
 
 
-def test_a_host_key_that_is_not_known_is_refused_also_of_the_jump_host(hosts: tuple[Host, Host]) -> None:
+def test_an_unknown_host_key_is_refused_also_for_the_jump_host(hosts: tuple[Host, Host]) -> None:
     gate, inner = hosts
     stranger = replace(gate, ssh=replace(gate.ssh, known_hosts=inner.ssh.known_hosts))
     for done in (ssh(stranger), ssh(inner, stranger)):

@@ -43,7 +43,7 @@ def cluster_of(folder: Path, text: str) -> Cluster:
     return cluster
 
 
-def test_hosts_without_logins_are_left_out_and_no_check_is_about_them(tmp_path: Path) -> None:
+def test_hosts_without_ssh_are_left_out_of_the_checks(tmp_path: Path) -> None:
     cluster = cluster_of(tmp_path, INVENTORY.replace("k2: {ssh: {port: 22}}", "k2: "))
     assert [h.ssh.none for h in cluster.hosts] == [True, True]
     state = read_state(cluster, timeout_s=5)
@@ -51,7 +51,7 @@ def test_hosts_without_logins_are_left_out_and_no_check_is_about_them(tmp_path: 
     assert list(run_checks(COMPONENT.checks, replace(state, serving={}), component="host")) == []
 
 
-def test_who_needs_one_is_told(tmp_path: Path) -> None:
+def test_a_command_that_needs_ssh_says_so(tmp_path: Path) -> None:
     cluster = cluster_of(tmp_path, INVENTORY)
     with SshPool(cluster.hosts) as pool, pytest.raises(Unreachable, match="disables SSH") as raised:
         pool.run(cluster.hosts[0], ["true"], timeout_s=5)
@@ -61,7 +61,7 @@ def test_who_needs_one_is_told(tmp_path: Path) -> None:
     assert "can-stop" in str(refused.value.hint)
 
 
-def test_what_cannot_be_read_is_not_said_to_be_no_restart(tmp_path: Path) -> None:
+def test_unreadable_diagnostics_give_the_reason(tmp_path: Path) -> None:
     """`host look` where other hosts of the cluster take logins, and where nobody named the service."""
     managed = cluster_of(tmp_path, INVENTORY)
     unnamed = cluster_of(
@@ -73,11 +73,11 @@ def test_what_cannot_be_read_is_not_said_to_be_no_restart(tmp_path: Path) -> Non
         ]
     assert [e.missing for e in seen] == [
         {"log.txt": "cannot be read: its host disables SSH (`ssh: none`)"},
-        {"log.txt": "cannot be read: the inventory has no `service` of it"},
+        {"log.txt": "cannot be read: the inventory has no `service` for it"},
     ]
 
 
-def test_a_job_that_asks_for_a_log_gets_a_line_and_no_error(tmp_path: Path) -> None:
+def test_a_job_that_asks_for_a_log_gets_a_note_instead_of_an_error(tmp_path: Path) -> None:
     """It wants to say why a server is not back, such as leaders that did not move."""
     (kafka,) = cluster_of(tmp_path, INVENTORY).deployments
     with SshPool([kafka.instances[0].host]) as pool:
@@ -85,12 +85,12 @@ def test_a_job_that_asks_for_a_log_gets_a_line_and_no_error(tmp_path: Path) -> N
     assert "disables SSH" in line
 
 
-def test_a_host_that_says_how_to_log_in_takes_logins(tmp_path: Path) -> None:
+def test_a_host_with_its_own_ssh_settings_has_ssh(tmp_path: Path) -> None:
     """Else its checks would be gone without a word."""
     assert [h.ssh.none for h in cluster_of(tmp_path, INVENTORY).hosts] == [True, False]
 
 
-def test_who_names_services_all_the_same_is_not_told_of_each_host_that_it_cannot_be_asked(tmp_path: Path) -> None:
+def test_configured_services_do_not_produce_a_message_for_each_host(tmp_path: Path) -> None:
     text = INVENTORY.replace("k2: {ssh: {port: 22}}", "k2: ")
     (kafka,) = cluster_of(tmp_path, text).deployments
     assert read_logs(kafka, {i.name for i in kafka.instances}, LOG_RULES, timeout_s=5) == ()
@@ -98,7 +98,7 @@ def test_who_names_services_all_the_same_is_not_told_of_each_host_that_it_cannot
 
 
 @pytest.mark.parametrize(("ssh", "codes"), [("none", []), ("{port: 1}", ["KAFKA_DISK_USE"])])
-def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
+def test_a_size_that_can_never_be_read_skips_the_check(
     tmp_path: Path, ssh: str, codes: list[str]
 ) -> None:
     """Brokers before Kafka 3.3 do not tell it. `UNKNOWN` for ever would be in the way of what is wrong."""
@@ -131,7 +131,7 @@ def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
         ),
     ],
 )
-def test_what_needs_a_host_says_so_once_and_at_once(tmp_path: Path, argv: list[str], code: int, words: str) -> None:
+def test_a_command_that_needs_a_host_fails_once_and_immediately(tmp_path: Path, argv: list[str], code: int, words: str) -> None:
     """Nobody listens at these addresses: a word about that would mean that somebody was asked."""
     file = tmp_path / "inventory.yaml"
     file.write_text(INVENTORY.replace("{k1: , k2: {ssh: {port: 22}}}", "{k1: {address: 127.0.0.1}}"))
@@ -143,7 +143,7 @@ def test_what_needs_a_host_says_so_once_and_at_once(tmp_path: Path, argv: list[s
 
 
 @pytest.mark.thorough  # a session of ZooKeeper is waited for
-def test_where_nothing_can_keep_the_lease_a_job_runs_with_alone(tmp_path: Path) -> None:
+def test_a_job_without_a_place_for_its_lease_runs_with_alone(tmp_path: Path) -> None:
     inventory, book = tmp_path / "inventory.yaml", tmp_path / "book.yaml"
     inventory.write_text(
         "version: 1\nclusters:\n  managed:\n    ssh: none\n    hosts: {z1: {address: 127.0.0.1}}\n"

@@ -27,19 +27,19 @@ def test_the_example_of_the_rfc(client: DigestMd5) -> None:
     assert client.is_done()
 
 
-def test_a_server_that_does_not_know_the_password_is_not_believed(client: DigestMd5) -> None:
+def test_a_server_that_does_not_know_the_password_is_rejected(client: DigestMd5) -> None:
     client.receive(CHALLENGE)
     with pytest.raises(ValueError, match="does not know the password"):
         client.receive(PROOF.replace(b"ea", b"00"))
 
 
 @pytest.mark.parametrize("challenge", [b"", b'realm="x"', CHALLENGE.replace(b'"auth"', b'"auth-conf,auth-int"')])
-def test_what_is_no_challenge(client: DigestMd5, challenge: bytes) -> None:
-    with pytest.raises(ValueError, match="none of DIGEST-MD5"):
+def test_an_invalid_challenge(client: DigestMd5, challenge: bytes) -> None:
+    with pytest.raises(ValueError, match="not valid DIGEST-MD5"):
         client.receive(challenge)
 
 
-def test_a_name_with_quotes_stays_one(client: DigestMd5) -> None:
+def test_quotes_in_a_user_name_are_escaped(client: DigestMd5) -> None:
     own = DigestMd5('a "b" \\', "secret", "zookeeper", "zk-sasl-md5")
     own.receive(CHALLENGE)
     assert rb'username="a \"b\" \\",' in own.auth_bytes()

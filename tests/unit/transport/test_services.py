@@ -38,7 +38,7 @@ def state_of(service: Service, output: str, exit_status: int = 0) -> tuple[str, 
     return status.state, status.pid
 
 
-def test_units_of_one_manager_are_asked_for_in_one_command() -> None:
+def test_units_of_one_manager_are_queried_in_one_command() -> None:
     services = {
         "a": SUPERVISED,
         "b": Service(manager="supervisord", unit="zookeeper", config="/etc/s.conf"),
@@ -80,7 +80,7 @@ SHELLS = [
 
 
 @pytest.mark.parametrize("shell", SHELLS, ids=lambda s: s[0])
-def test_a_restart_by_plain_commands_is_the_stop_and_then_the_start_word_by_word(shell: list[str]) -> None:
+def test_a_plain_restart_runs_stop_and_then_start_with_unchanged_arguments(shell: list[str]) -> None:
     words = ("a b", "", "$HOME", "'", "*")
     own = Service(manager="commands", stop=("printf", "[%s]", *words), start=("printf", "<%s>", "x y", *words))
     _, *argv = restart_argv(own)
@@ -89,23 +89,23 @@ def test_a_restart_by_plain_commands_is_the_stop_and_then_the_start_word_by_word
 
 
 @pytest.mark.parametrize(("stop", "start"), [("false", "true"), ("true", "false")])
-def test_a_restart_by_plain_commands_fails_with_either(stop: str, start: str) -> None:
+def test_a_plain_restart_fails_if_either_command_fails(stop: str, start: str) -> None:
     done = subprocess.run(restart_argv(Service(manager="commands", stop=(stop,), start=(start,))), timeout=30)
     assert done.returncode == 1
 
 
-def test_what_was_not_stopped_is_not_started() -> None:
+def test_a_failed_stop_prevents_the_start() -> None:
     own = Service(manager="commands", stop=("sh", "-c", "exit 5"), start=("echo", "started"))
     done = subprocess.run(restart_argv(own), capture_output=True, text=True, timeout=30)
     assert (done.returncode, done.stdout) == (5, "")
 
 
-def test_sudo_is_before_both_commands_of_a_restart() -> None:
+def test_sudo_applies_to_both_commands_of_a_restart() -> None:
     own = Service(manager="commands", stop=("end",), start=("run",), sudo=True)
     assert restart_argv(own)[3:] == ("sh", "4", "sudo", "-n", "--", "end", "sudo", "-n", "--", "run")
 
 
-def test_the_main_process_is_asked_for_where_the_status_does_not_tell_it() -> None:
+def test_the_pid_is_queried_if_the_status_lacks_it() -> None:
     assert pid_argv(SUPERVISED) == ("supervisorctl", "-c", "/etc/s.conf", "pid", "kafka")
     assert pid_argv(Service(manager="commands", pid=("cat", "/run/it.pid"))) == ("cat", "/run/it.pid")
     assert pid_argv(UNIT) == pid_argv(OWN) == ()
@@ -132,7 +132,7 @@ def test_the_main_process_is_asked_for_where_the_status_does_not_tell_it() -> No
         ("", "unknown", None),
     ],
 )
-def test_supervisords_words(line: str, state: str, pid: int | None) -> None:
+def test_supervisord_states(line: str, state: str, pid: int | None) -> None:
     assert state_of(SUPERVISED, line + "\n", exit_status=3) == (state, pid)
 
 
@@ -153,7 +153,7 @@ def test_supervisords_words(line: str, state: str, pid: int | None) -> None:
         ("LoadState=masked\nActiveState=odd\nSubState=odd", "unknown", None),
     ],
 )
-def test_systemds_words(block: str, state: str, pid: int | None) -> None:
+def test_systemd_states(block: str, state: str, pid: int | None) -> None:
     other = "Id=zookeeper.service\nNames=zookeeper.service\nLoadState=loaded\nActiveState=failed\nSubState=failed"
     output = f"{other}\n\nId=kafka.service\nNames=kafka.service\n{block}\n"
     assert state_of(UNIT, output) == (state, pid)
@@ -166,26 +166,26 @@ def test_a_unit_is_found_by_its_alias() -> None:
     assert state_of(UNIT, output)[0] == "running"
 
 
-def test_what_failed_is_told_in_systemds_words() -> None:
+def test_a_failure_includes_systemds_reason() -> None:
     output = "Id=kafka.service\nLoadState=loaded\nActiveState=failed\nSubState=failed\nResult=oom-kill\nMainPID=0"
     (question,) = status_queries({"i": UNIT})
     assert statuses(question, 0, output)["i"].detail == "failed (failed), result oom-kill"
 
 
 @pytest.mark.parametrize(("exit_status", "state"), [(0, "running"), (3, "stopped"), (1, "stopped"), (127, "unknown")])
-def test_a_status_command_tells_by_its_exit_status(exit_status: int, state: str) -> None:
+def test_a_status_command_reports_by_exit_status(exit_status: int, state: str) -> None:
     assert state_of(OWN, "some words\n", exit_status)[0] == state
 
 
 @pytest.mark.parametrize("service", [SUPERVISED, UNIT, OWN])
-def test_a_manager_that_could_not_be_asked_is_unknown_with_its_words(service: Service) -> None:
+def test_a_failed_query_is_unknown_with_its_error(service: Service) -> None:
     (question,) = status_queries({"i": service})
     status = statuses(question, 1, "sudo: a password is required\n")["i"]
     assert (status.state, status.detail) == ("unknown", "sudo: a password is required")
     assert statuses(question, 127, "sh: 1: supervisorctl: not found")["i"].state == "unknown"
 
 
-def test_a_sudo_that_only_warns_has_asked() -> None:
+def test_a_sudo_warning_is_not_a_failure() -> None:
     said = "sudo: unable to resolve host node1: Name or service not known\n"
     assert state_of(SUPERVISED, f"{said}kafka   RUNNING   pid 12, uptime 0:00:12\n", 3)[0] == "running"
     assert state_of(OWN, f"{said}is stopped\n", 3)[0] == "stopped"
@@ -198,7 +198,7 @@ def test_a_sudo_that_only_warns_has_asked() -> None:
         (["server.log", "zk.log", "controller.log", "kafkaServer-gc.log"], KafkaSettings.LOGS.names_of({"broker"})),
     ],
 )
-def test_the_newest_log_is_the_servers_own(names: list[str], own: str, tmp_path: Path) -> None:
+def test_the_servers_own_log_is_chosen(names: list[str], own: str, tmp_path: Path) -> None:
     """It is the first of these, and the last is the newest: of other servers, of audits, of the garbage collector."""
     for age, name in enumerate(reversed(names)):
         (tmp_path / name).write_text(f"{name}\n")
@@ -207,7 +207,7 @@ def test_the_newest_log_is_the_servers_own(names: list[str], own: str, tmp_path:
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip() == names[0]
 
 
-def test_the_sudoers_of_the_documentation_are_what_is_called() -> None:
+def test_the_documented_sudoers_match_the_commands() -> None:
     page = (Path(__file__).parents[3] / "docs" / "security.md").read_text()
     (alias,) = re.findall(r"^Cmnd_Alias BDOPS = (.*?[^\\])$", page.replace("\\\n", ""), re.MULTILINE)
     shown = {re.sub(r"\\(.)", r"\1", command).strip() for command in re.split(r"(?<!\\),", alias)}

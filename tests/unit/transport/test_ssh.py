@@ -21,14 +21,14 @@ def host(name: str, jump: str | None) -> Host:
     return Host(name=name, address="127.0.0.1", ssh=Ssh(port=1, jump=jump, agent=False))
 
 
-def test_jump_hosts_in_a_circle_are_a_configuration_error() -> None:
+def test_a_jump_host_cycle_is_a_configuration_error() -> None:
     hosts = [host("a", "b"), host("b", "c"), host("c", "b")]
     with SshPool(hosts) as pool, pytest.raises(ConfigError, match="a -> b -> c -> b"):
         pool.run(hosts[0], ["true"], timeout_s=2)
 
 
 @pytest.mark.parametrize("jump", ["user@", "user@host:port", ":22"])
-def test_a_jump_host_that_is_no_address_is_a_configuration_error(jump: str) -> None:
+def test_an_invalid_jump_host_is_a_configuration_error(jump: str) -> None:
     with SshPool() as pool, pytest.raises(ConfigError, match="user@host:port"):
         pool.run(host("a", jump), ["true"], timeout_s=2)
 
@@ -64,7 +64,7 @@ class Silent:
                 client, _ = listener.accept()
                 client.setblocking(False)
                 self.seen += 1
-                # Those that hung up before this one came are not there any more.
+                # Drop the connections that closed before this one arrived.
                 there = {each for each in there if not self._hung_up(each)} | {client}
                 self.most = max(self.most, len(there))
             for client in there:
@@ -92,14 +92,14 @@ class Silent:
         thread.join(10)
 
 
-def test_so_many_connect_at_once_and_no_more(tmp_path: Path) -> None:
+def test_concurrent_connects_are_limited(tmp_path: Path) -> None:
     with Silent().running() as server, SshPool() as pool:
         known = tmp_path / "known_hosts"
         hosts = [
             Host(
                 name=f"n{i}",
                 address="127.0.0.1",
-                # A user of its own makes it a connection of its own.
+                # A different user forces a separate connection.
                 ssh=Ssh(user=f"u{i}", port=server.port, agent=False, known_hosts=str(known), connect_timeout_s=0.5),
             )
             for i in range(2 * MAX_CONNECTS)
@@ -119,11 +119,11 @@ def test_so_many_connect_at_once_and_no_more(tmp_path: Path) -> None:
             thread.join(60)
     assert server.seen == len(errors) == len(hosts)
     assert all(isinstance(e, PhaseTimeout) and e.phase == "ssh banner" for e in errors)
-    # The kernel ends a connection a moment after its owner let it go, where another thread was reading from it.
+    # If another thread was reading from a connection, the kernel closes it a moment after its owner does.
     assert MAX_CONNECTS // 2 <= server.most <= MAX_CONNECTS * 1.25
 
 
-def test_who_waits_too_long_for_a_place_is_told_so() -> None:
+def test_a_timeout_while_waiting_for_a_slot_says_so() -> None:
     with Silent().running() as server, SshPool() as pool:
         hosts = [
             Host(

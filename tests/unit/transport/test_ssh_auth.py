@@ -23,7 +23,7 @@ def test_a_private_key_that_others_may_read_is_refused_as_ssh_does(tmp_path: Pat
 @pytest.mark.parametrize(
     "text", ["", "a word", "PuTTY-User-Key-File-3: ssh-rsa", "-----BEGIN OPENSSH PRIVATE KEY-----"]
 )
-def test_what_is_no_key_is_told(tmp_path: Path, text: str) -> None:
+def test_an_invalid_key_is_reported(tmp_path: Path, text: str) -> None:
     file = tmp_path / "id"
     file.write_text(text)
     tried: list[str] = []

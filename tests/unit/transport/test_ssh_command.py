@@ -22,7 +22,7 @@ class Open(paramiko.ServerInterface):
         return paramiko.OPEN_SUCCEEDED
 
 
-def test_what_an_ended_command_said_is_read_to_its_end_after_the_deadline_too() -> None:
+def test_a_finished_commands_output_is_read_even_after_the_deadline() -> None:
     ours, theirs = socket.socketpair()
     server, client = paramiko.Transport(theirs), paramiko.Transport(ours)
     try:

@@ -61,7 +61,7 @@ def settings(folder: Path, text: str, word: str) -> dict[str, Any]:
 @pytest.mark.parametrize(
     "word", ["node1", "node2", "a.prod.example.com", "bad.prod.example.com", "BASTION", "bastion", "other", "NODE1"]
 )
-def test_what_we_take_is_what_openssh_takes(tmp_path: Path, word: str) -> None:
+def test_settings_match_openssh(tmp_path: Path, word: str) -> None:
     ours = settings(tmp_path, CONFIG, word)
     done = subprocess.run(["ssh", "-G", "-F", str(tmp_path / "config"), word], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
@@ -87,7 +87,7 @@ def test_what_we_take_is_what_openssh_takes(tmp_path: Path, word: str) -> None:
         assert ours[field] == (theirs[name] == ["yes"])
 
 
-def test_tokens_are_filled_in(tmp_path: Path) -> None:
+def test_tokens_are_expanded(tmp_path: Path) -> None:
     text = "IdentityFile %d/%u/%n/%%\nUserKnownHostsFile ~/known-%h\nHost x\nHostName %h.example.com\nUser me"
     found = settings(tmp_path, text, "x")
     assert found["keys"] == (f"{Path.home()}/{getpass.getuser()}/x/%",)
@@ -97,7 +97,7 @@ def test_tokens_are_filled_in(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("option", ["PasswordAuthentication", "KbdInteractiveAuthentication"])
 @pytest.mark.parametrize("value", ["yes", "no"])
-def test_passwords_may_be_allowed_as_they_are_by_default(tmp_path: Path, option: str, value: str) -> None:
+def test_password_authentication_may_be_enabled(tmp_path: Path, option: str, value: str) -> None:
     """bdops shows none but that of the inventory."""
     assert settings(tmp_path, f"Host *\n{option} {value}\nUser ops", "node1") == {"user": "ops"}
 
@@ -130,7 +130,7 @@ def test_the_agent_can_be_switched_off(tmp_path: Path, value: str) -> None:
         ("NoSuchOption x", "nosuchoption"),
     ],
 )
-def test_what_is_not_supported_is_an_error_with_its_line_where_it_applies(
+def test_an_unsupported_option_is_an_error_where_it_applies(
     tmp_path: Path, line: str, words: str
 ) -> None:
     with pytest.raises(ConfigError) as caught:
@@ -141,7 +141,7 @@ def test_what_is_not_supported_is_an_error_with_its_line_where_it_applies(
     assert settings(tmp_path, f"Host x\n  User me\n  {line}\n", "y") == {}
 
 
-def test_a_match_block_is_an_error_for_every_host_because_nobody_knows_whether_it_applies(tmp_path: Path) -> None:
+def test_a_match_block_is_an_error_for_every_host(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="match exec") as caught:
         settings(tmp_path, 'Host x\n  User me\nMatch exec "true"\n  User other\n', "x")
     assert caught.value.where == f"{tmp_path}/config:3"
@@ -161,14 +161,14 @@ def test_a_match_block_is_an_error_for_every_host_because_nobody_knows_whether_i
         ("IdentityFile ${HOME}/k", "cannot be expanded"),
     ],
 )
-def test_what_is_wrong_is_told_with_its_line(tmp_path: Path, line: str, words: str) -> None:
+def test_a_syntax_error_names_its_line(tmp_path: Path, line: str, words: str) -> None:
     with pytest.raises(ConfigError) as caught:
         settings(tmp_path, f"\n{line}\n", "x")
     assert words in caught.value.message
     assert caught.value.where == f"{tmp_path}/config:2"
 
 
-def test_a_file_that_changed_is_read_again_and_one_that_is_not_there_is_an_error(tmp_path: Path) -> None:
+def test_a_changed_file_is_reread_and_a_missing_one_is_an_error(tmp_path: Path) -> None:
     assert settings(tmp_path, "User first", "x") == {"user": "first"}
     assert settings(tmp_path, "User another", "x") == {"user": "another"}
     with pytest.raises(ConfigError, match="cannot read the ssh_config"):
@@ -190,7 +190,7 @@ def test_the_inventory_wins_over_the_ssh_config(tmp_path: Path) -> None:
     config.write_text("Host node1\n HostName 10.0.0.1\n Port 2201\n User ops\nHost 10.9.*\n User other\n Port 9\n")
     loaded = load(tmp_path, INVENTORY.replace("CONFIG", str(config)))
     one, two = loaded.clusters[0].hosts
-    # Port 22 is said by the inventory, default or not.
+    # The inventory sets port 22 explicitly, although it is the default.
     assert (one.address, one.ssh.port, one.ssh.user) == ("10.0.0.1", 22, "ops")
     assert (two.address, two.ssh.port, two.ssh.user) == ("10.9.9.9", 22, "mine")
     said = loaded.origins.explain("c/node1", "ssh.user").said

@@ -106,21 +106,21 @@ def why_not(host: Host) -> NotAuthorised:
     return raised.value
 
 
-def test_a_ticket_lets_us_in(realm: Lab) -> None:
+def test_a_ticket_is_accepted(realm: Lab) -> None:
     assert said(host(realm), "echo", "in") == "in\n"
 
 
-def test_the_host_gets_our_ticket_when_it_is_told_to(realm: Lab) -> None:
+def test_the_ticket_is_delegated_on_request(realm: Lab) -> None:
     for delegate in (True, False):
         assert bool(said(host(realm, gssapi_delegate=delegate), "sh", "-c", "echo $KRB5CCNAME").strip()) == delegate
 
 
-def test_a_host_that_takes_tickets_is_told_as_that_to_who_does_not_say_so(realm: Lab) -> None:
+def test_a_host_that_accepts_tickets_is_mentioned_in_the_error(realm: Lab) -> None:
     for name, taken in (("node1", True), ("node2", False)):
         assert ("ssh.gssapi" in (why_not(host(realm, name, gssapi=False)).hint or "")) == taken
 
 
-def test_the_ticket_of_kinit_serves_too(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_ticket_from_kinit_is_accepted(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/cache")
     monkeypatch.setenv("KRB5_CONFIG", str(kdc.config_file(realm)))
     subprocess.run(["kinit", "-k", "-t", kdc.keytab(realm, ME), ME], check=True, timeout=60)
@@ -152,7 +152,7 @@ def test_a_silent_kdc_leaves_time_for_the_keys(realm: Lab) -> None:
         ("node4", {}, "the host rejects the ticket: Key version is not available: Compare the"),
     ],
 )
-def test_who_is_not_let_in_is_told_why_and_keys_are_tried_then(
+def test_a_failed_login_gives_the_reason_and_falls_back_to_keys(
     realm: Lab, monkeypatch: pytest.MonkeyPatch, name: str, changes: dict[str, Any], message: str
 ) -> None:
     monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/no-cache")

@@ -23,14 +23,14 @@ def test_systemd_prints_a_time_span(span: str, seconds: float) -> None:
 
 
 @pytest.mark.parametrize("output", ["", "TimeoutStopUSec=3 moons", "TimeoutStopUSec=1min 30s\nLoadState=not-found"])
-def test_what_systemd_does_not_tell_is_not_told(output: str) -> None:
+def test_an_unreported_systemd_timeout_is_unknown(output: str) -> None:
     assert parse_systemd_timeout(output).seconds is None
 
 
 @pytest.mark.parametrize(
     ("unit", "seconds"), [("a", 300), ("all:a", 300), ("b", 10), ("b:b_00", 10), ("c", None), ("other", None)]
 )
-def test_supervisord_has_it_by_program(unit: str, seconds: float | None) -> None:
+def test_supervisord_sets_it_per_program(unit: str, seconds: float | None) -> None:
     text = "[program:a]\nstopwaitsecs = 300 ; long\n[program:b]\ncommand=b\n[program:c]\nstopwaitsecs=%(ENV_WAIT)s\n"
     assert parse_supervisord_timeout(unit, [text]).seconds == seconds
 

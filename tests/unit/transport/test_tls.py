@@ -84,7 +84,7 @@ def stores(world: World) -> dict[str, str]:
     return {name: str(file) for name, file in found.items()}
 
 
-def test_pem_files_and_pem_text_serve_alike(world: World) -> None:
+def test_pem_files_and_pem_text_both_work(world: World) -> None:
     ca, cert, key = str(world.ca), str(world.client.certificate), str(world.client.key)
     text, chain = world.ca.read_text(), world.client.certificate.read_text()
     assert world.said(Tls(ca=ca, cert=cert, key=key)) == b"welcome"
@@ -102,7 +102,7 @@ def test_pem_text_may_be_one_line_as_in_a_properties_file(world: World) -> None:
 
 @pytest.mark.parametrize("trust", ["trust.jks", "trust-of-today.jks"])
 @pytest.mark.parametrize("own", ["key.jks", "key.p12", "two.p12"])
-def test_stores_serve_as_they_are(trust: str, own: str, world: World, stores: dict[str, str]) -> None:
+def test_keystores_work_without_conversion(trust: str, own: str, world: World, stores: dict[str, str]) -> None:
     alias = "Client" if own == "two.p12" else None
     tls = Tls(ca=stores[trust], ca_password=world.secret, cert=stores[own], key_password=world.secret, key_alias=alias)
     assert world.said(tls) == b"welcome"
@@ -153,7 +153,7 @@ WRONG: dict[str, tuple[Callable[[dict[str, str], SecretRef, SecretRef], Tls], st
 
 
 @pytest.mark.parametrize("name", WRONG)
-def test_what_is_wrong_with_a_store_is_told(name: str, world: World, stores: dict[str, str]) -> None:
+def test_a_store_error_is_explained(name: str, world: World, stores: dict[str, str]) -> None:
     make, why, hint = WRONG[name]
     wrong = world.folder / "wrong"
     wrong.touch(mode=0o600)
@@ -164,7 +164,7 @@ def test_what_is_wrong_with_a_store_is_told(name: str, world: World, stores: dic
     assert "canary" not in f"{caught.value}{caught.value.hint}"
 
 
-def test_what_is_wrong_with_a_pem_key_is_told(world: World) -> None:
+def test_a_pem_key_error_is_explained(world: World) -> None:
     cert, locked = str(world.client.certificate), world.folder / "locked.key"
     key = load_pem_private_key(world.client.key.read_bytes(), None)
     lock = BestAvailableEncryption(PASSWORD.encode())
@@ -190,13 +190,13 @@ def test_what_is_wrong_with_a_pem_key_is_told(world: World) -> None:
         (b"\xfe\xed\xfe\xed\0\0\0\2\0\0\0\5", "truncated"),
     ],
 )
-def test_what_is_no_store_is_told(content: bytes, why: str, tmp_path: Path) -> None:
+def test_a_file_that_is_not_a_store_is_explained(content: bytes, why: str, tmp_path: Path) -> None:
     (tmp_path / "trust.jks").write_bytes(content)
     with pytest.raises(ConfigError, match=why):
         tls_context(Tls(ca=str(tmp_path / "trust.jks")))
 
 
-def test_a_name_may_be_left_aside_and_the_authority_still_counts(world: World) -> None:
+def test_the_ca_is_verified_even_without_name_verification(world: World) -> None:
     tls = Tls(ca=str(world.ca), cert=str(world.client.both))
     with pytest.raises(ssl.SSLCertVerificationError):
         world.said(tls, "other")
@@ -206,7 +206,7 @@ def test_a_name_may_be_left_aside_and_the_authority_still_counts(world: World) -
         world.said(replace(tls, ca=stranger, verify_name=False), "other")
 
 
-def test_a_key_is_in_memory_for_a_moment_only(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_key_is_in_memory_only_briefly(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     """OpenSSL is given a name for it, which nobody but this process can open, and which then is gone.
 
     Pythons that uv or conda brings are built for older systems, and have no memfd_create.
@@ -235,7 +235,7 @@ def test_a_key_in_the_inventory_itself_is_refused_and_not_repeated(world: World)
     assert "BEGIN" not in str(caught.value)
 
 
-def test_hundreds_of_servers_share_one_reading_of_the_files(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hundreds_of_servers_share_one_context(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     """And it is made anew: certificates are renewed while a job runs."""
     tls = Tls(ca=str(world.ca))
     first = tls_context(tls)
@@ -244,7 +244,7 @@ def test_hundreds_of_servers_share_one_reading_of_the_files(world: World, monkey
     assert tls_context(tls) is not first
 
 
-def test_a_password_that_is_not_to_be_had_is_asked_for_once_and_told_of_all_servers(tmp_path: Path) -> None:
+def test_an_unavailable_password_is_requested_once_for_all_servers(tmp_path: Path) -> None:
     """Each would wait for the ones before it, and be told to have no answer in time."""
     asked, stores = tmp_path / "asked", tmp_path / "trust.p12"
     stores.write_bytes(b"0")

@@ -13,7 +13,7 @@ from bdops.transport.ssh.pool import MAX_CONNECTS, queue_time_s
 from tests.unit.transport.test_ssh import Silent
 
 
-def test_hosts_whose_turn_does_not_come_are_not_said_to_be_down(tmp_path: Path) -> None:
+def test_hosts_that_were_not_read_in_time_are_not_reported_as_down(tmp_path: Path) -> None:
     with Silent().running() as server:
         ssh = Ssh(port=server.port, agent=False, known_hosts=str(tmp_path / "none"))
         hosts = tuple(Host(name=f"n{i}", address="127.0.0.1", ssh=ssh_of(ssh, i)) for i in range(4 * MAX_CONNECTS))

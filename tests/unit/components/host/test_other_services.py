@@ -45,7 +45,7 @@ def start(tmp_path: Path) -> Iterator[Start]:
         process.wait()
 
 
-def test_a_java_is_a_stranger_unless_a_known_process_is_it_or_started_it(
+def test_a_java_process_is_unmanaged_unless_it_is_known_or_has_a_known_ancestor(
     host: Host, start: Start, eventually: Callable[..., Any]
 ) -> None:
     known = start("org.example.NodeManager", script='"$JAVA" -c "sleep 600; :" org.example.Container; :')
@@ -84,7 +84,7 @@ def maintain(host: Host, folder: Path, pid: int | None, *words: str) -> Ran:
     return bdops("host", "maintain", "node1", *asked, *words, "--", "true", home=folder)
 
 
-def test_the_plan_warns_of_a_stranger(host: Host, start: Start, tmp_path: Path) -> None:
+def test_the_plan_warns_of_an_unmanaged_process(host: Host, start: Start, tmp_path: Path) -> None:
     start("org.example.HRegionServer")
     done = maintain(host, tmp_path, None)
     assert done.returncode == 0, done.stdout

@@ -36,7 +36,7 @@ def test_the_clock_is_this_machines() -> None:
     assert abs(answer.clock_s - time.time()) < 5
 
 
-def test_memory_load_and_a_java_are_told(tmp_path: Path) -> None:
+def test_memory_load_and_java_processes_are_reported(tmp_path: Path) -> None:
     (java := tmp_path / "java").symlink_to("/bin/sh")
     argv = [str(java), "-c", "read line", "-Xmx77m", "org.example.OddServer"]
     with subprocess.Popen(argv, stdin=subprocess.PIPE):
@@ -47,7 +47,7 @@ def test_memory_load_and_a_java_are_told(tmp_path: Path) -> None:
     assert answer.load is not None
 
 
-def test_a_directory_is_told_with_its_filesystem(tmp_path: Path) -> None:
+def test_a_directory_is_reported_with_its_filesystem(tmp_path: Path) -> None:
     (d,) = run([str(tmp_path)]).data_dirs
     stat = subprocess.run(["stat", "-f", "-c", "%b %S", str(tmp_path)], capture_output=True, text=True, check=True)
     blocks, block_bytes = map(int, stat.stdout.split())
@@ -60,13 +60,13 @@ def test_a_directory_is_told_with_its_filesystem(tmp_path: Path) -> None:
     assert 0 < d.used_bytes < d.size_bytes
 
 
-def test_a_directory_that_is_not_there_is_told_as_missing() -> None:
+def test_a_missing_directory_is_reported() -> None:
     (d,) = run(["/no/such/dir"]).data_dirs
     assert (d.path, d.exists, d.size_bytes) == ("/no/such/dir", False, None)
 
 
 @pytest.mark.parametrize("name", ["with space", "quote'd", "$(touch oops)", "-rf", "new\nline", "ünï", "@exit 1"])
-def test_names_are_never_taken_for_shell_words(tmp_path: Path, name: str) -> None:
+def test_names_are_never_parsed_by_the_shell(tmp_path: Path, name: str) -> None:
     path = tmp_path / name
     path.mkdir()
     (d,) = run([str(path)]).data_dirs
@@ -75,7 +75,7 @@ def test_names_are_never_taken_for_shell_words(tmp_path: Path, name: str) -> Non
     assert [p.name for p in tmp_path.iterdir()] == [name]
 
 
-def test_services_are_told_by_the_exit_status_and_the_words_of_their_commands() -> None:
+def test_services_are_reported_by_exit_status_and_output() -> None:
     answer = run(
         [],
         {
@@ -109,7 +109,7 @@ def test_what_the_output_lacks_is_unknown() -> None:
     assert (nothing.clock_s, nothing.data_dirs) == (None, ())
 
 
-def test_a_clock_of_whole_seconds_is_known_to_half_a_second() -> None:
+def test_a_clock_of_whole_seconds_is_accurate_to_half_a_second() -> None:
     answer = parse_answer("@clock\n1700000000.N\n", [], [])
     assert (answer.clock_s, answer.clock_resolution_s) == (1700000000.5, 0.5)
 
@@ -131,7 +131,7 @@ def test_lines_of_df(line: str, numbers: tuple[int | None, ...]) -> None:
     assert seen == tuple(None if n is None else n * 1024 for n in numbers)
 
 
-def test_a_filesystem_that_makes_inodes_as_it_goes_has_no_limit_of_them() -> None:
+def test_a_filesystem_with_dynamic_inodes_has_no_inode_limit() -> None:
     output = "@clock\n1\n@dir 0\n@bytes\nh\nd 10 5 5 50% /x\n@inodes\nh\nd 0 0 0 - /x\n"
     (d,) = parse_answer(output, ["/x"], []).data_dirs
     assert (d.inodes, d.inodes_used, d.size_bytes) == (None, None, 10240)
@@ -148,7 +148,7 @@ def test_a_mount_that_never_answers_hides_nothing_else(tmp_path: Path, monkeypat
     assert [s.state for s in answer.services] == ["running"]
 
 
-def test_a_service_manager_that_hangs_makes_no_dead_mount() -> None:
+def test_a_hung_service_manager_is_not_reported_as_a_dead_mount() -> None:
     """It took all the time there was, and the disks were not told; or the one asked for last was said to be dead."""
     questions = status_queries({"x": command("sleep", "20")})
     argv = ["sh", "-c", host_script(["/"], questions)]
@@ -161,7 +161,7 @@ def test_a_service_manager_that_hangs_makes_no_dead_mount() -> None:
     assert [s.state for s in answer.services] == ["unknown"]
 
 
-def test_a_df_that_is_not_gnus_tells_the_same(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_non_gnu_df_gives_the_same_result(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (expected,) = run(["/"]).data_dirs
     df = tmp_path / "df"
     df.write_text(f'#!/bin/sh\ncase "$*" in *--output*) exit 1;; esac\nexec {shutil.which("df")} "$@"\n')

@@ -225,7 +225,7 @@ def test_what_the_connection_says_leads_to_the_properties(tmp_path: Path) -> Non
     file.write_text(f"security.protocol=SSL\nssl.truststore.location={tmp_path}/trust.p12\n")
     with serving(silent, tls=context) as port:
         for more, why in (
-            ("", "it wants a password"),
+            ("", "it needs a password"),
             ("ssl.truststore.password=x", "ssl.truststore.password of .* does not"),
         ):
             file.write_text(file.read_text() + more)

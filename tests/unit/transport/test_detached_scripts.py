@@ -89,26 +89,26 @@ def shell(request: pytest.FixtureRequest, tmp_path: Path) -> Shell:
     return Shell([str(applets / "sh")], tmp_path / "work", str(applets))
 
 
-def test_an_act_runs_to_its_end_and_leaves_status_and_output(shell: Shell) -> None:
+def test_a_command_leaves_its_status_and_output(shell: Shell) -> None:
     assert shell.start("a", "sh", "-c", "echo out; echo err >&2; exit 7") == "started"
     state, started, exit_status, _ = found = shell.until("a", "ended")
     assert (state, started, exit_status) == ("ended", True, 7)
     assert output(found) == b"out\nerr\n"
 
 
-def test_words_arrive_as_they_are(shell: Shell) -> None:
+def test_arguments_arrive_unchanged(shell: Shell) -> None:
     words = ["a b", "$HOME", "'", '"', "*", "; false", "-n", "ünï", ""]
     shell.start("a", "printf", "%s|", *words)
     assert output(shell.until("a", "ended")) == "".join(f"{w}|" for w in words).encode()
 
 
 @pytest.mark.parametrize("name", ["keep", "publish", "exit", "no-such-program"])
-def test_only_programs_are_run_and_no_words_of_the_shell(shell: Shell, name: str) -> None:
+def test_shell_builtins_and_functions_are_not_run(shell: Shell, name: str) -> None:
     shell.start("a", name, "3")
     assert shell.until("a", "ended")[2] == 127
 
 
-def test_an_act_has_no_terminal_no_input_a_session_of_its_own_and_the_callers_umask(shell: Shell) -> None:
+def test_a_command_has_its_own_session_the_callers_umask_and_no_terminal_or_input(shell: Shell) -> None:
     shell.start("a", "/bin/sh", "-c", "umask; cat; cut -d' ' -f6,7 /proc/self/stat")
     umask, session = output(shell.until("a", "ended")).decode().splitlines()
     mine = os.umask(0o022)
@@ -120,14 +120,14 @@ def test_an_act_has_no_terminal_no_input_a_session_of_its_own_and_the_callers_um
     assert int(sid) == shell.leader("a")
 
 
-def test_an_act_can_be_interrupted_like_anything_else(shell: Shell) -> None:
+def test_a_command_can_be_interrupted(shell: Shell) -> None:
     if shell.argv[0].endswith("applets/sh"):
         return  # Its setsid does not fork, and what its shell puts into the background ignores SIGINT.
     shell.start("a", "/bin/sh", "-c", "sed -n 's/^SigIgn:.//p' /proc/self/status")
     assert int(output(shell.until("a", "ended")), 16) & 1 << signal.SIGINT - 1 == 0
 
 
-def test_what_runs_already_and_what_has_ended_is_not_run_again(shell: Shell, tmp_path: Path) -> None:
+def test_a_running_or_finished_command_is_not_run_again(shell: Shell, tmp_path: Path) -> None:
     log = tmp_path / "log"
     act = ("sh", "-c", f"echo ran >>{log}; sleep 0.3")
     assert shell.start("a", *act) == "started"
@@ -137,7 +137,7 @@ def test_what_runs_already_and_what_has_ended_is_not_run_again(shell: Shell, tmp
     assert log.read_text() == "ran\n"
 
 
-def test_of_many_starts_at_once_one_runs(shell: Shell, tmp_path: Path) -> None:
+def test_only_one_of_many_concurrent_starts_runs(shell: Shell, tmp_path: Path) -> None:
     log = tmp_path / "log"
     with ThreadPoolExecutor(8) as threads:
         said = list(threads.map(lambda _: shell.start("a", "sh", "-c", f"echo ran >>{log}"), range(16)))
@@ -146,14 +146,14 @@ def test_of_many_starts_at_once_one_runs(shell: Shell, tmp_path: Path) -> None:
     assert log.read_text() == "ran\n"
 
 
-def test_a_folder_whose_act_never_began_is_told_and_can_be_started(shell: Shell) -> None:
+def test_a_command_that_never_began_can_be_started(shell: Shell) -> None:
     shell.folder("a").mkdir(parents=True)
     assert shell.read("a")[:3] == ("lost", False, None)
     assert shell.start("a", "true") == "started"
     assert shell.until("a", "ended")[:3] == ("ended", True, 0)
 
 
-def test_one_that_may_have_begun_is_lost_and_never_run_again(shell: Shell, tmp_path: Path) -> None:
+def test_a_command_that_may_have_begun_is_lost_and_not_run_again(shell: Shell, tmp_path: Path) -> None:
     (shell.folder("a") / "started").mkdir(parents=True)
     assert shell.read("a")[:3] == ("lost", True, None)
     assert shell.start("a", "touch", str(tmp_path / "ran")) == "adopted"
@@ -161,22 +161,22 @@ def test_one_that_may_have_begun_is_lost_and_never_run_again(shell: Shell, tmp_p
     assert not (tmp_path / "ran").exists()
 
 
-def test_an_act_that_was_killed_whole_is_lost(shell: Shell) -> None:
+def test_a_killed_command_is_lost(shell: Shell) -> None:
     shell.start("a", "sleep", "60")
     assert shell.read("a")[:2] == ("running", True)
     leader = shell.leader("a")
     session = [p for p in (int(d.name) for d in Path("/proc").iterdir() if d.name.isdigit()) if session_of(p) == leader]
     assert len(session) >= 3
     for pid in session:
-        # Some end by themselves when another one of them has.
+        # Some exit on their own once another has been killed.
         with suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
     assert shell.until("a", "lost")[1:3] == (True, None)
 
 
-def test_an_act_whose_runner_alone_was_killed_still_runs_and_still_ends(shell: Shell) -> None:
+def test_a_command_survives_the_death_of_its_runner(shell: Shell) -> None:
     shell.start("a", "sh", "-c", "echo before; sleep 3; echo after")
-    # Not before it has started the act's command: without one the act is lost, rightly.
+    # Wait until the runner has started the command, or the command is correctly reported as lost.
     eventually(lambda: output(shell.read("a")), lambda said: said == b"before\n")
     os.kill(shell.leader("a"), signal.SIGKILL)
     assert shell.read("a")[:2] == ("running", True)
@@ -192,7 +192,7 @@ def session_of(pid: int) -> int:
         return -1
 
 
-def test_all_that_an_act_has_started_gets_a_signal_and_nothing_else_does(shell: Shell, tmp_path: Path) -> None:
+def test_a_signal_reaches_only_the_commands_session(shell: Shell, tmp_path: Path) -> None:
     script = f"sleep 300 & echo $! >{tmp_path}/child; wait"
     for act in ("one", "other"):
         assert shell.start(act, "sh", "-c", script) == "started"
@@ -203,7 +203,7 @@ def test_all_that_an_act_has_started_gets_a_signal_and_nothing_else_does(shell: 
     child = int((tmp_path / "one").read_text())
     eventually(lambda: Path(f"/proc/{child}/stat").exists(), lambda there: not there)
     assert shell.read("other")[0] == "running"
-    # The number of one that has ended may be another process' by now.
+    # The PID of an exited process may have been reused.
     pid = shell.folder("other") / "pid"
     true = str(pid.readlink())
     leader, ticks, boot = true.split(":")
@@ -215,12 +215,12 @@ def test_all_that_an_act_has_started_gets_a_signal_and_nothing_else_does(shell: 
     os.killpg(int(leader), signal.SIGKILL)
 
 
-def test_a_signal_shows_as_a_shell_shows_it(shell: Shell) -> None:
+def test_a_signal_gives_the_shells_exit_status(shell: Shell) -> None:
     shell.start("a", "sh", "-c", "kill -9 $$")
     assert shell.until("a", "ended")[2] == 128 + 9
 
 
-def test_the_end_of_the_output_is_kept_and_bounded_on_the_host(shell: Shell) -> None:
+def test_only_the_end_of_the_output_is_kept_on_the_host(shell: Shell) -> None:
     shell.start("a", "seq", "300000")
     found = shell.until("a", "ended")
     kept = output(found)
@@ -233,7 +233,7 @@ def test_the_end_of_the_output_is_kept_and_bounded_on_the_host(shell: Shell) -> 
     assert shell.read("a", len(whole))[3] == []
 
 
-def test_a_child_that_keeps_the_output_open_neither_holds_up_the_end_nor_dies_of_it(
+def test_a_child_that_keeps_the_output_open_neither_delays_the_end_nor_is_killed(
     shell: Shell, tmp_path: Path
 ) -> None:
     go, log = tmp_path / "go", tmp_path / "log"
@@ -246,7 +246,7 @@ def test_a_child_that_keeps_the_output_open_neither_holds_up_the_end_nor_dies_of
     eventually(log.exists, bool)
 
 
-def test_what_is_forgotten_leaves_nothing_behind(shell: Shell) -> None:
+def test_a_forgotten_command_leaves_no_files(shell: Shell) -> None:
     for act in ("a", "b"):
         shell.start(act, "true")
         shell.until(act, "ended")
@@ -258,7 +258,7 @@ def test_what_is_forgotten_leaves_nothing_behind(shell: Shell) -> None:
     shell.forget("b")
 
 
-def test_the_work_folder_is_ours_alone_and_stays_when_something_else_is_in_it(shell: Shell) -> None:
+def test_the_work_directory_is_private_and_is_kept_if_not_empty(shell: Shell) -> None:
     shell.start("a", "true")
     shell.until("a", "ended")
     assert {p.stat().st_mode & 0o777 for p in (shell.work, shell.work / "acts", shell.folder("a"))} == {0o700}
@@ -267,7 +267,7 @@ def test_the_work_folder_is_ours_alone_and_stays_when_something_else_is_in_it(sh
     assert [p.name for p in shell.work.iterdir()] == ["lease"]
 
 
-def test_a_link_in_place_of_a_folder_is_not_followed(shell: Shell, tmp_path: Path) -> None:
+def test_a_symlink_in_place_of_a_directory_is_not_followed(shell: Shell, tmp_path: Path) -> None:
     elsewhere = tmp_path / "elsewhere"
     elsewhere.mkdir()
     shell.work.symlink_to(elsewhere)
@@ -280,7 +280,7 @@ def test_a_link_in_place_of_a_folder_is_not_followed(shell: Shell, tmp_path: Pat
     assert list(elsewhere.iterdir()) == []
 
 
-def test_a_folder_that_cannot_be_made_is_told(shell: Shell, tmp_path: Path) -> None:
+def test_a_directory_that_cannot_be_created_is_reported(shell: Shell, tmp_path: Path) -> None:
     shell.work = tmp_path / "file" / "work"
     (tmp_path / "file").touch()
     said = shell.start("a", "true")
@@ -288,7 +288,7 @@ def test_a_folder_that_cannot_be_made_is_told(shell: Shell, tmp_path: Path) -> N
     assert "file" in said
 
 
-def test_a_piece_that_is_cut_short_ends_the_output() -> None:
+def test_a_truncated_piece_ends_the_output() -> None:
     answer = b"@act running 1 \n@output 0 3\nabc\n@output 3 100\nde\n"
     assert parse_detached(answer) == ("running", True, None, [(0, b"abc")])
     assert parse_detached(b"/bin/false: no shell") is None

@@ -59,14 +59,14 @@ def cut(pool: SshPool, host: Host) -> None:
 
 
 class TestActs:
-    def test_an_act_of_the_lab_is_kept_in_the_labs_folder(self, lab: Any, host: Host) -> None:
+    def test_commands_are_stored_in_the_labs_directory(self, lab: Any, host: Host) -> None:
         assert Path(host.work_dir) == lab.folder / host.name / "bdops"
 
-    def test_an_act_runs_to_its_end(self, pool: SshPool, host: Host, act: str) -> None:
+    def test_a_command_runs_to_completion(self, pool: SshPool, host: Host, act: str) -> None:
         start_detached(pool, host, act, ["sh", "-c", "echo hello; exit 3"], timeout_s=TIMEOUT_S)
         assert wait(pool, host, act) == DetachedState(state="ended", started=True, exit_status=3, output="hello\n")
 
-    def test_its_output_is_told_as_it_comes(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
+    def test_output_is_streamed(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
         go = tmp_path / "go"
         script = f"printf 'first \\303'; while [ ! -e {go} ]; do sleep 0.05; done; printf '\\274 last'"
         start_detached(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
@@ -92,7 +92,7 @@ class TestActs:
         assert wait(pool, host, act) == DetachedState(state="ended", started=True, exit_status=0, output="done\n")
         assert (tmp_path / "log").read_text() == "ran\n"
 
-    def test_waiting_goes_on_over_a_new_connection(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
+    def test_waiting_continues_over_a_new_connection(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
         script = f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"
         start_detached(pool, host, act, ["sh", "-c", f"echo $PPID; {script}"], timeout_s=TIMEOUT_S)
         found: list[DetachedState] = []
@@ -104,7 +104,7 @@ class TestActs:
         waiting.join(TIMEOUT_S)
         assert [f.state for f in found] == ["ended"]
 
-    def test_a_connection_that_died_without_a_word_is_given_up(
+    def test_a_silently_dropped_connection_is_replaced(
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
         sshd = int(pool.run(host, ["sh", "-c", "echo $PPID"], timeout_s=TIMEOUT_S).stdout)
@@ -118,7 +118,7 @@ class TestActs:
         finally:
             os.kill(sshd, signal.SIGKILL)
 
-    def test_an_act_outlives_the_killed_process_that_started_it_and_is_adopted(
+    def test_a_command_outlives_its_killed_starter_and_is_adopted(
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
         script = f"echo ran >>{tmp_path}/log; while [ ! -e {tmp_path}/go ]; do sleep 0.05; done; exit 4"
@@ -156,7 +156,7 @@ with SshPool([host]) as pool:
         assert state.output.endswith("\0end\n")
         assert heard <= 5_000_004
 
-    def test_one_that_still_runs_at_the_deadline_is_told_as_running(
+    def test_a_command_still_running_at_the_deadline_is_reported_as_running(
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
         start_detached(
@@ -176,13 +176,13 @@ with SshPool([host]) as pool:
             wait_detached(pool, nowhere, "a", timeout_s=0.5)
         assert caught.value.code == "SSH_REFUSED"
 
-    def test_sudo_is_put_before_the_act_and_never_asks(self, pool: SshPool, host: Host, act: str) -> None:
+    def test_sudo_is_used_and_never_prompts(self, pool: SshPool, host: Host, act: str) -> None:
         start_detached(pool, host, act, ["id", "-u"], timeout_s=TIMEOUT_S, sudo=True)
         state = wait(pool, host, act)
-        # Where there is a sudo it lets root in; where there is none, its name is what cannot be run.
+        # If sudo is installed it lets root through. Otherwise it is the program that cannot be run.
         assert (state.exit_status, state.output) == (0, "0\n") or (state.exit_status == 127 and "sudo" in state.output)
 
-    def test_a_work_folder_that_is_not_ours_is_refused_with_what_to_change(self, pool: SshPool, host: Host) -> None:
+    def test_a_foreign_work_directory_is_refused_with_advice(self, pool: SshPool, host: Host) -> None:
         theirs = replace(host, work_dir="/proc/self")
         for call in (read_detached, forget_detached):
             with pytest.raises(OperationFailed) as caught:
@@ -190,14 +190,14 @@ with SshPool([host]) as pool:
             assert caught.value.code == "ACT_FOREIGN"
             assert "work_dir" in (caught.value.hint or "")
 
-    def test_a_folder_that_cannot_be_made_is_told(self, pool: SshPool, host: Host) -> None:
+    def test_a_directory_that_cannot_be_created_is_reported(self, pool: SshPool, host: Host) -> None:
         with pytest.raises(OperationFailed, match="Not a directory") as caught:
             start_detached(pool, replace(host, work_dir="/etc/passwd/x"), "a", ["true"], timeout_s=TIMEOUT_S)
         assert caught.value.code == "ACT_NOT_STARTED"
 
     @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a b", "x" * 201, "$HOME"])
-    def test_what_is_no_id_is_refused(self, pool: SshPool, host: Host, name: str) -> None:
-        with pytest.raises(ValueError, match="not an act's id"):
+    def test_an_invalid_id_is_refused(self, pool: SshPool, host: Host, name: str) -> None:
+        with pytest.raises(ValueError, match="not a valid command ID"):
             start_detached(pool, host, name, ["true"], timeout_s=TIMEOUT_S)
 
 
@@ -244,7 +244,7 @@ class TestProcesses:
         assert pool.run(host, start_argv(up), timeout_s=TIMEOUT_S).exit_status == 0
         assert read()["up"].process is not None
 
-    def test_a_process_that_is_stopping_is_still_one(
+    def test_a_stopping_process_is_still_reported(
         self, pool: SshPool, host: Host, lab: Any, supervised: tuple[Service, Service], eventually: Callable[..., Any]
     ) -> None:
         up, _ = supervised
@@ -309,5 +309,5 @@ class TestProcesses:
         assert pool.run(host, restart_argv(up), timeout_s=TIMEOUT_S).exit_status == 0
         assert read() == {"up": ()}
         conf.unlink()
-        with pytest.raises(StateUnknown, match="conf is not there"):
+        with pytest.raises(StateUnknown, match="conf is missing"):
             read()

@@ -54,7 +54,7 @@ def board(notes: Notes) -> NoteJobMarker:
     return NoteJobMarker(lambda: nullcontext(notes))
 
 
-def test_one_has_it_until_it_is_taken_down(notes: Notes) -> None:
+def test_the_marker_is_held_until_it_is_cleared(notes: Notes) -> None:
     ours, others = board(notes), board(notes)
     assert ours.post(ANN, must=True) is None
     assert (others.post(BOB, must=True), others.holder()) == (ANN, ANN)
@@ -63,7 +63,7 @@ def test_one_has_it_until_it_is_taken_down(notes: Notes) -> None:
     assert others.post(BOB, must=True) is None
 
 
-def test_who_renews_it_keeps_it_and_who_is_silent_loses_it(notes: Notes) -> None:
+def test_a_renewed_marker_is_kept_and_an_expired_one_is_lost(notes: Notes) -> None:
     ours, others = board(notes), board(notes)
     for _ in range(3):
         assert ours.post(ANN, must=True) is None
@@ -76,18 +76,18 @@ def test_who_renews_it_keeps_it_and_who_is_silent_loses_it(notes: Notes) -> None
     assert list(notes.all) == [2]
 
 
-def test_the_same_job_takes_its_own_place_again(notes: Notes) -> None:
+def test_the_same_job_can_reclaim_its_marker(notes: Notes) -> None:
     board(notes).post(ANN, must=True)
     assert board(notes).post(ANN, must=True) is None
 
 
-def test_of_two_who_come_at_once_one_gets_it(notes: Notes) -> None:
+def test_only_one_of_two_competitors_wins(notes: Notes) -> None:
     notes.meanwhile = BOB
     assert board(notes).post(ANN, must=True) == BOB
 
 
 @pytest.mark.parametrize("renewed", [True, False])
-def test_a_notice_that_a_restored_snapshot_brought_back_is_nobodys(renewed: bool, notes: Notes) -> None:
+def test_a_note_from_a_restored_snapshot_is_ignored(renewed: bool, notes: Notes) -> None:
     """The job that made the snapshot held the lease then, and it is part of it."""
     board(notes).post(BOB, must=True)
     snapshot = notes.read()
@@ -100,7 +100,7 @@ def test_a_notice_that_a_restored_snapshot_brought_back_is_nobodys(renewed: bool
     assert ours.holder() is None
 
 
-def test_who_was_silent_for_too_long_takes_down_nobody_elses(notes: Notes) -> None:
+def test_an_expired_owner_does_not_clear_another_owners_note(notes: Notes) -> None:
     """Numbers begin anew once there is no notice: another one's may have ours."""
     asleep, other, third = board(notes), board(notes), board(notes)
     asleep.post(ANN, must=True)
@@ -112,7 +112,7 @@ def test_who_was_silent_for_too_long_takes_down_nobody_elses(notes: Notes) -> No
     assert third.holder() == BOB
 
 
-def test_who_comes_back_too_late_gets_it_no_surer_than_others(notes: Notes) -> None:
+def test_an_expired_owner_competes_like_any_other(notes: Notes) -> None:
     asleep = board(notes)
     asleep.post(ANN, must=True)
     notes.now += TTL_MS
@@ -120,7 +120,7 @@ def test_who_comes_back_too_late_gets_it_no_surer_than_others(notes: Notes) -> N
     assert asleep.post(ANN, must=True) == BOB
 
 
-def test_a_notice_whose_answer_was_lost_is_taken_down_too(notes: Notes, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_note_whose_write_response_was_lost_is_cleared(notes: Notes, monkeypatch: pytest.MonkeyPatch) -> None:
     write = notes.write
 
     def unanswered(*args: Any, **how: Any) -> None:
@@ -136,7 +136,7 @@ def test_a_notice_whose_answer_was_lost_is_taken_down_too(notes: Notes, monkeypa
 
 
 @pytest.mark.parametrize("damaged", ["", "null", "{}", '{"job": "ann", "until_ms": 1}', "[1"])
-def test_a_damaged_note_is_named_and_never_taken_for_none(damaged: str, notes: Notes) -> None:
+def test_a_damaged_note_is_an_error(damaged: str, notes: Notes) -> None:
     notes.all[7] = damaged
     with pytest.raises(StateUnknown, match="note 7 ") as e:
         board(notes).post(ANN, must=True)

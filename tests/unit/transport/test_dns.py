@@ -12,14 +12,14 @@ from bdops.transport import dns
 from bdops.transport.kerberos import login
 
 
-def test_a_host_may_have_the_name_that_dns_gives_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_host_may_be_named_by_its_canonical_name(monkeypatch: pytest.MonkeyPatch) -> None:
     answer = [(0, 0, 0, "zk1.corp.example", ("10.0.0.1", 0))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answer)
     assert list(login.host_names("zk1", None)) == ["zk1", "zk1.corp.example"]
     assert list(login.host_names("zk1", "told")) == ["told"]
 
 
-def test_a_resolver_that_hangs_holds_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_hung_resolver_does_not_block(monkeypatch: pytest.MonkeyPatch) -> None:
     """Its patience is the system's: 5 s for each server and try, and more where it is asked by a daemon."""
     gone = Event()
     for name in ("gethostbyaddr", "getaddrinfo"):
