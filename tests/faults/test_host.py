@@ -1,4 +1,4 @@
-"""Everything on one host, across components: the gates of all first, then stop, act, start, verify."""
+"""Host maintenance across components: all gates first, then stop, run, start and verify."""
 
 from __future__ import annotations
 
@@ -23,9 +23,7 @@ def on_host(lab: Lab, host: str) -> set[str]:
 
 
 @pytest.mark.thorough
-def test_everything_on_a_host_is_stopped_a_command_run_and_all_is_whole_again(
-    lab: Lab, bdops: Bdops, tmp_path: Path
-) -> None:
+def test_maintenance_stops_everything_runs_the_command_and_recovers(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
     before = spawns(lab)
     proof = tmp_path / "proof"
     command = ["sh", "-c", f"echo $$ >> {proof}; test $(wc -l < {proof}) = 2"]  # the first time it fails
@@ -50,7 +48,7 @@ def test_everything_on_a_host_is_stopped_a_command_run_and_all_is_whole_again(
     assert not job_control.settings_left(bdops)
 
 
-def test_a_host_that_one_component_cannot_spare_is_refused_whole(lab: Lab, bdops: Bdops) -> None:
+def test_a_host_is_refused_if_one_component_cannot_spare_it(lab: Lab, bdops: Bdops) -> None:
     before = spawns(lab)
     assert bdops("lab", "kill", "zk/node3", "--name", lab.name).returncode == 0
     try:

@@ -1,4 +1,4 @@
-"""Detached acts and processes behind services, over the lab's own sshd and supervisord."""
+"""Detached commands and service processes, over the lab's sshd and supervisord."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def pool(host: Host) -> Iterator[SshPool]:
 
 @pytest.fixture
 def act(pool: SshPool, host: Host, request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
-    """An act's id; nothing is left of it, or of the work folder, at the end. Most of them wait for the file `go`."""
+    """A command ID whose files are removed afterwards. Most commands wait for the file `go`."""
     name = f"test-{os.getpid()}-{request.node.name[:40]}".replace("[", "-").replace("]", "")
     yield name
     (tmp_path / "go").touch()

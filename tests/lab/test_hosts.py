@@ -89,7 +89,7 @@ class TestCommands:
             pool.run(host, ["true"], timeout_s=10)
             return time.monotonic() - began
 
-        # A kernel answers the first packets at once, and the others after 40 ms when nothing else is to be sent.
+        # The kernel acknowledges the first packets at once, and delays later acknowledgements by 40 ms.
         for _ in range(5):
             took_s()
         assert any(took_s() < 0.03 for _ in range(500))  # A busy machine needs many tries.
@@ -212,9 +212,7 @@ class TestCommands:
             # A channel's end reaches the far server a moment late.
             assert MAX_CONNECTS_PER_JUMP // 2 <= server.most <= MAX_CONNECTS_PER_JUMP * 1.5
 
-    def test_output_is_streamed_and_the_kept_part_is_bounded(
-        self, pool: SshPool, host: Host, tmp_path: Path
-    ) -> None:
+    def test_output_is_streamed_and_the_kept_part_is_bounded(self, pool: SshPool, host: Host, tmp_path: Path) -> None:
         go = tmp_path / "go"
         script = f"echo first; while [ ! -e {go} ]; do sleep 0.05; done; echo oops >&2; head -c 3000000 /dev/zero"
         heard = {"stdout": bytearray(), "stderr": bytearray()}
@@ -257,7 +255,7 @@ class TestCommands:
 
 @pytest.fixture
 def authorize(lab) -> Iterator[Callable[[Path], Path]]:
-    """Lets a key in on all of the lab's hosts, until the test is over."""
+    """Authorize a key on all lab hosts until the test ends."""
     file = Path(lab.folder) / "ssh" / "authorized_keys"
     before = file.read_text()
 
@@ -424,11 +422,11 @@ class TestChecks:
         return {r["code"]: r for r in found if r["code"].startswith("HOST_")}
 
     def service(self, bdops: Any, name: str) -> str | None:
-        """What HOST_SERVICE finds of an instance; the others stop serving for a moment when it was the leader."""
+        """Return HOST_SERVICE's detail for one instance. If it was the leader, the others briefly stop serving."""
         details = {f["object"]: f["detail"] for f in self.results(bdops)["HOST_SERVICE"]["objects"]}
         return details.get(name)
 
-    def test_the_labs_hosts_are_well(self, bdops) -> None:
+    def test_the_labs_hosts_are_healthy(self, bdops) -> None:
         found = self.results(bdops)
         # Its servers share the CPUs of this machine: the lab's inventory leaves their pressure out.
         assert found.keys() == {check.code for check in component("host").checks} - {"HOST_PRESSURE"}
@@ -453,15 +451,13 @@ class TestChecks:
         assert "RUNNING" in detail
         assert "does not serve" in detail
 
-    def test_hosts_that_will_not_have_us_cost_their_own_check_only(
-        self, bdops, lab, tmp_path: Path, eventually
-    ) -> None:
+    def test_hosts_that_refuse_ssh_affect_only_the_host_checks(self, bdops, lab, tmp_path: Path, eventually) -> None:
         inventory = tmp_path / "inventory.yaml"
         known = str(Path(lab.folder) / "ssh" / "known_hosts")
         text = lab.inventory.read_text()
         assert known in text
         inventory.write_text(text.replace(known, str(tmp_path / "nobody")))
-        # What the tests before this one have killed and paused is whole again: a critical is worse than an unknown.
+        # Wait for the earlier tests' servers to recover, because a critical result would mask the unknown one.
         eventually(lambda: bdops("check", "--timeout", "10s").returncode == 0, 180)
         done = bdops("check", "--timeout", "10s", "-o", "json", BDOPS_INVENTORY=str(inventory))
         found = {r["code"]: r for r in done.json["data"]["checks"]}

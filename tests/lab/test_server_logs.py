@@ -1,4 +1,4 @@
-"""Why a real server is down, by the end of its own log, over SSH."""
+"""The check explains why a real server is down, from the end of its log over SSH."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.conftest import Bdops
 
 pytestmark = pytest.mark.lab("zk", "kafka", "hdfs", "es")
 
-# The server, and the port that somebody else has when it starts.
+# Each server, and the port that is already taken when it starts.
 SERVERS = {
     "kafka/node4": "port",
     "zk/node3": "client_port",
@@ -27,7 +27,7 @@ SERVERS = {
 
 @pytest.mark.thorough  # tests/faults/test_jobs.py has the log of a server that does not come back
 @pytest.mark.parametrize("server", SERVERS)
-def test_a_server_whose_port_is_taken_is_told_by_its_log(
+def test_a_taken_port_is_found_in_the_servers_log(
     server: str, lab: Lab, bdops: Bdops, eventually: Callable[..., Any]
 ) -> None:
     component = server.partition("/")[0]

@@ -99,7 +99,7 @@ def test_a_killed_process_is_a_failed_unit(
     run(["systemctl", "reset-failed", "tiny"])
 
 
-def test_a_unit_that_fails_and_one_that_is_tried_again_have_failed(
+def test_a_failed_unit_and_a_retrying_unit_are_both_failed(
     read: Callable[..., Any], run: Callable[..., Any], eventually: Callable[..., Any]
 ) -> None:
     for name in ("fails", "again"):
@@ -110,7 +110,7 @@ def test_a_unit_that_fails_and_one_that_is_tried_again_have_failed(
     run(stop_argv(service("again")))
 
 
-def test_a_unit_that_there_is_not_is_absent(read: Callable[..., Any], run: Callable[..., Any]) -> None:
+def test_a_missing_unit_is_absent(read: Callable[..., Any], run: Callable[..., Any]) -> None:
     assert read("nosuch").status.state == "absent"
     assert run(start_argv(service("nosuch"))).exit_status != 0
 
@@ -144,7 +144,7 @@ def test_a_oneshot_that_has_ended_has_no_process(read: Callable[..., Any], run: 
     assert (read("oneshot").status.state, read("oneshot").process) == ("stopped", None)
 
 
-def test_many_units_are_asked_for_at_once(pool: SshPool, host: Host, run: Callable[..., Any]) -> None:
+def test_many_units_are_queried_at_once(pool: SshPool, host: Host, run: Callable[..., Any]) -> None:
     run(["systemctl", "start", "tiny", "tiny@900", "tiny@901"])
     names = {"a": "tiny", "b": "tiny@900.service", "c": "tiny@901", "d": "nosuch"}
     found = read_processes(pool, host, {k: service(v) for k, v in names.items()}, timeout_s=TIMEOUT_S)
@@ -163,7 +163,7 @@ def test_a_changed_file_makes_the_unit_stale(pool: SshPool, host: Host, run: Cal
     assert read_stale(pool, host, tiny, timeout_s=TIMEOUT_S) == {"tiny": ("/tmp/conf",)}
 
 
-def test_a_restart_as_a_detached_act_leaves_nothing_behind(
+def test_a_detached_restart_leaves_no_files(
     pool: SshPool, host: Host, read: Callable[..., Any], run: Callable[..., Any]
 ) -> None:
     run(restart_argv(service("tiny")))
@@ -176,7 +176,7 @@ def test_a_restart_as_a_detached_act_leaves_nothing_behind(
     assert run(["ls", host.work_dir]).exit_status != 0
 
 
-def test_systemd_tells_how_long_it_waits_for_a_stop(pool: SshPool, host: Host) -> None:
+def test_systemd_reports_its_stop_timeout(pool: SshPool, host: Host) -> None:
     def seconds(name: str) -> float | None:
         one = Instance(cluster="c", component="x", host=host, roles=frozenset(), settings=None, service=service(name))
         return stop_timeout(pool, one).seconds

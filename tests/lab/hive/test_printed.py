@@ -223,7 +223,7 @@ def test_a_load_from_the_tables_own_folder_loses_it(optional_bdops: Bdops, owner
         owner.run(load)
     assert not list(folder.iterdir())
     (log := tmp_path / "error.txt").write_text(failed.value.message)
-    assert "has deleted the file" in said(optional_bdops, "log", str(log))
+    assert "deleted the file" in said(optional_bdops, "log", str(log))
 
 
 def test_no_alter_is_printed_for_a_partition_without_a_name(

@@ -1,4 +1,4 @@
-"""The age of a log that has no file, and so no time of its own but that of its lines."""
+"""The age of a log without a file, which comes from its lines' timestamps."""
 
 from __future__ import annotations
 

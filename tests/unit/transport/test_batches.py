@@ -1,4 +1,4 @@
-"""Batches of hosts: every host once, in order, of the sizes asked for."""
+"""Batches contain every host once, in order, with the requested sizes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Servers that do not take our certificate: they are up, whatever the client, and may well serve others."""
+"""A server that rejects our certificate counts as up in every client, because it may be serving others."""
 
 from __future__ import annotations
 
@@ -66,12 +66,15 @@ def test_an_expired_certificate_is_rejected(
 @pytest.mark.parametrize("ask", CLIENTS)
 @pytest.mark.parametrize("alert", [CERTIFICATE_UNKNOWN, CERTIFICATE_EXPIRED])
 def test_java_servers_alerts_are_recognized(ask: Callable[[int, Tls], object], alert: int) -> None:
-    """Of whatever they do not like in a certificate, `certificate_unknown`."""
+    """Java sends `certificate_unknown` for any problem with a certificate."""
 
     def refuses(connection: socket.socket) -> None:
         connection.recv(4096)
         connection.sendall(bytes([21, 3, 3, 0, 2, 2, alert]))
 
     handler: Handler = refuses
-    with serving(handler) as port, pytest.raises(NotAuthorised, match="requires a client certificate"):
+    with (
+        serving(handler) as port,
+        pytest.raises(NotAuthorised, match="(requires|wants) a (trusted )?client certificate"),
+    ):
         ask(port, Tls())

@@ -1,4 +1,4 @@
-"""The scripts behind detached acts, run as they are by the shells that hosts have."""
+"""Runs the scripts behind detached commands with the shells that hosts have."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ T = TypeVar("T")
 
 
 class Shell:
-    """A host's shell and its tools; acts go to `work`."""
+    """A host's shell and tools. Commands are stored in `work`."""
 
     def __init__(self, argv: list[str], work: Path, path: str) -> None:
         self.argv, self.work, self.path = argv, work, path
@@ -233,9 +233,7 @@ def test_only_the_end_of_the_output_is_kept_on_the_host(shell: Shell) -> None:
     assert shell.read("a", len(whole))[3] == []
 
 
-def test_a_child_that_keeps_the_output_open_neither_delays_the_end_nor_is_killed(
-    shell: Shell, tmp_path: Path
-) -> None:
+def test_a_child_that_keeps_the_output_open_neither_delays_the_end_nor_is_killed(shell: Shell, tmp_path: Path) -> None:
     go, log = tmp_path / "go", tmp_path / "log"
     child = f"while [ ! -e {go} ]; do sleep 0.1; done; echo alive; echo alive && echo survived >{log}"
     shell.start("a", "sh", "-c", f"echo done; ({child}) & ")

@@ -1,4 +1,4 @@
-"""What DNS says of hosts, and what becomes of who asks where it says nothing."""
+"""DNS lookups, and their deadline when the resolver hangs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_a_host_may_be_named_by_its_canonical_name(monkeypatch: pytest.MonkeyPat
 
 
 def test_a_hung_resolver_does_not_block(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Its patience is the system's: 5 s for each server and try, and more where it is asked by a daemon."""
+    """The system resolver waits 5 s per server and attempt, or longer behind a daemon."""
     gone = Event()
     for name in ("gethostbyaddr", "getaddrinfo"):
         monkeypatch.setattr(socket, name, lambda *_, **__: gone.wait(20))

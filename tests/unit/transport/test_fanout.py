@@ -1,4 +1,4 @@
-"""Work on many hosts: how many at once, when it stops, what it ends in."""
+"""Work on many hosts: parallelism, stopping and exit codes."""
 
 from __future__ import annotations
 

@@ -33,7 +33,7 @@ def page(body: str, status: str = "200 OK", *headers: str) -> bytes:
 
 
 def request_of(connection: socket.socket) -> bytes:
-    """A request with its body; empty when the client has gone."""
+    """Read a request with its body. It is empty if the client has disconnected."""
     said = b""
     while b"\r\n\r\n" not in said:
         if not (more := connection.recv(65536)):
@@ -46,7 +46,7 @@ def request_of(connection: socket.socket) -> bytes:
 
 
 def keeps(said: list[bytes], answer: bytes, connections: list[int]) -> Callable[[socket.socket], None]:
-    """A server that notes what it is asked, and keeps its connections."""
+    """Run a keep-alive server that records its requests."""
 
     def handle(connection: socket.socket) -> None:
         connections.append(1)
@@ -83,7 +83,7 @@ def test_a_closed_keep_alive_connection_is_reopened() -> None:
 
 
 def test_only_a_get_is_retried() -> None:
-    """A change may have been made before the connection broke."""
+    """Another method may have taken effect before the connection broke."""
     said: list[bytes] = []
 
     def one_answer(connection: socket.socket) -> None:
@@ -120,7 +120,6 @@ def test_an_unresolvable_name(name: str) -> None:
 
 @pytest.mark.parametrize("head", [b"", page("x" * 9000)[:-8990], b"HTTP/1.1 200 OK\r\nX: "])
 def test_the_deadline_covers_the_whole_exchange(head: bytes) -> None:
-    """However often a byte comes."""
 
     def handle(connection: socket.socket) -> None:
         connection.recv(4096)
@@ -266,7 +265,7 @@ def test_a_refusal_without_a_reason_includes_the_servers_message() -> None:
 
 
 def test_an_authenticated_client_sends_no_user_name() -> None:
-    """Older Hadoops refuse a name that is not the principal's own."""
+    """Older Hadoop versions reject a name that differs from the principal's."""
     said: list[str] = []
 
     def kerberos(connection: socket.socket) -> None:

@@ -1,4 +1,4 @@
-"""Logins by Kerberos against a real KDC, and what bdops says when there is none to be had."""
+"""Kerberos logins against a real KDC, and the errors when they fail."""
 
 from __future__ import annotations
 
@@ -110,7 +110,7 @@ def test_the_first_name_that_the_kdc_knows_is_used(realm: Lab) -> None:
 
 
 def test_the_kdc_endpoint(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
-    """It needs no server: who can get no ticket has no other door to go to."""
+    """The KDC is probed without a server, because no other endpoint works without a ticket."""
     enter = kdc_endpoint(settings(realm)).probe
     assert enter
     assert enter(10) == "there is a ticket"
@@ -123,7 +123,7 @@ def test_the_kdc_endpoint(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_kdc_endpoint_after_kinit(realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Which realm that is only the library knows."""
+    """Only the library knows the realm."""
     cache = f"FILE:{tmp_path}/cache"
     monkeypatch.setenv("KRB5CCNAME", cache)
     kinit(realm, cache, lifetime_s=60)
@@ -140,7 +140,7 @@ def test_the_kdc_endpoint_after_kinit(realm: Lab, tmp_path: Path, monkeypatch: p
 
 
 def test_a_web_server_that_the_kdc_does_not_know(realm: Lab) -> None:
-    """SPNEGO's errors have numbers of their own."""
+    """SPNEGO has its own error numbers."""
     for _ in range(2):
         with pytest.raises(NotAuthorised, match="the KDC knows no HTTP/nn9@LAB"):
             login(realm).negotiate("nn9")
@@ -155,7 +155,7 @@ def test_another_clusters_krb5_conf_comes_first(realm: Lab, tmp_path: Path, monk
 
 
 def test_the_systems_krb5_conf_is_still_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    """By clusters without a file of their own, and by ssh."""
+    """Clusters without their own file use it, and so does ssh."""
     monkeypatch.setenv("KRB5_CONFIG", "")
     kerberos._add_config("/one")
     kerberos._add_config("/two")
@@ -199,7 +199,7 @@ def test_a_silent_kdc_times_out(realm: Lab) -> None:
 
 
 def test_a_hung_resolver_stays_within_the_login_timeout(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Else a server whose login comes too late is taken for one that is down."""
+    """Otherwise a server whose login is late would be reported as down."""
     gone = Event()
     monkeypatch.setattr(socket, "gethostbyaddr", lambda _: gone.wait(20))
     began = monotonic()

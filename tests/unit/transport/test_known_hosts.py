@@ -1,4 +1,4 @@
-"""known_hosts, as sshd(8) has it, and at a size that must not matter."""
+"""known_hosts parsing as sshd(8) describes it, including very large files."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`bdops logs` and `bdops ssh` against real sshds: one host, and one behind it that is reached through it."""
+"""`bdops logs` and `bdops ssh` against two real sshds, one of them behind the other as a jump host."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ Eventually = Callable[..., object]
 
 @pytest.fixture(scope="module")
 def hosts(tmp_path_factory: pytest.TempPathFactory, eventually: Eventually) -> Iterator[tuple[Host, Host]]:
-    """Each has a key and a known_hosts of its own."""
+    """Each host has its own key and known_hosts."""
     with (
         running_sshd(tmp_path_factory.mktemp("gate"), GATE, eventually) as gate,
         running_sshd(tmp_path_factory.mktemp("inner"), INNER, eventually) as inner,
@@ -36,7 +36,7 @@ def hosts(tmp_path_factory: pytest.TempPathFactory, eventually: Eventually) -> I
 
 @pytest.fixture
 def home(tmp_path: Path, hosts: tuple[Host, Host]) -> Path:
-    """With an inventory, and the log of a broker on each host; that of `pod` takes no logins."""
+    """A home with an inventory and a broker log on each host. SSH is disabled for `pod`."""
 
     def told(host: Host, **more: str) -> dict[str, object]:
         ssh = {"user": host.ssh.user, "port": SSH_PORT, "keys": host.ssh.keys, "known_hosts": host.ssh.known_hosts}

@@ -1,4 +1,4 @@
-"""`ssh: none`: hosts that take no logins are asked for nothing, and said to be so where one is needed."""
+"""Hosts with `ssh: none` are never contacted, and commands that need SSH say so."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_a_command_that_needs_ssh_says_so(tmp_path: Path) -> None:
 
 
 def test_unreadable_diagnostics_give_the_reason(tmp_path: Path) -> None:
-    """`host look` where other hosts of the cluster take logins, and where nobody named the service."""
+    """`host look` with SSH enabled on other hosts, and without a configured service."""
     managed = cluster_of(tmp_path, INVENTORY)
     unnamed = cluster_of(
         tmp_path, INVENTORY.replace("ssh: none", "ssh: {port: 1}").replace(", service: {unit: kafka}", "")
@@ -72,13 +72,13 @@ def test_unreadable_diagnostics_give_the_reason(tmp_path: Path) -> None:
             collect_diagnostics(pool, c.deployments[0].instances[0], lines=5, stacks=True) for c in (managed, unnamed)
         ]
     assert [e.missing for e in seen] == [
-        {"log.txt": "cannot be read: its host disables SSH (`ssh: none`)"},
+        {"log.txt": "cannot be read: the inventory disables SSH for its host (`ssh: none`)"},
         {"log.txt": "cannot be read: the inventory has no `service` for it"},
     ]
 
 
 def test_a_job_that_asks_for_a_log_gets_a_note_instead_of_an_error(tmp_path: Path) -> None:
-    """It wants to say why a server is not back, such as leaders that did not move."""
+    """Jobs read the log to explain why a server did not come back."""
     (kafka,) = cluster_of(tmp_path, INVENTORY).deployments
     with SshPool([kafka.instances[0].host]) as pool:
         (line,) = log_tail(pool, kafka.instances[0])
@@ -86,7 +86,7 @@ def test_a_job_that_asks_for_a_log_gets_a_note_instead_of_an_error(tmp_path: Pat
 
 
 def test_a_host_with_its_own_ssh_settings_has_ssh(tmp_path: Path) -> None:
-    """Else its checks would be gone without a word."""
+    """Otherwise its checks would silently disappear."""
     assert [h.ssh.none for h in cluster_of(tmp_path, INVENTORY).hosts] == [True, False]
 
 
@@ -98,10 +98,8 @@ def test_configured_services_do_not_produce_a_message_for_each_host(tmp_path: Pa
 
 
 @pytest.mark.parametrize(("ssh", "codes"), [("none", []), ("{port: 1}", ["KAFKA_DISK_USE"])])
-def test_a_size_that_can_never_be_read_skips_the_check(
-    tmp_path: Path, ssh: str, codes: list[str]
-) -> None:
-    """Brokers before Kafka 3.3 do not tell it. `UNKNOWN` for ever would be in the way of what is wrong."""
+def test_a_size_that_can_never_be_read_skips_the_check(tmp_path: Path, ssh: str, codes: list[str]) -> None:
+    """Brokers before Kafka 3.3 do not report it. A permanent UNKNOWN would hide real problems."""
     text = INVENTORY.replace("ssh: none", f"ssh: {ssh}").replace("{k1: , k2: {ssh: {port: 22}}}", "{127.0.0.1: }")
     (kafka,) = cluster_of(tmp_path, text).deployments
     told = [LogDir(broker=1, path="/data", replicas={"t-0": 5})]
@@ -131,8 +129,10 @@ def test_a_size_that_can_never_be_read_skips_the_check(
         ),
     ],
 )
-def test_a_command_that_needs_a_host_fails_once_and_immediately(tmp_path: Path, argv: list[str], code: int, words: str) -> None:
-    """Nobody listens at these addresses: a word about that would mean that somebody was asked."""
+def test_a_command_that_needs_a_host_fails_once_and_immediately(
+    tmp_path: Path, argv: list[str], code: int, words: str
+) -> None:
+    """Nothing listens at these addresses, so a connection error would mean that one was contacted."""
     file = tmp_path / "inventory.yaml"
     file.write_text(INVENTORY.replace("{k1: , k2: {ssh: {port: 22}}}", "{k1: {address: 127.0.0.1}}"))
     done = run_bdops(*argv, home=tmp_path, BDOPS_INVENTORY=str(file), BDOPS_STATE_DIR=str(tmp_path / "state"))

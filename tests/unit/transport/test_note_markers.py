@@ -1,4 +1,4 @@
-"""A board of notices, on a system whose clock and notes are plain data."""
+"""NoteJobMarker on an in-memory store with a fake clock."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ ANN, BOB = (LeaseOwner(job=job, command="snapshot", by=job) for job in ("ann", "
 
 
 class Notes:
-    """net.notices.Notices. `meanwhile`: who makes the next number while we look."""
+    """A NoteStore. `meanwhile` is a competitor that creates the next number during our read."""
 
     def __init__(self) -> None:
         self.now = 1_000_000
@@ -88,7 +88,7 @@ def test_only_one_of_two_competitors_wins(notes: Notes) -> None:
 
 @pytest.mark.parametrize("renewed", [True, False])
 def test_a_note_from_a_restored_snapshot_is_ignored(renewed: bool, notes: Notes) -> None:
-    """The job that made the snapshot held the lease then, and it is part of it."""
+    """The snapshot contains the lease of the job that took it."""
     board(notes).post(BOB, must=True)
     snapshot = notes.read()
     notes.all, notes.now = {}, notes.now + 5
@@ -101,7 +101,7 @@ def test_a_note_from_a_restored_snapshot_is_ignored(renewed: bool, notes: Notes)
 
 
 def test_an_expired_owner_does_not_clear_another_owners_note(notes: Notes) -> None:
-    """Numbers begin anew once there is no notice: another one's may have ours."""
+    """Numbering restarts when there are no notes, so another owner may have our number."""
     asleep, other, third = board(notes), board(notes), board(notes)
     asleep.post(ANN, must=True)
     notes.now += TTL_MS

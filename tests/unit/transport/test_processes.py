@@ -1,4 +1,4 @@
-"""What /proc says of a process, and when it says nothing."""
+"""Process identities from /proc, and the cases in which it has none."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""DIGEST-MD5 by the example of its RFC, and servers that do not keep to it."""
+"""DIGEST-MD5 with the RFC's example, and with servers that violate it."""
 
 from __future__ import annotations
 

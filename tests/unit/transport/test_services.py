@@ -1,4 +1,4 @@
-"""What to ask service managers, and what their answers mean."""
+"""Service manager commands, and the parsing of their output."""
 
 from __future__ import annotations
 
@@ -199,7 +199,7 @@ def test_a_sudo_warning_is_not_a_failure() -> None:
     ],
 )
 def test_the_servers_own_log_is_chosen(names: list[str], own: str, tmp_path: Path) -> None:
-    """It is the first of these, and the last is the newest: of other servers, of audits, of the garbage collector."""
+    """The first file is the server's. Newer files are other servers', audit or garbage collection logs."""
     for age, name in enumerate(reversed(names)):
         (tmp_path / name).write_text(f"{name}\n")
         os.utime(tmp_path / name, (time.time() - age, time.time() - age))

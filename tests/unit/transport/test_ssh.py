@@ -43,7 +43,7 @@ def test_the_jump_hosts_own_settings_come_from_the_ssh_config(tmp_path: Path) ->
 
 
 class Silent:
-    """Accepts connections, never says a word, and counts how many are there at once."""
+    """Accepts connections, never responds, and counts how many are open at once."""
 
     def __init__(self) -> None:
         self.port = 0

@@ -1,4 +1,4 @@
-"""ssh_config: what we take from it is what OpenSSH's own client takes (`ssh -G`), and the rest is refused."""
+"""Supported ssh_config options are read as OpenSSH reads them (`ssh -G`), and the rest are rejected."""
 
 from __future__ import annotations
 
@@ -98,7 +98,7 @@ def test_tokens_are_expanded(tmp_path: Path) -> None:
 @pytest.mark.parametrize("option", ["PasswordAuthentication", "KbdInteractiveAuthentication"])
 @pytest.mark.parametrize("value", ["yes", "no"])
 def test_password_authentication_may_be_enabled(tmp_path: Path, option: str, value: str) -> None:
-    """bdops shows none but that of the inventory."""
+    """bdops sends only the password from the inventory."""
     assert settings(tmp_path, f"Host *\n{option} {value}\nUser ops", "node1") == {"user": "ops"}
 
 
@@ -130,9 +130,7 @@ def test_the_agent_can_be_switched_off(tmp_path: Path, value: str) -> None:
         ("NoSuchOption x", "nosuchoption"),
     ],
 )
-def test_an_unsupported_option_is_an_error_where_it_applies(
-    tmp_path: Path, line: str, words: str
-) -> None:
+def test_an_unsupported_option_is_an_error_where_it_applies(tmp_path: Path, line: str, words: str) -> None:
     with pytest.raises(ConfigError) as caught:
         settings(tmp_path, f"Host x\n  User me\n  {line}\n", "x")
     assert caught.value.where == f"{tmp_path}/config:3"

@@ -1,4 +1,4 @@
-"""Logins by Kerberos against a real sshd, which a real KDC knows."""
+"""Kerberos logins to a real sshd, with a real KDC."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ ME = hosts.user()
 
 
 def has_gssapi() -> bool:
-    """Some distributions have it in a package of its own."""
+    """Some distributions package it separately."""
     try:
         done = subprocess.run([SSHD, "-T", "-f", "/dev/null", "-o", "GSSAPIAuthentication=yes"], capture_output=True)
     except OSError:
@@ -51,7 +51,7 @@ OPTIONS = {
 
 @pytest.fixture(scope="module")
 def realm(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Lab]:
-    """A KDC that knows me and a stranger, and the sshds of four hosts. node4 has the keys of another host."""
+    """A KDC with two users, and the sshds of four hosts. node4 has another host's keys."""
     if not has_gssapi():
         requirements.missing("no sshd with GSSAPI here")
     with (

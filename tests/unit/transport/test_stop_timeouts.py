@@ -1,4 +1,4 @@
-"""How long a service manager waits after SIGTERM, by its own words and files."""
+"""How long a service manager waits after SIGTERM, from its output and configuration files."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""TLS by the files that operators have: PEM, PKCS12 and JKS, against a server that wants to know who we are."""
+"""TLS with PEM, PKCS12 and JKS files, against a server that requires a client certificate."""
 
 from __future__ import annotations
 
@@ -30,8 +30,10 @@ from tests.support.stores import PASSWORD, jks_truststore, pkcs12_keystore, pkcs
 
 @dataclass(frozen=True)
 class World:
-    """A server at `port`, whose authority is `ca`. It trusts that one alone, and the client's certificate is signed by
-    another, which the first one has signed: who does not show both is refused."""
+    """A server at `port`, signed by `ca` and trusting only `ca`.
+
+    The client's certificate is signed by an intermediate CA, which the client must also send.
+    """
 
     folder: Path
     port: int
@@ -40,7 +42,7 @@ class World:
     secret: SecretRef
 
     def said(self, tls: Tls, name: str = "127.0.0.1") -> bytes:
-        """What the server says to who trusts and shows this."""
+        """Return the server's response to a client with these TLS settings."""
         with (
             socket.create_connection(("127.0.0.1", self.port), timeout=5) as plain,
             tls_context(tls).wrap_socket(plain, server_hostname=name) as connection,
@@ -70,7 +72,7 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
 
 @pytest.fixture(scope="module")
 def stores(world: World) -> dict[str, str]:
-    """By name; what is called .jks is of the kind that keytool makes of it by default."""
+    """Stores by name. A `.jks` file has keytool's default type."""
     at = world.folder
     other = security.CertificateAuthority.make("other").issue(at, "other", ("other",)).both
     own = pkcs12_keystore(at / "key.p12", world.client.both, "client")
@@ -207,10 +209,7 @@ def test_the_ca_is_verified_even_without_name_verification(world: World) -> None
 
 
 def test_a_key_is_in_memory_only_briefly(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    """OpenSSL is given a name for it, which nobody but this process can open, and which then is gone.
-
-    Pythons that uv or conda brings are built for older systems, and have no memfd_create.
-    """
+    """OpenSSL gets a temporary path that only this process can open. uv's and conda's Pythons lack memfd_create."""
     monkeypatch.delattr(os, "memfd_create", raising=False)
     names = []
     load = ssl.SSLContext.load_cert_chain
@@ -236,7 +235,7 @@ def test_a_key_in_the_inventory_itself_is_refused_and_not_repeated(world: World)
 
 
 def test_hundreds_of_servers_share_one_context(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
-    """And it is made anew: certificates are renewed while a job runs."""
+    """It is rebuilt periodically, because certificates are renewed during jobs."""
     tls = Tls(ca=str(world.ca))
     first = tls_context(tls)
     assert tls_context(Tls(ca=str(world.ca))) is first
@@ -245,7 +244,7 @@ def test_hundreds_of_servers_share_one_context(world: World, monkeypatch: pytest
 
 
 def test_an_unavailable_password_is_requested_once_for_all_servers(tmp_path: Path) -> None:
-    """Each would wait for the ones before it, and be told to have no answer in time."""
+    """Otherwise each server would wait for the earlier ones and be reported as timed out."""
     asked, stores = tmp_path / "asked", tmp_path / "trust.p12"
     stores.write_bytes(b"0")
     command = ("sh", "-c", f"echo >>{asked}; sleep 0.5; exit 1")

@@ -1775,8 +1775,8 @@ jobs:
 - include: hdfs_client.permission_denied
   advice: >-
     The error names the user, the path and its owner. If it is /user/hive and your warehouse is elsewhere, that process
-    lacks `hive.metastore.warehouse.dir`. {NOT_THE_PARENT}. If a local directory was meant, as with INSERT OVERWRITE
-    LOCAL DIRECTORY, some releases create it in HDFS (HIVE-28473): write to HDFS and download the files. Otherwise grant
+    lacks `hive.metastore.warehouse.dir`. {NOT_THE_PARENT}. If a local directory was meant, as in INSERT OVERWRITE LOCAL
+    DIRECTORY, some releases create it in HDFS (HIVE-28473): write to HDFS and download the files. Otherwise grant
     access to that path only, with an ACL or in Ranger. With `hive.server2.enable.doAs`, statements run as their user,
     otherwise as Hive's. A compaction runs as the owner of the table's directory, and a partition may have another
     owner. If the user is a service such as Trino, it does not impersonate in this call: check its settings and newer

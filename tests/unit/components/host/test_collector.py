@@ -1,4 +1,4 @@
-"""Many hosts are read in turns, over connections that do not stay."""
+"""Hosts are read in turns, over short-lived connections."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What runs on a host beside what its maintenance stops: real processes, seen through a real sshd."""
+"""Finds other processes on a host before its maintenance, through a real sshd."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., obj
 
 @pytest.fixture
 def start(tmp_path: Path) -> Iterator[Start]:
-    """Starts a shell that is called `java`, with these words; its pid. `$JAVA` is that program."""
+    """Start a shell named `java` with these arguments and return its PID. `$JAVA` is that program."""
     java = tmp_path / "java"
     java.symlink_to("/bin/sh")
     started: list[subprocess.Popen[bytes]] = []
@@ -73,7 +73,7 @@ def test_a_container_that_outlived_its_nodemanager_is_known_by_its_unit() -> Non
 
 
 def maintain(host: Host, folder: Path, pid: int | None, *words: str) -> Ran:
-    """The plan for a host of one cluster, on which another cluster has a server with this process."""
+    """Plan maintenance for a host on which another cluster has a server with this process."""
     ssh = {"user": host.ssh.user, "port": host.ssh.port, "keys": [*host.ssh.keys], "known_hosts": host.ssh.known_hosts}
     status = ["true" if pid else "false"]
     service = {"manager": "commands", "start": ["true"], "stop": ["true"], "status": status, "pid": ["echo", str(pid)]}

@@ -1,4 +1,4 @@
-"""The one command that tells everything of a host: run by the real sh of this machine, and read back."""
+"""The host collection script, run by this machine's sh and parsed."""
 
 from __future__ import annotations
 
@@ -149,7 +149,7 @@ def test_a_mount_that_never_answers_hides_nothing_else(tmp_path: Path, monkeypat
 
 
 def test_a_hung_service_manager_is_not_reported_as_a_dead_mount() -> None:
-    """It took all the time there was, and the disks were not told; or the one asked for last was said to be dead."""
+    """It must not use up the time needed for the disks."""
     questions = status_queries({"x": command("sleep", "20")})
     argv = ["sh", "-c", host_script(["/"], questions)]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, start_new_session=True) as process:
