@@ -89,19 +89,3 @@ def log_check(
 def _short_name(name: str) -> str:
     """Return `node3/datanode` for `prod/hdfs/node3/datanode`."""
     return "/".join(name.split("/")[2:]) or name
-
-
-# The rest of this module is deleted together with `Verdict.hint`.
-
-
-def hint_from_logs(logs: Sequence[ServerLog] | None, rules: LogRules, down: Collection[str]) -> str | None:
-    hint = exit_hint(logs, rules, down)
-    return hint.text if hint else None
-
-
-def advice_from_logs(causes: LogCause) -> str | None:
-    return next((hint.text for hint in log_hints(causes)), None)
-
-
-def advice_for_each(causes: LogCause) -> str:
-    return "\n".join(hint.text for hint in log_hints(causes))

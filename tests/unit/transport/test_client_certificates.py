@@ -75,6 +75,6 @@ def test_java_servers_alerts_are_recognized(ask: Callable[[int, Tls], object], a
     handler: Handler = refuses
     with (
         serving(handler) as port,
-        pytest.raises(NotAuthorised, match="(requires|wants) a (trusted )?client certificate"),
+        pytest.raises(NotAuthorised, match=r"(requires|wants) a (trusted )?client certificate"),
     ):
         ask(port, Tls())
