@@ -80,12 +80,7 @@ def errors_in(source: Path) -> dict[str, CodeEntry]:
     constants = _Constants(modules.values())
     for module in modules.values():
         constants.visit(module)
-    entries: dict[str, CodeEntry] = {}
-    for name, kind in kinds.items():
-        if kind.code:
-            entry = entries.setdefault(kind.code, CodeEntry())
-            entry.exit_codes[_exit_code(name, kinds)] = None
-            entry.messages[kind.about] = None
+    entries = _default_entries(kinds)
     for path, module in modules.items():
         for call, around in _calls(module, ()):
             given = {k.arg: k.value for k in call.keywords}
@@ -101,14 +96,31 @@ def errors_in(source: Path) -> dict[str, CodeEntry]:
                 entry = entries.setdefault(code, CodeEntry())
                 exits = SET_ELSEWHERE.get(code) or [_exit_code(name, kinds) for name in classes]
                 entry.exit_codes |= dict.fromkeys(exits)
-                messages = [text for text in _messages(call, around, callers) if re.search(r"[a-z]{3}", text)]
-                entry.messages |= dict.fromkeys(messages)
-                if not messages:
-                    about = _first_line(around[-1]) if around else ""
-                    entry.abouts[about or "the message of the underlying failure"] = None
-                if hint := _text(given["hint"]) if "hint" in given else "":
-                    entry.hints |= {hint: None} if hint.strip("…") else {}
+                _add_texts(entry, call, around, callers)
     return entries
+
+
+def _default_entries(kinds: dict[str, ErrorClass]) -> dict[str, CodeEntry]:
+    """Return an entry for the default code of each error class."""
+    entries: dict[str, CodeEntry] = {}
+    for name, kind in kinds.items():
+        if kind.code:
+            entry = entries.setdefault(kind.code, CodeEntry())
+            entry.exit_codes[_exit_code(name, kinds)] = None
+            entry.messages[kind.about] = None
+    return entries
+
+
+def _add_texts(entry: CodeEntry, call: ast.Call, around: tuple[ast.AST, ...], callers: list[ast.Module]) -> None:
+    """Add the messages and the hint of one call that builds an error."""
+    messages = [text for text in _messages(call, around, callers) if re.search(r"[a-z]{3}", text)]
+    entry.messages |= dict.fromkeys(messages)
+    if not messages:
+        about = _first_line(around[-1]) if around else ""
+        entry.abouts[about or "the message of the underlying failure"] = None
+    for keyword in call.keywords:
+        if keyword.arg == "hint" and (hint := _text(keyword.value)).strip("…"):
+            entry.hints[hint] = None
 
 
 def _kinds(modules: Iterable[ast.Module]) -> Iterator[tuple[str, ErrorClass]]:

@@ -40,24 +40,28 @@ def no_ssh(lab: Lab, tmp_path: Path) -> Path:
 
 
 @pytest.fixture(params=["kafka", "es"])
-def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], JobMarker]]:
+def new_marker(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], JobMarker]]:
     """A factory for one operator's job marker."""
     made = []
 
     def new() -> JobMarker:
         kind = KafkaActor if request.param == "kafka" else EsDriver
         made.append(kind(lab.deployment(request.param)))
-        return made[-1].board()
+        return made[-1].job_marker()
 
     yield new
-    for actor in made:
-        actor.close()
+    for driver in made:
+        driver.close()
 
 
-def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[[], JobMarker], no_ssh: Path) -> None:
+def test_two_operators_without_ssh_do_not_work_at_the_same_time(
+    new_marker: Callable[[], JobMarker], no_ssh: Path
+) -> None:
     (cluster,) = load_inventory(no_ssh, {name: settings(name) for name in COMPONENTS}).clusters
     with SshPool(cluster.hosts) as pool:
-        first, second = (Lease(pool, cluster.name, cluster.hosts, owner, [board()], systems=1) for owner in (ANN, BOB))
+        first, second = (
+            Lease(pool, cluster.name, cluster.hosts, owner, [new_marker()], systems=1) for owner in (ANN, BOB)
+        )
         first.take()
         try:
             with pytest.raises(LeaseHeld, match="ann-1"):
@@ -65,17 +69,17 @@ def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[
             first.check()
         finally:
             first.drop()
-        assert board().holder() is None
+        assert new_marker().holder() is None
         second.take()
         second.drop()
 
 
 @pytest.mark.thorough
 def test_a_killed_jobs_marker_expires_within_a_minute(
-    board: Callable[[], JobMarker], eventually: Callable[..., Any]
+    new_marker: Callable[[], JobMarker], eventually: Callable[..., Any]
 ) -> None:
-    assert board().post(ANN, must=True) is None
-    other = board()
+    assert new_marker().post(ANN, must=True) is None
+    other = new_marker()
     assert other.post(BOB, must=True) == ANN
     eventually(lambda: other.post(BOB, must=True) is None, 120)
     other.clear()
@@ -85,7 +89,7 @@ def test_a_job_runs_without_ssh_but_not_beside_another(lab: Lab, bdops: Bdops, n
     here = {"BDOPS_INVENTORY": str(no_ssh)}
     kafka_client.create_topic(lab, "leased", [[1, 2], [2, 3]])
     change = ("kafka", "set-replication", "1", "--topic", "leased", "--yes")
-    mine = KafkaActor(lab.deployment("kafka")).board()
+    mine = KafkaActor(lab.deployment("kafka")).job_marker()
     assert mine.post(ANN, must=True) is None
     refused = bdops(*change, **here)
     assert refused.returncode == 75, refused.stderr
