@@ -1,0 +1,1 @@
+"""How bdops reaches hosts and servers: SSH, HTTP, TLS, Kerberos and the protocols that systems share."""

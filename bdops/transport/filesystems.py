@@ -38,10 +38,10 @@ def df_numbers(lines: Sequence[str]) -> tuple[int | None, int | None, int | None
 def read_filesystems(pool: SshPool, host: Host, folders: Sequence[str], *, timeout_s: float) -> dict[str, Filesystem]:
     """Return the file system of each directory that df reports. Raises the errors of SshPool.run."""
     done = pool.run(host, ("sh", "-c", _SCRIPT, "bdops-df", *folders), timeout_s=timeout_s)
-    found = {}
+    filesystems = {}
     for part in done.stdout.split("@folder ")[1:]:
         number, *lines = part.splitlines()
         total, _, available, _ = df_numbers(lines)
         if total and available is not None:
-            found[folders[int(number)]] = Filesystem(total * KIB, available * KIB)
-    return found
+            filesystems[folders[int(number)]] = Filesystem(total * KIB, available * KIB)
+    return filesystems

@@ -50,13 +50,13 @@ def read_java_processes(pool: SshPool, host: Host, *, timeout_s: float) -> tuple
     output = pool.run(host, ("sh", "-c", _SCRIPT), timeout_s=timeout_s).stdout
     if "@end" not in output.splitlines():
         raise StateUnknown("the processes of other users cannot be seen there", where=host.name)
-    found = []
+    processes = []
     for line, user, unit, name in _LINE.findall(output):
         pid, *parents = map(int, line.split(","))
-        found.append(
+        processes.append(
             JavaProcess(pid=pid, user=user, name=name, parents=tuple(parents), unit=None if unit == "-" else unit)
         )
-    return tuple(found)
+    return tuple(processes)
 
 
 def unmanaged_processes(

@@ -37,7 +37,7 @@ def login_modules(text: str, where: str) -> list[tuple[str, dict[str, str]]]:
 
     The grammar is that of Kafka's JaasConfig: `MODULE required name="value" ...;`.
     """
-    found: list[tuple[str, dict[str, str]]] = []
+    modules: list[tuple[str, dict[str, str]]] = []
     words: list[str] = []
     for kind, value in _tokens(text, where):
         if kind != "end":
@@ -47,15 +47,15 @@ def login_modules(text: str, where: str) -> list[tuple[str, dict[str, str]]]:
         names, signs, values = rest[1::3], rest[2::3], rest[3::3]
         if not rest or len(names) != len(values) or any(sign != "=" for sign in signs):
             raise _syntax_error(where)
-        found.append((module, dict(zip(names, values, strict=True))))
+        modules.append((module, dict(zip(names, values, strict=True))))
         words = []
     if words:
         raise _syntax_error(where)
-    return found
+    return modules
 
 
 def _tokens(text: str, where: str) -> list[tuple[str, str]]:
-    found, at = [], 0
+    tokens, at = [], 0
     while at < len(text):
         match = _TOKEN.match(text, at)
         if match is None:
@@ -63,8 +63,8 @@ def _tokens(text: str, where: str) -> list[tuple[str, str]]:
         at = match.end()
         if kind := match.lastgroup:
             quoted = kind in ("double", "single")
-            found.append((kind, _ESCAPE.sub(_unescape, match[kind]) if quoted else match[kind]))
-    return found
+            tokens.append((kind, _ESCAPE.sub(_unescape, match[kind]) if quoted else match[kind]))
+    return tokens
 
 
 def _unescape(escape: re.Match[str]) -> str:

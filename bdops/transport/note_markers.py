@@ -51,11 +51,11 @@ class NoteJobMarker:
 
     def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         with self._opened() as store:
-            now, found = store.now_ms(), _read(store)
-            newest = max(found, default=0)
+            now, notes = store.now_ms(), _read(store)
+            newest = max(notes, default=0)
             is_ours = False
             if newest:
-                holder, until = found[newest]
+                holder, until = notes[newest]
                 # A note that expires before ours is stale: a restored snapshot brought it back.
                 if holder.job != owner.job and until > max(now, self._until_ms):
                     return holder
@@ -71,17 +71,17 @@ class NoteJobMarker:
                     return other[0]
                 raise
             self._number, self._until_ms = number, now + TTL_MS
-            for old in found:
+            for old in notes:
                 if old != number:
                     store.delete(old)
         return None
 
     def holder(self) -> LeaseOwner | None:
         with self._opened() as store:
-            found = _read(store)
-            if not found:
+            notes = _read(store)
+            if not notes:
                 return None
-            owner, until = found[max(found)]
+            owner, until = notes[max(notes)]
             return owner if until > store.now_ms() else None
 
     def clear(self) -> None:
@@ -100,16 +100,16 @@ def _serialize(owner: LeaseOwner, until_ms: int) -> str:
 
 def _read(store: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
     """Return (owner, expiry time) by note number."""
-    found = {}
+    notes = {}
     for number, note in store.read().items():
         try:
             fields = json.loads(note)
             until_ms = int(fields.pop("until_ms"))
-            found[number] = LeaseOwner(**fields), until_ms
+            notes[number] = LeaseOwner(**fields), until_ms
         except (ValueError, TypeError, KeyError, AttributeError):
             raise StateUnknown(
                 f"the cluster's lease holder is unknown: note {number} of its lease is damaged",
                 hint=f"If nobody else is working on the cluster, remove that note: `{store.removal(number)}`",
                 code="LEASE_UNKNOWN",
             ) from None
-    return found
+    return notes

@@ -104,15 +104,15 @@ def _is_tls(error: OSError) -> bool:
 def _parse_certificate(der: bytes, *, trusted: bool | None, problem: str | None = None) -> Certificate:
     from cryptography import x509
 
-    found = x509.load_der_x509_certificate(der)
+    certificate = x509.load_der_x509_certificate(der)
     names: tuple[str, ...] = ()
     with suppress(x509.ExtensionNotFound, ValueError):
-        alt_names = found.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+        alt_names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         names = tuple(str(n.value) for n in alt_names if isinstance(n, (x509.DNSName, x509.IPAddress)))
     return Certificate(
         names=names,
-        until=found.not_valid_after_utc,
-        issuer=found.issuer.rfc4514_string() or None,
+        until=certificate.not_valid_after_utc,
+        issuer=certificate.issuer.rfc4514_string() or None,
         trusted=trusted,
         problem=problem,
     )

@@ -55,16 +55,16 @@ def read_processes(
     end = time.monotonic() + timeout_s
     status = _read_statuses(pool, host, services, timeout_s=timeout_s)
     identities = _read_identities(pool, host, services, status, timeout_s=max(0.1, end - time.monotonic()))
-    found: dict[str, ServiceProcess] = {}
+    processes: dict[str, ServiceProcess] = {}
     for name, reported in status.items():
         identity = identities.get(name)
         if identity == _HIDDEN:
             why = f"process {reported.pid or ''} cannot be inspected: /proc is mounted with hidepid"
-            found[name] = ServiceProcess(ServiceStatus("unknown", why, reported.pid), None)
+            processes[name] = ServiceProcess(ServiceStatus("unknown", why, reported.pid), None)
         else:
             process = identity if isinstance(identity, ProcessIdentity) else None
-            found[name] = ServiceProcess(replace(reported, pid=process.pid) if process else reported, process)
-    return found
+            processes[name] = ServiceProcess(replace(reported, pid=process.pid) if process else reported, process)
+    return processes
 
 
 def is_alive(pool: SshPool, host: Host, process: ProcessIdentity, *, timeout_s: float) -> bool:
@@ -122,13 +122,13 @@ def _read_statuses(
 def _parse_statuses(
     done: Completed, host: Host, services: Mapping[str, Service], queries: Sequence[StatusQuery]
 ) -> dict[str, ServiceStatus]:
-    found: dict[str, ServiceStatus] = {}
+    by_name: dict[str, ServiceStatus] = {}
     for index, body, exit_status in _split_outputs(done.stdout):
         if index < len(queries):
-            found |= statuses(queries[index], exit_status, body)
-    if not found:
+            by_name |= statuses(queries[index], exit_status, body)
+    if not by_name:
         raise _script_not_run(done, host)
-    return {name: found.get(name, ServiceStatus("unknown", "not reported by the host")) for name in services}
+    return {name: by_name.get(name, ServiceStatus("unknown", "not reported by the host")) for name in services}
 
 
 def _split_outputs(output: str) -> Iterator[tuple[int, str, int]]:
@@ -183,10 +183,10 @@ def parse_identities(done: Completed, host: Host) -> dict[int, ProcessIdentity |
         raise StateUnknown(
             "the host has no /proc, so its processes cannot be identified", where=host.address, code="NO_PROC"
         )
-    found: dict[int, ProcessIdentity | str] = {}
+    identities: dict[int, ProcessIdentity | str] = {}
     for line in done.stdout.splitlines():
         if hidden := re.fullmatch(r"@hidden (\d+)", line):
-            found[int(hidden[1])] = _HIDDEN
+            identities[int(hidden[1])] = _HIDDEN
         # The program name in parentheses may contain any character.
         if match := re.fullmatch(r"@process (\d+) (\d+) \(.*\) (\S) (.*)", line):
             state, fields = match[3], match[4].split()
@@ -194,8 +194,8 @@ def parse_identities(done: Completed, host: Host) -> dict[int, ProcessIdentity |
                 continue
             ticks = int(fields[18])
             started = datetime.fromtimestamp(int(boot[2]) + ticks / int(boot[3]), UTC)
-            found[int(match[1])] = ProcessIdentity(int(match[2]), ticks, boot[1], started)
-    return found
+            identities[int(match[1])] = ProcessIdentity(int(match[2]), ticks, boot[1], started)
+    return identities
 
 
 # Prints each file's latest change in whole seconds, and with a fraction if stat supports it (busybox prints `?`).

@@ -7,7 +7,7 @@ from bdops.logs.rules import LogRules
 LOG_RULES = LogRules(
     system="doris",
     start="FE starting...",
-    launched="tart time: ",  # Newer releases write a capital.
+    launched="tart time: ",  # Newer releases capitalize "Start".
     preface="detailMessage ?= ?",
     neighbours=("hive", "hdfs"),
 )

@@ -9,6 +9,6 @@ LOG_RULES = LogRules(
     start="STARTUP_MSG: Starting",
     joined="Registered with ResourceManager as",
     stopped="RECEIVED SIGNAL 15",
-    # Those of clients and masters. To a ResourceManager a failed application is no error of its own.
+    # Logged by clients and ApplicationMasters. A failed application is not an error of the ResourceManager.
     failed=r".*(?:with state FAILED|Status : FAILED|Final app status: FAILED)",
 )

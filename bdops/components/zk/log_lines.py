@@ -11,12 +11,12 @@ LOG_RULES = LogRules(
     joined="LEADER ELECTION TOOK",
 )
 
-FEW = 3
-"""A host does not look for the texts of troubles that want more lines than this: healthy servers write those too."""
+MAX_MIN_COUNT = 3
+"""Hosts do not search for rules with a higher `min_count`, because healthy servers log those lines too."""
 
 
 def marks() -> tuple[str, ...]:
-    """What a host looks for in the logs."""
-    known = LOG_RULES.groups
-    troubles = (*known["fatal"], *known["not_joining"], *known["rejecting"])
-    return tuple(dict.fromkeys(mark for t in troubles if t.min_count <= FEW for mark in t.contains))
+    """Return the strings that hosts search their logs for."""
+    groups = LOG_RULES.groups
+    rules = (*groups["fatal"], *groups["not_joining"], *groups["rejecting"])
+    return tuple(dict.fromkeys(text for rule in rules if rule.min_count <= MAX_MIN_COUNT for text in rule.contains))

@@ -1,0 +1,1 @@
+"""Kerberos logins through the system's GSSAPI library."""

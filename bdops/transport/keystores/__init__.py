@@ -1,0 +1,1 @@
+"""Readers for the PKCS12 and JKS stores that Java servers use."""

@@ -1,0 +1,1 @@
+"""Queries and controls services through systemd, supervisord or plain commands."""

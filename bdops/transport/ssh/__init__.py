@@ -1,0 +1,1 @@
+"""The SSH client: connection pool, authentication, host keys, commands and SFTP."""

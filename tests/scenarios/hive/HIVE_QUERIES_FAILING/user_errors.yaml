@@ -14,4 +14,4 @@ checks:
   HIVE_QUERIES_FAILING:
     severity: ok
     objects: []
-    causes: [hive.failures.rejected, hive.error_10001]
+    causes: [hive.failures.rejected, hive.table_not_found]

@@ -13,8 +13,8 @@ checks:
   KAFKA_SERVER_LOG:
     severity: critical
     objects: [node1]
-    causes: [kafka.configured_broker_id]
+    causes: [kafka.node_id_mismatch]
   KAFKA_SERVER_UNREACHABLE:
     severity: critical
     objects: [prod/kafka/node1]
-    causes: [kafka.configured_broker_id]
+    causes: [kafka.node_id_mismatch]

@@ -32,4 +32,4 @@ checks:
   YARN_APPS_FAILING:
     severity: warning
     objects: ['']
-    causes: [yarn.not_found, yarn.unknown_queue]
+    causes: [yarn.user_not_found, yarn.unknown_queue]

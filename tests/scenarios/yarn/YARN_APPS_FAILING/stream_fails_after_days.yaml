@@ -12,4 +12,4 @@ checks:
   YARN_APPS_FAILING:
     severity: warning
     objects: [ann]
-    causes: [yarn.delegation_token]
+    causes: [yarn.delegation_token_expired]

@@ -14,4 +14,4 @@ checks:
   YARN_NODE_FAILS_ALL:
     severity: warning
     objects: [node3]
-    causes: [yarn.node.fails_containers, yarn.initialization_failed_exit_code]
+    causes: [yarn.node.fails_containers, yarn.application_init_failed]

@@ -10,8 +10,8 @@ checks:
   YARN_RM_ACTIVE:
     severity: critical
     objects: [prod/yarn]
-    causes: [yarn.failed_load_recover_state]
+    causes: [yarn.state_recovery_failed]
   YARN_SERVER_LOG:
     severity: warning
     objects: [node1/resourcemanager]
-    causes: [yarn.failed_load_recover_state]
+    causes: [yarn.state_recovery_failed]
