@@ -13,7 +13,7 @@ from kafka.protocol.consumer.metadata import ConsumerProtocolAssignment, Consume
 from kafka.protocol.metadata import FindCoordinatorRequest
 
 from bdops.components.kafka.client.connection import Connection, raise_for
-from bdops.components.kafka.collect.collector import connected
+from bdops.components.kafka.collect.collector import connect_instance
 from bdops.components.kafka.lab import client, load, servers
 from bdops.lab.lab import Lab
 
@@ -45,7 +45,7 @@ def _join_all(lab: Lab, members: list[tuple[str, str]]) -> None:
     deadline = time.monotonic() + WAIT_S
     with ExitStack() as stack:
         brokers = {
-            i.settings.node_id: stack.enter_context(closing(connected(i, deadline)))
+            i.settings.node_id: stack.enter_context(closing(connect_instance(i, deadline)))
             for i in lab.deployment("kafka").instances
         }
         for group, topic in members:

@@ -21,8 +21,8 @@ from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations import restart as hdfs_order
 from bdops.components.hdfs.views import lists as hdfs_lists
 from bdops.components.kafka.facts.cluster import short_name
-from bdops.components.kafka.facts.servers import KafkaView, Standing
-from bdops.components.kafka.facts.volumes import copies_under_way, volumes_of
+from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
+from bdops.components.kafka.facts.volumes import pending_replicas, state_volumes
 from bdops.components.kafka.operations import restart as kafka_order
 from bdops.components.kafka.operations.planner.files import layout_of
 from bdops.components.kafka.views import lists as kafka_lists
@@ -118,7 +118,7 @@ def budgets(state: Any, *rules: str) -> list[Budget]:
 def test_kafka_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
     state, checks = checked_state("kafka", path)
     view = KafkaView(state)
-    up = view.those(Standing.UP)
+    up = view.those(ServerStatus.UP)
     shown = {row["server"] for row in rows(kafka_lists.status(state), "servers") if row["state"].startswith("up")}
     assert shown == set(map(short_name, up))
     assert (
@@ -224,13 +224,13 @@ def test_check_and_plan_agree_on_free_disk_space(path: Path) -> None:
     state, checks = checked_state("kafka", path)
     used = figures(checks["KAFKA_DISK_USE"])
     planned = layout_of(state).layout.data_dirs
-    filling = {copy.broker for copy in copies_under_way(state)}
+    filling = {copy.broker for copy in pending_replicas(state)}
     rooms = room_under(0.85, planned.total_bytes, planned.usable_bytes)
-    of_moves = [(v.total_bytes, v.room_bytes(0.85)) for v in volumes_of(state) for _ in v.dirs]
+    of_moves = [(v.total_bytes, v.room_bytes(0.85)) for v in state_volumes(state) for _ in v.dirs]
     assert sorted((total, room) for total, room in zip(planned.total_bytes, rooms, strict=True) if total) == sorted(
         of_moves
     )
-    for volume in volumes_of(state):
+    for volume in state_volumes(state):
         fullest = max(used[f"used_{volume.broker}_{state.log_dirs[n].path}"] for n in volume.dirs)
         by_plan = 100 * (1 - volume.usable_bytes / volume.total_bytes)
         # A plan also counts what copies under way will still take.

@@ -1,4 +1,4 @@
-"""Kafka, as the rest of bdops knows it."""
+"""The Kafka component."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.checks.pages import with_texts
 from bdops.components.kafka.checks import CHECKS
 from bdops.components.kafka.checks.causation import CAUSATION, silence
 from bdops.components.kafka.client.permissions import missing_right
-from bdops.components.kafka.collect.endpoints import DOORS
+from bdops.components.kafka.collect.endpoints import ENDPOINTS
 from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
 from bdops.components.kafka.gates.stop import GATE_READINGS, RULES, gate_facts
@@ -30,16 +30,16 @@ if TYPE_CHECKING:
 
 
 def serving(state: KafkaState) -> Mapping[str, bool | None]:
-    """Whether each server answers and, if it is a broker, is registered and unfenced; None where that is unknown."""
-    answers = {s.name: s.error is None for s in state.servers or ()}
+    """Return whether each server responds and, if it is a broker, is registered and unfenced. None means unknown."""
+    responds = {s.name: s.error is None for s in state.servers or ()}
     names = instance_names(state)
     fenced = {names[b.id]: b.fenced for b in state.brokers or () if b.id in names}
     result: dict[str, bool | None] = {}
     for server in state.expected or ():
-        if server.name not in answers:
+        if server.name not in responds:
             result[server.name] = None
-        elif not answers[server.name] or "broker" not in server.roles:
-            result[server.name] = answers[server.name]
+        elif not responds[server.name] or "broker" not in server.roles:
+            result[server.name] = responds[server.name]
         elif state.brokers is None:
             result[server.name] = None
         else:
@@ -48,10 +48,7 @@ def serving(state: KafkaState) -> Mapping[str, bool | None]:
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> KafkaState:
-    """Observe the cluster, and unless only some readings are asked for, how the snapshots of its metadata stand.
-
-    The client library is loaded here, not by those who only look at a saved state.
-    """
+    """Collect the cluster's state. The client library is imported here, so commands on saved states do not load it."""
     from bdops.components.kafka.collect.collector import read_state as read
 
     state = read(deployment, timeout_s=timeout_s, readings=readings)
@@ -61,26 +58,27 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[KafkaState]:
-    """The cluster's side of a job."""
     from bdops.components.kafka.operations.driver import KafkaActor
 
     return KafkaActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
-    from bdops.components.kafka.collect.discovery import discover as ask
+    from bdops.components.kafka.collect.discovery import discover as discover_cluster
 
-    return ask(instance, timeout_s)
+    return discover_cluster(instance, timeout_s)
 
 
 def in_force(settings: Settings) -> object:
-    """The settings with what a file of a client's properties says. Its reader is loaded for such a file alone."""
+    """Return the effective settings, including those from a client properties file."""
     if settings.security.client_properties is None:
         return settings
-    from bdops.components.kafka.client.properties import shown
+    from bdops.components.kafka.client.properties import describe_security
 
-    return {**{f.name: getattr(settings, f.name) for f in fields(settings)}, "security": shown(settings.security)}
+    return {
+        **{f.name: getattr(settings, f.name) for f in fields(settings)},
+        "security": describe_security(settings.security),
+    }
 
 
 COMPONENT = Component(
@@ -99,7 +97,7 @@ COMPONENT = Component(
     driver=driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="port", role="broker"),
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
     changes=TRACES,
     missing_permission=missing_right,

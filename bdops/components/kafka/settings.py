@@ -1,4 +1,4 @@
-"""What the inventory may say of Kafka."""
+"""The Kafka keys of the inventory."""
 
 from __future__ import annotations
 
@@ -14,65 +14,66 @@ _STRICT = {"extra": "forbid"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sasl:
-    """How a client says who it is."""
+    """SASL credentials."""
 
     __pydantic_config__: ClassVar = _STRICT
 
     mechanism: Literal["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAPI", "OAUTHBEARER", "AWS_MSK_IAM"] = (
         "SCRAM-SHA-512"
     )
-    """`sasl.mechanism` of the client. GSSAPI is Kerberos; AWS_MSK_IAM needs the package botocore, and its login."""
+    """The client's `sasl.mechanism`. GSSAPI is Kerberos. AWS_MSK_IAM needs botocore and AWS credentials."""
     user: str = ""
-    """The user's name; with OAUTHBEARER the client's id."""
+    """The user name, or the client ID with OAUTHBEARER."""
     password: SecretRef | None = None
-    """The user's password; with OAUTHBEARER the client's secret."""
+    """The password, or the client secret with OAUTHBEARER."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with GSSAPI; null: whoever ran `kinit`."""
+    """The Kerberos identity for GSSAPI. The default is the ticket from `kinit`."""
     kerberos_service: str = "kafka"
     """The first part of the servers' principals (`sasl.kerberos.service.name`)."""
     server_name: str | None = None
-    """The host's name in the server's principal; null: its address, or that one's name."""
+    """The host name in the server's principal. The default is its address, or the name that the address resolves to."""
     token_url: str | None = None
-    """Where OAUTHBEARER gets its tokens (`sasl.oauthbearer.token.endpoint.url`)."""
+    """The token endpoint for OAUTHBEARER (`sasl.oauthbearer.token.endpoint.url`)."""
     token_ca: str | None = None
-    """The authorities to trust there, as in `ca`; null: the system's."""
+    """The CAs to trust at the token endpoint, in the format of `ca`. The default is the system's CAs."""
     token_ca_password: SecretRef | None = None
-    """The password of `token_ca`, where that is a truststore."""
+    """The password of `token_ca`, if it is a truststore."""
     scope: str | None = None
-    """The scope that is asked for."""
+    """The OAuth scope to request."""
     extensions: tuple[str, ...] = ()
-    """What the brokers want to hear beside the token (KIP-342): `logicalCluster=lkc-...` and `identityPoolId=pool-...`
-    in Confluent's cloud."""
+    """SASL extensions (KIP-342), such as `logicalCluster=lkc-...` and `identityPoolId=pool-...` for Confluent Cloud."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Security(Tls):
-    """How the listener that bdops connects to is secured."""
+    """The security settings of the listener that bdops uses."""
 
     protocol: Literal["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] = "PLAINTEXT"
     """`security.protocol` of the listener."""
     sasl: Sasl = Sasl()
-    """Who bdops says it is, with the two protocols of SASL."""
+    """The credentials for SASL_PLAINTEXT and SASL_SSL."""
     client_properties: str | None = None
-    """A file of properties that works with Kafka's own tools (`--command-config`): it says all of this, and nothing
-    else may stand beside it."""
+    """A properties file for Kafka's own tools (`--command-config`). It replaces all other security keys."""
 
     def __post_init__(self) -> None:
         Tls.__post_init__(self)
-        beside = [f.name for f in fields(self) if f.name != "client_properties" and getattr(self, f.name) != f.default]
-        if self.client_properties is not None and beside:
-            raise ValueError(f"client_properties says it all: leave out {', '.join(beside)}, or client_properties")
+        conflicting = [
+            f.name for f in fields(self) if f.name != "client_properties" and getattr(self, f.name) != f.default
+        ]
+        if self.client_properties is not None and conflicting:
+            raise ValueError(
+                f"client_properties replaces the other keys: remove {', '.join(conflicting)}, or client_properties"
+            )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KafkaRestartRules(RestartRules):
-    """How patient a job is, and what it asks of a server before and after its restart."""
+    """The timeouts and conditions of a rolling restart."""
 
     max_behind_ms: float = 5000.0
-    """A server that reached the end of the metadata log longer ago than this does not follow it, and as a voter does
-    not count for the majority."""
+    """The largest metadata lag at which a server is caught up, and a voter counts toward the majority."""
     move_leaders: bool = True
-    """Whether leaderships are moved away before a broker is stopped; else its controlled shutdown does that."""
+    """Whether to move leadership away before stopping a broker. Otherwise its controlled shutdown does it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,34 +83,35 @@ class Settings:
     __pydantic_config__: ClassVar = _STRICT
 
     node_id: int | None = None
-    """Kafka's `node.id`; with it an instance is known whatever its listeners say."""
+    """Kafka's `node.id`. It identifies the instance whatever its listeners advertise."""
     port: int = 9092
-    """The brokers' listener that bdops connects to."""
+    """The port of the broker listener that bdops uses."""
     controller_port: int = 9093
-    """The controllers' listener."""
+    """The port of the controller listener."""
     security: Security = Security()
-    """How the brokers' listener is secured."""
+    """The security settings of the broker listener."""
     controller_security: Security | None = None
-    """How the controllers' listener is secured; null: as the brokers'."""
+    """The security settings of the controller listener. The default is `security`."""
     data_dirs: tuple[str, ...] = ()
-    """Kafka's `log.dirs` on the host: their disks are checked, and a start looks for the logs there."""
+    """Kafka's `log.dirs`. bdops checks their disks, and looks for the logs there before a start."""
     metadata_dir: str | None = None
-    """Kafka's `metadata.log.dir` on the host; null: it is one of `data_dirs`."""
+    """Kafka's `metadata.log.dir`. The default is one of `data_dirs`."""
     LOGS: ClassVar = LogFiles(places=("/var/log/kafka",), names={"": "^server[.]|^kafka[.]|kafkaserver|kafka-broker"})
     log_dir: str | None = None
-    """The folder on the host with the server's own log files: its disk is checked, and `bdops host look` brings
-    their ends."""
+    """The directory of the server's log files. bdops checks its disk, and `bdops host look` fetches the logs."""
     snapshot_dir: str | None = None
-    """The folder, on the machine that bdops runs on, of the snapshots of the cluster's metadata; null: one below bdops'
-    own state folder. A folder that other machines have too is better."""
+    """The directory for metadata snapshots on the machine that runs bdops, preferably shared storage.
+
+    The default is in the state directory.
+    """
     snapshot_max_age_h: float = 26.0
-    """How old the newest good snapshot may be, where there is a `snapshot_dir`; critical at twice the age."""
+    """The maximum age of the newest good snapshot, if `snapshot_dir` is set. Twice this age is critical."""
     backup_proved_max_age_d: float | None = None
-    """How old the last drill that proved a snapshot may be; null: none is asked for."""
+    """The maximum age of the last successful restore test. By default none is required."""
     kafka_home: str | None = None
-    """An unpacked Kafka on the machine that bdops runs on, whose jars a drill runs; null: the lab's jars."""
+    """A Kafka installation on the machine that runs bdops, for restore tests. The default is the lab's jars."""
     restart: KafkaRestartRules = KafkaRestartRules()
-    """How patient a restart is, and what it asks for."""
+    """The timeouts and conditions of a rolling restart."""
 
 
 SETTINGS = ComponentSettings(

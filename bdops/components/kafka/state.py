@@ -1,8 +1,6 @@
-"""What can be observed of a Kafka cluster, as plain frozen data.
+"""The observed state of a Kafka cluster, as frozen data. This is also the format of saved states.
 
-The names are Kafka's own: configuration keys are those of the servers, a partition is `topic-number`, a
-broker is its number. Lists of partitions are reached through `partitions()` alone, so that another form of
-the table (columns, for millions of replicas) can come later without touching a check.
+Names follow Kafka: configuration keys are the servers' own, a partition is `topic-number`, and a broker is its ID.
 """
 
 from __future__ import annotations
@@ -14,7 +12,7 @@ from datetime import datetime
 from functools import lru_cache
 from typing import ClassVar, Literal, TypeVar
 
-from bdops.components.kafka.facts.replicas import CONSTRAINTS, observers_of
+from bdops.components.kafka.facts.replicas import CONSTRAINTS, find_observers
 from bdops.errors import ConfigError
 from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
@@ -26,19 +24,19 @@ _STRICT = {"extra": "forbid"}
 OFFSETS_TOPIC = "__consumer_offsets"
 TRANSACTIONS_TOPIC = "__transaction_state"
 SHARE_STATE_TOPIC = "__share_group_state"
-KAFKAS_OWN = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC)
-"""Kafka's own topics with a state in them: compacted, never cut by age."""
+INTERNAL_TOPICS = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC)
+"""The compacted internal topics that hold coordinator state."""
 
 PARTIAL_TOPICS = "topics/others"
-"""The key of `unread` in a state that has only some of the partitions."""
+"""The key in `unread` of a state that has only some of the partitions."""
 
-SAMPLED_READINGS = ("group_samples", "reassignment_samples", "terms")
-"""The readings that a window of several observations is kept of."""
+SAMPLED_FIELDS = ("group_samples", "reassignment_samples", "terms")
+"""The state fields that hold a window of several samples."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer:
-    """A server that the inventory has. `name` is the instance's name (`prod/kafka/node1`)."""
+    """A server in the inventory. `name` is the instance name, such as `prod/kafka/node1`."""
 
     __pydantic_config__: ClassVar = _STRICT
 
@@ -53,15 +51,15 @@ class ExpectedServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """Whether one server of the inventory answered on its own listener; `error` says why not.
+    """The result of connecting to one server of the inventory.
 
-    `error_code` is that of bdops' errors: UNREACHABLE or NOT_AUTHORISED. `refused`: nothing listens at its port, so
-    that it is known not to serve; any other silence may mean anything. `by_zookeeper`: a broker that follows no
-    metadata log. While a cluster moves to KRaft it has such brokers, and controllers that vote (KIP-866).
-
-    `release` is the Kafka release that a broker speaks ("3.6"), as far as its requests tell it. `metadata_version` is
-    the level that is in force in the cluster, `metadata_newest` the newest that this server knows (KIP-778).
-    `certificate_from` and `certificate_until` are of its TLS certificate.
+    - `error` and `error_code` (UNREACHABLE or NOT_AUTHORISED) say why the connection failed.
+    - `refused` means that the port is closed. After any other error the server may still be serving.
+    - `unresponsive` means that it accepted the connection and then timed out.
+    - `by_zookeeper` marks a broker in ZooKeeper mode. A migrating cluster has both kinds (KIP-866).
+    - `release` is the Kafka release, such as "3.6", inferred from the API versions.
+    - `metadata_version` is the cluster's finalized level, and `metadata_newest` this server's highest (KIP-778).
+    - `certificate_from` and `certificate_until` are the validity period of its TLS certificate.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -81,9 +79,9 @@ class Server:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Broker:
-    """A broker as it is registered with the controllers. A fenced one serves nothing (KIP-631, KIP-1073).
+    """A registered broker. A fenced broker serves nothing (KIP-631, KIP-1073).
 
-    `unlisted`: it serves, and has no listener of the name that was asked over, so that its address is not told there.
+    An `unlisted` broker is up but lacks the listener that bdops uses, so its address is unknown.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -98,7 +96,10 @@ class Broker:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Voter:
-    """A member of the metadata quorum. `lag` is in records; `lag_ms` is by the leader's clock (KIP-836)."""
+    """A voter or observer of the metadata quorum.
+
+    `lag` is in records, and `lag_ms` uses the leader's clock (KIP-836).
+    """
 
     __pydantic_config__: ClassVar = _STRICT
 
@@ -109,10 +110,9 @@ class Voter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MetadataQuorum:
-    """The KRaft quorum as its active leader describes it. `leader_id` is None when no server says it leads.
+    """The KRaft quorum as its leader describes it. `leader_id` is None if there is no leader.
 
-    `by_zookeeper`: there is none. ZooKeeper elects a broker as the controller, `leader_id`; nobody votes, and nobody
-    follows a metadata log.
+    With `by_zookeeper` there is no quorum, and `leader_id` is the broker that ZooKeeper elected as controller.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -126,22 +126,24 @@ class MetadataQuorum:
 
     @property
     def voteless(self) -> frozenset[int]:
-        """Controllers that follow as observers, while a log directory that they have no more is what votes (KIP-853).
+        """The controllers that follow as observers, because the vote belongs to their former directory (KIP-853).
 
-        So is one that was given a new disk. Unless `controller.quorum.auto.join.enable` is on, it stays so.
+        This happens after a disk replacement, and lasts unless `controller.quorum.auto.join.enable` is on.
         """
-        heard = {o.id: o.lag_ms for o in self.observers if o.lag_ms is not None}
-        return frozenset(v.id for v in self.voters if v.id in heard and (v.lag_ms is None or heard[v.id] < v.lag_ms))
+        observer_lag = {o.id: o.lag_ms for o in self.observers if o.lag_ms is not None}
+        return frozenset(
+            v.id for v in self.voters if v.id in observer_lag and (v.lag_ms is None or observer_lag[v.id] < v.lag_ms)
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Partition:
-    """One partition. `offline` are replicas on dead brokers or failed disks.
+    """A partition.
 
-    Without a `leader` it is offline, unless it is `led_unseen`: by a broker without a listener of the name that was
-    asked over, whose number is then not told (LISTENER_NOT_FOUND). `observers` are replicas of Confluent Server that
-    copy and do not join the in-sync set; when replicas fail, some versions promote them into it.
-    `lost_in_epoch`: the leader epoch of one without a leader (told from Kafka 2.1 on); each new leader raises it.
+    - `offline` lists the replicas on stopped brokers or failed disks.
+    - `led_unseen` means that the leader lacks bdops' listener, so its ID is unknown (LISTENER_NOT_FOUND).
+    - `observers` are Confluent Server replicas outside the ISR. Some versions promote them when replicas fail.
+    - `lost_in_epoch` is the leader epoch of an offline partition (since Kafka 2.1). Each election raises it.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -156,12 +158,12 @@ class Partition:
     lost_in_epoch: int | None = None
 
     @property
-    def is_led(self) -> bool:
+    def has_leader(self) -> bool:
         return self.leader is not None or self.led_unseen
 
     @property
-    def to_sync(self) -> tuple[int, ...]:
-        """The replicas that are to be in sync: all but observers that nobody promoted."""
+    def expected_isr(self) -> tuple[int, ...]:
+        """The replicas that should be in the ISR: all except observers that were not promoted."""
         if not self.observers:
             return self.replicas
         return tuple(b for b in self.replicas if b not in self.observers or b in self.isr)
@@ -180,7 +182,7 @@ class Topic:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reassignment:
-    """A partition whose replicas are being moved."""
+    """A running partition reassignment."""
 
     __pydantic_config__: ClassVar = _STRICT
 
@@ -191,10 +193,9 @@ class Reassignment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogDir:
-    """One log directory of a broker. Sizes are of its volume (KIP-827); `error` is set when the directory is offline.
+    """A broker's log directory. The sizes are those of its volume (KIP-827), and `error` is set if it is offline.
 
-    `replicas` maps a partition to its size in bytes; `moving_in` likewise the copies that a move between
-    directories has not finished yet (KIP-113).
+    `replicas` maps partitions to their sizes in bytes. `moving_in` does the same for future replicas (KIP-113).
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -207,19 +208,19 @@ class LogDir:
     replicas: dict[str, int] = field(default_factory=dict)
     moving_in: dict[str, int] = field(default_factory=dict)
     size_untold: bool = False
-    """The broker does not tell the volume's size, and its host takes no logins: nobody ever will."""
+    """The size can never be known, because the broker does not report it and its host has no SSH access."""
     cordoned: bool = False
     """The directory is being retired, and must get no new replica (KIP-1066, Kafka 4.3)."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LargeLog:
-    """The largest partition of one of the topics that take the most room, and whether old records leave it.
+    """The largest partition of one of the largest topics.
 
-    `size_bytes` is what its leader holds, `settings` are its topic's. `overdue` is the share of its records that are
-    older than retention.ms allows, from 0 to 1; None where that does not apply, or is not known. `ahead_until` is the
-    time of a record that is written in the future: until then Kafka keeps it, and all that came after it.
-    `uncopied` is the share that the remote storage of a tiered topic does not have yet.
+    - `size_bytes` is the leader's log size, and `settings` are the topic's.
+    - `overdue` is the share (0 to 1) of records older than retention.ms, or None if unknown or not applicable.
+    - `ahead_until` is the timestamp of a record from the future, which blocks deletion until then.
+    - `uncopied` is the share of a tiered log that is not yet in remote storage.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -233,18 +234,17 @@ class LargeLog:
     uncopied: float | None = None
 
 
-UNTOLD = "Unknown"
-"""The state of a group whose coordinator does not tell it."""
+UNKNOWN_GROUP_STATE = "Unknown"
+"""The state of a group whose coordinator does not report one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """A consumer group. `state` is Kafka's word: Empty, Stable, PreparingRebalance, Assigning, ...
+    """A consumer group. `state` is Kafka's term: Empty, Stable, PreparingRebalance, Assigning and so on.
 
-    `protocol` is what its members agree on: `consumer`; "" for a group that only ever committed offsets, as Flink and
-    Spark do, whose consumers assign partitions themselves; None when not told. `left` are topics that it is behind on
-    and that no member has a partition of; None when not told, as in the middle of a rebalance. `passed_over` are
-    partitions that get records and that no member has, while members have others of that topic.
+    - `protocol` is `consumer`, "" for a group that only commits offsets (Flink, Spark), or None if unknown.
+    - `left` lists the topics with lag that no member consumes. It is None if unknown, as during a rebalance.
+    - `passed_over` lists the unassigned partitions that receive records, in topics that the group consumes.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -262,18 +262,17 @@ class Group:
         return self.state not in ("Empty", "Dead")
 
     @property
-    def assigns_itself(self) -> bool:
-        """Whether its consumers are no members: nobody can tell whether they run, but for what they commit."""
+    def is_self_assigned(self) -> bool:
+        """Whether the consumers assign their own partitions, so that only commits show that they are running."""
         return self.protocol == "" and not self.has_members
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenTransaction:
-    """A transaction that holds `read_committed` consumers of a partition back from `start` on (KIP-664).
+    """A transaction that blocks `read_committed` consumers of a partition at offset `start` (KIP-664).
 
-    `name` is the transactional id. A `hanging` one has none: all coordinators were asked, and none has it open, so that
-    nobody will ever end it. `since` is when it was begun; of a hanging one, the time of its last record. `held` records
-    wait behind it.
+    `name` is the transactional ID, and `held` the number of blocked records. A `hanging` transaction has no name,
+    because no coordinator knows it. `since` is the start time or, if it hangs, the time of its last record.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -289,13 +288,11 @@ class OpenTransaction:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GroupSample:
-    """Where all groups stood at one moment: group -> partition -> (committed offset, log end or None when unknown).
+    """The offsets of all groups at one time: group -> partition -> (committed offset, log end or None).
 
-    Of the partitions that a group was behind on at the newest moment, `starts` has where their log begins, and
-    `stable` the offset at which an open transaction holds `read_committed` consumers back, if one does; `transactions`
-    are those.
-    `uncommitted` has the log ends of partitions that a group with members has no offset of, while it has one of others
-    of that topic.
+    The newest sample also has, for partitions with lag, their log `starts`, their last `stable` offsets where a
+    transaction is open, and those `transactions`. `uncommitted` has the log ends of partitions for which an active
+    group has no offset, although it has offsets for others of the topic.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -310,7 +307,7 @@ class GroupSample:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReassignmentSample:
-    """How many bytes the replicas that are being added held at one moment, by partition."""
+    """The size of the replicas that were being added at one time, by partition."""
 
     __pydantic_config__: ClassVar = _STRICT
 
@@ -320,7 +317,7 @@ class ReassignmentSample:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Term:
-    """Who was the controller at one moment. `epoch` rises with each election; ZooKeeper's is not told."""
+    """The controller at one time. `epoch` rises with each election, and is unknown with ZooKeeper."""
 
     __pydantic_config__: ClassVar = _STRICT
 
@@ -331,19 +328,18 @@ class Term:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KafkaState:
-    """One observation of one Kafka cluster.
+    """One observation of a Kafka cluster.
 
-    Every field from `servers` on is a reading: None when it was not read, with the reason in `unread`. A
-    reading of which one server's part is missing has `unread["log_dirs/prod/kafka/node2"]`.
-    `topic_configs` maps a topic, `broker_configs` a broker's number (`""`: the cluster-wide default), to
-    effective values by Kafka's configuration keys; only the keys that checks look at need be there.
-    `volumes` are the log directories without their replicas; they are read where `log_dirs` is not wanted.
-    `deleting` are topics that are marked for deletion, and still there; ZooKeeper tells them, and no broker does.
-    The samples are in order of time, the newest last.
-    `logs` are those of servers that do not answer, as far as bdops may log in to their hosts.
-    `backups` are those of the metadata; read by this machine, not from the cluster.
-    `decommissioned` are instances of the inventory that `kafka decommission` has removed from the cluster.
-    `kept_back` are readings that nobody will ever tell: the servers are a service that keeps them to itself.
+    Every field from `servers` on is None if it was not collected, with the error in `unread`. If one server's part is
+    missing, the key has the form `log_dirs/prod/kafka/node2`. Samples are ordered by time, newest last.
+
+    - `kept_back` names the fields that this managed service never reports.
+    - `decommissioned` lists the inventory instances that `kafka decommission` has removed.
+    - `deleting` lists the topics that are marked for deletion. Only ZooKeeper reports them.
+    - `topic_configs` and `broker_configs` hold the effective settings that checks need. Broker `""` is the default.
+    - `volumes` are the log directories without their replicas, for callers that do not need `log_dirs`.
+    - `logs` are the logs of unreachable servers, fetched over SSH.
+    - `backups` describes the metadata snapshots on this machine.
     """
 
     __pydantic_config__: ClassVar = _STRICT
@@ -377,14 +373,14 @@ class KafkaState:
 
     @classmethod
     def from_text(cls, text: str, where: str, taken_at: datetime) -> KafkaState | None:
-        """What the text of `kafka-topics --describe` tells; None of any other text. Raises ConfigError."""
-        from bdops.components.kafka.collect.describe_output import described, is_described
+        """Parse the output of `kafka-topics --describe`, or return None for any other text. Raises ConfigError."""
+        from bdops.components.kafka.collect.describe_output import is_describe_output, parse_describe_output
 
-        if not is_described(text):
+        if not is_describe_output(text):
             return None
-        found = described(text, where)
-        if any(row.in_sync is None for rows in found.topics.values() for row in rows):
-            raise ConfigError("some lines do not tell who is in sync (Isr)", where=where, code="STATE_INVALID")
+        output = parse_describe_output(text, where)
+        if any(row.in_sync is None for rows in output.topics.values() for row in rows):
+            raise ConfigError("some lines have no Isr column", where=where, code="STATE_INVALID")
         topics = tuple(
             Topic(
                 name=name,
@@ -400,34 +396,34 @@ class KafkaState:
                     for row in sorted(rows, key=lambda row: row.number)
                 ),
             )
-            for name, rows in sorted(found.topics.items())
+            for name, rows in sorted(output.topics.items())
         )
         moves = tuple(
             Reassignment(
                 partition=partition_name(name, row.number), adding=tuple(row.adding), removing=tuple(row.removing)
             )
-            for name, rows in found.topics.items()
+            for name, rows in output.topics.items()
             for row in rows
             if row.moving
         )
         return cls(
             cluster="described",
             taken_at=taken_at,
-            unread={PARTIAL_TOPICS: found.partial} if found.partial else {},
+            unread={PARTIAL_TOPICS: output.partial} if output.partial else {},
             topics=topics,
-            deleting=tuple(found.deleting) or None,
-            topic_configs={name: {"min.insync.replicas": str(n)} for name, n in found.min_in_sync.items()},
-            # Before Kafka 2.6 the text does not tell of any (KAFKA-9688).
+            deleting=tuple(output.deleting) or None,
+            topic_configs={name: {"min.insync.replicas": str(n)} for name, n in output.min_in_sync.items()},
+            # Before Kafka 2.6 the output does not show reassignments (KAFKA-9688).
             reassignments=moves or None,
         )
 
     @property
     def disks(self) -> tuple[LogDir, ...] | None:
-        """The log directories as far as they were read: for who does not ask what is in them."""
+        """The log directories, for callers that do not need their replicas."""
         return self.volumes if self.log_dirs is None else self.log_dirs
 
     def partitions(self) -> Iterator[tuple[Topic, Partition]]:
-        """Every partition with its topic, in the state's order; none when topics were not read."""
+        """Yield every partition with its topic."""
         for topic in self.topics or ():
             for partition in topic.partitions:
                 yield topic, partition
@@ -436,16 +432,16 @@ class KafkaState:
 def with_unlisted(
     brokers: tuple[Broker, ...], topics: tuple[Topic, ...]
 ) -> tuple[tuple[Broker, ...], tuple[Topic, ...]]:
-    """Add the brokers that serve and are not listed, as they lack the listener that was asked over.
+    """Add the live brokers that are missing from the metadata because they lack bdops' listener.
 
-    A broker that does not serve is never in an in-sync set with others. Such a set tells that the replicas of an
-    unlisted one are not offline, as which a server lists them.
+    A stopped broker never shares an ISR with others. An ISR member that is not listed is therefore up, even though the
+    response marks its replicas as offline.
     """
     listed = {b.id for b in brokers}
     unlisted = {b for t in topics for p in t.partitions if len(p.isr) > 1 or p.led_unseen for b in p.isr} - listed
     if not unlisted:
         return brokers, topics
-    found = tuple(
+    corrected = tuple(
         replace(
             t,
             partitions=tuple(
@@ -455,16 +451,18 @@ def with_unlisted(
         )
         for t in topics
     )
-    more = (Broker(id=b, unlisted=True) for b in unlisted)
-    return tuple(sorted((*brokers, *more), key=lambda b: b.id)), found
+    added = (Broker(id=b, unlisted=True) for b in unlisted)
+    return tuple(sorted((*brokers, *added), key=lambda b: b.id)), corrected
 
 
 def with_observers(topics: tuple[Topic, ...], configs: Mapping[str, Mapping[str, str]]) -> tuple[Topic, ...]:
-    """Tell the observers of each partition, which the protocol does not: by its topic's settings."""
+    """Mark each partition's observers. The protocol does not report them, but the topic's settings do."""
     if not any(CONSTRAINTS in values for values in configs.values()):
         return topics
     return tuple(
-        replace(t, partitions=tuple(replace(p, observers=observers_of(p.replicas, constraints)) for p in t.partitions))
+        replace(
+            t, partitions=tuple(replace(p, observers=find_observers(p.replicas, constraints)) for p in t.partitions)
+        )
         if (constraints := configs.get(t.name, {}).get(CONSTRAINTS))
         else t
         for t in topics
@@ -472,18 +470,18 @@ def with_observers(topics: tuple[Topic, ...], configs: Mapping[str, Mapping[str,
 
 
 def partition_name(topic: str, number: int) -> str:
-    """`orders-3`, as Kafka's own tools and folders write it."""
+    """Return a name such as `orders-3`, as Kafka's tools and directories use it."""
     return f"{topic}-{number}"
 
 
-def within_broker(partition: str, broker: int) -> str:
-    """What a move between the log directories of one broker is called among the samples of moves."""
+def log_dir_move_key(partition: str, broker: int) -> str:
+    """Return the key of a move between log directories in a ReassignmentSample."""
     return f"{partition} within {broker}"
 
 
 @lru_cache(maxsize=1 << 16)
 def split_partition(name: str) -> tuple[str, int]:
-    """The topic and number of `orders-3`. Raises ValueError when there is no number."""
+    """Split `orders-3` into topic and number. Raises ValueError if there is no number."""
     topic, _, number = name.rpartition("-")
     if not topic:
         raise ValueError(f"{name!r} is not a partition: expected topic-number")
@@ -491,8 +489,8 @@ def split_partition(name: str) -> tuple[str, int]:
 
 
 def by_topic(values: Mapping[str, T]) -> dict[str, list[tuple[int, T]]]:
-    """Values of partitions as requests have them: by topic, with the partitions' numbers."""
-    found: dict[str, list[tuple[int, T]]] = defaultdict(list)
+    """Group per-partition values by topic, as requests need them."""
+    grouped: dict[str, list[tuple[int, T]]] = defaultdict(list)
     for (topic, number), value in zip(map(split_partition, values), values.values(), strict=True):
-        found[topic].append((number, value))
-    return dict(found)
+        grouped[topic].append((number, value))
+    return dict(grouped)

@@ -41,7 +41,7 @@ def lost(lab: Lab, eventually) -> Iterator[None]:
         lab.kill(PROGRAM, "node3")
         for host in ("node2", "node4"):
             lab.start(PROGRAM, host)
-        eventually(lambda: partition(lab, STALE).offline == (3,) and not partition(lab, STALE).is_led, 180)
+        eventually(lambda: partition(lab, STALE).offline == (3,) and not partition(lab, STALE).has_leader, 180)
         yield
     finally:
         settle_and_delete(STALE, GONE)(lab, None)
@@ -63,11 +63,11 @@ def test_the_longest_log_leads_and_a_partition_without_one_begins_empty(
     assert "node4 ends at 10" in planned
     assert "at least 5 records" in planned or "Not all groups" in planned
     assert leaders("elect-stale", f"{STALE}-0").returncode == 2, "nobody has typed its name"
-    assert not partition(lab, STALE).is_led
+    assert not partition(lab, STALE).has_leader
 
     done = leaders("elect-stale", f"{STALE}-0", "--yes")
     assert done.returncode == 0, done.stderr
-    assert partition(lab, STALE).is_led
+    assert partition(lab, STALE).has_leader
     eventually(lambda: partition(lab, STALE).replicas == (3, 4, 2), 30)
     assert leaders("elect-stale", f"{STALE}-0", "--yes").returncode == 5
 
@@ -89,7 +89,7 @@ def test_a_saved_election_is_not_for_a_later_loss(lab: Lab, bdops: Bdops, tmp_pa
 
     def lose() -> None:
         lab.kill(PROGRAM, "node3")
-        eventually(lambda: not partition(lab, GONE).is_led, 180)
+        eventually(lambda: not partition(lab, GONE).has_leader, 180)
 
     try:
         kafka_client.create_topic(lab, GONE, [[3]], {"min.insync.replicas": "1"})
@@ -118,7 +118,7 @@ def test_the_last_in_sync_broker_is_not_started_without_its_log(
         lab.stop(PROGRAM, "node3")
         eventually(lambda: partition(lab, STALE).isr == (4,), 60)
         lab.kill(PROGRAM, "node4")
-        eventually(lambda: not partition(lab, STALE).is_led, 180)
+        eventually(lambda: not partition(lab, STALE).has_leader, 180)
         (log,) = (path for folder in data_dirs(lab, "node4") for path in folder.glob(f"{STALE}-0"))
         aside = shutil.move(log, tmp_path)
         refused = bdops("kafka", "start", "node4", "--yes")

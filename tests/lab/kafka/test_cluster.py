@@ -14,9 +14,9 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult
-from bdops.components.kafka.collect.collector import connected
+from bdops.components.kafka.collect.collector import connect_instance
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.facts.identity import broker_numbers
+from bdops.components.kafka.facts.identity import identify_brokers
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.recipe import RECIPE
@@ -203,9 +203,9 @@ def test_a_broker_is_asked_who_it_is_where_it_advertises_another_name(lab: Lab) 
     state = read(deployment, "brokers")
     advertised = tuple(replace(b, host=f"broker-{b.id}.internal") for b in state.brokers or ())
     deadline = time.monotonic() + 20
-    connections = {i.name: connected(i, deadline) for i in deployment.instances if "broker" in i.roles}
+    connections = {i.name: connect_instance(i, deadline) for i in deployment.instances if "broker" in i.roles}
     try:
-        found = broker_numbers(deployment.instances, connections, advertised, "", deadline)
+        found = identify_brokers(deployment.instances, connections, advertised, "", deadline)
     finally:
         for connection in connections.values():
             connection.close()

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.kafka.collect import history
-from bdops.components.kafka.facts.lag import Condition, Rules, judged_groups
+from bdops.components.kafka.facts.lag import Condition, LagRules, evaluate_groups
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.lab.lab import Lab
@@ -95,7 +95,7 @@ def test_a_group_that_is_set_back_is_rewound(lab: Lab, topic: str, close_samples
 def conditions(lab: Lab, group: str) -> dict[str, Condition]:
     """Of each partition that the group has offsets of."""
     state = read(lab.deployment("kafka"), "groups", "group_samples")
-    found = judged_groups(state.groups or (), state.group_samples or (), Rules(floor=10, enough_s=1))
+    found = evaluate_groups(state.groups or (), state.group_samples or (), LagRules(floor=10, enough_s=1))
     return next(({p.partition: p.condition for p in g.partitions} for g in found if g.group.name == group), {})
 
 

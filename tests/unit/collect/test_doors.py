@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from bdops.collect.probes import ProbeTarget, port_endpoints, probe_all, suggest_tls_setting
-from bdops.components.kafka.collect.endpoints import DOORS
+from bdops.components.kafka.collect.endpoints import ENDPOINTS
 from bdops.core.model import Tls
 from bdops.inventory.discovered import SeedAddress, seed_instance
 from bdops.plugin.endpoints import Certificate, Endpoint, ProbeResult
@@ -154,7 +154,7 @@ def test_a_controllers_listener_is_no_brokers() -> None:
         for roles, port, said in (("controller", controller, ""), ("controller", broker, "a Kafka broker")):
             settings = replace(both.settings, controller_port=port)
             one = replace(both, roles=frozenset({roles}), settings=settings)
-            assert said in visits(DOORS.of(one))[0].said
+            assert said in visits(ENDPOINTS.of(one))[0].said
 
 
 def doors_of(name: str, port: int, **settings: Any) -> dict[str, ProbeResult]:

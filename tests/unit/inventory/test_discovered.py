@@ -10,7 +10,7 @@ import yaml
 
 from bdops.__main__ import run
 from bdops.components.es.collect.discovery import parse_node as es_node
-from bdops.components.kafka.collect.discovery import controllers_of
+from bdops.components.kafka.collect.discovery import parse_controllers
 from bdops.components.zk.collect.discovery import discovered_server as zk_member
 from bdops.components.zk.state import Member
 from bdops.errors import ConfigError, ExitCode, UsageError
@@ -117,7 +117,7 @@ def test_settings_are_those_of_the_inventory() -> None:
     ],
 )
 def test_who_the_controllers_are(configs: dict[str, str], controllers: dict[int, tuple[str, int]]) -> None:
-    assert controllers_of(configs) == controllers
+    assert parse_controllers(configs) == controllers
 
 
 def test_a_node_of_opensearch() -> None:

@@ -16,7 +16,7 @@ from bdops.components.kafka.facts.cluster import (
     replica_counts,
 )
 from bdops.components.kafka.facts.partitions import leaderless
-from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
+from bdops.components.kafka.state import INTERNAL_TOPICS, KafkaState, Partition
 from bdops.core.indexes import per_state
 
 _SAMPLE_SIZE = 20
@@ -68,7 +68,7 @@ def _new_brokers(state: KafkaState, removed: Iterable[int]) -> frozenset[int]:
     live = frozenset(live_brokers(state))
     if empty := live.difference(replica_counts(state)):
         return empty
-    original = {b for t, p in state.partitions() if t.name in KAFKAS_OWN for b in p.replicas}
+    original = {b for t, p in state.partitions() if t.name in INTERNAL_TOPICS for b in p.replicas}
     return live - original if original.intersection(removed) else frozenset()
 
 

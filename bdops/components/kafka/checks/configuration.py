@@ -22,7 +22,7 @@ from bdops.components.kafka.facts.cluster import (
 )
 from bdops.components.kafka.facts.groups import offsets_retention_s
 from bdops.components.kafka.facts.min_isr import effective_min_isr
-from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState, Topic
+from bdops.components.kafka.state import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState, Topic
 from bdops.core.units import format_duration, format_list, plural
 
 SAFE_REPLICAS = 3
@@ -112,7 +112,7 @@ def _diagnose_low_factor(state: KafkaState, topics: Sequence[str]) -> Advice:
     if not low:
         return Advice("kafka.replication.needs_more_brokers", topic=topics[0], factor=factors[topics[0]] + 1)
     # Every group and transaction depends on the internal topics, so they come first.
-    first = [t for t in low if t in KAFKAS_OWN] or low[:1]
+    first = [t for t in low if t in INTERNAL_TOPICS] or low[:1]
     options = [word for topic in first for word in ("--topic", topic)]
     return Advice("kafka.replication.factor_low", topics=first, factor=wanted, options=options)
 

@@ -13,7 +13,7 @@ from bdops.components.kafka.checks.last_replica import diagnose_failed_disks
 from bdops.components.kafka.checks.logs import DEFAULT_SEGMENT_BYTES, oversized_logs
 from bdops.components.kafka.facts.cluster import blamed_instances, broker_label, instance_names, live_brokers
 from bdops.components.kafka.facts.log_dirs import size_bytes, used_percent
-from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LogDir, split_partition
+from bdops.components.kafka.state import INTERNAL_TOPICS, KafkaState, LogDir, split_partition
 from bdops.core.units import format_size, plural
 
 _SAME_VOLUME_TOLERANCE = 0.001
@@ -124,7 +124,7 @@ def _diagnose_full(state: KafkaState, full: LogDir, limit: Threshold) -> list[Ad
     topic, _ = _largest_topic(full)
     if not _is_mostly_kafka(state, full):
         return [Advice("kafka.disk.other_files", path=full.path)]
-    if topic in KAFKAS_OWN:
+    if topic in INTERNAL_TOPICS:
         return [Advice("kafka.disk.internal_topic", topic=topic)]
     online = [d for d in state.log_dirs or () if not d.error and d is not full]
     siblings = [d for d in online if d.broker == full.broker]

@@ -10,7 +10,7 @@ from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Thresho
 from bdops.components.kafka.checks.common import bootstrap_server, portion, unavailable_findings
 from bdops.components.kafka.facts.cluster import blamed_instances, instance_names, partition_key
 from bdops.components.kafka.facts.groups import group_lags, offsets_retention_s, unable_to_commit
-from bdops.components.kafka.facts.lag import Condition, GroupLag, PartitionLag, Rules, window_s
+from bdops.components.kafka.facts.lag import Condition, GroupLag, LagRules, PartitionLag, window_s
 from bdops.components.kafka.facts.tool_commands import reset_offsets_arguments
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,
@@ -28,15 +28,15 @@ _MIN_SAMPLE = 3
 """With fewer groups or partitions than this, a pattern among them may be chance."""
 
 
-def lag_rules(limits: Limits) -> Rules:
+def lag_rules(limits: Limits) -> LagRules:
     """Return the lag rules for a check's thresholds."""
-    default = Rules()
+    default = LagRules()
 
     def limit(name: str, fallback: float) -> float:
         value = limits[name].warning if name in limits else None
         return fallback if value is None else value
 
-    return Rules(
+    return LagRules(
         floor=int(limit("floor", default.floor)),
         window_s=limit("window", default.window_s),
         enough_s=limit("enough", default.enough_s),
@@ -163,7 +163,7 @@ def _unknown_findings(state: KafkaState, lags: Sequence[GroupLag]) -> Iterator[F
 
 def _offline_offsets_partitions(state: KafkaState) -> list[str]:
     topics = (t for t in state.topics or () if t.name == OFFSETS_TOPIC)
-    return [partition_key(t, p) for t in topics for p in t.partitions if not p.is_led]
+    return [partition_key(t, p) for t in topics for p in t.partitions if not p.has_leader]
 
 
 def _diagnose_unlisted(state: KafkaState) -> Advice | None:

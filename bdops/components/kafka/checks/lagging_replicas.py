@@ -56,9 +56,9 @@ def _is_throttled_by_reassignment(state: KafkaState) -> bool:
     throttled = _throttled_replicas(state)
     for topic, p in state.partitions() if moving else ():
         entries = throttled.get(topic.name)
-        if not entries or len(p.isr) >= len(p.to_sync) or partition_key(topic, p) in moving:
+        if not entries or len(p.isr) >= len(p.expected_isr) or partition_key(topic, p) in moving:
             continue
-        if entries == {"*"} or any(f"{p.id}:{b}" in entries for b in p.to_sync if b not in p.isr):
+        if entries == {"*"} or any(f"{p.id}:{b}" in entries for b in p.expected_isr if b not in p.isr):
             return True
     return False
 

@@ -19,7 +19,7 @@ from bdops.components.kafka.facts.cluster import (
     replica_sizes,
 )
 from bdops.components.kafka.facts.log_dirs import has_lost_metadata, stray_logs
-from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LargeLog, LogDir, split_partition
+from bdops.components.kafka.state import INTERNAL_TOPICS, KafkaState, LargeLog, LogDir, split_partition
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 DEFAULT_SEGMENT_BYTES = 1 << 30
@@ -104,7 +104,7 @@ def _undeleted_replicas(state: KafkaState) -> Iterator[Finding]:
     for topic, p in state.partitions() if large else ():
         name = partition_key(topic, p)
         settings = (state.topic_configs or {}).get(topic.name, {})
-        if name not in large or topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", "compact"):
+        if name not in large or topic.name in INTERNAL_TOPICS or "compact" in settings.get("cleanup.policy", "compact"):
             continue
         sizes = replica_sizes(state, name, sorted(p.isr))
         if oversized := _oversized_replicas(sizes):
@@ -137,7 +137,7 @@ def _large_compacted_logs(state: KafkaState, limit: Threshold) -> Iterator[tuple
     """Yield the compacted partitions that exceed the limit, with the size of each in-sync replica."""
     for topic in state.topics or ():
         settings = (state.topic_configs or {}).get(topic.name, {})
-        if topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", ""):
+        if topic.name in INTERNAL_TOPICS or "compact" in settings.get("cleanup.policy", ""):
             for p in topic.partitions:
                 name = partition_key(topic, p)
                 sizes = replica_sizes(state, name, p.isr)
@@ -157,7 +157,7 @@ def _check_compaction(state: KafkaState, limits: Limits) -> Verdict:
         if oversized:
             stopped.update(oversized)
             findings.append(_size_finding(state, name, limit.severity(largest), sizes, oversized))
-        elif split_partition(name)[0] in KAFKAS_OWN:
+        elif split_partition(name)[0] in INTERNAL_TOPICS:
             findings.append(Finding(name, limit.severity(largest), f"{format_size(largest)} without compaction"))
     summary = f"compaction has stopped for {plural(len(findings), 'log')}" if findings else "compacted logs are small"
     return Verdict(

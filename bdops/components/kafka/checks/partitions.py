@@ -99,15 +99,15 @@ def _check_under_replicated(state: KafkaState, limits: Limits) -> Verdict:
         Finding(
             partition_key(t, p),
             severity,
-            f"{len(p.isr)} of {len(p.to_sync)} replicas in sync; missing: {broker_labels(missing, names)}",
+            f"{len(p.isr)} of {len(p.expected_isr)} replicas in sync; missing: {broker_labels(missing, names)}",
             # Followers cannot fetch without a leader, so blame the brokers that could lead.
-            _blame_missing(state, missing) if p.is_led else blamed_instances(_offline_culprits(state, p), names),
+            _blame_missing(state, missing) if p.has_leader else blamed_instances(_offline_culprits(state, p), names),
         )
         for t, p, missing in partitions
     )
     brokers = _missing_brokers(state)
     advice = diagnose_renumbered(state, brokers) or _diagnose_missing_replicas(state, brokers)
-    if not advice and not any(p.is_led for _, p, _ in partitions):
+    if not advice and not any(p.has_leader for _, p, _ in partitions):
         advice = [Advice("kafka.partitions.no_leader_to_follow")]
     return Verdict(f"{portion(len(partitions), total, 'partition')} under-replicated", findings, metrics, advice=advice)
 
@@ -157,12 +157,12 @@ def _near_min_isr(state: KafkaState) -> Iterator[tuple[Topic, Partition, int]]:
         if (minimum := min_isr(state, topic.name)) is None:
             continue
         for p in topic.partitions:
-            if len(p.isr) <= minimum and p.is_led:
+            if len(p.isr) <= minimum and p.has_leader:
                 yield topic, p, required_in_sync(state, topic.name, len(p.replicas)) or minimum
 
 
 def _out_of_sync(partition: Partition) -> tuple[int, ...]:
-    return tuple(b for b in partition.to_sync if b not in partition.isr)
+    return tuple(b for b in partition.expected_isr if b not in partition.isr)
 
 
 def _min_isr_finding(state: KafkaState, topic: Topic, p: Partition, severity: Severity, effect: str) -> Finding:
@@ -216,7 +216,7 @@ def _diagnose_under_min_isr(state: KafkaState, partitions: Sequence[tuple[Topic,
 
 def _check_at_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
     # A partition with exactly min.insync.replicas replicas is always at the minimum. KAFKA_RF_LOW reports that.
-    partitions = [(t, p) for t, p, required in _near_min_isr(state) if required == len(p.isr) < len(p.to_sync)]
+    partitions = [(t, p) for t, p, required in _near_min_isr(state) if required == len(p.isr) < len(p.expected_isr)]
     findings = [_min_isr_finding(state, t, p, Severity.WARNING, "one more failure stops writes") for t, p in partitions]
     summary = f"{portion(len(findings), partition_count(state), 'partition')} at min.insync.replicas"
     metric = limits["partitions"].metric(len(findings), "at_min_isr")

@@ -26,7 +26,7 @@ from bdops.components.kafka.facts.throttles import (
     ThrottleSetting,
     throttles,
 )
-from bdops.components.kafka.state import KafkaState, LogDir, Reassignment, within_broker
+from bdops.components.kafka.state import KafkaState, LogDir, Reassignment, log_dir_move_key
 from bdops.core.indexes import per_state
 from bdops.core.units import format_duration, format_size, plural
 
@@ -104,7 +104,7 @@ def _stuck_log_dir_moves(state: KafkaState, limit: Threshold) -> Iterator[Findin
     names = instance_names(state)
     moves: dict[int, list[str]] = defaultdict(list)
     for d in state.log_dirs or ():
-        moves[d.broker] += (within_broker(partition, d.broker) for partition in d.moving_in)
+        moves[d.broker] += (log_dir_move_key(partition, d.broker) for partition in d.moving_in)
     stalled_s = {broker: stalled_for_s(state, *keys) for broker, keys in moves.items()}
     for d in state.log_dirs or ():
         if (severity := limit.severity(stalled_s[d.broker])) is Severity.OK:
@@ -190,7 +190,7 @@ def _diagnose_slow_targets(state: KafkaState, targets: Collection[int]) -> Advic
 
 def _diagnose_idle_fetchers(state: KafkaState, targets: set[int], stuck: set[str]) -> Advice | None:
     """Blame the followers, but only if the state rules out throttles, disks and missing leaders."""
-    online = {partition_key(t, p) for t, p in state.partitions() if p.is_led} & stuck
+    online = {partition_key(t, p) for t, p in state.partitions() if p.has_leader} & stuck
     lagging = {b for name, brokers in _awaited_brokers(state).items() if name in online for b in brokers}
     log_dirs = [d for d in state.log_dirs or () if d.broker in targets]
     if state.broker_configs is None or unavailable_findings(state, "broker_configs"):

@@ -15,9 +15,9 @@ from bdops.components.kafka.facts.cluster import (
     not_in_inventory,
     short_name,
 )
-from bdops.components.kafka.facts.servers import KafkaView, Standing
+from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
 from bdops.components.kafka.facts.upgrades import protocol_mismatch, split_by_kraft
-from bdops.components.kafka.facts.versions import PROTOCOL, order, protocol_of, release_of_level
+from bdops.components.kafka.facts.versions import PROTOCOL, protocol_version, release_key, release_of_level
 from bdops.components.kafka.state import KafkaState, Server
 from bdops.core.units import format_duration, plural
 
@@ -34,9 +34,9 @@ def _release(server: Server) -> str | None:
 def _older_servers(servers: Sequence[Server]) -> Iterator[Finding]:
     """Find servers with an older release than others. Forks and very new releases have no known release."""
     releases = {s.name: release for s in servers if (release := _release(s))}
-    newest = max(releases.values(), key=order, default="")
+    newest = max(releases.values(), key=release_key, default="")
     for name, release in releases.items():
-        if order(release) < order(newest):
+        if release_key(release) < release_key(newest):
             yield Finding(name, Severity.WARNING, f"runs Kafka {release}, while others run {newest}", (name,))
 
 
@@ -83,8 +83,8 @@ def _migration_verdict(state: KafkaState, servers: Sequence[Server]) -> Verdict 
 def _diagnose_server_down(state: KafkaState) -> Advice | None:
     """Advise if a server is not back. One that fails to start with the new version reports no version at all."""
     view = KafkaView(state)
-    for name, status in view.standing.items():
-        if status is not Standing.UP or (name in view.numbers and view.follows(view.numbers[name]) is False):
+    for name, status in view.statuses.items():
+        if status is not ServerStatus.UP or (name in view.node_ids and view.follows(view.node_ids[name]) is False):
             return Advice("kafka.upgrade.server_down", server=short_name(name), instance=name)
     return None
 
@@ -95,13 +95,13 @@ def _finalization_verdict(state: KafkaState, servers: Sequence[Server]) -> Verdi
     if release is None:
         return None
     if all(s.by_zookeeper for s in servers):
-        setting, in_use = PROTOCOL, min(broker_setting(state, PROTOCOL).values(), key=order, default=None)
-        advice = Advice("kafka.upgrade.protocol_not_raised", version=protocol_of(release))
+        setting, in_use = PROTOCOL, min(broker_setting(state, PROTOCOL).values(), key=release_key, default=None)
+        advice = Advice("kafka.upgrade.protocol_not_raised", version=protocol_version(release))
     else:
         level = min((s.metadata_version for s in servers if s.metadata_version), default=None)
         setting, in_use = "metadata.version", release_of_level(level)
         advice = _diagnose_metadata_version(state, release)
-    if in_use is None or order(in_use) >= order(release):
+    if in_use is None or release_key(in_use) >= release_key(release):
         return Verdict(f"all servers run Kafka {release}")
     finding = Finding(setting, Severity.WARNING, f"is {in_use}, so the features of {release} are off")
     return Verdict(f"the upgrade to Kafka {release} is not finalized", (finding,), advice=[advice])
@@ -111,8 +111,8 @@ def _diagnose_metadata_version(state: KafkaState, release: str) -> Advice:
     # Kafka raises the level only if every registered broker supports it, including removed ones.
     if removed := not_in_inventory(state, (b.id for b in state.brokers or () if b.fenced)):
         return Advice("kafka.upgrade.stale_registration", broker=min(removed))
-    option = "--release-version" if order(release) >= (4, 0) else "--metadata"
-    return Advice("kafka.upgrade.metadata_not_raised", option=option, version=protocol_of(release))
+    option = "--release-version" if release_key(release) >= (4, 0) else "--metadata"
+    return Advice("kafka.upgrade.metadata_not_raised", option=option, version=protocol_version(release))
 
 
 def _check_certificates(state: KafkaState, limits: Limits) -> Verdict | None:

@@ -1,8 +1,7 @@
-"""One blocking connection to one Kafka server, with a deadline on everything and an error that says why.
+"""A blocking connection to one Kafka server, with deadlines and specific errors.
 
-The message formats are kafka-python's own protocol classes. Its admin client is not used here because it
-hides which server answered and why one did not: a wrong password, TLS against plaintext and a stopped
-process all end there in one timeout.
+Messages use kafka-python's protocol classes. Its admin client is not used, because it hides which server failed and
+why: a wrong password, a TLS mismatch and a stopped process all end in the same timeout.
 """
 
 from __future__ import annotations
@@ -23,11 +22,10 @@ from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
 from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
 from bdops import __version__
-from bdops.checks.engine import NO_SUCH_QUESTION
-from bdops.components.kafka.client.properties import security_of
+from bdops.components.kafka.client.properties import effective_security
 from bdops.components.kafka.facts.versions import METADATA_VERSION, release_of_requests
 from bdops.core.units import format_duration, format_size
-from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
+from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.transport.http_errors import (
     TLS_NOT_AGREED,
     disagreement_hint,
@@ -54,12 +52,12 @@ _AUTHORISATION_FAILED = {29, 30, 31, 53, 58, 65}
 """TOPIC_, GROUP_, CLUSTER_, TRANSACTIONAL_ID_, SASL and DELEGATION_TOKEN authorisation errors of the protocol."""
 
 
-class NothingListens(Unreachable):
-    """The host answers and the port is closed: whatever else it does, that server does not serve."""
+class ConnectionRefused(Unreachable):
+    """The host is up and the port is closed, so the server is certainly not serving."""
 
 
 class NoConnection(Unreachable):
-    """The host takes no connection: it is down, or the network between."""
+    """The host or the network is down."""
 
 
 class NoResponse(Unreachable):
@@ -71,14 +69,14 @@ class Throttled(Unreachable):
 
 
 class Unsupported(OperationFailed):
-    """The server's version has no such request, or not all that this one asks for: it was not sent."""
+    """The server is too old for this request or one of its fields. The request was not sent."""
 
     default_code = "UNSUPPORTED_BY_SERVER"
 
 
 @dataclass(frozen=True, slots=True)
 class Endpoint:
-    """Where a server listens. `name` is the instance's, for messages."""
+    """A server's address. `name` is the instance name, for messages."""
 
     name: str
     address: str
@@ -89,12 +87,11 @@ class Endpoint:
 
 
 class Connection:
-    """An authenticated connection. One call at a time; threads may share it and then wait for each other.
+    """An authenticated connection. Threads may share it, and their calls are serialized.
 
-    After an error the connection is of no use, as an answer may still be on its way: every later call
-    raises the same error. So a server that has missed a deadline gets no further request.
-
-    When a response has a throttle time, the next request waits for that long (KIP-219).
+    After an error, every later call raises the same error, because a late response may still arrive. A server that has
+    missed a deadline therefore gets no further request. A throttle time in a response delays the next request
+    (KIP-219).
     """
 
     def __init__(self, endpoint: Endpoint, sock: socket.socket, deadline: float) -> None:
@@ -103,7 +100,7 @@ class Connection:
         self._lock = threading.Lock()
         self._broken: BdopsError | None = None
         self._correlation = 0
-        self._answered = self._served = False
+        self._has_responded = self._is_authenticated = False
         self._versions: dict[int, tuple[int, int]] = {}
         self._throttled_until = 0.0
         self.was_throttled = False
@@ -114,86 +111,89 @@ class Connection:
     def call(
         self, request: Any, *, deadline: float, max_version: int | None = None, min_version: int | None = None
     ) -> Any:
-        """Send a request in the newest version that both sides know and return the response.
+        """Send a request in the newest version that both sides support, and return the response.
 
-        `min_version`: the first in which the request means what the caller wants, where a value of a field says so;
-        fields that a server is too old for are found out here. `deadline` is of time.monotonic(). Raises Unreachable
-        when the server does not answer by then or closes the connection, and Unsupported when it does not know the
-        request, or not all of it. Error codes inside the response are the caller's.
+        Set `min_version` if the meaning of a field's value depends on the version. `deadline` is a time.monotonic()
+        value. Raises Unreachable on a timeout or a closed connection, and Unsupported if the server is too old. The
+        caller handles error codes in the response.
         """
         name, where = type(request).__name__.removesuffix("Request"), str(self.endpoint)
         low, high = self._versions.get(request.API_KEY, (1, 0))
         version = min(high, request.max_version, max_version if max_version is not None else high)
         if version < low:
-            raise Unsupported(f"{NO_SUCH_QUESTION}{name} in a version that bdops speaks", where=where)
+            raise Unsupported(f"the server supports no version of {name} that bdops uses", where=where)
         if min_version is not None and version < min_version:
-            raise Unsupported(f"the server is too old: it knows {name} {version}, needed is {min_version}", where=where)
-        if lost := lost_field(request, version):
-            raise Unsupported(f"the server is too old: its {name} (version {version}) has no {lost}", where=where)
+            raise Unsupported(
+                f"the server is too old: it supports {name} version {version}, and {min_version} is required",
+                where=where,
+            )
+        if unsupported := unsupported_field(request, version):
+            raise Unsupported(
+                f"the server is too old: its {name} (version {version}) has no {unsupported}", where=where
+            )
         return self._exchange(request, version, deadline)
 
-    def knows(self, request: type, version: int = 0) -> bool:
-        """Whether the server takes such requests in this version or a newer one."""
+    def supports(self, request: type, version: int = 0) -> bool:
+        """Return whether the server supports this request in this version or a newer one."""
         return bool(self._versions.get(request.API_KEY, (0, -1))[1] >= version)  # type: ignore[attr-defined]
 
     @property
     def requests(self) -> frozenset[int]:
-        """The keys of all requests that the server takes."""
+        """The API keys that the server supports."""
         return frozenset(self._versions)
 
     @property
     def by_zookeeper(self) -> bool:
-        """Whether the server is a broker whose controller ZooKeeper elects.
-
-        Only such a one takes LeaderAndIsr (`"listeners": ["zkBroker"]` in Kafka's schema of that message).
-        """
+        """Whether the server is a broker in ZooKeeper mode. Only those support LeaderAndIsr."""
         return ApiKey.LeaderAndIsr in self._versions
 
     @property
     def release(self) -> str | None:
-        """The Kafka release of a broker, by the requests that it takes; controllers take too few to tell."""
-        return release_of_requests(self._versions) if self.knows(MetadataRequest) else None
+        """The broker's Kafka release, inferred from its API versions. Controllers support too few requests for this."""
+        return release_of_requests(self._versions) if self.supports(MetadataRequest) else None
 
     @property
     def certificate(self) -> tuple[datetime | None, datetime | None]:
-        """From when and until when the server's TLS certificate is valid; None where none is checked."""
-        told = self._socket.getpeercert() if isinstance(self._socket, ssl.SSLSocket) else None
-        return _time_of(told, "notBefore"), _time_of(told, "notAfter")
+        """The validity period of the server's TLS certificate, if it was verified."""
+        peer = self._socket.getpeercert() if isinstance(self._socket, ssl.SSLSocket) else None
+        return _certificate_time(peer, "notBefore"), _certificate_time(peer, "notAfter")
 
     def close(self) -> None:
         self._socket.close()
 
     def offered_mechanisms(self, deadline: float) -> tuple[str, ...]:
-        """The mechanisms of SASL that the listener takes; none where it wants no login. The server then hangs up."""
-        answer = self.call(SaslHandshakeRequest(mechanism="none of them"), deadline=deadline)
-        return () if answer.error_code == _ILLEGAL_SASL_STATE else tuple(answer.mechanisms)
+        """Return the listener's SASL mechanisms, which are empty without SASL. The server then disconnects."""
+        response = self.call(SaslHandshakeRequest(mechanism="none of them"), deadline=deadline)
+        return () if response.error_code == _ILLEGAL_SASL_STATE else tuple(response.mechanisms)
 
     def authenticate(self, sasl: Sasl, protocol: str, deadline: float) -> None:
-        """Prove who we are. Raises NotAuthorised with what the server said, ConfigError when no password is set."""
+        """Authenticate with SASL. Raises NotAuthorised with the server's message, or ConfigError without a password."""
         from bdops.components.kafka.client.sasl import mechanism
 
         where = str(self.endpoint)
         handshake = self.call(SaslHandshakeRequest(mechanism=sasl.mechanism), deadline=deadline)
         if handshake.error_code == _UNSUPPORTED_MECHANISM:
             raise NotAuthorised(
-                f"the server does not take SASL {sasl.mechanism}; it offers {', '.join(handshake.mechanisms)}",
+                f"the server does not support SASL {sasl.mechanism}; it offers {', '.join(handshake.mechanisms)}",
                 where=where,
-                hint="set security.sasl.mechanism in the inventory",
+                hint="Set security.sasl.mechanism in the inventory.",
             )
         if handshake.error_code == _ILLEGAL_SASL_STATE:
             raise NotAuthorised(
-                "this listener does not ask for SASL", where=where, hint="set security.protocol without SASL_"
+                "this listener does not use SASL", where=where, hint="Remove the SASL_ prefix from security.protocol."
             )
         raise_for(handshake.error_code, None, f"SASL handshake with {self.endpoint}")
         client = mechanism(sasl, protocol, self.endpoint.address, deadline=deadline)
         while not client.is_done():
-            answer = self.call(SaslAuthenticateRequest(auth_bytes=client.auth_bytes()), deadline=deadline)
-            if answer.error_code:
-                raise refusal(sasl, answer.error_message or for_code(answer.error_code).__name__, where)
+            response = self.call(SaslAuthenticateRequest(auth_bytes=client.auth_bytes()), deadline=deadline)
+            if response.error_code:
+                raise authentication_error(
+                    sasl, response.error_message or for_code(response.error_code).__name__, where
+                )
             try:
-                client.receive(answer.auth_bytes or b"")
+                client.receive(response.auth_bytes or b"")
             except (ValueError, KeyError) as e:
-                raise NotAuthorised(f"the server's part of {sasl.mechanism} is wrong: {e}", where=where) from None
+                raise NotAuthorised(f"the server's {sasl.mechanism} response is invalid: {e}", where=where) from None
 
     def _read_versions(self, deadline: float) -> None:
         version = ApiVersionsRequest.max_version
@@ -204,10 +204,10 @@ class Connection:
             response = self._exchange(_api_versions_request(), version, deadline)
         raise_for(response.error_code, None, f"ApiVersions of {self.endpoint}")
         self._versions = {a.api_key: (a.min_version, a.max_version) for a in response.api_keys}
-        # Since Kafka 3.3; before, and with ZooKeeper, there is no such feature in force.
-        in_force = {f.name: f.max_version_level for f in response.finalized_features or ()}
+        # Only KRaft clusters since Kafka 3.3 report this feature.
+        finalized = {f.name: f.max_version_level for f in response.finalized_features or ()}
         known = {f.name: f.max_version for f in response.supported_features or ()}
-        self.metadata_version, self.metadata_newest = in_force.get(METADATA_VERSION), known.get(METADATA_VERSION)
+        self.metadata_version, self.metadata_newest = finalized.get(METADATA_VERSION), known.get(METADATA_VERSION)
 
     def _exchange(self, request: Any, version: int, deadline: float) -> Any:
         if not self._lock.acquire(timeout=max(0.0, deadline - time.monotonic())):
@@ -252,45 +252,48 @@ class Connection:
         try:
             self._socket.settimeout(_remaining(deadline))
             self._socket.sendall(request.encode(version=version, header=True, framed=True))
-            frame = self._frame(deadline)
+            frame = self._read_frame(deadline)
         except TimeoutError:
-            asked = type(request).__name__.removesuffix("Request")
-            raise NoResponse(f"connected, but no answer to {asked}", where=str(self.endpoint)) from None
+            name = type(request).__name__.removesuffix("Request")
+            raise NoResponse(f"connected, but no answer to {name}", where=str(self.endpoint)) from None
         except (ssl.SSLEOFError, ConnectionError) as e:
             raise self._closed_by_peer(e.strerror) from None
         except ssl.SSLError as e:
             raise _tls_error(e, self.endpoint) from None
         except OSError as e:
             raise Unreachable(f"the connection broke: {e.strerror or e}", where=str(self.endpoint)) from None
-        return self._decoded(request, version, frame)
+        return self._decode(request, version, frame)
 
-    def _decoded(self, request: Any, version: int, frame: bytes) -> Any:
+    def _decode(self, request: Any, version: int, frame: bytes) -> Any:
         response_type = request.header.get_response_class()
         if len(frame) < 4 or struct.unpack_from(">i", frame)[0] != self._correlation:
             raise _not_kafka(self.endpoint, frame[:12])
         try:
             response = response_type.decode(frame, version=version, header=True)
         except Exception as e:
-            # The decoder meets whatever bytes the server sent: any error of it means that they are not the protocol.
+            # The decoder can fail in many ways on arbitrary bytes.
             raise Unreachable(
-                f"cannot decode the answer to {type(request).__name__}: {type(e).__name__}", where=str(self.endpoint)
+                f"cannot decode the response to {type(request).__name__}: {type(e).__name__}", where=str(self.endpoint)
             ) from None
-        self._answered = True
-        # Versions and mechanisms are told to everybody.
-        self._served = self._served or request.API_KEY not in (ApiKey.ApiVersions, ApiKey.SaslHandshake)
+        self._has_responded = True
+        # These two requests need no authentication.
+        self._is_authenticated = self._is_authenticated or request.API_KEY not in (
+            ApiKey.ApiVersions,
+            ApiKey.SaslHandshake,
+        )
         return response
 
-    def _frame(self, deadline: float) -> bytes:
+    def _read_frame(self, deadline: float) -> bytes:
         head = self._receive(4, deadline)
         (size,) = struct.unpack(">i", head)
-        if head[:2] == b"\x15\x03" and not self._answered:
+        if head[:2] == b"\x15\x03" and not self._has_responded:
             raise Unreachable(
-                "the server speaks TLS here and was addressed in plaintext",
+                "the listener uses TLS, but bdops connected in plaintext",
                 where=str(self.endpoint),
-                hint="set security.protocol to SSL or SASL_SSL in the inventory",
+                hint="Set security.protocol to SSL or SASL_SSL in the inventory.",
                 code=TLS_NOT_AGREED,
             )
-        if size <= 0 or (size > MAX_FIRST_FRAME_BYTES and not self._answered):
+        if size <= 0 or (size > MAX_FIRST_FRAME_BYTES and not self._has_responded):
             raise _not_kafka(self.endpoint, head)
         if size > MAX_FRAME_BYTES:
             raise Unreachable(
@@ -311,42 +314,40 @@ class Connection:
             size -= len(chunk)
         return b"".join(chunks)
 
-    def _closed_by_peer(self, broke: str | None = None) -> BdopsError:
-        """`broke`: what the system says, where the connection was not closed in order."""
-        if isinstance(self._socket, ssl.SSLSocket) and not self._answered:
-            # With TLS 1.3 a client takes the handshake for done before the server has looked at its certificate, and
-            # what the server says of that may be lost with the connection.
+    def _closed_by_peer(self, os_error: str | None = None) -> BdopsError:
+        """Explain a closed connection. `os_error` is set if it was reset."""
+        if isinstance(self._socket, ssl.SSLSocket) and not self._has_responded:
+            # With TLS 1.3 the client finishes the handshake before the server checks its certificate, and the server's
+            # alert may be lost.
             return NotAuthorised(
-                "the server closed the connection right after the TLS handshake: it wants a client certificate, or "
-                "another one",
+                "the server closed the connection after the TLS handshake: it requires a trusted client certificate",
                 where=str(self.endpoint),
-                hint="set security.cert and security.key",
+                hint="Set security.cert and security.key.",
             )
-        if broke:
-            return Unreachable(f"the connection broke: {broke}", where=str(self.endpoint))
-        if self._served:
+        if os_error:
+            return Unreachable(f"the connection broke: {os_error}", where=str(self.endpoint))
+        if self._is_authenticated:
             return Unreachable("the server closed the connection", where=str(self.endpoint))
-        if self._answered:
-            message = "the server closed the connection, as a listener that asks for SASL does to a client without"
+        if self._has_responded:
+            message = "the server closed the connection; the listener probably requires SASL"
         else:
             message = (
-                "the server closed the connection without an answer, as a TLS listener does to plaintext, and a Kafka "
-                "before 0.10 to whoever is newer"
+                "the server closed the connection without a response; it may require TLS, or be older than Kafka 0.10"
             )
-        return Unreachable(message, where=str(self.endpoint), hint="check security.protocol and the port")
+        return Unreachable(message, where=str(self.endpoint), hint="Check security.protocol and the port.")
 
 
 def connect(endpoint: Endpoint, security: Security, *, deadline: float) -> Connection:
-    """Connect, over TLS and with SASL as `security` says, and learn what the server speaks.
+    """Connect with the configured TLS and SASL, and read the server's API versions.
 
-    `deadline` is of time.monotonic(). Raises Unreachable, NotAuthorised or ConfigError.
+    `deadline` is a time.monotonic() value. Raises Unreachable, NotAuthorised or ConfigError.
     """
-    said = security_of(security)
+    effective = effective_security(security)
     try:
-        return _connect(endpoint, said, deadline)
+        return _connect(endpoint, effective, deadline)
     except BdopsError as e:
-        if said is not security and e.hint and (isinstance(e, ConfigError) or "security." in e.hint):
-            e.hint += f". These settings are in {security.client_properties}"
+        if effective is not security and e.hint:
+            e.hint = f"{e.hint.removesuffix('.')}. The security settings are in {security.client_properties}"
         raise
 
 
@@ -358,15 +359,15 @@ def _connect(endpoint: Endpoint, security: Security, deadline: float) -> Connect
         waited = format_duration(time.monotonic() - started)
         raise NoConnection(f"no connection within {waited}", where=str(endpoint)) from None
     except socket.gaierror as e:
-        why, code = unresolved(endpoint.address, e.strerror or str(e))
-        raise NoConnection(why, where=str(endpoint), code=code) from None
+        reason, code = unresolved(endpoint.address, e.strerror or str(e))
+        raise NoConnection(reason, where=str(endpoint), code=code) from None
     except OSError as e:
-        kind = NothingListens if isinstance(e, ConnectionRefusedError) else NoConnection
+        kind = ConnectionRefused if isinstance(e, ConnectionRefusedError) else NoConnection
         raise kind(f"cannot connect: {e.strerror or e}", where=str(endpoint)) from None
     try:
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if security.protocol.endswith("SSL"):
-            sock = _over_tls(sock, endpoint, security, deadline)
+            sock = _start_tls(sock, endpoint, security, deadline)
         connection = Connection(endpoint, sock, deadline)
         if security.protocol.startswith("SASL"):
             connection.authenticate(security.sasl, security.protocol, deadline)
@@ -376,16 +377,16 @@ def _connect(endpoint: Endpoint, security: Security, deadline: float) -> Connect
         raise
 
 
-def lost_field(message: Any, version: int) -> str | None:
-    """A field with a value that this version of a message cannot carry, and that may not be left out.
+def unsupported_field(message: Any, version: int) -> str | None:
+    """Return a field that is set, but that this message version can neither carry nor ignore.
 
-    The encoder drops such a field without a word, and the server then answers another question. Kafka's schemas say
-    which may be left out (`ignorable`), and its own client refuses the others too (UnsupportedVersionException).
+    The encoder would drop it silently, which changes the meaning of the request. Kafka's own client rejects such
+    requests too (UnsupportedVersionException).
     """
-    return _lost_field([message], message.fields, version)
+    return _unsupported_field([message], message.fields, version)
 
 
-def _lost_field(entries: Collection[Any], fields: Mapping[str, Any], version: int) -> str | None:
+def _unsupported_field(entries: Collection[Any], fields: Mapping[str, Any], version: int) -> str | None:
     """Inspect all entries of one type together. An entry that occurs many times is inspected once."""
     for name, field in fields.items():
         if not field.for_version_q(version):
@@ -393,32 +394,32 @@ def _lost_field(entries: Collection[Any], fields: Mapping[str, Any], version: in
                 return name
         elif field.is_struct_array():
             children = {id(child): child for entry in entries for child in getattr(entry, name) or ()}
-            if lost := _lost_field(children.values(), field.fields, version):
-                return f"{name}.{lost}"
+            if unsupported := _unsupported_field(children.values(), field.fields, version):
+                return f"{name}.{unsupported}"
     return None
 
 
-def raise_for(error_code: int, message: str | None, what: str, *, needs: str | None = None) -> None:
-    """Turn an error code of the protocol into an error of ours; 0 passes. `needs`: the ACL that it takes."""
+def raise_for(error_code: int, message: str | None, action: str, *, needs: str | None = None) -> None:
+    """Raise the bdops error for a protocol error code other than 0. `needs` names the required ACL."""
     if not error_code:
         return
     name, code = for_code(error_code).__name__, f"KAFKA_{error_code}"
     if error_code in _AUTHORISATION_FAILED:
-        # What the server says of it is its own view of the request, objects of Java and all.
-        raise lacking(f"{what}: {name}", needs, code=code)
-    raise OperationFailed(f"{what}: {name}{f': {message}' if message else ''}", code=code)
+        # The server's message is only a dump of Java objects.
+        raise missing_acl_error(f"{action}: {name}", needs, code=code)
+    raise OperationFailed(f"{action}: {name}{f': {message}' if message else ''}", code=code)
 
 
-def lacking(text: str, needs: str | None, *, code: str | None = None) -> NotAuthorised:
-    """The error of a user who may not do this, with the ACL that would let them."""
+def missing_acl_error(text: str, needs: str | None, *, code: str | None = None) -> NotAuthorised:
+    """Return an authorization error that names the required ACL."""
     return NotAuthorised(
         f"{text}; the user lacks {needs}" if needs else text,
-        hint="docs/security.md has the ACLs that each command needs",
+        hint="See docs/security.md for the ACLs that each command needs.",
         code=code,
     )
 
 
-def _over_tls(sock: socket.socket, endpoint: Endpoint, security: Security, deadline: float) -> ssl.SSLSocket:
+def _start_tls(sock: socket.socket, endpoint: Endpoint, security: Security, deadline: float) -> ssl.SSLSocket:
     context = tls_context(security, where=endpoint.name)
     sock.settimeout(_remaining(deadline))
     try:
@@ -431,7 +432,7 @@ def _over_tls(sock: socket.socket, endpoint: Endpoint, security: Security, deadl
         raise Unreachable(f"the TLS handshake broke: {e.strerror or e}", where=str(endpoint)) from None
 
 
-def _time_of(certificate: Any, key: str) -> datetime | None:
+def _certificate_time(certificate: Any, key: str) -> datetime | None:
     return datetime.fromtimestamp(ssl.cert_time_to_seconds(certificate[key]), UTC) if certificate else None
 
 
@@ -446,34 +447,39 @@ def _tls_error(error: ssl.SSLError, endpoint: Endpoint) -> BdopsError:
         )
     if wants_certificate(reason):
         return NotAuthorised(
-            f"the server wants a client certificate that it trusts ({reason})",
+            f"the server requires a trusted client certificate ({reason})",
             where=str(endpoint),
-            hint="set security.cert and security.key, or renew that certificate",
+            hint="Set security.cert and security.key, or renew that certificate.",
         )
     if hint := disagreement_hint(reason):
         return Unreachable(
-            f"the server and we have no TLS in common ({reason})", where=str(endpoint), hint=hint, code=TLS_NOT_AGREED
+            f"the server and bdops have no TLS version or cipher in common ({reason})",
+            where=str(endpoint),
+            hint=hint,
+            code=TLS_NOT_AGREED,
         )
     return Unreachable(
-        f"the TLS handshake failed ({reason})" + ("" if "alert" in reason else ": a plaintext listener does that"),
+        f"the TLS handshake failed ({reason})" + ("" if "alert" in reason else "; the listener may use plaintext"),
         where=str(endpoint),
-        hint="check security.protocol and the port",
+        hint="Check security.protocol and the port.",
     )
 
 
-def refusal(sasl: Sasl, said: str, where: str) -> NotAuthorised:
-    """The error that a login is which the server refuses, with what it said. Pure."""
-    from bdops.components.kafka.client.sasl import refusal_hint
+def authentication_error(sasl: Sasl, message: str, where: str) -> NotAuthorised:
+    """Return the error for rejected credentials."""
+    from bdops.components.kafka.client.sasl import rejection_hint
 
-    who = f"user {sasl.user!r}" if sasl.user else "our login"
-    return NotAuthorised(f"{who} was refused: {said}", where=where, hint=refusal_hint(sasl, said))
+    user = f"user {sasl.user!r}" if sasl.user else "the credentials"
+    return NotAuthorised(
+        f"authentication failed for {user}: {message}", where=where, hint=rejection_hint(sasl, message)
+    )
 
 
 def _not_kafka(endpoint: Endpoint, head: bytes) -> Unreachable:
     return Unreachable(
-        f"what answers does not speak the Kafka protocol (it begins {head!r})",
+        f"the server does not use the Kafka protocol (its response begins with {head!r})",
         where=str(endpoint),
-        hint="check the port in the inventory",
+        hint="Check the port in the inventory.",
     )
 
 
@@ -482,7 +488,7 @@ def _api_versions_request() -> Any:
 
 
 def _remaining(deadline: float) -> float:
-    """Seconds left; raises TimeoutError when there are none."""
+    """Return the seconds until the deadline. Raises TimeoutError if it has passed."""
     left = deadline - time.monotonic()
     if left <= 0:
         raise TimeoutError

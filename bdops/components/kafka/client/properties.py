@@ -1,6 +1,6 @@
-"""A client's properties, as they work with Kafka's own tools, in the inventory's words.
+"""Convert a Kafka client properties file to the inventory's security settings.
 
-Passwords stay in the file: what is made of it has references to them. What bdops cannot do is an error.
+Passwords stay in the file, and the result only refers to them. An unsupported setting is an error.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from bdops.user_files.reading import MAX_TEXT_BYTES, read_file
 
 LOGIN = "sasl.jaas.config"
 _TOKEN_CLIENT = "sasl.oauthbearer.client.credentials.client."
-"""Since Kafka 4.1 beside the login's options."""
+"""Since Kafka 4.1, an alternative to the login module's options."""
 USED = {
     "security.protocol", "sasl.mechanism", LOGIN, "sasl.kerberos.service.name", "sasl.oauthbearer.token.endpoint.url",
     "sasl.oauthbearer.scope", f"{_TOKEN_CLIENT}id", f"{_TOKEN_CLIENT}secret", "ssl.endpoint.identification.algorithm",
     "ssl.truststore.location", "ssl.truststore.password", "ssl.truststore.certificates", "ssl.keystore.location",
     "ssl.keystore.password", "ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.key.password",
 }  # fmt: skip
-WITHOUT_EFFECT = (
+IGNORED = (
     "ssl.truststore.type", "ssl.keystore.type", "ssl.protocol", "ssl.provider", "ssl.enabled.protocols",
     "ssl.cipher.suites", "ssl.secure.random.implementation", "ssl.trustmanager.algorithm", "ssl.keymanager.algorithm",
     "sasl.kerberos.kinit.cmd", "sasl.kerberos.min.time.before.relogin", "sasl.kerberos.ticket.renew.",
@@ -36,23 +36,25 @@ WITHOUT_EFFECT = (
     "ssl.client.auth", "ssl.principal.mapping.rules", "sasl.enabled.mechanisms",
     "sasl.mechanism.inter.broker.protocol", "security.inter.broker.protocol",
 )  # fmt: skip
-"""These change neither who logs in nor whom a client trusts: patience, how Java does it, and what brokers alone heed.
-A dot ends a beginning."""
+"""Settings that affect neither identity nor trust: timeouts, Java specifics and broker-only keys.
+
+A trailing dot marks a prefix.
+"""
 _HANDLERS = (
     "OAuthBearerLoginCallbackHandler", "IAMClientCallbackHandler", "JaasClientOauthLoginCallbackHandler",
 )  # fmt: skip
-"""Classes that do what bdops does by itself for OAUTHBEARER and AWS_MSK_IAM."""
+"""The handlers whose behavior bdops implements for OAUTHBEARER and AWS_MSK_IAM."""
 _HANDLER_KEYS = ("sasl.login.callback.handler.class", "sasl.client.callback.handler.class")
 _EXTENSION = "extension_"
-"""So begin the names of what brokers want to hear beside a token (KIP-342)."""
-_IDLE_OPTIONS = {
+"""The prefix of SASL extensions (KIP-342)."""
+_IGNORED_OPTIONS = {
     "debug", "storeKey", "renewTGT", "doNotPrompt", "isInitiator", "refreshKrb5Config", "serviceName", "useKeyTab",
     "useTicketCache", "awsDebugCreds", "ssl.truststore.type",
 }  # fmt: skip
 
 
-def security_of(security: Security) -> Security:
-    """How a listener is secured, read from the properties where the inventory names them. Raises ConfigError."""
+def effective_security(security: Security) -> Security:
+    """Return the effective security settings, reading the properties file if one is set. Raises ConfigError."""
     if security.client_properties is None:
         return security
     path = Path(security.client_properties).expanduser()
@@ -60,21 +62,21 @@ def security_of(security: Security) -> Security:
     return _Properties(str(path), parse_properties(content, str(path))).security()
 
 
-def shown(security: Security) -> Mapping[str, Any]:
-    """For people: the file, and what it says or why that is not known. Of secrets it has references alone."""
+def describe_security(security: Security) -> Mapping[str, Any]:
+    """Return the effective settings for display, or the error. Secrets appear only as references."""
     try:
-        found = security_of(security)
+        effective = effective_security(security)
     except ConfigError as e:
         return {"client_properties": security.client_properties, "not_known": e.message}
-    said = {f.name: getattr(found, f.name) for f in fields(found)}
-    return {**said, "client_properties": security.client_properties}
+    values = {f.name: getattr(effective, f.name) for f in fields(effective)}
+    return {**values, "client_properties": security.client_properties}
 
 
 class _Properties:
     def __init__(self, file: str, values: Mapping[str, str]) -> None:
         self._file = file
         self._values = {key: value.strip() for key, value in values.items() if value.strip()}
-        self._nameless = not values.get("ssl.endpoint.identification.algorithm", "https").strip()
+        self._skips_name_check = not values.get("ssl.endpoint.identification.algorithm", "https").strip()
 
     def security(self) -> Security:
         for key, value in self._values.items():
@@ -86,73 +88,79 @@ class _Properties:
 
     def _require_known(self, key: str, value: str) -> None:
         if key == "config.providers":
-            raise self._cannot("take values from a config provider", "write the values themselves into the file")
+            raise self._unsupported("use a config provider", "Write the values directly into the file.")
         if not key.startswith(("ssl.", "sasl.", "security.")) or key in USED:
             return
         if key in _HANDLER_KEYS and value.endswith(_HANDLERS):
             return
-        if not any(key == each or (each.endswith(".") and key.startswith(each)) for each in WITHOUT_EFFECT):
-            raise self._cannot(f"follow {key}")
+        if not any(key == known or (known.endswith(".") and key.startswith(known)) for known in IGNORED):
+            raise self._unsupported(f"apply {key}")
 
     def _tls(self) -> dict[str, Any]:
         get = self._values.get
         for key in ("ssl.truststore.certificates", "ssl.keystore.certificate.chain"):
             if "PRIVATE KEY-----" in get(key, ""):
-                raise self._cannot(f"show {key}: it has a private key", "leave the certificates alone in it")
+                raise self._unsupported(
+                    f"use {key}, because it contains a private key", "Keep only certificates in it."
+                )
         return {
             "ca": get("ssl.truststore.certificates") or get("ssl.truststore.location"),
             "ca_password": self._secret("ssl.truststore.password"),
             "cert": get("ssl.keystore.certificate.chain") or get("ssl.keystore.location"),
             "key": self._secret("ssl.keystore.key"),
             "key_password": self._secret("ssl.key.password") or self._secret("ssl.keystore.password"),
-            "verify_name": not self._nameless,
+            "verify_name": not self._skips_name_check,
         }
 
     def _sasl(self) -> Sasl:
         mechanism = self._one_of(Sasl, "mechanism", "sasl.mechanism", "GSSAPI")
         if LOGIN not in self._values:
             raise ConfigError(
-                f"there is no {LOGIN}",
+                f"{LOGIN} is not set",
                 where=self._file,
-                hint="write the section KafkaClient of the file in java.security.auth.login.config there",
+                hint="Copy the KafkaClient section of the java.security.auth.login.config file into it.",
             )
         modules = login_modules(self._values[LOGIN], f"{LOGIN} of {self._file}")
         if len(modules) != 1:
-            raise ConfigError(f"{LOGIN} has {len(modules)} logins, and a client takes one", where=self._file)
+            raise ConfigError(
+                f"{LOGIN} has {len(modules)} login modules, but a client needs exactly one", where=self._file
+            )
         ((module, options),) = modules
         make = {
-            "PlainLoginModule": self._by_password, "ScramLoginModule": self._by_password,
-            "Krb5LoginModule": self._by_kerberos, "OAuthBearerLoginModule": self._by_token,
+            "PlainLoginModule": self._password_login, "ScramLoginModule": self._password_login,
+            "Krb5LoginModule": self._kerberos_login, "OAuthBearerLoginModule": self._oauth_login,
             "IAMLoginModule": lambda _: ({}, set()),
         }.get(module.rpartition(".")[2])  # fmt: skip
         if make is None:
-            raise self._cannot(f"log in as {module} does")
-        told, used = make(options)
-        if beside := {name: value for name, value in options.items() if name.startswith(_EXTENSION)}:
-            told["extensions"] = tuple(f"{name.removeprefix(_EXTENSION)}={value}" for name, value in beside.items())
-            used |= beside.keys()
-        if strange := sorted(options.keys() - used - _IDLE_OPTIONS):
-            raise self._cannot(f"follow the option {strange[0]} of {LOGIN}")
-        return Sasl(mechanism=mechanism, **told)
+            raise self._unsupported(f"authenticate with {module}")
+        settings, used = make(options)
+        if extensions := {name: value for name, value in options.items() if name.startswith(_EXTENSION)}:
+            settings["extensions"] = tuple(
+                f"{name.removeprefix(_EXTENSION)}={value}" for name, value in extensions.items()
+            )
+            used |= extensions.keys()
+        if unknown := sorted(options.keys() - used - _IGNORED_OPTIONS):
+            raise self._unsupported(f"apply the option {unknown[0]} of {LOGIN}")
+        return Sasl(mechanism=mechanism, **settings)
 
-    def _by_password(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
+    def _password_login(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
         return {
             "user": options.get("username", ""),
             "password": self._option(options, "password"),
         }, {"username", "password"}
 
-    def _by_kerberos(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
+    def _kerberos_login(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
         by_keytab = options.get("useKeyTab", "").lower() == "true"
         if by_keytab and "keyTab" not in options:
-            raise self._cannot("find the keytab", f"name it in {LOGIN}: keyTab=...")
-        who = Kerberos(principal=options.get("principal"), keytab=options["keyTab"] if by_keytab else None)
+            raise self._unsupported("find the keytab", f"Set keyTab in {LOGIN}.")
+        kerberos = Kerberos(principal=options.get("principal"), keytab=options["keyTab"] if by_keytab else None)
         service = self._values.get("sasl.kerberos.service.name") or options.get("serviceName") or "kafka"
-        return {"kerberos": who, "kerberos_service": service}, {"principal", "keyTab"}
+        return {"kerberos": kerberos, "kerberos_service": service}, {"principal", "keyTab"}
 
-    def _by_token(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
+    def _oauth_login(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
         get = self._values.get
         if any(name.startswith("oauth.") for name in options):
-            return self._by_token_of_strimzi(options)
+            return self._strimzi_login(options)
         return {
             "user": options.get("clientId") or get(f"{_TOKEN_CLIENT}id", ""),
             "password": self._option(options, "clientSecret") or self._secret(f"{_TOKEN_CLIENT}secret"),
@@ -162,8 +170,8 @@ class _Properties:
             "token_ca_password": self._option(options, "ssl.truststore.password"),
         }, {"clientId", "clientSecret", "scope", "ssl.truststore.location", "ssl.truststore.password"}
 
-    def _by_token_of_strimzi(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
-        """The names of Strimzi's own login handler, for the same."""
+    def _strimzi_login(self, options: Mapping[str, str]) -> tuple[dict[str, Any], set[str]]:
+        """Read the options of Strimzi's login handler."""
         used = {
             "oauth.client.id", "oauth.client.secret", "oauth.token.endpoint.uri", "oauth.scope",
             "oauth.ssl.truststore.location", "oauth.ssl.truststore.password", "oauth.ssl.truststore.type",
@@ -184,12 +192,12 @@ class _Properties:
         return PropertyRef(file=self._file, key=key) if key in self._values else None
 
     def _one_of(self, kind: type, field: str, key: str, default: str) -> Any:
-        """The value of a property that the inventory's field of a class must know."""
+        """Return a property's value, which must be one that the inventory field allows."""
         value = self._values.get(key, default).upper()
         if value not in get_args(get_type_hints(kind)[field]):
-            raise self._cannot(f"do {key}={value}")
+            raise self._unsupported(f"use {key}={value}")
         return value
 
-    def _cannot(self, what: str, hint: str | None = None) -> ConfigError:
-        hint = hint or "take it out of a copy of the file, or say the login in the inventory: docs/kafka.md"
-        return ConfigError(f"bdops cannot {what}", where=self._file, hint=hint)
+    def _unsupported(self, action: str, hint: str | None = None) -> ConfigError:
+        hint = hint or "Remove it from a copy of the file, or set the credentials in the inventory (docs/kafka.md)."
+        return ConfigError(f"bdops cannot {action}", where=self._file, hint=hint)

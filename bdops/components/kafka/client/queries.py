@@ -1,6 +1,6 @@
-"""What is asked of Kafka servers: one function a question, from a connection to plain state.
+"""Requests that read a Kafka cluster, and the conversion of their responses to state objects.
 
-`deadline` is of time.monotonic() everywhere. All raise Unreachable, NotAuthorised or OperationFailed.
+Every `deadline` is a time.monotonic() value. All functions raise Unreachable, NotAuthorised or OperationFailed.
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ from kafka.protocol.admin import (
 from kafka.protocol.consumer import ListOffsetsRequest
 from kafka.protocol.metadata import MetadataRequest
 
-from bdops.components.kafka.client.connection import Connection, lacking, raise_for
-from bdops.components.kafka.facts.replicas import CONSTRAINTS, real_copies
+from bdops.components.kafka.client.connection import Connection, missing_acl_error, raise_for
+from bdops.components.kafka.facts.replicas import CONSTRAINTS, distinct_replicas
 from bdops.components.kafka.state import (
     Broker,
     LogDir,
@@ -55,7 +55,7 @@ STORAGE_KEYS = (
     "remote.copy.lag.ms",
     "remote.copy.lag.bytes",
 )
-"""What decides for how long records stay; read of the largest topics alone."""
+"""The settings that determine retention. They are read only for the largest topics."""
 BROKER_KEYS = (
     "min.insync.replicas",
     "default.replication.factor",
@@ -71,49 +71,49 @@ BROKER_KEYS = (
     "follower.replication.throttled.rate",
     "replica.alter.log.dirs.io.max.bytes.per.second",
 )
-"""The configuration keys that checks look at. The three rates are unlimited unless somebody set them."""
+"""The broker settings that checks need. The three rates are unlimited by default."""
 
 _TOPIC, _BROKER = 2, 4
 """Resource types of the protocol."""
 
 LATEST_TIERED, EARLIEST_LOCAL, MAX_TIMESTAMP, EARLIEST, LATEST = -5, -4, -3, -2, -1
-"""Times with a meaning of their own (ListOffsets; KIP-734, KIP-405, KIP-1005)."""
-_SINCE = {MAX_TIMESTAMP: 7, EARLIEST_LOCAL: 8, LATEST_TIERED: 9}
-"""The version from which on they mean that: an older server would answer with the first record."""
+"""The special timestamps of ListOffsets (KIP-734, KIP-405, KIP-1005)."""
+_MIN_VERSIONS = {MAX_TIMESTAMP: 7, EARLIEST_LOCAL: 8, LATEST_TIERED: 9}
+"""The first request version for each. An older server would return the first record instead."""
 NO_RECORD = -1
-"""The offset of a time that no record has."""
+"""The offset that is returned when no record matches a timestamp."""
 _CONSUMER, DEBUGGING_REPLICA = -1, -2
-"""Who asks for offsets: a consumer sees records that are replicated, a replica all of them."""
+"""Replica IDs for ListOffsets. A consumer sees only replicated records, and a replica sees all."""
 
 _UNKNOWN_TOPIC = 3
-_NO_LEADER_HERE = 6
-"""NOT_LEADER_OR_FOLLOWER: what a controller that is not the active one answers."""
+_NOT_LEADER_OR_FOLLOWER = 6
+"""A controller other than the active one returns this error."""
 
 
 _TOPIC_NOT_AUTHORISED = 29
 _LISTENER_NOT_FOUND = 72
-"""The partition has a leader, which has no listener of the name that the request came in by."""
+"""The partition's leader lacks the listener on which the request arrived."""
 DESCRIBE_CLUSTER = "Describe on the cluster"
 _NO_TOPIC = "bdops-that-is-no-topic"
-_NAMES_WITHOUT_MAKING = 4
-"""The version of Metadata from which on a question about a topic does not make it (Kafka 0.11)."""
+_NO_AUTO_CREATE_VERSION = 4
+"""The first Metadata version that can query a topic without creating it (Kafka 0.11)."""
 
 
-def described_cluster(connection: Connection, deadline: float) -> tuple[str, tuple[Broker, ...]]:
-    """The cluster's id and its registered brokers, the fenced ones included (KIP-1073, Kafka 4.0).
+def describe_cluster(connection: Connection, deadline: float) -> tuple[str, tuple[Broker, ...]]:
+    """Return the cluster ID and the registered brokers.
 
-    An older server lists live brokers alone; what is missing then shows as a broker that is not registered.
+    Fenced brokers are included since Kafka 4.0 (KIP-1073). With older servers they appear to be unregistered.
     """
-    if not connection.knows(DescribeClusterRequest):
+    if not connection.supports(DescribeClusterRequest):
         # Before Kafka 2.8 (KIP-700).
-        old = described_metadata(connection, deadline)
+        old = fetch_metadata(connection, deadline)
         return old.cluster_id, tuple(
             sorted(
                 (Broker(id=b.node_id, rack=b.rack, host=b.host, port=b.port) for b in old.brokers), key=lambda b: b.id
             )
         )
-    fenced_too = connection.knows(DescribeClusterRequest, 2)
-    response = connection.call(DescribeClusterRequest(include_fenced_brokers=fenced_too), deadline=deadline)
+    include_fenced = connection.supports(DescribeClusterRequest, 2)
+    response = connection.call(DescribeClusterRequest(include_fenced_brokers=include_fenced), deadline=deadline)
     raise_for(response.error_code, response.error_message, "describe cluster")
     brokers = (
         Broker(id=b.broker_id, fenced=b.is_fenced, rack=b.rack, host=b.host, port=b.port) for b in response.brokers
@@ -122,83 +122,82 @@ def described_cluster(connection: Connection, deadline: float) -> tuple[str, tup
 
 
 def all_topics(connection: Connection, deadline: float) -> Iterable[Any]:
-    """The protocol's own entry of every topic. Raises NotAuthorised when some may be hidden from us."""
+    """Return the raw metadata of every topic. Raises NotAuthorised if some may be hidden."""
     response = connection.call(_metadata_request(None), deadline=deadline)
-    if not connection.knows(MetadataRequest, _NAMES_WITHOUT_MAKING):
+    if not connection.supports(MetadataRequest, _NO_AUTO_CREATE_VERSION):
         return list(response.topics)
-    # A server leaves out what the user may not see, without a word: only of a topic that is named does it say so.
+    # A server silently omits unauthorized topics, and returns an error only for one that is requested by name.
     named = connection.call(_metadata_request([_NO_TOPIC]), deadline=deadline)
     if any(t.error_code == _TOPIC_NOT_AUTHORISED for t in named.topics):
-        raise lacking("topics may be hidden from us", "Describe on all topics", code="KAFKA_TOPICS_HIDDEN")
+        raise missing_acl_error("some topics may be hidden", "Describe on all topics", code="KAFKA_TOPICS_HIDDEN")
     return list(response.topics)
 
 
 def named_topics(connection: Connection, names: Collection[str], deadline: float) -> list[Any]:
-    """The protocol's own entry of those of these topics that are there. Raises NotAuthorised for a hidden one."""
+    """Return the raw metadata of those named topics that exist. Raises NotAuthorised for a hidden one."""
     if not names:
         return []
     return _existing(connection.call(_metadata_request(names), deadline=deadline).topics)
 
 
-def _existing(told: Iterable[Any]) -> list[Any]:
-    """The entries of topics that are there. Any other error raises: such an entry does not tell the partitions."""
-    found = [t for t in told if t.error_code != _UNKNOWN_TOPIC]
-    for topic in found:
+def _existing(entries: Iterable[Any]) -> list[Any]:
+    """Drop deleted topics. Any other error raises, because such an entry has no partitions."""
+    existing = [t for t in entries if t.error_code != _UNKNOWN_TOPIC]
+    for topic in existing:
         raise_for(topic.error_code, None, f"describe topic {topic.name}", needs=f"Describe on topic {topic.name}")
-    return found
+    return existing
 
 
-def described_topics(connection: Connection, deadline: float) -> tuple[Topic, ...]:
-    """All topics with their partitions, by name. Raises NotAuthorised when some may be hidden from us.
-
-    One that is being deleted is left out.
-    """
-    return topics_of(all_topics(connection, deadline))
+def describe_topics(connection: Connection, deadline: float) -> tuple[Topic, ...]:
+    """Return all topics, sorted by name. Raises NotAuthorised if some may be hidden."""
+    return parse_topics(all_topics(connection, deadline))
 
 
-def topics_of(told: Iterable[Any]) -> tuple[Topic, ...]:
-    """The topics of the protocol's answer, by name. With an error of one of them they are not known: that raises."""
+def parse_topics(entries: Iterable[Any]) -> tuple[Topic, ...]:
+    """Convert raw metadata to topics, sorted by name."""
     return tuple(
         Topic(
             name=t.name,
             internal=bool(t.is_internal),
-            partitions=tuple(partition_of(p) for p in sorted(t.partitions, key=lambda p: p.partition_index)),
+            partitions=tuple(parse_partition(p) for p in sorted(t.partitions, key=lambda p: p.partition_index)),
         )
-        for t in sorted(_existing(told), key=lambda t: t.name)
+        for t in sorted(_existing(entries), key=lambda t: t.name)
     )
 
 
-def partition_of(told: Any) -> Partition:
-    """A partition of the protocol's answer."""
-    replicas, in_sync = real_copies(tuple(told.replica_nodes), tuple(told.isr_nodes))
+def parse_partition(entry: Any) -> Partition:
+    replicas, in_sync = distinct_replicas(tuple(entry.replica_nodes), tuple(entry.isr_nodes))
     return Partition(
-        id=told.partition_index,
-        leader=told.leader_id if told.leader_id >= 0 else None,
+        id=entry.partition_index,
+        leader=entry.leader_id if entry.leader_id >= 0 else None,
         replicas=replicas,
         isr=in_sync,
-        offline=tuple(told.offline_replicas or ()),
-        led_unseen=told.error_code == _LISTENER_NOT_FOUND,
-        lost_in_epoch=told.leader_epoch if told.leader_id < 0 <= told.leader_epoch else None,
+        offline=tuple(entry.offline_replicas or ()),
+        led_unseen=entry.error_code == _LISTENER_NOT_FOUND,
+        lost_in_epoch=entry.leader_epoch if entry.leader_id < 0 <= entry.leader_epoch else None,
     )
 
 
-def replicas_of(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, tuple[int, ...]]:
-    """The replicas of each partition of these topics; those that are gone are left out."""
+def fetch_replicas(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, tuple[int, ...]]:
+    """Return the replicas of each partition of those topics that exist."""
     response = connection.call(_metadata_request(topics), deadline=deadline)
     return {
-        partition_name(t.name, p.partition_index): partition_of(p).replicas
+        partition_name(t.name, p.partition_index): parse_partition(p).replicas
         for t in _existing(response.topics)
         for p in t.partitions
     }
 
 
-def described_metadata(connection: Connection, deadline: float, *, operations: bool = False) -> Any:
-    """The protocol's own answer about the cluster, without topics. `operations`: what we may do too (KIP-430)."""
+def fetch_metadata(connection: Connection, deadline: float, *, operations: bool = False) -> Any:
+    """Return the raw cluster metadata without topics, optionally with the authorized operations (KIP-430)."""
     return connection.call(_metadata_request([], operations=operations), deadline=deadline)
 
 
 def _metadata_request(topics: Iterable[str] | None, *, operations: bool = False) -> MetadataRequest:
-    """`topics`: None for all. Before Kafka 0.11 a topic that is named may be made by that, so none can be asked for."""
+    """Build a request for some topics, or all if None.
+
+    Before Kafka 0.11, naming a topic could create it and is rejected.
+    """
     entry = MetadataRequest.MetadataRequestTopic
     named = None if topics is None else [entry(name=name) for name in topics]
     return MetadataRequest(
@@ -210,50 +209,47 @@ def _metadata_request(topics: Iterable[str] | None, *, operations: bool = False)
 
 
 def topic_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
-    """The effective values of TOPIC_KEYS by topic, without deleted topics and keys that have no value."""
-    return _configs(connection, _TOPIC, topics, TOPIC_KEYS, deadline, may_be_gone=True)
+    """Return the effective values of TOPIC_KEYS by topic, without deleted topics and unset keys."""
+    return _configs(connection, _TOPIC, topics, TOPIC_KEYS, deadline, skip_deleted=True)
 
 
 def storage_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
-    """The effective values of STORAGE_KEYS by topic, without topics that are gone."""
-    return _configs(connection, _TOPIC, topics, STORAGE_KEYS, deadline, may_be_gone=True)
+    """Return the effective values of STORAGE_KEYS by topic, without deleted topics."""
+    return _configs(connection, _TOPIC, topics, STORAGE_KEYS, deadline, skip_deleted=True)
 
 
 def configs_of_topic(connection: Connection, topic: str, deadline: float) -> dict[str, str] | None:
-    """The effective values of TOPIC_KEYS of one topic; None when there is no such topic."""
-    return _configs(connection, _TOPIC, [topic], TOPIC_KEYS, deadline, may_be_gone=True).get(topic)
+    """Return the effective values of TOPIC_KEYS for one topic, or None if it does not exist."""
+    return _configs(connection, _TOPIC, [topic], TOPIC_KEYS, deadline, skip_deleted=True).get(topic)
 
 
-def own_number(connection: Connection, candidates: Iterable[int], deadline: float) -> int | None:
-    """Which of these brokers the server is; None when it is none of them, or does not tell.
-
-    A broker tells its own configuration alone, and refuses that of others.
-    """
+def fetch_broker_id(connection: Connection, candidates: Iterable[int], deadline: float) -> int | None:
+    """Return the connected broker's ID if it is among the candidates. A broker describes only its own settings."""
     entry, keys = DescribeConfigsRequest.DescribeConfigsResource, ["broker.rack"]
     request = DescribeConfigsRequest(
         resources=[entry(resource_type=_BROKER, resource_name=str(n), configuration_keys=keys) for n in candidates],
         include_synonyms=False,
         include_documentation=False,
     )
-    found = [r.resource_name for r in connection.call(request, deadline=deadline).results if not r.error_code]
-    return int(found[0]) if len(found) == 1 else None
+    ids = [r.resource_name for r in connection.call(request, deadline=deadline).results if not r.error_code]
+    return int(ids[0]) if len(ids) == 1 else None
 
 
 def broker_configs(
     connection: Connection, broker: int | None, deadline: float, keys: Iterable[str] = BROKER_KEYS
 ) -> dict[str, str]:
-    """The effective values of these keys of a broker, which only it answers; None: the cluster-wide default."""
+    """Return the effective settings of the connected broker, or the cluster-wide defaults if `broker` is None."""
     name = "" if broker is None else str(broker)
     return _configs(connection, _BROKER, [name], keys, deadline).get(name, {})
 
 
-def described_log_dirs(
+def describe_log_dirs(
     connection: Connection, broker: int, deadline: float, *, with_replicas: bool = True
 ) -> tuple[LogDir, ...]:
-    """The log directories of the broker that is asked, with its replicas' sizes unless they are not wanted."""
+    """Return the log directories of the connected broker."""
     response = connection.call(DescribeLogDirsRequest(topics=None if with_replicas else []), deadline=deadline)
     raise_for(response.error_code or 0, None, "describe log directories", needs=DESCRIBE_CLUSTER)
-    found = []
+    log_dirs = []
     for entry in response.results:
         replicas: dict[str, int] = {}
         moving: dict[str, int] = {}
@@ -261,7 +257,7 @@ def described_log_dirs(
             for p in topic.partitions:
                 into = moving if p.is_future_key else replicas
                 into[partition_name(topic.name, p.partition_index)] = p.partition_size
-        found.append(
+        log_dirs.append(
             LogDir(
                 broker=broker,
                 path=entry.log_dir,
@@ -273,26 +269,26 @@ def described_log_dirs(
                 cordoned=bool(entry.is_cordoned),
             )
         )
-    return tuple(sorted(found, key=lambda d: d.path))
+    return tuple(sorted(log_dirs, key=lambda d: d.path))
 
 
-def described_quorum(connection: Connection, deadline: float) -> MetadataQuorum | None:
-    """The metadata quorum, as the active controller sees it; None from a controller that is not the active one.
+def describe_quorum(connection: Connection, deadline: float) -> MetadataQuorum | None:
+    """Return the metadata quorum, or None from a controller that is not active.
 
-    A broker passes the question on to the active controller, and waits when there is none.
+    A broker forwards the request to the active controller, and blocks if there is none.
     """
-    question = DescribeQuorumRequest.TopicData
-    partition = question.PartitionData(partition_index=0)
-    request = DescribeQuorumRequest(topics=[question(topic_name="__cluster_metadata", partitions=[partition])])
+    topic_data = DescribeQuorumRequest.TopicData
+    partition = topic_data.PartitionData(partition_index=0)
+    request = DescribeQuorumRequest(topics=[topic_data(topic_name="__cluster_metadata", partitions=[partition])])
     response = connection.call(request, deadline=deadline)
-    if response.error_code == _NO_LEADER_HERE:
+    if response.error_code == _NOT_LEADER_OR_FOLLOWER:
         return None
     raise_for(response.error_code, response.error_message, "describe quorum", needs=DESCRIBE_CLUSTER)
-    found = response.topics[0].partitions[0]
-    if found.error_code == _NO_LEADER_HERE:
+    quorum = response.topics[0].partitions[0]
+    if quorum.error_code == _NOT_LEADER_OR_FOLLOWER:
         return None
-    raise_for(found.error_code, found.error_message, "describe quorum", needs=DESCRIBE_CLUSTER)
-    leader = next((v for v in found.current_voters if v.replica_id == found.leader_id), None)
+    raise_for(quorum.error_code, quorum.error_message, "describe quorum", needs=DESCRIBE_CLUSTER)
+    leader = next((v for v in quorum.current_voters if v.replica_id == quorum.leader_id), None)
 
     def voter(replica: Any) -> Voter:
         lag = lag_ms = None
@@ -303,26 +299,22 @@ def described_quorum(connection: Connection, deadline: float) -> MetadataQuorum 
         return Voter(id=replica.replica_id, lag=lag, lag_ms=lag_ms)
 
     return MetadataQuorum(
-        leader_id=found.leader_id if found.leader_id >= 0 else None,
-        epoch=found.leader_epoch,
-        high_watermark=found.high_watermark,
-        voters=tuple(sorted(map(voter, found.current_voters), key=lambda v: v.id)),
-        observers=tuple(sorted(map(voter, found.observers), key=lambda v: v.id)),
+        leader_id=quorum.leader_id if quorum.leader_id >= 0 else None,
+        epoch=quorum.leader_epoch,
+        high_watermark=quorum.high_watermark,
+        voters=tuple(sorted(map(voter, quorum.current_voters), key=lambda v: v.id)),
+        observers=tuple(sorted(map(voter, quorum.observers), key=lambda v: v.id)),
     )
 
 
-def controller_by_zookeeper(connection: Connection, deadline: float) -> MetadataQuorum:
-    """The broker that is the controller, by a broker that hears of it from ZooKeeper.
-
-    With KRaft this field of the answer has any live broker (KIP-590).
-    """
-    found = described_metadata(connection, deadline).controller_id
-    return MetadataQuorum(leader_id=found if found >= 0 else None, by_zookeeper=True)
+def zookeeper_controller(connection: Connection, deadline: float) -> MetadataQuorum:
+    """Return the controller of a ZooKeeper-mode cluster. With KRaft this field names any live broker (KIP-590)."""
+    controller = fetch_metadata(connection, deadline).controller_id
+    return MetadataQuorum(leader_id=controller if controller >= 0 else None, by_zookeeper=True)
 
 
 def reassignments(connection: Connection, deadline: float) -> tuple[Reassignment, ...]:
-    """The reassignments in flight. With KRaft the question is passed on to the active controller, else it must be asked
-    itself."""
+    """Return the running reassignments. In ZooKeeper mode the connection must be to the controller."""
     response = connection.call(ListPartitionReassignmentsRequest(topics=None), deadline=deadline)
     raise_for(response.error_code, response.error_message, "list reassignments", needs=DESCRIBE_CLUSTER)
     return tuple(
@@ -336,31 +328,28 @@ def reassignments(connection: Connection, deadline: float) -> tuple[Reassignment
     )
 
 
-def tells_of_tiers(connection: Connection) -> bool:
-    """Whether the server tells what the remote storage has, and what its disk (Kafka 3.9)."""
-    return connection.knows(ListOffsetsRequest, _SINCE[LATEST_TIERED])
+def reports_tiered_offsets(connection: Connection) -> bool:
+    """Return whether the server reports local and remote offsets (Kafka 3.9)."""
+    return connection.supports(ListOffsetsRequest, _MIN_VERSIONS[LATEST_TIERED])
 
 
 def log_ends(
     connection: Connection, partitions: Iterable[str], deadline: float, *, unreplicated: bool = False
 ) -> dict[str, int]:
-    """The high watermark of each partition that the server leads, which is where its log ends for consumers.
-
-    `unreplicated`: where the leader's own log ends. Others are left out.
-    """
+    """Return the high watermark of each partition that the server leads, or its log end offset if `unreplicated`."""
     wanted = dict.fromkeys(partitions, LATEST)
     replica = DEBUGGING_REPLICA if unreplicated else _CONSUMER
     return {n: at for n, (at, _) in offsets_at(connection, wanted, deadline, replica=replica).items()}
 
 
 def log_starts(connection: Connection, partitions: Iterable[str], deadline: float) -> dict[str, int]:
-    """Where the log of each partition that the server leads begins."""
+    """Return the log start offset of each partition that the server leads."""
     wanted = dict.fromkeys(partitions, EARLIEST)
     return {n: at for n, (at, _) in offsets_at(connection, wanted, deadline).items()}
 
 
 def stable_offsets(connection: Connection, partitions: Iterable[str], deadline: float) -> dict[str, int]:
-    """How far `read_committed` consumers may read: the log's end, or where the oldest open transaction begins."""
+    """Return the last stable offsets, up to which `read_committed` consumers may read."""
     wanted = dict.fromkeys(partitions, LATEST)
     return {n: at for n, (at, _) in offsets_at(connection, wanted, deadline, committed=True).items()}
 
@@ -374,11 +363,11 @@ def offsets_at(
     committed: bool = False,
     with_none: bool = False,
 ) -> dict[str, tuple[int, int]]:
-    """(offset, timestamp in ms) of the first record that is not older than a time, or of EARLIEST, LATEST, ...
+    """Return the offset and timestamp (ms) of the first record at or after each time, or of a special timestamp.
 
-    Of the partitions that the server leads; others are left out. So are those without such a record, unless
-    `with_none`: then they have NO_RECORD for an offset. `committed`: as a `read_committed` consumer sees them. Raises
-    Unsupported for a time that an older server does not know.
+    Partitions that the server does not lead are omitted. So are those without such a record, unless `with_none` is set:
+    they then have the offset NO_RECORD. `committed` uses the `read_committed` isolation level. Raises Unsupported if
+    the server is too old for a special timestamp.
     """
     entry = ListOffsetsRequest.ListOffsetsTopic
     request = ListOffsetsRequest(
@@ -389,7 +378,7 @@ def offsets_at(
             for topic, wanted in by_topic(times).items()
         ],
     )
-    newer = max((_SINCE[t] for t in {*times.values()} & _SINCE.keys()), default=None)
+    newer = max((_MIN_VERSIONS[t] for t in {*times.values()} & _MIN_VERSIONS.keys()), default=None)
     response = connection.call(request, deadline=deadline, min_version=newer)
     return {
         partition_name(t.name, p.partition_index): (p.offset, p.timestamp)
@@ -412,7 +401,7 @@ def _configs(
     keys: Iterable[str],
     deadline: float,
     *,
-    may_be_gone: bool = False,
+    skip_deleted: bool = False,
 ) -> dict[str, dict[str, str]]:
     resource = DescribeConfigsRequest.DescribeConfigsResource
     request = DescribeConfigsRequest(
@@ -421,9 +410,9 @@ def _configs(
         include_documentation=False,
     )
     response = connection.call(request, deadline=deadline)
-    found: dict[str, dict[str, str]] = {}
+    configs: dict[str, dict[str, str]] = {}
     for result in response.results:
-        if may_be_gone and result.error_code == _UNKNOWN_TOPIC:
+        if skip_deleted and result.error_code == _UNKNOWN_TOPIC:
             continue
         raise_for(
             result.error_code,
@@ -431,8 +420,8 @@ def _configs(
             f"describe configuration of {result.resource_name or 'the cluster'}",
             needs=f"DescribeConfigs on {'all topics' if kind == _TOPIC else 'the cluster'}",
         )
-        found[result.resource_name] = _values(result.configs)
-    return found
+        configs[result.resource_name] = _values(result.configs)
+    return configs
 
 
 def _values(configs: Iterable[Any]) -> dict[str, str]:
@@ -441,7 +430,7 @@ def _values(configs: Iterable[Any]) -> dict[str, str]:
 
 
 def error_name(error_code: int) -> str | None:
-    """Kafka's name of an error code; None for 0."""
+    """Return Kafka's name for an error code, or None for 0."""
     from kafka.errors import for_code
 
     return for_code(error_code).__name__ if error_code else None

@@ -1,4 +1,4 @@
-"""The text of `kafka-topics --describe`: partitions, as an operator can always have them, and a state made of them."""
+"""Parse the output of `kafka-topics --describe`."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.components.kafka.facts.replicas import CONSTRAINTS, observers_of, real_copies
+from bdops.components.kafka.facts.replicas import CONSTRAINTS, distinct_replicas, find_observers
 from bdops.errors import ConfigError
 
-NOBODY = -1
-"""The leader of a partition without one."""
+NO_LEADER = -1
+"""The leader ID of an offline partition."""
 
 # A terminal may drop the tabs between columns, so no pattern relies on them.
 _TOPIC = r"\s*Topic:\s*(?P<topic>[^\s:]+?)\s*(?:TopicId:\s*[^\s:]+?\s*)?"
@@ -30,10 +30,7 @@ _MIN_IN_SYNC = re.compile(r"[\s,:]min\.insync\.replicas=(\d{1,9})")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row:
-    """A partition. `in_sync` is None where the file does not tell; `offline` are replicas that nobody can read.
-
-    `observers` copy and are not to be in sync (Confluent Server).
-    """
+    """A partition line. `in_sync` is None if the file has no ISR. `observers` exist only in Confluent Server."""
 
     number: int
     leader: int
@@ -50,31 +47,31 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Described:
-    """What the text says: partitions by topic, and min.insync.replicas of the topics that have one of their own.
+class DescribeOutput:
+    """The parsed output: partitions by topic, and min.insync.replicas of the topics that override it.
 
-    Those that are being deleted (`deleting`) have no partitions here: nobody leads or moves them any more.
+    Topics that are being deleted appear only in `deleting`.
     """
 
     topics: Mapping[str, Sequence[Row]]
     min_in_sync: Mapping[str, int]
-    tells_offline: bool = False
+    has_offline_column: bool = False
     deleting: Sequence[str] = ()
     partial: str | None = None
     """Why the text is known to lack partitions, if it is."""
 
     def down(self) -> frozenset[int]:
-        """Brokers that serve nothing, as far as the text tells.
+        """The brokers that appear to be down.
 
-        Some tools print which replicas are offline: all of such a broker (one that has others as well has lost a disk).
-        Apache's does not: there it is in sync with no leader.
+        Some tools print offline replicas, and a broker is down if all its replicas are offline. Apache's tool does not,
+        so a broker is down if it is in no ISR of an online partition.
         """
         rows = [row for rows in self.topics.values() for row in rows]
-        if not self.tells_offline:
+        if not self.has_offline_column:
             serving = {
                 b
                 for row in rows
-                if row.leader != NOBODY
+                if row.leader != NO_LEADER
                 for b in (row.replicas if row.in_sync is None else (row.leader, *row.in_sync))
             }
             return frozenset(b for row in rows for b in row.replicas) - serving
@@ -83,46 +80,54 @@ class Described:
         }
 
 
-def is_described(text: str) -> bool:
-    """Whether a text is what `kafka-topics --describe` prints."""
+def is_describe_output(text: str) -> bool:
+    """Return whether a text is output of `kafka-topics --describe`."""
     return any(_PARTITION.fullmatch(line) or _HEADER.match(line) for line in _lines(text)[:50])
 
 
-def described(text: str, where: str) -> Described:
+def parse_describe_output(text: str, where: str) -> DescribeOutput:
     """Parse the text. Raises ConfigError (STATE_INVALID) for a line that is foreign, cut or contradictory."""
     rows: dict[str, dict[int, Row]] = defaultdict(dict)
     counts: dict[str, int] = {}
     min_in_sync = {}
     constraints: dict[str, str] = {}
-    tells_offline = False
+    has_offline_column = False
     deleting: dict[str, None] = {}
     lines = _lines(text)
     for number, line in enumerate(lines, 1):
         place = f"{where}:{number}"
-        if _DELETING.search(line) and (found := _HEADER.match(line) or _PARTITION.fullmatch(line)):
-            deleting[found["topic"]] = None
+        if _DELETING.search(line) and (match := _HEADER.match(line) or _PARTITION.fullmatch(line)):
+            deleting[match["topic"]] = None
         elif header := _HEADER.match(line):
             counts[header["topic"]] = int(header["count"])
-            if least := _MIN_IN_SYNC.search(line):
-                min_in_sync[header["topic"]] = int(least[1])
+            if minimum := _MIN_IN_SYNC.search(line):
+                min_in_sync[header["topic"]] = int(minimum[1])
             constraints[header["topic"]] = line.partition(f"{CONSTRAINTS}=")[2]
-        elif found := _PARTITION.fullmatch(line):
-            row = _row(found, constraints.get(found["topic"], ""), place)
-            tells_offline |= _column(found["rest"], "Offline") is not None
-            if rows[found["topic"]].setdefault(row.number, row) != row:
-                raise _invalid(f"{found['topic']}-{row.number} is there twice, and differs", place, "Keep one output")
+        elif match := _PARTITION.fullmatch(line):
+            row = _row(match, constraints.get(match["topic"], ""), place)
+            has_offline_column |= _column(match["rest"], "Offline") is not None
+            if rows[match["topic"]].setdefault(row.number, row) != row:
+                raise _invalid(
+                    f"{match['topic']}-{row.number} is listed twice with different values",
+                    place,
+                    "Keep only one output.",
+                )
             if number == len(lines) and not text.endswith("\n") and _may_be_cut(row, line):
                 raise _invalid("the last line may be cut short", place, "If it is complete, end it with a line break")
         elif line.strip() and not _PASTED.fullmatch(line.rstrip()):
             raise _invalid(
                 f"not a line of `kafka-topics --describe`: {line.strip()[:60]!r}",
                 place,
-                hint="save its output alone, without the tool's warnings",
+                hint="Save only the tool's output, without its warnings.",
             )
     topics = {name: list(by_number.values()) for name, by_number in rows.items() if name not in deleting}
-    partial = _why_partial(topics, {name: count for name, count in counts.items() if name not in deleting})
-    return Described(
-        topics=topics, min_in_sync=min_in_sync, tells_offline=tells_offline, deleting=tuple(deleting), partial=partial
+    partial = _incompleteness(topics, {name: count for name, count in counts.items() if name not in deleting})
+    return DescribeOutput(
+        topics=topics,
+        min_in_sync=min_in_sync,
+        has_offline_column=has_offline_column,
+        deleting=tuple(deleting),
+        partial=partial,
     )
 
 
@@ -133,18 +138,18 @@ def _lines(text: str) -> list[str]:
 def _row(line: re.Match[str], constraints: str, where: str) -> Row:
     rest = line["rest"]
     isr = _column(rest, "Isr")
-    replicas, in_sync = real_copies(tuple(_brokers(line["replicas"])), tuple(isr or ()))
+    replicas, in_sync = distinct_replicas(tuple(_brokers(line["replicas"])), tuple(isr or ()))
     if not replicas:
         raise _invalid(f"{line['topic']}-{line['number']} has no replicas", where)
     return Row(
         number=int(line["number"]),
-        leader=NOBODY if line["leader"].lower() == "none" else int(line["leader"]),
+        leader=NO_LEADER if line["leader"].lower() == "none" else int(line["leader"]),
         replicas=replicas,
         adding=_column(rest, "Adding Replicas") or (),
         removing=_column(rest, "Removing Replicas") or (),
         in_sync=None if isr is None else in_sync,
         offline=_column(rest, "Offline") or (),
-        observers=observers_of(replicas, constraints) or _column(rest, "(?:Live)?Observers") or (),
+        observers=find_observers(replicas, constraints) or _column(rest, "(?:Live)?Observers") or (),
     )
 
 
@@ -155,7 +160,7 @@ def _may_be_cut(row: Row, line: str) -> bool:
     return set(row.in_sync) != set(row.replicas) and bool(re.search(r"Isr:\s*[\d,]*$", line, re.IGNORECASE))
 
 
-def _why_partial(topics: Mapping[str, Sequence[Row]], counts: Mapping[str, int]) -> str | None:
+def _incompleteness(topics: Mapping[str, Sequence[Row]], counts: Mapping[str, int]) -> str | None:
     """Return why the output is not complete, or None. Filtered output has no header lines."""
     for name in sorted(topics.keys() | counts.keys()):
         if name not in counts:
@@ -167,9 +172,9 @@ def _why_partial(topics: Mapping[str, Sequence[Row]], counts: Mapping[str, int])
 
 
 def _column(rest: str, name: str) -> list[int] | None:
-    """The brokers of a column such as `Isr: 1,2`; None when the line has none."""
-    found = re.search(rf"(?<![a-z]){name}:[ \t]*([\d,]*)", rest, re.IGNORECASE)
-    return None if found is None else _brokers(found[1])
+    """Return the brokers in a column such as `Isr: 1,2`, or None if the line lacks it."""
+    match = re.search(rf"(?<![a-z]){name}:[ \t]*([\d,]*)", rest, re.IGNORECASE)
+    return None if match is None else _brokers(match[1])
 
 
 def _brokers(text: str) -> list[int]:

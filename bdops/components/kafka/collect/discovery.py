@@ -1,4 +1,4 @@
-"""A Kafka cluster as one of its brokers tells of it."""
+"""Discover a Kafka cluster from one of its brokers."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.client.connection import Connection
-from bdops.components.kafka.collect.collector import connected
-from bdops.components.kafka.facts.services import kept_back
+from bdops.components.kafka.collect.collector import connect_instance
+from bdops.components.kafka.facts.services import unsupported_fields
 from bdops.components.kafka.state import Broker
 from bdops.core.model import Instance
 from bdops.errors import NotAuthorised, OperationFailed
@@ -17,118 +17,112 @@ from bdops.plugin.discovery import LOOPBACK_ADDRESSES, DiscoveredServer, Discove
 
 VOTERS, BOOTSTRAP, LOG_DIRS = "controller.quorum.voters", "controller.quorum.bootstrap.servers", "log.dirs"
 
-NAMELESS = (
-    f"kafka's controllers without a node_id are as in {BOOTSTRAP}: more may exist, and one may be a broker "
-    "that has another name there"
+BOOTSTRAP_NOTE = (
+    f"Kafka controllers without a node_id come from {BOOTSTRAP}. More may exist, and one may be a broker under "
+    f"another name."
 )
 
-SERVICE = (
-    "kafka is not Apache's here (Event Hubs, MSK Serverless, Redpanda), and takes a part of the protocol: it has no "
-    "controllers to be named, and checks of what it never tells are left out"
+SERVICE_NOTE = (
+    "This is not Apache Kafka (Event Hubs, MSK Serverless, Redpanda). It exposes no controllers, and checks of "
+    "unsupported data are skipped."
 )
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The registered brokers, and the controllers that they are configured with. Raises what the connection does."""
+    """Return the registered brokers and their configured controllers. Raises connection errors."""
     deadline = time.monotonic() + timeout_s
-    connection = connected(instance, deadline)
+    connection = connect_instance(instance, deadline)
     try:
-        _, brokers = queries.described_cluster(connection, deadline)
-        own, told, hidden = _configuration(connection, brokers, deadline)
-        by_zookeeper, is_service = connection.by_zookeeper, bool(kept_back(connection.requests))
+        _, brokers = queries.describe_cluster(connection, deadline)
+        own, configs, hidden = _configuration(connection, brokers, deadline)
+        by_zookeeper, is_service = connection.by_zookeeper, bool(unsupported_fields(connection.requests))
     finally:
         connection.close()
-    found = described(instance, brokers, own, told, by_zookeeper=by_zookeeper)
-    return replace(found, notes=(SERVICE, *hidden) if is_service else (*hidden, *found.notes))
+    discovery = build_discovery(instance, brokers, own, configs, by_zookeeper=by_zookeeper)
+    return replace(discovery, notes=(SERVICE_NOTE, *hidden) if is_service else (*hidden, *discovery.notes))
 
 
 def _configuration(
     connection: Connection, brokers: Sequence[Broker], deadline: float
 ) -> tuple[int | None, Mapping[str, str], tuple[str, ...]]:
-    """Which broker was asked, what it is configured with, and a note where it does not tell us."""
+    """Return the connected broker's ID, its settings, and a note if they cannot be read."""
     own = None
     try:
-        own = queries.own_number(connection, [b.id for b in brokers], deadline)
+        own = queries.fetch_broker_id(connection, [b.id for b in brokers], deadline)
         keys = (VOTERS, BOOTSTRAP, LOG_DIRS)
         return own, {} if own is None else queries.broker_configs(connection, own, deadline, keys=keys), ()
     except (NotAuthorised, OperationFailed) as e:
-        return own, {}, (f"kafka does not tell us its configuration: {e.message}",)
+        return own, {}, (f"Cannot read the Kafka configuration: {e.message}",)
 
 
-def described(
-    instance: Instance, brokers: Sequence[Broker], own: int | None, told: Mapping[str, str], *, by_zookeeper: bool
+def build_discovery(
+    instance: Instance, brokers: Sequence[Broker], own: int | None, configs: Mapping[str, str], *, by_zookeeper: bool
 ) -> Discovery:
-    """The cluster, by what its broker `own` tells of the others and of its configuration. Pure.
+    """Build the cluster's description from the metadata and settings of broker `own`.
 
-    `instance` is how that broker was asked: its address and port are good from here, whatever it advertises.
+    `instance` is the address that reached this broker, which works whatever the broker advertises.
     """
-    asked = instance.host.address
-    controllers = {} if by_zookeeper else controllers_of(told)
-    controllers = {number: (reachable_address((host,), asked), port) for number, (host, port) in controllers.items()}
-    at_home = [b for b in brokers if str(b.host) in LOOPBACK_ADDRESSES and asked not in LOOPBACK_ADDRESSES]
-    places = {b.id: reachable_address((str(b.host),), asked) for b in brokers}
+    entry = instance.host.address
+    voters = {} if by_zookeeper else parse_controllers(configs)
+    controllers = {node_id: (reachable_address((host,), entry), port) for node_id, (host, port) in voters.items()}
+    local = [b for b in brokers if str(b.host) in LOOPBACK_ADDRESSES and entry not in LOOPBACK_ADDRESSES]
     servers = []
     for broker in brokers:
-        # Of a combined server the controller has the same number; where no numbers are told, the same host.
-        mine = next(
-            (c for c in controllers if c == broker.id or (c < 0 and controllers[c][0] == places[broker.id])), None
-        )
-        port = {} if mine is None else {"controller_port": controllers.pop(mine)[1]}
+        port = instance.settings.port if broker in local and broker.id == own else broker.port
+        servers.append(_broker_server(broker, reachable_address((str(broker.host),), entry), port, controllers))
+    for node_id, (host, port) in controllers.items():
+        identity = {"node_id": node_id} if node_id >= 0 else {}
         servers.append(
-            DiscoveredServer(
-                address=places[broker.id],
-                roles=("broker",) if mine is None else ("controller", "broker"),
-                settings={
-                    "node_id": broker.id,
-                    "port": instance.settings.port if broker in at_home and broker.id == own else broker.port,
-                    **port,
-                },
-                rack=broker.rack,
-            )
+            DiscoveredServer(address=host, roles=("controller",), settings={**identity, "controller_port": port})
         )
-    for number, (host, port_number) in controllers.items():
-        identity = {"node_id": number} if number >= 0 else {}
-        settings = {**identity, "controller_port": port_number}
-        servers.append(DiscoveredServer(address=host, roles=("controller",), settings=settings))
-    folders = [f for f in told.get(LOG_DIRS, "").split(",") if f.startswith("/")]
+    data_dirs = [path for path in configs.get(LOG_DIRS, "").split(",") if path.startswith("/")]
     return Discovery(
         servers=servers,
-        settings={"data_dirs": folders} if folders else {},
+        settings={"data_dirs": data_dirs} if data_dirs else {},
         notes=(
-            *_notes(
-                folders=bool(folders),
-                by_zookeeper=by_zookeeper,
-                controllers=bool(told.get(VOTERS) or told.get(BOOTSTRAP)),
-            ),
-            *((NAMELESS,) if any(number < 0 for number in controllers) else ()),
+            *_notes(configs, has_data_dirs=bool(data_dirs), by_zookeeper=by_zookeeper),
+            *((BOOTSTRAP_NOTE,) if any(node_id < 0 for node_id in controllers) else ()),
             *(
-                f"broker {b.id} tells clients that it is at {b.host}:{b.port}, where only its own machine finds it: "
-                "set advertised.listeners"
-                for b in at_home
+                f"Broker {b.id} advertises {b.host}:{b.port}, which only its own host can reach: set "
+                f"advertised.listeners"
+                for b in local
             ),
         ),
     )
 
 
-def _notes(*, folders: bool, by_zookeeper: bool, controllers: bool) -> tuple[str, ...]:
-    data = "kafka's data_dirs are those of the broker that was asked" if folders else "kafka's data_dirs are not told"
+def _broker_server(
+    broker: Broker, address: str, port: int | None, controllers: dict[int, tuple[str, int]]
+) -> DiscoveredServer:
+    """Describe a broker. If it is a combined server, remove its controller from `controllers`."""
+    settings = {"node_id": broker.id, "port": port}
+    # A combined server has one ID for both roles. If the controllers' IDs are unknown, match by host.
+    same = next((c for c, (host, _) in controllers.items() if c == broker.id or (c < 0 and host == address)), None)
+    if same is not None:
+        settings["controller_port"] = controllers.pop(same)[1]
+    roles = ("broker",) if same is None else ("controller", "broker")
+    return DiscoveredServer(address=address, roles=roles, settings=settings, rack=broker.rack)
+
+
+def _notes(configs: Mapping[str, str], *, has_data_dirs: bool, by_zookeeper: bool) -> tuple[str, ...]:
+    data = "Kafka's data_dirs come from the queried broker" if has_data_dirs else "Kafka's data_dirs are not reported"
     if by_zookeeper:
-        return (data, "Kafka's controller is elected in ZooKeeper: name that as well, with --zk")
-    if controllers:
+        return (data, "Kafka runs in ZooKeeper mode: add ZooKeeper with --zk")
+    if configs.get(VOTERS) or configs.get(BOOTSTRAP):
         return (data,)
-    return (data, "the controllers are not told: add the role `controller` with their hosts")
+    return (data, "The controllers are not reported: add the role `controller` with their hosts")
 
 
-def controllers_of(configs: Mapping[str, str]) -> dict[int, tuple[str, int]]:
-    """Host and port by node id; by -1, -2 and so on where only addresses are configured (KIP-853). Pure."""
-    found = {}
+def parse_controllers(configs: Mapping[str, str]) -> dict[int, tuple[str, int]]:
+    """Return each controller's host and port by node ID. Bootstrap servers have no ID and get -1, -2, ... (KIP-853)."""
+    controllers = {}
     if configs.get(VOTERS):
-        for one in configs[VOTERS].split(","):
-            number, _, where = one.strip().partition("@")
-            host, _, port = where.rpartition(":")
-            found[int(number)] = (host.strip("[]"), int(port))
+        for entry in configs[VOTERS].split(","):
+            number, _, address = entry.strip().partition("@")
+            host, _, port = address.rpartition(":")
+            controllers[int(number)] = (host.strip("[]"), int(port))
     elif configs.get(BOOTSTRAP):
-        for n, one in enumerate(configs[BOOTSTRAP].split(","), start=1):
-            host, _, port = one.strip().rpartition(":")
-            found[-n] = (host.strip("[]"), int(port))
-    return found
+        for n, entry in enumerate(configs[BOOTSTRAP].split(","), start=1):
+            host, _, port = entry.strip().rpartition(":")
+            controllers[-n] = (host.strip("[]"), int(port))
+    return controllers

@@ -65,11 +65,11 @@ def register(app: App) -> None:
             raise
         report = consumers.lag(
             session.deployment("kafka", selector),
-            session.state("kafka", selector, None, lists.GROUP_READINGS),
+            session.state("kafka", selector, None, lists.GROUP_FIELDS),
             group,
             over_s=OVER_S if over_s is None else over_s,
             each_partition=each_partition,
             timeout_s=session.timeout_s,
-            say=session.say,
+            progress=session.say,
         )
         session.show(report)

@@ -70,7 +70,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
-    session.show(lists.status(session.state("kafka", selector, state, lists.STATUS_READINGS)))
+    session.show(lists.status(session.state("kafka", selector, state, lists.STATUS_FIELDS)))
 
 
 @app.command(reads=True)
@@ -105,7 +105,7 @@ def partitions(
         "reassigning": reassigning,
     }
     session = get_session(ctx)
-    found = session.state("kafka", selector, state, lists.PARTITION_READINGS)
+    found = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
     session.show(lists.partitions(found, wanted=[name for name, on in asked.items() if on], topic=topic))
 
 
@@ -125,7 +125,7 @@ def groups(
     from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
-    found = session.state("kafka", selector, state, lists.GROUP_READINGS)
+    found = session.state("kafka", selector, state, lists.GROUP_FIELDS)
     session.show(lists.groups(found, lagging=lagging, group=group, each_partition=each_partition))
 
 
@@ -145,7 +145,7 @@ def log_dirs(
     from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
-    session.show(lists.log_dirs(session.state("kafka", selector, state, lists.LOG_DIR_READINGS), offline=offline))
+    session.show(lists.log_dirs(session.state("kafka", selector, state, lists.LOG_DIR_FIELDS), offline=offline))
 
 
 @leaders_app.command()
@@ -154,10 +154,12 @@ def elect(ctx: typer.Context, selector: SelectorArgument = None, topic: TopicOpt
 
     Example: bdops kafka leaders elect prod/kafka --topic 'orders*' --dry-run
     """
-    from bdops.components.kafka.facts.leaders import partitions_of
+    from bdops.components.kafka.facts.leaders import matching_partitions
     from bdops.components.kafka.operations.restart import elect_targets
 
-    _change(ctx, "kafka leaders elect", selector, lambda c, names: elect_targets(c, names, partitions_of(c, topic)))
+    _change(
+        ctx, "kafka leaders elect", selector, lambda c, names: elect_targets(c, names, matching_partitions(c, topic))
+    )
 
 
 @leaders_app.command("move-away")

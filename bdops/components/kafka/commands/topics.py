@@ -49,7 +49,7 @@ def topics(
     from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
-    found = session.state("kafka", selector, state, lists.PARTITION_READINGS)
+    found = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
     session.show(lists.topics(found, under_replicated_only=under_replicated, by_size=by_size, topic=topic))
 
 

@@ -6,21 +6,21 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from bdops.components.kafka.facts.cluster import broker_setting, partition_key, required_in_sync
-from bdops.components.kafka.facts.lag import GroupLag, Rules, judged_groups
+from bdops.components.kafka.facts.lag import GroupLag, LagRules, evaluate_groups
 from bdops.components.kafka.state import GroupSample, KafkaState, split_partition
 from bdops.core.indexes import per_state
 
 
-def group_lags(state: KafkaState, rules: Rules) -> tuple[GroupLag, ...]:
+def group_lags(state: KafkaState, rules: LagRules) -> tuple[GroupLag, ...]:
     """Evaluate every group of the state. The result is cached, because six checks need it."""
     cache = _lags_by_rules(state)
     if rules not in cache:
-        cache[rules] = judged_groups(state.groups or (), _samples_without_deleted_partitions(state), rules)
+        cache[rules] = evaluate_groups(state.groups or (), _samples_without_deleted_partitions(state), rules)
     return cache[rules]
 
 
 @per_state
-def _lags_by_rules(state: KafkaState) -> dict[Rules, tuple[GroupLag, ...]]:
+def _lags_by_rules(state: KafkaState) -> dict[LagRules, tuple[GroupLag, ...]]:
     return {}
 
 
@@ -71,7 +71,7 @@ def unable_to_commit(state: KafkaState, topic_name: str, names: Iterable[str]) -
     unwritable = {
         p.id: partition_key(topic, p)
         for p in topic.partitions
-        if not p.is_led or len(p.isr) < (required_in_sync(state, topic_name, len(p.replicas)) or 0)
+        if not p.has_leader or len(p.isr) < (required_in_sync(state, topic_name, len(p.replicas)) or 0)
     }
     if not unwritable:
         return {}

@@ -1,10 +1,11 @@
-"""Consumer lag by Burrow's rules, as pure functions of a window of observations.
+"""Evaluate consumer lag with Burrow's rules, over a window of samples.
 
-A threshold on the lag alone says little: a large lag that shrinks is well, a small one that nobody works on
-is not. Burrow (LinkedIn) judges by how the committed offset and the lag move over a window. These things
-differ here. The samples are ours, not the commits: Kafka does not tell when an offset was committed, so how often
-a group commits is learned from the samples. Members tell who consumes; where there can be none, as consumers assign
-partitions themselves, the commits do. And there is a floor, below which a lag is nobody's concern.
+A fixed threshold says little: a large lag that shrinks is fine, and a small one that nobody consumes is not. LinkedIn's
+Burrow therefore evaluates how the committed offset and the lag change. bdops differs in three ways:
+
+- It uses its own samples. Kafka does not report commit times, so the commit interval is estimated from them.
+- Group members show who consumes. For consumers that assign their own partitions, commits show it.
+- A lag below a floor is always fine.
 """
 
 from __future__ import annotations
@@ -23,24 +24,24 @@ from bdops.components.kafka.state import Group, GroupSample, split_partition
 from bdops.core.units import format_duration, plural
 
 MIN_SAMPLES = 3
-"""Fewer observations are no trend."""
+"""Fewer samples do not show a trend."""
 
 MISSED_COMMITS = 3
-"""So many of its own intervals without a commit, and a group is no longer taken to be at work."""
+"""A group counts as inactive after this many of its usual commit intervals without a commit."""
 
 RARE_COMMIT_S = 1800
-"""A group that was not seen to commit may still do so: checkpoints are seldom further apart than this."""
+"""A group that was never seen to commit gets this long, because checkpoints are rarely further apart."""
 
 
-HEARD_S = 660
-"""Until then consumers have heard of new partitions: most ask every 5 minutes (metadata.max.age.ms), some every 10."""
+METADATA_REFRESH_S = 660
+"""Consumers discover new partitions within this time. Most refresh every 5 minutes, and some every 10."""
 
 UNCOMMITTED_S = 10
-"""What a group reads in so long is no lag: consumers commit every 5 s unless told otherwise, and have read further."""
+"""Lag that a group consumes within this time is ignored, because consumers commit only every 5 s by default."""
 
 
 class Condition(Enum):
-    """What a partition's consumption is like, in order of badness; a group is what its worst partition is."""
+    """The condition of a partition's consumption, from best to worst."""
 
     LEFT = "not consumed any more"
     OK = "ok"
@@ -63,9 +64,10 @@ _RANK = {c: i for i, c in enumerate(Condition)}
 
 
 class Point(NamedTuple):
-    """One observation of one partition of one group. `end` is None when the log end was not known.
+    """One sample of one partition of a group.
 
-    `start` is where the log begins, and `stable` where an open transaction holds `read_committed` consumers back.
+    `end` is None if unknown. `start` is the log start offset, and `stable` the last stable offset if a transaction is
+    open.
     """
 
     at: datetime
@@ -76,29 +78,32 @@ class Point(NamedTuple):
 
     @property
     def behind(self) -> int | None:
-        """How far the offset is from the log's end, whatever is still there to read."""
+        """The distance from the committed offset to the log end, including deleted records."""
         return None if self.end is None else max(0, self.end - self.committed)
 
     @property
     def lag(self) -> int | None:
-        """The records that are there and not consumed."""
+        """The number of records that exist and are not consumed."""
         return None if self.end is None else max(0, self.end - max(self.committed, self.start))
 
     @property
     def deleted(self) -> int:
-        """Records that were deleted before the group had read them."""
+        """The number of records that were deleted before the group read them."""
         return max(0, self.start - self.committed)
 
     @property
     def beyond(self) -> int:
-        """How far the offset is beyond the log's end: the topic was made anew, or has lost records."""
+        """The distance by which the committed offset exceeds the log end."""
         return 0 if self.end is None else max(0, self.committed - self.end)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Rules:
-    """`floor`: lags of fewer records are well. `window_s`: how far back a judgement looks, and `enough_s`: how much
-    of that there must be before a consumer is called stalled or lagging."""
+class LagRules:
+    """The thresholds of the evaluation.
+
+    A lag below `floor` records is fine. `window_s` is how far back to look, and `enough_s` the history that is needed
+    to call a consumer stalled or lagging.
+    """
 
     floor: int = 100
     window_s: float = 600
@@ -106,26 +111,24 @@ class Rules:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Commits:
-    """How a group commits, as the samples show it.
+class CommitPattern:
+    """A group's commit pattern.
 
-    `every_s` is how long there is usually none, while there is something to commit: 0 when each look shows a new one,
-    None when none was ever seen.
-    `quiet_s` is how long there was none, and `watched_s` how long was looked.
+    `every_s` is the usual interval while there is something to commit: 0 if every sample shows a commit, and None if
+    none does. `quiet_s` is the time since the last commit, and `watched_s` the span of the samples.
     """
 
     every_s: float | None = None
     quiet_s: float = 0.0
     watched_s: float = 0.0
 
-    def patience_s(self, least_s: float) -> float:
-        """How long nothing new may be committed before that means something."""
+    def allowed_gap_s(self, least_s: float) -> float:
+        """Return how long the group may go without a commit."""
         return least_s if self.every_s is None else max(least_s, MISSED_COMMITS * self.every_s)
 
 
 class PartitionLag(NamedTuple):
-    """The judgement of one partition. `deleted` records were gone before the group had read them; `beyond`: the
-    committed offset is so far beyond the log's end. `committed` is None where the group never committed one."""
+    """The evaluation of one partition. `committed` is None if the group never committed an offset for it."""
 
     partition: str
     condition: Condition
@@ -158,96 +161,99 @@ class GroupLag:
 
     @property
     def left(self) -> Mapping[str, int]:
-        """Topics that it has offsets of, is behind on and does not consume any more, with the records that wait there.
+        """The lag of the topics that the group no longer consumes.
 
-        That is well where a new version of the application does without them. It is not where two applications share
-        the group, and one is down: Kafka does not tell which.
+        This is fine after an application has dropped a topic. It is a fault if two applications share the group and one
+        is down. Kafka cannot distinguish the two.
         """
-        found: dict[str, int] = {}
+        lags: dict[str, int] = {}
         for p in self.notable:
             if p.condition is Condition.LEFT and p.lag:
                 topic = split_partition(p.partition)[0]
-                found[topic] = found.get(topic, 0) + p.lag
-        return found
+                lags[topic] = lags.get(topic, 0) + p.lag
+        return lags
 
 
-def judged_partition(
+def evaluate_partition(
     points: Sequence[Point],
     *,
     has_members: bool,
-    rules: Rules,
-    assigns_itself: bool = False,
-    commits: Commits | None = None,
+    rules: LagRules,
+    is_self_assigned: bool = False,
+    commits: CommitPattern | None = None,
 ) -> tuple[Condition, str]:
-    """The condition of one partition and why, from its observations in order of time, the newest last.
+    """Return a partition's condition and the evidence, from its samples (newest last).
 
-    The rules in order: the lag is unknown; the offset is outside the log (OUTSIDE); the lag is below the floor; the
-    committed offset went back (REWOUND); nobody consumes (STOPPED, or SILENT where members cannot tell); all that an
-    open transaction lets through is read (HELD); the lag was once below the floor in the window (OK); the window is too
-    short to say more; the offset did not move (STALLED); the lag is read in seconds (OK); it never shrank (LAGGING).
+    The first rule that applies wins:
+
+    - The lag is unknown (UNKNOWN), the offset is out of range (OUTSIDE), or the lag is below the floor (OK).
+    - The committed offset moved backward (REWOUND).
+    - Nobody consumes (STOPPED, or SILENT for self-assigned consumers).
+    - An open transaction blocks the rest (HELD).
+    - Otherwise the trend decides (OK, SHORT_WINDOW, STALLED or LAGGING).
     """
     last = points[-1]
     lag = last.lag
-    commits = commits or commits_of([(p.at, {"": (p.committed, p.end)}) for p in points])
+    commits = commits or commit_pattern([(p.at, {"": (p.committed, p.end)}) for p in points])
     if lag is None:
-        return Condition.UNKNOWN, "the partition's log end is not known"
+        return Condition.UNKNOWN, "the log end offset is unknown"
     if last.beyond:
         return Condition.OUTSIDE, f"committed {last.committed}, and the log ends at {last.end}"
     if lag < rules.floor or lag == 0:
         if last.deleted:
-            return Condition.OUTSIDE, f"lag {lag}; {_deleted(last)}"
+            return Condition.OUTSIDE, f"lag {lag}; {_describe_deleted(last)}"
         return Condition.OK, f"lag {lag}"
     window = _window(points, rules)
     highest = max(p.committed for p in window)
     if last.committed < highest:
         return Condition.REWOUND, f"committed {last.committed}, was {highest}; lag {lag}"
     if not has_members:
-        judged = _without_members(window, lag, assigns_itself, commits, rules)
-        if judged:
-            return judged
+        result = _evaluate_empty_group(window, lag, is_self_assigned, commits, rules)
+        if result:
+            return result
     if last.stable is not None and last.committed == last.stable:
-        return Condition.HELD, f"lag {lag}; an open transaction holds it back at {last.stable}"
-    return _by_trend(points, window, lag, commits, rules)
+        return Condition.HELD, f"lag {lag}; an open transaction blocks offset {last.stable}"
+    return _evaluate_trend(points, window, lag, commits, rules)
 
 
-def _without_members(
-    window: Sequence[Point], lag: int, assigns_itself: bool, commits: Commits, rules: Rules
+def _evaluate_empty_group(
+    window: Sequence[Point], lag: int, is_self_assigned: bool, commits: CommitPattern, rules: LagRules
 ) -> tuple[Condition, str] | None:
-    """The condition where nobody is a member; None when the group consumes all the same, by its commits."""
-    works = commits.every_s is not None and commits.quiet_s < commits.patience_s(rules.enough_s)
-    if not assigns_itself:
-        if works:
+    """Evaluate a group without members. Return None if its commits show that it is consuming anyway."""
+    is_active = commits.every_s is not None and commits.quiet_s < commits.allowed_gap_s(rules.enough_s)
+    if not is_self_assigned:
+        if is_active:
             return Condition.OK, f"lag {lag}; no members, committed just now"
         return Condition.STOPPED, f"lag {lag} and no members"
-    if works:
+    if is_active:
         if window[0].committed != window[-1].committed or len(window) < MIN_SAMPLES:
             return None
-        return Condition.LEFT, f"lag {lag}; the group commits others, and not this one"
+        return Condition.LEFT, f"lag {lag}; the group commits only other partitions"
     quiet = format_duration(commits.quiet_s)
     if commits.every_s is not None or commits.watched_s >= RARE_COMMIT_S:
         return Condition.SILENT, f"lag {lag}; no commit for {quiet}"
-    return Condition.SHORT_WINDOW, f"lag {lag}; no commit seen in {quiet}, too short to judge"
+    return Condition.SHORT_WINDOW, f"lag {lag}; no commit seen in {quiet}, too short to evaluate"
 
 
-def _by_trend(
-    points: Sequence[Point], window: Sequence[Point], lag: int, commits: Commits, rules: Rules
+def _evaluate_trend(
+    points: Sequence[Point], window: Sequence[Point], lag: int, commits: CommitPattern, rules: LagRules
 ) -> tuple[Condition, str]:
-    """The condition of a partition that somebody consumes, by how its offset and its lag move."""
+    """Evaluate an actively consumed partition by the change in its offset and lag."""
     last = window[-1]
     lags = [p.behind for p in window if p.behind is not None]
     if min(lags) == 0 or min(lags) < rules.floor:
         return Condition.OK, f"lag {lag}, was {min(lags)}"
     span_s = (last.at - window[0].at).total_seconds()
     if len(window) < MIN_SAMPLES or span_s < rules.enough_s:
-        return Condition.SHORT_WINDOW, f"lag {lag}; {span_s:.0f} s are too short to judge"
+        return Condition.SHORT_WINDOW, f"lag {lag}; {span_s:.0f} s are too short to evaluate"
     shrank = any(b < a for a, b in pairwise(lags))
-    gone = f"; {_deleted(last)}" if last.deleted else ""
+    gone = f"; {_describe_deleted(last)}" if last.deleted else ""
     if window[0].committed == last.committed:
         if shrank:
             return Condition.OK, f"lag {lag}, was {lags[0]}: the log is shrinking"
-        quiet_s = _unmoved_s(points)
-        # Who was never seen to commit may do so seldom, as a connector does once a minute.
-        if quiet_s < commits.patience_s(2 * rules.enough_s if commits.every_s is None else rules.enough_s):
+        quiet_s = _unchanged_for_s(points)
+        # A group that was never seen to commit may do so rarely, like a connector that commits once a minute.
+        if quiet_s < commits.allowed_gap_s(2 * rules.enough_s if commits.every_s is None else rules.enough_s):
             every = f", and it commits every {format_duration(commits.every_s)}" if commits.every_s else ""
             return Condition.SHORT_WINDOW, f"lag {lag}; no commit for {format_duration(quiet_s)}{every}"
         return Condition.STALLED, f"lag {lag}; committed {last.committed} for {span_s:.0f} s{gone}"
@@ -259,12 +265,12 @@ def _by_trend(
     return Condition.OK, f"lag {lag}, was {lags[0]}{gone}"
 
 
-def _deleted(point: Point) -> str:
+def _describe_deleted(point: Point) -> str:
     return f"{plural(point.deleted, 'record')} deleted before the group read them"
 
 
-def _unmoved_s(points: Sequence[Point]) -> float:
-    """For how long a partition's offset has been the same."""
+def _unchanged_for_s(points: Sequence[Point]) -> float:
+    """Return how long the committed offset has been unchanged."""
     last = points[-1]
     since = last.at
     for point in reversed(points):
@@ -274,40 +280,40 @@ def _unmoved_s(points: Sequence[Point]) -> float:
     return (last.at - since).total_seconds()
 
 
-def _window(points: Sequence[Point], rules: Rules) -> Sequence[Point]:
-    """The points of the last `window_s`; at least MIN_SAMPLES of them where there are so many (checks run seldom)."""
+def _window(points: Sequence[Point], rules: LagRules) -> Sequence[Point]:
+    """Return the samples of the last `window_s`, but at least MIN_SAMPLES, because checks may run rarely."""
     newest = points[-1].at
     recent = sum((newest - p.at).total_seconds() <= rules.window_s for p in points)
     return points[-max(recent, MIN_SAMPLES) :]
 
 
-def commits_of(samples: Sequence[tuple[datetime, Mapping[str, tuple[int, int | None]]]]) -> Commits:
-    """How a group commits, from its offsets at several moments. A time without anything to commit does not count."""
+def commit_pattern(samples: Sequence[tuple[datetime, Mapping[str, tuple[int, int | None]]]]) -> CommitPattern:
+    """Estimate a group's commit pattern from its offsets. Periods with nothing to commit do not count."""
     if not samples:
-        return Commits()
+        return CommitPattern()
     since = samples[0][0]
     gaps = []
     for (earlier, before), (at, now) in pairwise(samples):
         if any(name in now and now[name][0] != committed for name, (committed, _) in before.items()):
-            # It has committed somewhere between the two: what is known is how long it had not.
+            # The commit happened between the two samples, so only the quiet time before them is known.
             gaps.append((earlier - since).total_seconds())
             since = at
         elif all(end is not None and committed >= end for committed, end in before.values()):
             since = at
     last = samples[-1][0]
-    return Commits(
+    return CommitPattern(
         every_s=median(gaps) if gaps else None,
         quiet_s=(last - since).total_seconds(),
         watched_s=(last - samples[0][0]).total_seconds(),
     )
 
 
-def judged_groups(groups: Iterable[Group], samples: Sequence[GroupSample], rules: Rules) -> tuple[GroupLag, ...]:
-    """Every group, judged from the samples. A partition that the newest sample lacks is not the group's any more."""
-    return tuple(_judged_group(g, samples, rules) for g in groups)
+def evaluate_groups(groups: Iterable[Group], samples: Sequence[GroupSample], rules: LagRules) -> tuple[GroupLag, ...]:
+    """Evaluate every group. A partition that is missing from the newest sample no longer belongs to the group."""
+    return tuple(_evaluate_group(g, samples, rules) for g in groups)
 
 
-def _judged_group(group: Group, samples: Sequence[GroupSample], rules: Rules) -> GroupLag:
+def _evaluate_group(group: Group, samples: Sequence[GroupSample], rules: LagRules) -> GroupLag:
     newest = samples[-1].offsets.get(group.name, {}) if samples else {}
     starts = samples[-1].starts if samples else {}
     within_floor = {
@@ -318,7 +324,7 @@ def _judged_group(group: Group, samples: Sequence[GroupSample], rules: Rules) ->
         and not (group.left and _has_left(group, name))
     }
     others = sorted(newest.keys() - within_floor.keys(), key=split_partition)
-    notable = (*_judged_partitions(group, others, samples, rules), *_never_read(group, samples, rules))
+    notable = (*_evaluate_partitions(group, others, samples, rules), *_never_read(group, samples, rules))
     conditions = {p.condition for p in notable} | ({Condition.OK} if within_floor else set())
     return GroupLag(
         group=group,
@@ -334,49 +340,51 @@ def _has_left(group: Group, partition: str) -> bool:
     return group.has_members and split_partition(partition)[0] in (group.left or ())
 
 
-def _judged_partitions(
-    group: Group, names: Sequence[str], samples: Sequence[GroupSample], rules: Rules
+def _evaluate_partitions(
+    group: Group, names: Sequence[str], samples: Sequence[GroupSample], rules: LagRules
 ) -> Iterator[PartitionLag]:
     if not names:
         return
     sample = samples[-1]
     newest = sample.offsets[group.name]
     behind = any(end is not None and end - committed >= rules.floor for committed, end in newest.values())
-    mine = [(s.at, s.offsets[group.name]) for s in samples if group.name in s.offsets] if behind else []
-    commits = commits_of(mine)
+    history = [(s.at, s.offsets[group.name]) for s in samples if group.name in s.offsets] if behind else []
+    commits = commit_pattern(history)
     for name in names:
         last = Point(sample.at, *newest[name], sample.starts.get(name, 0), sample.stable.get(name))
         if _has_left(group, name):
-            condition, why = Condition.LEFT, "no member consumes this topic; Kafka forgets the offset after some days"
+            condition, why = Condition.LEFT, "no member consumes this topic; the offset will expire"
         else:
-            earlier = [Point(at, *offsets[name]) for at, offsets in mine[:-1] if name in offsets] if last.behind else []
-            condition, why = judged_partition(
+            earlier = (
+                [Point(at, *offsets[name]) for at, offsets in history[:-1] if name in offsets] if last.behind else []
+            )
+            condition, why = evaluate_partition(
                 [*earlier, last],
                 has_members=group.has_members,
                 rules=rules,
-                assigns_itself=group.assigns_itself,
+                is_self_assigned=group.is_self_assigned,
                 commits=commits,
             )
         yield PartitionLag(name, condition, last.committed, last.lag, why, last.deleted, last.beyond)
 
 
-def _never_read(group: Group, samples: Sequence[GroupSample], rules: Rules) -> Iterator[PartitionLag]:
-    """Partitions that get records, that no member has, and of which none ever committed an offset.
+def _never_read(group: Group, samples: Sequence[GroupSample], rules: LagRules) -> Iterator[PartitionLag]:
+    """Yield the partitions that receive records but have neither a member nor a committed offset.
 
-    So it is after a topic got more partitions, where the members did not hear of them.
+    This happens when a topic gets more partitions and the members do not notice.
     """
     for name in group.passed_over:
-        seen = [(s.at, mine[name]) for s in samples if name in (mine := s.uncommitted.get(group.name, {}))]
+        seen = [(s.at, ends[name]) for s in samples if name in (ends := s.uncommitted.get(group.name, {}))]
         if not seen:
             continue
         (since, first), (at, end) = seen[0], seen[-1]
         span_s = (at - since).total_seconds()
-        if span_s >= HEARD_S and end - first >= rules.floor:
+        if span_s >= METADATA_REFRESH_S and end - first >= rules.floor:
             records = f"{end - first} records in {format_duration(span_s)}"
             why = f"no member reads it: {records}, and no offset was ever committed"
             yield PartitionLag(partition=name, condition=Condition.STALLED, committed=None, lag=end - first, why=why)
 
 
 def window_s(samples: Sequence[GroupSample]) -> float:
-    """How much time the samples span."""
+    """Return the time span of the samples."""
     return (samples[-1].at - samples[0].at).total_seconds() if samples else 0.0

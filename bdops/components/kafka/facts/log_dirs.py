@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping
 
 from bdops.components.kafka.facts.cluster import partition_key, replica_counts
-from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, KafkaState, LogDir, split_partition
+from bdops.components.kafka.state import INTERNAL_TOPICS, OFFSETS_TOPIC, KafkaState, LogDir, split_partition
 from bdops.core.indexes import per_state
 
 _METADATA_LOG = "__cluster_metadata-0"
@@ -63,4 +63,4 @@ def has_lost_metadata(state: KafkaState) -> bool:
     if any(OFFSETS_TOPIC in topics for topics in unknown):
         return True
     brokers = {d.broker for d in state.log_dirs if not d.error}
-    return known <= {*KAFKAS_OWN} and sum(map(bool, unknown)) == len(brokers) > 0
+    return known <= {*INTERNAL_TOPICS} and sum(map(bool, unknown)) == len(brokers) > 0

@@ -33,7 +33,7 @@ def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tupl
     partitions = []
     for topic, partition in _degraded(state):
         new = adding.get(partition_key(topic, partition), frozenset())
-        wanted = partition.to_sync
+        wanted = partition.expected_isr
         if len(partition.isr) < len(wanted) - len(new):
             partitions.append((topic, partition, tuple(b for b in wanted if b not in partition.isr and b not in new)))
     return partitions
@@ -42,12 +42,12 @@ def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tupl
 @per_state
 def leaderless(state: KafkaState) -> Sequence[tuple[Topic, Partition]]:
     """Return the offline partitions."""
-    return [(t, p) for t, p in _degraded(state) if not p.is_led]
+    return [(t, p) for t, p in _degraded(state) if not p.has_leader]
 
 
 def catching_up(state: KafkaState) -> frozenset[int]:
     """Return the brokers that have at least a tenth of their replicas out of sync."""
-    lagging = Counter(b for _, p in _degraded(state) for b in p.to_sync if b not in p.isr)
+    lagging = Counter(b for _, p in _degraded(state) for b in p.expected_isr if b not in p.isr)
     return frozenset(b for b, count in lagging.items() if count >= _CATCHING_UP_SHARE * replica_counts(state)[b])
 
 

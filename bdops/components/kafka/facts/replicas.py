@@ -1,33 +1,33 @@
-"""Who has a copy of a partition, of what servers and tools tell."""
+"""Normalize the replica lists that servers and tools report."""
 
 from __future__ import annotations
 
 import json
 
 CONSTRAINTS = "confluent.placement.constraints"
-"""A topic's setting of Confluent Server: where its replicas and its observers are."""
+"""The Confluent Server topic setting that places replicas and observers."""
 
 
-def real_copies(replicas: tuple[int, ...], in_sync: tuple[int, ...]) -> tuple[tuple[int, ...], tuple[int, ...]]:
-    """The replicas, each broker once, and those of them that are in sync.
+def distinct_replicas(replicas: tuple[int, ...], in_sync: tuple[int, ...]) -> tuple[tuple[int, ...], tuple[int, ...]]:
+    """Return the replicas without duplicates, and the ISR without non-replicas.
 
-    ZooKeeper takes what it is given: a plan that was not written by Kafka's own tool can name a broker twice, and a
-    broker that has lost its replica can stay in the in-sync set. Neither is a copy.
+    ZooKeeper stores whatever it is given. A third-party plan can list a broker twice, and a broker can stay in the ISR
+    after it has lost its replica.
     """
-    there = frozenset(replicas)
-    if len(there) == len(replicas) and there.issuperset(in_sync):
+    assigned = frozenset(replicas)
+    if len(assigned) == len(replicas) and assigned.issuperset(in_sync):
         return replicas, in_sync
-    return tuple(dict.fromkeys(replicas)), tuple(b for b in dict.fromkeys(in_sync) if b in there)
+    return tuple(dict.fromkeys(replicas)), tuple(b for b in dict.fromkeys(in_sync) if b in assigned)
 
 
-def observers_of(replicas: tuple[int, ...], constraints: str) -> tuple[int, ...]:
-    """The replicas that only observe: the last ones, as many as CONSTRAINTS says.
+def find_observers(replicas: tuple[int, ...], constraints: str) -> tuple[int, ...]:
+    """Return the observers, which are the last replicas in the list. CONSTRAINTS gives their number.
 
     https://docs.confluent.io/platform/current/multi-dc-deployments/multi-region.html
     """
     try:
-        told, _ = json.JSONDecoder().raw_decode(constraints)
-        count = sum(int(entry["count"]) for entry in told.get("observers", ()))
+        placement, _ = json.JSONDecoder().raw_decode(constraints)
+        count = sum(int(entry["count"]) for entry in placement.get("observers", ()))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ()
     return replicas[-count:] if 0 < count < len(replicas) else ()

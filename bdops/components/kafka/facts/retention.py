@@ -1,4 +1,4 @@
-"""Which changes of a topic's settings let Kafka delete records. Pure."""
+"""Identify the changes of settings that let Kafka delete records."""
 
 from __future__ import annotations
 
@@ -8,14 +8,19 @@ from collections.abc import Iterator, Mapping
 POLICY, TIERED = "cleanup.policy", "remote.storage.enable"
 LIMITS = ("retention.ms", "retention.bytes")
 COMPACTION_LIMITS = ("min.compaction.lag.ms", "delete.retention.ms")
-OF_BROKERS = {key: f"log.{key}" for key in (POLICY, *LIMITS)} | {key: f"log.cleaner.{key}" for key in COMPACTION_LIMITS}
-"""What a topic's setting is called as a default of the brokers."""
-KEYS = frozenset((TIERED, *OF_BROKERS, *OF_BROKERS.values()))
+BROKER_DEFAULTS = {key: f"log.{key}" for key in (POLICY, *LIMITS)} | {
+    key: f"log.cleaner.{key}" for key in COMPACTION_LIMITS
+}
+"""The name of each topic setting as a broker default."""
+KEYS = frozenset((TIERED, *BROKER_DEFAULTS, *BROKER_DEFAULTS.values()))
 """All settings that can delete records."""
 
 
 def keeps_less(wanted: Mapping[str, str | None], effective: Mapping[str, str]) -> Iterator[str]:
-    """The keys of `wanted` by which records may go that are kept now. None is the brokers' default: not known."""
+    """Yield the keys of `wanted` that may delete records that are kept now.
+
+    None stands for an unknown broker default.
+    """
     before = {word.strip() for word in effective.get(POLICY, "delete").split(",")}
     policy = wanted.get(POLICY, ",".join(before))
     after = {"delete", "compact"} if policy is None else {word.strip() for word in policy.split(",")}
@@ -29,11 +34,11 @@ def keeps_less(wanted: Mapping[str, str | None], effective: Mapping[str, str]) -
 
 
 def may_delete(key: str, now: str | None, wanted: str | None) -> bool:
-    """Of one setting of a topic or a broker, whatever the others are. None is a default that is not known."""
-    key = next((name for name, default in OF_BROKERS.items() if default == key), key)
+    """Return whether changing one setting may delete records, whatever the others are. None is an unknown default."""
+    key = next((name for name, default in BROKER_DEFAULTS.items() if default == key), key)
     return any(keeps_less({key: wanted}, {POLICY: "compact,delete", key: now or ""}))
 
 
 def _limit(value: str | None) -> float:
-    """-1 is no limit; so is what is not known."""
+    """Parse a limit. Both -1 and an unknown value count as unlimited."""
     return int(value) if value is not None and value.strip().isdigit() else math.inf

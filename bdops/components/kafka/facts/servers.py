@@ -1,4 +1,4 @@
-"""How each server of the inventory stands in a state: up, starting, down, silent; by number and by name. Pure."""
+"""The status of each inventory server in a state, by node ID and by instance name."""
 
 from __future__ import annotations
 
@@ -12,25 +12,25 @@ from bdops.components.kafka.state import Broker, ExpectedServer, KafkaState, Par
 from bdops.core.units import format_duration
 
 MAX_BEHIND_MS = 5000
-"""The default of `restart.max_behind_ms`: who fetched the metadata log's end longer ago does not follow it."""
+"""The default of `restart.max_behind_ms`. A server with a larger metadata lag is not caught up."""
 
 
-class Standing(Enum):
-    """What is known of a server."""
+class ServerStatus(Enum):
+    """The status of a server."""
 
     UP = "up"
-    """It answers; a broker is registered and unfenced too."""
+    """It responds and, if it is a broker, is registered and unfenced."""
     STARTING = "starting"
-    """It does not serve and fetches the metadata log all the same: its process starts, recovers its logs, or ends."""
+    """It has a process but does not serve, because it is starting, recovering its logs or shutting down."""
     DOWN = "down"
-    """Nothing listens at its port, and nothing else is heard of it."""
+    """Its port is closed, and it does not fetch the metadata log."""
     SILENT = "silent"
-    """It does not answer, or not us: it may be anything."""
+    """It does not respond to bdops, and may be up or down."""
 
 
 @dataclass(frozen=True)
 class KafkaView:
-    """A state with what the rules ask of it again and again. Brokers and controllers are known by their numbers."""
+    """A state with cached lookups for gates, views and plans."""
 
     state: KafkaState
     max_behind_ms: float = MAX_BEHIND_MS
@@ -45,12 +45,12 @@ class KafkaView:
 
     @cached_property
     def names(self) -> Mapping[int, str]:
-        """The instance of each number that the inventory has."""
+        """The instance name of each node ID in the inventory."""
         return instance_names(self.state)
 
     @cached_property
-    def numbers(self) -> Mapping[str, int]:
-        return {name: number for number, name in self.names.items()}
+    def node_ids(self) -> Mapping[str, int]:
+        return {name: node_id for node_id, name in self.names.items()}
 
     @cached_property
     def registered(self) -> Mapping[int, Broker]:
@@ -58,7 +58,7 @@ class KafkaView:
 
     @cached_property
     def followers(self) -> Mapping[int, Voter]:
-        """Who the active controller knows of: the voters and the observers."""
+        """The voters and observers that the active controller knows."""
         quorum = self.state.quorum
         if quorum is None:
             return {}
@@ -66,22 +66,22 @@ class KafkaView:
 
     @property
     def by_zookeeper(self) -> bool:
-        """Whether the controller is a broker that ZooKeeper elects."""
+        """Whether the cluster runs in ZooKeeper mode."""
         return self.state.quorum is not None and self.state.quorum.by_zookeeper
 
     @cached_property
     def voteless(self) -> frozenset[int]:
-        """Controllers that follow and do not count for a majority, see `MetadataQuorum.voteless`."""
+        """The controllers that follow but do not count toward a majority."""
         return self.state.quorum.voteless if self.state.quorum else frozenset()
 
     @cached_property
-    def standing(self) -> Mapping[str, Standing]:
-        return {name: self._standing(server) for name, server in self.servers.items()}
+    def statuses(self) -> Mapping[str, ServerStatus]:
+        return {name: self._status(server) for name, server in self.servers.items()}
 
     @cached_property
     def alive(self) -> frozenset[str]:
         """The instances that may have a process."""
-        return frozenset(self.servers) - self.those(Standing.DOWN)
+        return frozenset(self.servers) - self.with_status(ServerStatus.DOWN)
 
     @cached_property
     def led(self) -> Mapping[int | None, list[tuple[str, Partition]]]:
@@ -91,91 +91,90 @@ class KafkaView:
             led.setdefault(partition.leader, []).append((partition_key(topic, partition), partition))
         return led
 
-    def name(self, number: int) -> str:
-        """The instance, or `broker 7` for one that the inventory does not know."""
-        return self.names.get(number, f"broker {number}")
+    def name(self, node_id: int) -> str:
+        """Return the instance name, or `broker 7` for a broker that is not in the inventory."""
+        return self.names.get(node_id, f"broker {node_id}")
 
     def is_broker(self, name: str) -> bool:
         return "broker" in self.servers[name].roles
 
-    def those(self, *which: Standing) -> frozenset[str]:
-        return frozenset(name for name, standing in self.standing.items() if standing in which)
+    def with_status(self, *wanted: ServerStatus) -> frozenset[str]:
+        return frozenset(name for name, status in self.statuses.items() if status in wanted)
 
-    def follows(self, number: int) -> bool | None:
-        """Whether it has fetched the end of the metadata log just now.
-
-        None when nobody leads, when none tells, and of a broker with ZooKeeper, which follows none.
+    def follows(self, node_id: int) -> bool | None:
+        """Return whether a server is caught up with the metadata log, or None without a KRaft leader or in ZooKeeper
+        mode.
         """
         quorum = self.state.quorum
         if quorum is None or quorum.leader_id is None or quorum.by_zookeeper:
             return None
-        answer = self.answers.get(self.names.get(number, ""))
-        if answer is not None and answer.by_zookeeper:
+        response = self.answers.get(self.names.get(node_id, ""))
+        if response is not None and response.by_zookeeper:
             return None
-        if number == quorum.leader_id:
+        if node_id == quorum.leader_id:
             return True
-        found = self.followers.get(number)
-        if found is None:
+        follower = self.followers.get(node_id)
+        if follower is None:
             return False
-        if found.lag_ms is not None:
-            return found.lag_ms < self.max_behind_ms
-        return found.lag == 0
+        if follower.lag_ms is not None:
+            return follower.lag_ms < self.max_behind_ms
+        return follower.lag == 0
 
-    def is_out(self, number: int) -> bool:
-        """Whether a broker serves nothing for sure: fenced, not registered, or nothing listens there."""
-        broker = self.registered.get(number)
-        name = self.names.get(number)
-        answer = self.answers.get(name) if name else None
-        return broker is None or broker.fenced or (answer is not None and answer.refused)
+    def is_down(self, node_id: int) -> bool:
+        """Return whether a broker certainly serves nothing: it is fenced or unregistered, or its port is closed."""
+        broker = self.registered.get(node_id)
+        name = self.names.get(node_id)
+        response = self.answers.get(name) if name else None
+        return broker is None or broker.fenced or (response is not None and response.refused)
 
-    def is_silent(self, number: int) -> bool:
-        """Whether it is not known if a broker, or a controller, still does its part."""
-        name = self.names.get(number)
-        return name is not None and self.standing[name] is Standing.SILENT
+    def is_unresponsive(self, node_id: int) -> bool:
+        """Return whether it is unknown if a server is still working."""
+        name = self.names.get(node_id)
+        return name is not None and self.statuses[name] is ServerStatus.SILENT
 
-    def is_starting(self, number: int) -> bool:
-        """Whether it has a process that does not serve yet, or does not any more."""
-        name = self.names.get(number)
-        return name is not None and self.standing[name] is Standing.STARTING
+    def is_starting(self, node_id: int) -> bool:
+        """Return whether a server has a process that is not serving."""
+        name = self.names.get(node_id)
+        return name is not None and self.statuses[name] is ServerStatus.STARTING
 
-    def why(self, name: str) -> str:
-        """What is wrong with a server that does not stand well, in words."""
-        server, number, answer = self.servers[name], self.numbers.get(name), self.answers.get(name)
-        if answer is None:
-            return self.state.unread.get("servers", "it was not asked")
-        if answer.error:
-            return answer.error
+    def describe_problem(self, name: str) -> str:
+        """Describe what is wrong with a server."""
+        server, node_id, response = self.servers[name], self.node_ids.get(name), self.answers.get(name)
+        if response is None:
+            return self.state.unread.get("servers", "it was not queried")
+        if response.error:
+            return response.error
         if "broker" in server.roles:
-            broker = self.registered.get(number) if number is not None else None
+            broker = self.registered.get(node_id) if node_id is not None else None
             if broker is None:
-                return "it answers, and is not registered with the controllers"
+                return "it responds, but is not registered"
             if broker.fenced:
-                return "it answers, and is fenced by the controllers"
-        return self.behind(number) if number is not None else "which number it has is not known: set node_id"
+                return "it responds, but is fenced"
+        return self.describe_lag(node_id) if node_id is not None else "its node ID is unknown: set node_id"
 
-    def behind(self, number: int) -> str:
-        """How far it is behind in the metadata log."""
-        found = self.followers.get(number)
-        if found is None or found.lag_ms is None:
+    def describe_lag(self, node_id: int) -> str:
+        """Describe a server's lag in the metadata log."""
+        follower = self.followers.get(node_id)
+        if follower is None or follower.lag_ms is None:
             return "unknown to the active controller"
-        lag = f" ({found.lag} records)" if found.lag is not None else ""
-        return f"{format_duration(found.lag_ms / 1000)} behind in the metadata log{lag}"
+        lag = f" ({follower.lag} records)" if follower.lag is not None else ""
+        return f"{format_duration(follower.lag_ms / 1000)} behind in the metadata log{lag}"
 
-    def _standing(self, server: ExpectedServer) -> Standing:
-        answer = self.answers.get(server.name)
-        number = self.numbers.get(server.name)
+    def _status(self, server: ExpectedServer) -> ServerStatus:
+        response = self.answers.get(server.name)
+        node_id = self.node_ids.get(server.name)
         if server.name in self.state.decommissioned:
-            return Standing.DOWN
-        if answer is None or (answer.error and not answer.refused):
-            return Standing.SILENT
-        serves = not answer.error
-        if serves and ("broker" not in server.roles or self._serves_as_broker(number)):
-            return Standing.UP
-        return Standing.STARTING if serves or (number is not None and self.follows(number)) else Standing.DOWN
+            return ServerStatus.DOWN
+        if response is None or (response.error and not response.refused):
+            return ServerStatus.SILENT
+        serves = not response.error
+        if serves and ("broker" not in server.roles or self._serves_as_broker(node_id)):
+            return ServerStatus.UP
+        return ServerStatus.STARTING if serves or (node_id is not None and self.follows(node_id)) else ServerStatus.DOWN
 
-    def _serves_as_broker(self, number: int | None) -> bool:
-        """A broker that answers serves, unless the controllers say otherwise."""
+    def _serves_as_broker(self, node_id: int | None) -> bool:
+        """A broker that responds is serving, unless the controllers say otherwise."""
         if self.state.brokers is None:
             return True
-        broker = self.registered.get(number) if number is not None else None
+        broker = self.registered.get(node_id) if node_id is not None else None
         return broker is not None and not broker.fenced

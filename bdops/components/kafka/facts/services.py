@@ -1,4 +1,4 @@
-"""Services that speak Kafka's protocol and are none of Apache's brokers: what they keep to themselves."""
+"""Recognize services that implement only a part of the Kafka protocol, such as Azure Event Hubs and Redpanda."""
 
 from __future__ import annotations
 
@@ -14,24 +14,22 @@ from kafka.protocol.api_key import ApiKey
 
 from bdops.components.kafka.client.messages import UnregisterBrokerRequest
 
-_QUESTIONS = {
+_FIELDS_BY_REQUEST = {
     DescribeQuorumRequest: ("quorum", "terms"),
     ListPartitionReassignmentsRequest: ("reassignments", "reassignment_samples"),
     DescribeConfigsRequest: ("topic_configs", "broker_configs"),
     DescribeLogDirsRequest: ("log_dirs", "volumes", "largest_logs", "reassignment_samples"),
 }
-"""What is not known of a server that does not take these requests."""
+"""The state fields that depend on each request."""
 
-_OF_APACHE = frozenset({ApiKey.LeaderAndIsr, DescribeQuorumRequest.API_KEY, UnregisterBrokerRequest.API_KEY})
-"""What a broker is told by a controller with ZooKeeper, and what it passes on to one of KRaft."""
+_APACHE_REQUESTS = frozenset({ApiKey.LeaderAndIsr, DescribeQuorumRequest.API_KEY, UnregisterBrokerRequest.API_KEY})
+"""Every Apache broker supports at least one of these requests, in ZooKeeper or in KRaft mode."""
 
 
-def kept_back(requests: Collection[int]) -> frozenset[str]:
-    """The readings that nobody will ever tell of a service that takes requests with these keys.
-
-    None of a broker of Apache's, however old it is. Azure Event Hubs, Redpanda and others have controllers, disks and
-    copies of their own kind.
-    """
-    if not _OF_APACHE.isdisjoint(requests):
+def unsupported_fields(requests: Collection[int]) -> frozenset[str]:
+    """Return the state fields that a service with these API keys never reports. For Apache Kafka there are none."""
+    if not _APACHE_REQUESTS.isdisjoint(requests):
         return frozenset()
-    return frozenset(name for asked, names in _QUESTIONS.items() if asked.API_KEY not in requests for name in names)
+    return frozenset(
+        name for request, names in _FIELDS_BY_REQUEST.items() if request.API_KEY not in requests for name in names
+    )

@@ -1,4 +1,4 @@
-"""Whether a topic is still the one that a plan was made for. Topics have ids since Kafka 2.8 (KIP-516). Pure."""
+"""Detect topics that were recreated after a plan was made. Topics have IDs since Kafka 2.8 (KIP-516)."""
 
 from __future__ import annotations
 
@@ -9,24 +9,24 @@ from bdops.core.units import format_list
 from bdops.errors import Refused
 
 Ids = Mapping[str, str | None]
-"""By the topic's name; empty or None where Kafka tells none."""
+"""Topic IDs by name. A value is empty or None if Kafka reports no ID."""
 
 
-def ids_of(topics: Mapping[str, Any]) -> Ids:
-    """Of topics as a snapshot describes them."""
+def topic_ids(topics: Mapping[str, Any]) -> Ids:
+    """Return the IDs of topics in the snapshot format."""
     return {name: topic["id"] for name, topic in topics.items()}
 
 
-def made_anew(planned: Ids, now: Ids) -> list[str]:
-    """The topics that have another id by now. Not those that are gone, or have got their first id by an upgrade."""
-    return sorted(name for name, id in planned.items() if id and now.get(name) and now[name] != id)
+def recreated_topics(planned: Ids, current: Ids) -> list[str]:
+    """Return the topics whose ID has changed. Deleted topics, and those that got their first ID, do not count."""
+    return sorted(name for name, id in planned.items() if id and current.get(name) and current[name] != id)
 
 
-def require_same_ids(planned: Ids, now: Ids) -> None:
-    """Raises Refused if a topic was made anew."""
-    if anew := made_anew(planned, now):
+def require_same_ids(planned: Ids, current: Ids) -> None:
+    """Raise Refused if a topic was recreated."""
+    if recreated := recreated_topics(planned, current):
         raise Refused(
-            f"{format_list(anew, 3)}: deleted and made anew after the plan was made, so this step does not fit",
-            hint="end this job with `bdops jobs abort`, and plan again",
+            f"{format_list(recreated, 3)} was deleted and recreated after the plan was made",
+            hint="Abort this job with `bdops jobs abort`, and plan again.",
             code="KAFKA_TOPIC_CHANGED",
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bdops.components.kafka.facts.cluster import broker_setting, instance_names
 from bdops.components.kafka.facts.partitions import catching_up
-from bdops.components.kafka.facts.versions import PROTOCOL, order, protocol_of
+from bdops.components.kafka.facts.versions import PROTOCOL, protocol_version, release_key
 from bdops.components.kafka.state import KafkaState
 
 
@@ -34,8 +34,8 @@ def protocol_mismatch(state: KafkaState) -> tuple[tuple[int, ...], str]:
     names = instance_names(state)
     releases = {s.name: s.release for s in state.servers or () if s.by_zookeeper and s.release}
     in_use = broker_setting(state, PROTOCOL)
-    supported = [max(in_use.get(b, ""), releases[n], key=order) for b, n in names.items() if n in releases]
-    oldest = min(supported, key=order, default="")
-    too_new = [b for b, protocol in sorted(in_use.items()) if supported and order(protocol) > order(oldest)]
+    supported = [max(in_use.get(b, ""), releases[n], key=release_key) for b, n in names.items() if n in releases]
+    oldest = min(supported, key=release_key, default="")
+    too_new = [b for b, protocol in sorted(in_use.items()) if supported and release_key(protocol) > release_key(oldest)]
     lagging = catching_up(state) if too_new else frozenset()
-    return tuple(b for b in too_new if b in lagging), protocol_of(oldest)
+    return tuple(b for b in too_new if b in lagging), protocol_version(oldest)

@@ -1,4 +1,4 @@
-"""Kafka's releases: which one a server speaks, and which one a level of metadata.version belongs to. Pure."""
+"""Kafka release numbers, from API versions and from metadata.version levels."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from bisect import bisect_right
 from collections.abc import Mapping
 
 METADATA_VERSION = "metadata.version"
-"""The feature that says what the servers of a KRaft cluster may write to each other (KIP-778)."""
+"""The feature that determines which metadata records a KRaft cluster may write (KIP-778)."""
 
 PROTOCOL = "inter.broker.protocol.version"
-"""As which release a broker speaks to the others, where there is no metadata.version yet: by default as its own."""
+"""The setting that determines the inter-broker protocol in ZooKeeper mode."""
 
 FIRST_LEVEL_OF_4_0 = 22
 
@@ -29,15 +29,15 @@ _FIRST_LEVELS = {
     28: "4.2",
     30: "4.3",
 }
-"""The first level of each release, from Kafka's MetadataVersion; those of later ones are not known here."""
+"""The first level of each release, from Kafka's MetadataVersion."""
 _LAST_KNOWN = 30
 
 _FORKS_FROM = 1000
-"""Forks add requests of their own with such keys. They also take over newer versions of Apache's requests."""
+"""Forks use API keys from this value on. They also backport newer versions of Apache's requests."""
 
 
 def release_of_level(level: int | None) -> str | None:
-    """`3.6` of level 13; None of one that is newer than this table."""
+    """Return `3.6` for level 13, or None for a level that is newer than the table."""
     if level is None or not 0 < level <= _LAST_KNOWN:
         return None
     levels = list(_FIRST_LEVELS)
@@ -45,7 +45,7 @@ def release_of_level(level: int | None) -> str | None:
 
 
 def release_of_requests(versions: Mapping[int, tuple[int, int]]) -> str | None:
-    """The release of a broker that takes these versions of requests; None of a fork."""
+    """Return the release of a broker with these API versions, or None for a fork."""
     from kafka.protocol.broker_version_data import infer_broker_version_from_api_versions
 
     if any(key >= _FORKS_FROM for key in versions):
@@ -53,13 +53,13 @@ def release_of_requests(versions: Mapping[int, tuple[int, int]]) -> str | None:
     return ".".join(map(str, infer_broker_version_from_api_versions(versions)[:2]))
 
 
-def order(release: str) -> tuple[int, ...]:
-    """A release to be compared: of `3.6`, of `2.8-IV1`, and of `0.11.0`."""
+def release_key(release: str) -> tuple[int, ...]:
+    """Return a sort key for a release such as `3.6`, `2.8-IV1` or `0.11.0`."""
     numbers = [int(n) for n in release.partition("-")[0].split(".") if n.isdigit()]
     return tuple(numbers[:2])
 
 
-def protocol_of(release: str) -> str:
-    """A release as inter.broker.protocol.version takes it: with three numbers before 1.0, or the broker ends."""
+def protocol_version(release: str) -> str:
+    """Format a release for inter.broker.protocol.version. Before 1.0 it needs three numbers, or the broker exits."""
     number = release.partition("-")[0]
     return f"{number}.0" if number.startswith("0.") and number.count(".") == 1 else number

@@ -13,11 +13,11 @@ from bdops.core.gate import Obstacle, Permission
 
 def why_starting(cluster: KafkaView, name: str) -> str:
     """Why a server is not disturbed that has a process and does not serve."""
-    number = cluster.numbers.get(name)
+    number = cluster.node_ids.get(name)
     follows = None if number is None else cluster.follows(number)
-    idle = f"does not serve ({cluster.why(name)})"
+    idle = f"does not serve ({cluster.describe_problem(name)})"
     if follows is False and number is not None:
-        lag = cluster.behind(number)
+        lag = cluster.describe_lag(number)
         return f"it {idle}, and is {lag}. If its log grows, it is starting: wait. If not, it hangs: accept this"
     fetches = "fetches the metadata log and " if follows else ""
     return f"it {fetches}{idle}: it starts, recovers its logs, or is on its way down"

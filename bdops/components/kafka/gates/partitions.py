@@ -50,21 +50,21 @@ def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
     """Yield the budgets of all partitions. Partitions with equal limits on the same brokers share a budget."""
     state = cluster.state
     names = {b: cluster.name(b) for b in replica_counts(state)}
-    statuses = {b: _Status(cluster.is_out(b), cluster.is_silent(b), cluster.is_starting(b)) for b in names}
+    statuses = {b: _Status(cluster.is_down(b), cluster.is_unresponsive(b), cluster.is_starting(b)) for b in names}
     adding = adding_replicas(state)
     objects: dict[_BudgetKey, list[str]] = defaultdict(list)
     by_layout: dict[tuple[object, ...], list[list[str]]] = {}
     for topic in state.topics or ():
         minimum = min_isr(state, topic.name)
         if minimum is None:
-            # An obstacle reports that. The partition needs a leader in any case.
+            # An obstacle reports the unknown minimum. The partition still needs a leader.
             minimum = 1
         for p in topic.partitions:
             name = partition_name(topic.name, p.id)
             added = adding.get(name, _NO_BROKERS)
-            layout = (p.to_sync, p.isr, p.offline, added, minimum)
+            layout = (p.expected_isr, p.isr, p.offline, added, minimum)
             if (lists := by_layout.get(layout)) is None:
-                brokers = [names[b] for b in p.to_sync]
+                brokers = [names[b] for b in p.expected_isr]
                 limits = _pattern_limits(_pattern(p, brokers, statuses, added), minimum)
                 lists = by_layout[layout] = [objects[_budget_key(limit, brokers)] for limit in limits]
             for partitions in lists:
@@ -85,7 +85,7 @@ def _pattern(p: Partition, brokers: Sequence[str], statuses: Mapping[int, _Statu
     return tuple(
         [
             (brokers.index(name), statuses[b], b in p.isr, b in p.offline, b in adding)
-            for b, name in zip(p.to_sync, brokers, strict=True)
+            for b, name in zip(p.expected_isr, brokers, strict=True)
         ]
     )
 
@@ -99,8 +99,8 @@ def _pattern_limits(pattern: _Pattern, minimum: int) -> tuple[_Limit, ...]:
 class _Replicas:
     """The replicas of a partition by condition, as positions.
 
-    `sure` are in sync and serve. `silent` are in the ISR and do not respond to us. `coming` are alive or starting,
-    and not in sync yet. `total` excludes the replicas that a reassignment is adding.
+    `sure` are in sync and serving. `silent` are in the ISR but do not respond to bdops. `coming` are up or starting,
+    and not yet in sync. `total` excludes the replicas that a reassignment is adding.
     """
 
     sure: frozenset[int]
@@ -136,30 +136,32 @@ def _classify(pattern: _Pattern, minimum: int) -> _Replicas:
 
 
 def _limits(r: _Replicas) -> Iterator[_Limit]:
-    now = f"{len(r.sure)} of {plural(r.total, 'replica')} in sync, min.insync.replicas {r.minimum}"
+    status = f"{len(r.sure)} of {plural(r.total, 'replica')} in sync, min.insync.replicas {r.minimum}"
     if r.away:
-        now += "; not in sync, or not known to be: " + ", ".join(f"{{{position}}}" for position in r.away)
+        status += "; out of sync or unknown: " + ", ".join(f"{{{position}}}" for position in r.away)
     if r.total == 1:
-        harm = "its one replica goes: no reads and no writes until it is back"
+        harm = "this is the only replica, so reads and writes fail until it is back"
         yield from _with_silent("KAFKA_SINGLE_REPLICA", r, 1, harm, acceptable=True)
         return
     if r.total <= r.minimum:
-        harm = f"{now}: as many are needed for writes, which are refused until all are back"
+        harm = f"{status}: writes need every replica, and fail until it is back"
         yield from _with_silent("KAFKA_REPLICAS_AT_MIN", r, r.total, harm, acceptable=True)
-        yield from _with_silent("KAFKA_LAST_IN_SYNC", r, 1, f"{now}: nobody could lead it")
+        yield from _with_silent("KAFKA_LAST_IN_SYNC", r, 1, f"{status}: the partition would go offline")
         return
     rule = "KAFKA_MIN_ISR" if r.minimum > 1 else "KAFKA_LAST_IN_SYNC"
-    what = "writes would be refused" if r.minimum > 1 else "nobody could lead it"
+    effect = "writes would be rejected" if r.minimum > 1 else "the partition would go offline"
     later = r.sure | r.coming
-    harm = f"{now}: {what}"
-    passes = bool(r.coming) and len(later) >= r.minimum
-    verdict = Permission.WAIT if passes else Permission.REFUSE
+    harm = f"{status}: {effect}"
+    is_temporary = bool(r.coming) and len(later) >= r.minimum
+    verdict = Permission.WAIT if is_temporary else Permission.REFUSE
     if r.minimum > 1 and len(r.sure) == 1:
-        # Writes are refused already: what the last one keeps up is reading.
-        yield from _with_silent("KAFKA_LAST_IN_SYNC", r, 1, f"{now}: nobody could lead it", verdict=verdict)
+        # Writes already fail, but the last replica still serves reads.
+        yield from _with_silent(
+            "KAFKA_LAST_IN_SYNC", r, 1, f"{status}: the partition would go offline", verdict=verdict
+        )
     yield from _with_silent(rule, r, r.minimum, harm, verdict=verdict)
-    if passes:
-        # What is not safe even once those are in sync is not worth waiting for.
+    if is_temporary:
+        # Do not wait for a stop that is unsafe even after those replicas have caught up.
         yield _Limit(rule, later, len(later) - r.minimum, harm)
 
 
@@ -172,10 +174,10 @@ def _with_silent(
     verdict: Permission = Permission.REFUSE,
     acceptable: bool = False,
 ) -> Iterator[_Limit]:
-    """`needed` must stay of those that are known to be in sync, whoever else goes.
+    """Yield the limits that keep `needed` replicas of those that are certainly in sync.
 
-    Where there are fewer already, those that catch up are spared too. A silent one is another's loss already, and
-    may be needed itself: it goes only while enough of the others stay.
+    If there are already fewer, replicas that are catching up are protected too. An unresponsive replica counts as lost
+    for the others, and may itself stop only while enough others remain.
     """
     spare = len(r.sure) - needed
     members = r.sure if spare >= 0 else r.sure | r.coming

@@ -23,7 +23,7 @@ from bdops.components.kafka.facts.cluster import (
     min_isr,
     short_name,
 )
-from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, Standing
+from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, ServerStatus
 from bdops.components.kafka.gates.metadata import forgotten, why_starting
 from bdops.components.kafka.gates.partitions import partition_budgets
 from bdops.components.kafka.state import KafkaState
@@ -121,12 +121,12 @@ def _unread(cluster: KafkaView) -> Iterator[Obstacle]:
 def _silent(cluster: KafkaView) -> Iterator[Obstacle]:
     if cluster.state.servers is None:
         return
-    for name in sorted(cluster.those(Standing.SILENT)):
+    for name in sorted(cluster.with_status(ServerStatus.SILENT)):
         if others := cluster.alive - {name}:
             yield Obstacle(
                 rule="KAFKA_SILENT",
                 object=short_name(name),
-                harm=f"whether it serves is not known: {cluster.why(name)}; accepted, it counts as down",
+                harm=f"whether it serves is not known: {cluster.describe_problem(name)}; accepted, it counts as down",
                 verdict=Permission.UNKNOWN,
                 instances=others,
                 acceptable=True,
@@ -137,7 +137,7 @@ def _silent(cluster: KafkaView) -> Iterator[Obstacle]:
 def _identity(cluster: KafkaView) -> Iterator[Obstacle]:
     if cluster.state.brokers is None:
         return
-    for name in sorted(cluster.servers.keys() - cluster.numbers.keys()):
+    for name in sorted(cluster.servers.keys() - cluster.node_ids.keys()):
         yield Obstacle(
             rule="KAFKA_IDENTITY",
             object=short_name(name),
@@ -205,11 +205,12 @@ def _restless(cluster: KafkaView) -> Iterator[Obstacle]:
 def _behind(cluster: KafkaView) -> Iterator[Obstacle]:
     """A server that serves and does not follow the metadata: the partitions may have been read from it."""
     for number, name in sorted(cluster.names.items()):
-        if cluster.standing[name] is Standing.UP and cluster.is_broker(name) and cluster.follows(number) is False:
+        if cluster.statuses[name] is ServerStatus.UP and cluster.is_broker(name) and cluster.follows(number) is False:
             yield Obstacle(
                 rule="KAFKA_METADATA_BEHIND",
                 object=short_name(name),
-                harm=f"it answers, and is {cluster.behind(number)}; at most {cluster.max_behind_ms:.0f} ms are allowed",
+                harm=f"it answers, and is {cluster.describe_lag(number)}; at most {cluster.max_behind_ms:.0f} "
+                f"ms are allowed",
                 verdict=Permission.WAIT,
                 instances=cluster.alive - {name},
                 acceptable=True,
@@ -234,7 +235,7 @@ def _reassignments(cluster: KafkaView) -> Iterator[Obstacle]:
 
 def _own(cluster: KafkaView) -> Iterator[Obstacle]:
     """What speaks against stopping a server because of the server itself."""
-    for name in sorted(cluster.those(Standing.STARTING)):
+    for name in sorted(cluster.with_status(ServerStatus.STARTING)):
         yield Obstacle(
             rule="KAFKA_RECOVERING",
             object=short_name(name),
@@ -248,7 +249,7 @@ def _own(cluster: KafkaView) -> Iterator[Obstacle]:
     quorum = cluster.state.quorum
     if quorum is None or quorum.leader_id is None or quorum.by_zookeeper:
         why = "with ZooKeeper" if cluster.by_zookeeper else "without an active controller"
-        for name in sorted(cluster.those(Standing.DOWN)):
+        for name in sorted(cluster.with_status(ServerStatus.DOWN)):
             if not cluster.is_broker(name):
                 continue
             yield Obstacle(
@@ -322,14 +323,14 @@ def _quorum(cluster: KafkaView) -> Iterator[Budget]:
     follow = {n for n in voters if cluster.follows(n)} - cluster.voteless
     # One whose port is closed is about to be gone, whatever the leader still believes; a silent one may be.
     gone = {n for n in follow if n != quorum.leader_id and _has_no_process(cluster, n)}
-    silent = {n for n in follow - gone if cluster.is_silent(n)}
+    silent = {n for n in follow - gone if cluster.is_unresponsive(n)}
     sure = {voters[n] for n in follow - gone - silent}
     now = Quorum.of(voters.values(), sure)
     alive = cluster.alive
     coming = {
         name
         for n, name in voters.items()
-        if name in alive - sure and n not in cluster.voteless and not cluster.is_silent(n)
+        if name in alive - sure and n not in cluster.voteless and not cluster.is_unresponsive(n)
     }
     if len(voters) <= 2 and now.caught_up == now.configured:
         alone = "the only controller goes" if len(voters) == 1 else "two of two voters are needed"
@@ -377,6 +378,6 @@ def _has_no_process(cluster: KafkaView, number: int) -> bool:
 
 def _why_away(cluster: KafkaView, number: int) -> str:
     name = cluster.names.get(number)
-    if name and cluster.standing[name] in (Standing.SILENT, Standing.DOWN):
-        return cluster.why(name)
-    return VOTELESS_REASON if number in cluster.voteless else cluster.behind(number)
+    if name and cluster.statuses[name] in (ServerStatus.SILENT, ServerStatus.DOWN):
+        return cluster.describe_problem(name)
+    return VOTELESS_REASON if number in cluster.voteless else cluster.describe_lag(number)

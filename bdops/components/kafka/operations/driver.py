@@ -12,9 +12,9 @@ from typing import Any
 
 from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection
-from bdops.components.kafka.collect.collector import connected, read_state
+from bdops.components.kafka.collect.collector import connect_instance, read_state
 from bdops.components.kafka.facts import decommissioned, leaders
-from bdops.components.kafka.facts.leaders import ORDER_KEYS, ORDERS, dumped
+from bdops.components.kafka.facts.leaders import ORDER_KEYS, ORDERS, encode_orders
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.facts.throttles import BROKER_THROTTLES
 from bdops.components.kafka.gates.stop import GATE_READINGS, gate_facts
@@ -121,9 +121,9 @@ class KafkaActor(BaseDriver):
         return GroupBoard([i for i in self._deployment.instances if "broker" in i.roles])
 
     def ticket(self) -> Ticket | None:
-        from bdops.components.kafka.client.sasl import ticket_of
+        from bdops.components.kafka.client.sasl import kerberos_ticket
 
-        return ticket_of(self._deployment.settings.security, timeout_s=request_timeout(CONNECT_S))
+        return kerberos_ticket(self._deployment.settings.security, timeout_s=request_timeout(CONNECT_S))
 
     def identity(self, state: KafkaState) -> str | None:
         return state.cluster_id
@@ -220,7 +220,7 @@ class KafkaActor(BaseDriver):
     def _unregister(self, step: Step, context: ActionContext) -> None:
         deadline = time.monotonic() + context.timeout_s
         broker = step_arguments(step, Decommission).broker
-        cluster_id, _ = self._with_connection(deadline, lambda c: queries.described_cluster(c, deadline))
+        cluster_id, _ = self._with_connection(deadline, lambda c: queries.describe_cluster(c, deadline))
         self._with_connection(deadline, lambda c: alter.unregister(c, broker, deadline))
         decommissioned.record(self._deployment.cluster, cluster_id, step.name, broker)
 
@@ -231,13 +231,13 @@ class KafkaActor(BaseDriver):
         for _ in range(ATTEMPTS):
             with self._moving:
                 cluster = self._leaders()
-                number = cluster.numbers[step.instance]
+                number = cluster.node_ids[step.instance]
                 self._leaving.add(number)
                 moves = leaders.moves_away(cluster, number, self._leaving | self._lenders(cluster, context))
                 if not moves.elect:
                     return
                 if for_good:
-                    context.say(f"order of replicas until now: {dumped(moves.before)}")
+                    context.say(f"order of replicas until now: {encode_orders(moves.before)}")
                 else:
                     self._borrow(step.instance, moves, cluster, context)
                 left = self._with_connection(deadline, lambda c, m=moves: _move(c, m, deadline))  # type: ignore[misc]
@@ -251,7 +251,7 @@ class KafkaActor(BaseDriver):
             code="NOT_ELECTED",
         )
 
-    def _borrow(self, instance: str, moves: leaders.Moves, cluster: KafkaView, context: ActionContext) -> None:
+    def _borrow(self, instance: str, moves: leaders.LeaderMoves, cluster: KafkaView, context: ActionContext) -> None:
         """Write down the orders that are about to change, but for those that the ledger has already."""
         lent: set[str] = set()
         for other in cluster.servers:
@@ -262,11 +262,11 @@ class KafkaActor(BaseDriver):
             if key is None:
                 raise OperationFailed("its leaderships were moved away again and again", where=instance)
             after = {p: moves.after[p] for p in fresh}
-            context.record_override(instance, key, previous=dumped(fresh), value=dumped(after))
+            context.record_override(instance, key, previous=encode_orders(fresh), value=encode_orders(after))
 
     def _lenders(self, cluster: KafkaView, context: ActionContext) -> set[int]:
         """The brokers whose leaderships are away now: they go down, or are down."""
-        return {n for name, n in cluster.numbers.items() if any(True for _ in _loans(name, context))}
+        return {n for name, n in cluster.node_ids.items() if any(True for _ in _loans(name, context))}
 
     def _elect_preferred(self, step: Step, context: ActionContext) -> None:
         assert step.instance is not None
@@ -275,7 +275,7 @@ class KafkaActor(BaseDriver):
             # The engine calls `restore`, if no other step needs it.
             context.release_override(loan.object, loan.key)
         cluster = self._leaders()
-        number = cluster.numbers[step.instance]
+        number = cluster.node_ids[step.instance]
         self._leaving.discard(number)
         partitions = leaders.off_preferred(cluster, (number,))
         if partitions:
@@ -303,7 +303,7 @@ class KafkaActor(BaseDriver):
         found: dict[str, Sequence[str]] = {s.id: () for s in steps if {restart.ELECT, UNREGISTER} & {*s.acts}}
         if batches := {s.id: _batch(s) for s in steps if execute.MOVE in s.acts}:
             moves = [move for batch in batches.values() for move in moves_of(batch)]
-            numbers = self.cluster(state).numbers
+            numbers = self.cluster(state).node_ids
             drained = {numbers[name] for batch in batches.values() for name in batch.taken_down if name in numbers}
             found[min(batches)] = list(outdated_moves(self._reassigner.read(), moves, drained))
         if within := [s for s in steps if dirs.MOVE_DIRS in s.acts]:
@@ -321,8 +321,8 @@ class KafkaActor(BaseDriver):
         before = {p: tuple(replicas) for p, replicas in json.loads(override.previous or "{}").items()}
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         cluster = self._leaders()
-        orders = leaders.to_put_back(cluster, before)
-        if moving := leaders.in_flight(cluster) & orders.keys():
+        orders = leaders.orders_to_restore(cluster, before)
+        if moving := leaders.reassigning(cluster) & orders.keys():
             raise OperationFailed(
                 f"the replicas of {format_list(sorted(moving), 3)} are being moved, which putting their order back "
                 "would cancel",
@@ -398,20 +398,20 @@ class KafkaActor(BaseDriver):
         `only`: none but the broker of this number.
         """
         if only is not None and only not in self._numbers.values():
-            self._numbers = self._leaders().numbers
+            self._numbers = self._leaders().node_ids
         error: BdopsError = ConfigError("the inventory has no such broker", where=self._deployment.name)
         for instance in self._deployment.instances:
             if "broker" not in instance.roles or (only is not None and self._numbers.get(instance.name) != only):
                 continue
             try:
-                connection = connected(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)))
+                connection = connect_instance(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)))
             except Unreachable as e:
                 error = e
                 continue
             with closing(connection):
                 if only is None and connection.by_zookeeper:
                     # Brokers pass on to a controller of KRaft alone what only the controller does.
-                    leader = queries.controller_by_zookeeper(connection, deadline).leader_id
+                    leader = queries.zookeeper_controller(connection, deadline).leader_id
                     if leader is not None:
                         return self._with_connection(deadline, call, leader)
                 return call(connection)
@@ -424,7 +424,7 @@ class KafkaActor(BaseDriver):
             if "controller" in instance.roles:
                 try:
                     with closing(
-                        connected(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)), True)
+                        connect_instance(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)), True)
                     ) as connection:
                         return call(connection)
                 except BdopsError as e:
@@ -444,7 +444,7 @@ def _is_forgotten(state: KafkaState, step: Step, baseline: Mapping[str, Any]) ->
     return DONE if gone else pending("the controllers to forget it")
 
 
-def _move(connection: Connection, moves: leaders.Moves, deadline: float) -> tuple[str, ...]:
+def _move(connection: Connection, moves: leaders.LeaderMoves, deadline: float) -> tuple[str, ...]:
     alter.reassign(connection, moves.after, deadline, same_factor=True)
     return alter.elect_preferred(connection, moves.elect, deadline)
 

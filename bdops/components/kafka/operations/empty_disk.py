@@ -55,7 +55,7 @@ def host_output(pool: SshPool, instance: Instance, command: Sequence[str]) -> fr
 
 
 def _record_losses(cluster: KafkaView, instance: Instance, run: HostOutput) -> Iterator[Loss]:
-    at_risk = _would_lead(cluster, cluster.numbers.get(instance.name))
+    at_risk = _would_lead(cluster, cluster.node_ids.get(instance.name))
     if not at_risk and cluster.state.topics is not None:
         return
     dirs = instance.settings.data_dirs
@@ -84,12 +84,12 @@ def _would_lead(cluster: KafkaView, broker: int | None) -> list[str]:
 
 
 def _serves(cluster: KafkaView, broker: int, offline: Collection[int]) -> bool:
-    return broker not in offline and not cluster.is_out(broker)
+    return broker not in offline and not cluster.is_down(broker)
 
 
 def _metadata_losses(cluster: KafkaView, instance: Instance, run: HostOutput) -> Iterator[Loss]:
     quorum = cluster.state.quorum
-    if quorum is not None and quorum.leader_id not in (None, cluster.numbers.get(instance.name)):
+    if quorum is not None and quorum.leader_id not in (None, cluster.node_ids.get(instance.name)):
         return
     settings = instance.settings
     dirs = (settings.metadata_dir,) if settings.metadata_dir else settings.data_dirs

@@ -16,7 +16,7 @@ from kafka.protocol.consumer.group import HeartbeatRequest, JoinGroupRequest, Le
 from kafka.protocol.metadata import FindCoordinatorRequest
 
 from bdops.components.kafka.client.connection import Connection, raise_for
-from bdops.components.kafka.collect.collector import connected
+from bdops.components.kafka.collect.collector import connect_instance
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, Unreachable
 from bdops.plugin.job_marker import LeaseOwner
@@ -161,7 +161,10 @@ class GroupBoard:
                 # One that is switched off, or hangs, must leave time for the others.
                 connect_by = (time.monotonic() + deadline) / 2 if len(self._brokers) > 1 else deadline
                 try:
-                    with self._failover.trying(name), closing(connected(self._brokers[name], connect_by)) as connection:
+                    with (
+                        self._failover.trying(name),
+                        closing(connect_instance(self._brokers[name], connect_by)) as connection,
+                    ):
                         answer = connection.call(request(), deadline=deadline, max_version=max_version)
                         if code(answer) not in _ELSEWHERE:
                             self._ask_first(name)

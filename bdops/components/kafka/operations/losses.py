@@ -97,7 +97,7 @@ def _unclean_election(deployment: Deployment, query: LossQuery) -> list[Loss]:
         described = brokers.any(
             lambda c, d: queries.named_topics(c, [topic], d), time.monotonic() + request_timeout(MEASURE_S)
         )
-    if all(p.is_led for t in queries.topics_of(described) for p in t.partitions if p.id == number):
+    if all(p.has_leader for t in queries.parse_topics(described) for p in t.partitions if p.id == number):
         return []
     announced_by = (ELECT_STALE, ELECT_EMPTY)
     return [
@@ -112,7 +112,7 @@ def _aborted_transaction(deployment: Deployment, query: LossQuery) -> list[Loss]
     deadline = time.monotonic() + request_timeout(MEASURE_S)
     with opened_brokers(deployment, MEASURE_S) as brokers:
         described = brokers.any(lambda c, d: queries.named_topics(c, [topic], d), deadline)
-        search = Search(brokers.connections, queries.topics_of(described), deadline)
+        search = Search(brokers.connections, queries.parse_topics(described), deadline)
         is_open = described and (abort.among(search.among([abort.partition])) or search.unread)
     name = f"partition {abort.partition}, producer {abort.producer}"
     return (

@@ -8,7 +8,7 @@ from typing import Any
 
 from bdops.components.kafka.facts import leaders
 from bdops.components.kafka.facts.cluster import min_isr, partition_key, short_name
-from bdops.components.kafka.facts.servers import KafkaView, Standing
+from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
 from bdops.components.kafka.state import KafkaState
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
@@ -44,13 +44,13 @@ def targets(
         # A restart would start a decommissioned broker, which then registers again.
         if name not in instances or (verb == "restart" and name in cluster.state.decommissioned):
             continue
-        number = cluster.numbers.get(name)
+        number = cluster.node_ids.get(name)
         votes = "controller" in server.roles
         leads = quorum is not None and number is not None and quorum.leader_id == number
-        up = cluster.standing[name] is Standing.UP
+        up = cluster.statuses[name] is ServerStatus.UP
         notes = []
         if not up:
-            notes.append(f"does not serve now: {cluster.why(name)}")
+            notes.append(f"does not serve now: {cluster.describe_problem(name)}")
         if number is not None and cluster.is_broker(name) and (led := len(leaders.led_by(cluster, number))):
             notes.append(f"leads {plural(led, 'partition')}")
         if leads:
@@ -81,7 +81,7 @@ def move_away_targets(cluster: KafkaView, instances: Collection[str]) -> tuple[T
     """One target a broker that leads anything which another in-sync replica could lead."""
     found = []
     for name in cluster.servers:
-        number = cluster.numbers.get(name)
+        number = cluster.node_ids.get(name)
         if name in instances and number is not None and (led := leaders.led_by(cluster, number)):
             note = f"{plural(len(led), 'leadership')}, and the order of their replicas, change for good"
             found.append(Target(name=name, instance=name, acts=(MOVE_AWAY,), role="broker", note=note))
@@ -90,7 +90,7 @@ def move_away_targets(cluster: KafkaView, instances: Collection[str]) -> tuple[T
 
 def elect_targets(cluster: KafkaView, instances: Collection[str], partitions: Collection[str]) -> tuple[Target, ...]:
     """One target on the cluster: the preferred leaders of those `partitions` that these brokers should lead."""
-    brokers = {cluster.numbers[n] for n in instances if n in cluster.numbers}
+    brokers = {cluster.node_ids[n] for n in instances if n in cluster.node_ids}
     wanted = set(partitions)
     chosen = [p for p in leaders.off_preferred(cluster, brokers) if p in wanted]
     if not chosen:
@@ -105,7 +105,7 @@ def leads(cluster: KafkaView, instance: str) -> bool | None:
     if "controller" not in cluster.servers[instance].roles and not cluster.by_zookeeper:
         return False
     quorum = cluster.state.quorum
-    number = cluster.numbers.get(instance)
+    number = cluster.node_ids.get(instance)
     if quorum is None or quorum.leader_id is None or number is None:
         return None
     return quorum.leader_id == number
@@ -113,7 +113,11 @@ def leads(cluster: KafkaView, instance: str) -> bool | None:
 
 def down(cluster: KafkaView) -> Mapping[str, str]:
     """Who does not serve, or of whom that is not known, and why."""
-    found = {name: cluster.why(name) for name, standing in cluster.standing.items() if standing is not Standing.UP}
+    found = {
+        name: cluster.describe_problem(name)
+        for name, standing in cluster.statuses.items()
+        if standing is not ServerStatus.UP
+    }
     if cluster.state.brokers is None:
         why = f"whether it is registered is not known: {cluster.state.unread.get('brokers', 'not read')}"
         found |= {name: why for name in cluster.servers if cluster.is_broker(name) and name not in found}
@@ -125,7 +129,7 @@ def baseline(cluster: KafkaView) -> dict[str, Any]:
     offline: dict[str, list[str]] = {}
     for name, p in leaders.partitions(cluster):
         for broker in p.offline:
-            if not cluster.is_out(broker):
+            if not cluster.is_down(broker):
                 offline.setdefault(cluster.name(broker), []).append(name)
     return {"dir_errors": _dir_errors(cluster.state), "offline": offline}
 
@@ -145,12 +149,12 @@ def whole(cluster: KafkaView, instance: str, before: Mapping[str, Any]) -> Progr
     `before` is `baseline`: a disk that was broken before is not waited for.
     """
     state = cluster.state
-    server, number = cluster.servers[instance], cluster.numbers.get(instance)
+    server, number = cluster.servers[instance], cluster.node_ids.get(instance)
     answer = cluster.answers.get(instance)
     if answer is None or answer.error:
-        return pending(f"it answers: {cluster.why(instance)}")
+        return pending(f"it answers: {cluster.describe_problem(instance)}")
     if number is None:
-        return pending(f"it is known by its number: {cluster.why(instance)}")
+        return pending(f"it is known by its number: {cluster.describe_problem(instance)}")
     if state.quorum is None or state.quorum.leader_id is None:
         return pending(f"a controller leads: {state.unread.get('quorum', 'none says so')}")
     if "broker" in server.roles:
@@ -160,7 +164,7 @@ def whole(cluster: KafkaView, instance: str, before: Mapping[str, Any]) -> Progr
         if broker is None or broker.fenced:
             return pending("it is registered with the controllers" if broker is None else "it is unfenced")
     if cluster.follows(number) is False:
-        return pending(f"it follows the metadata log: {cluster.behind(number)}")
+        return pending(f"it follows the metadata log: {cluster.describe_lag(number)}")
     return _replicas_back(cluster, instance, number, before) if "broker" in server.roles else DONE
 
 
@@ -179,7 +183,7 @@ def _replicas_back(cluster: KafkaView, instance: str, number: int, before: Mappi
     lost = set(before.get("offline", {}).get(instance, ()))
     its, missing = 0, []
     for name, p in leaders.partitions(cluster):
-        if number not in p.to_sync or name in lost or number in moving.get(name, ()):
+        if number not in p.expected_isr or name in lost or number in moving.get(name, ()):
             continue
         its += 1
         if number not in p.isr:
@@ -192,10 +196,10 @@ def _replicas_back(cluster: KafkaView, instance: str, number: int, before: Mappi
 
 def leaders_moved(cluster: KafkaView, instance: str) -> Progress:
     """Whether a broker leads nothing that another in-sync replica could lead."""
-    number = cluster.numbers.get(instance)
+    number = cluster.node_ids.get(instance)
     if cluster.state.topics is None or cluster.state.brokers is None:
         return pending(f"who leads is told: {cluster.state.unread.get('topics', 'not read')}")
-    if number is None or cluster.is_out(number):
+    if number is None or cluster.is_down(number):
         return DONE
     left = leaders.led_by(cluster, number)
     return pending(f"{plural(len(left), 'leadership')} to move away: {format_list(left, 3)}") if left else DONE
@@ -203,7 +207,7 @@ def leaders_moved(cluster: KafkaView, instance: str) -> Progress:
 
 def leaders_back(cluster: KafkaView, instance: str) -> Progress:
     """Whether a broker leads all that it is preferred for and in sync with."""
-    number = cluster.numbers.get(instance)
+    number = cluster.node_ids.get(instance)
     if cluster.state.topics is None or number is None:
         return pending(f"who leads is told: {cluster.state.unread.get('topics', 'not read')}")
     left = leaders.off_preferred(cluster, (number,))
@@ -224,7 +228,7 @@ def consequences(cluster: KafkaView, instances: Collection[str], verb: str) -> t
     if verb not in ("restart", "stop"):
         return ()
     lines = []
-    numbers = {cluster.numbers[n] for n in instances if n in cluster.numbers}
+    numbers = {cluster.node_ids[n] for n in instances if n in cluster.node_ids}
     led = sum(p.leader in numbers for _, p in leaders.partitions(cluster))
     back = ", and back after its start" if verb == "restart" else ""
     if led:

@@ -16,8 +16,8 @@ from bdops.collect.parallel import describe_error, read_all
 from bdops.components.kafka.client import groups as group_questions
 from bdops.components.kafka.client import queries as state_questions
 from bdops.components.kafka.client.connection import Connection
-from bdops.components.kafka.collect.collector import connected
-from bdops.components.kafka.facts.identity import broker_numbers
+from bdops.components.kafka.collect.collector import connect_instance
+from bdops.components.kafka.facts.identity import identify_brokers
 from bdops.components.kafka.snapshots import queries, requests
 from bdops.components.kafka.snapshots.content import DEFAULT, PARTS, Metadata
 from bdops.components.kafka.snapshots.timestamps import find_timestamps, in_turns
@@ -67,7 +67,7 @@ class Brokers:
         """The answer to what a controller decides. With KRaft any broker passes it on; else that one must be asked."""
         if not any(c.by_zookeeper for c in self.connections.values()):
             return self.any(question, deadline)
-        number = self.any(state_questions.controller_by_zookeeper, deadline).leader_id
+        number = self.any(state_questions.zookeeper_controller, deadline).leader_id
         if number is None:
             raise Unreachable("no broker is the controller", hint="bdops kafka check")
         return question(
@@ -87,7 +87,7 @@ class Brokers:
 
     def require(self, request: type, purpose: str, *, since: str) -> None:
         """Raises Refused unless all take such requests, as Kafka does `since` a release."""
-        if old := next((c for c in self.connections.values() if not c.knows(request)), None):
+        if old := next((c for c in self.connections.values() if not c.supports(request)), None):
             raise Refused(
                 f"it needs Kafka {since} {purpose}; this server is older, or a service that does not allow it",
                 where=str(old.endpoint),
@@ -97,7 +97,7 @@ class Brokers:
     def groups(self, deadline: float) -> tuple[dict[Group, dict[str, int]], str]:
         """All groups with their committed offsets, and why some may be missing; "" when none is."""
         tasks = {
-            f"broker {number}": partial(group_questions.groups_of, connection, number, deadline)
+            f"broker {number}": partial(group_questions.fetch_groups, connection, number, deadline)
             for number, connection in self.connections.items()
         }
         answers = read_all(tasks, timeout_s=max(0.1, deadline - time.monotonic()))
@@ -151,7 +151,7 @@ def opened_brokers(deployment: Deployment, timeout_s: float) -> Iterator[Brokers
     instances = [i for i in deployment.instances if "broker" in i.roles]
     limit_s = request_timeout(min(CONNECT_S, timeout_s))
     deadline = time.monotonic() + limit_s
-    answers = read_all({i.name: partial(connected, i, deadline) for i in instances}, timeout_s=limit_s + 0.5)
+    answers = read_all({i.name: partial(connect_instance, i, deadline) for i in instances}, timeout_s=limit_s + 0.5)
     opened: dict[str, Connection] = dict(answers.values)
     try:
         if not opened:
@@ -160,7 +160,9 @@ def opened_brokers(deployment: Deployment, timeout_s: float) -> Iterator[Brokers
         cluster_id, registered = _described(opened)
         numbered = {}
         silent = dict(answers.unread)
-        numbers = broker_numbers(instances, opened, registered, cluster_id, time.monotonic() + request_timeout(CALL_S))
+        numbers = identify_brokers(
+            instances, opened, registered, cluster_id, time.monotonic() + request_timeout(CALL_S)
+        )
         for instance in instances:
             number = numbers.get(instance.name)
             if instance.name in opened and number is not None:
@@ -177,7 +179,7 @@ def _described(opened: Mapping[str, Connection]) -> tuple[str, tuple[Broker, ...
     error: BdopsError | None = None
     for connection in opened.values():
         try:
-            return state_questions.described_cluster(connection, time.monotonic() + request_timeout(CALL_S))
+            return state_questions.describe_cluster(connection, time.monotonic() + request_timeout(CALL_S))
         except BdopsError as e:
             error = e
     assert error is not None
@@ -254,7 +256,7 @@ class _Reader:
         if all(c.by_zookeeper for c in self.brokers.connections.values()):
             self.notes.append("ZooKeeper elects the controller: there are no voters")
             return {}
-        quorum = self._any(state_questions.described_quorum)
+        quorum = self._any(state_questions.describe_quorum)
         if quorum is None:
             raise Unreachable("no active controller answers")
         return {str(v.id): {} for v in quorum.voters}
@@ -322,7 +324,7 @@ class _Reader:
                     by_offset.setdefault((name, entry["offset"]), []).append(entry)
         until = min(self.deadline, time.monotonic() + TIMESTAMPS_S)
         missing = 0
-        told = all(c.knows(ListOffsetsRequest, 7) for c in self.brokers.connections.values())
+        told = all(c.supports(ListOffsetsRequest, 7) for c in self.brokers.connections.values())
         for turn in in_turns(by_offset):
             entries = {name: by_offset[name, offset] for name, offset in turn.items()}
             found = {}
@@ -347,7 +349,7 @@ def _committed(groups: Mapping[str, Any]) -> set[str]:
 
 
 def _groups_of(connection: Connection, broker: int, deadline: float) -> tuple[dict[str, Any], dict[str, str]]:
-    groups = group_questions.listed_groups(connection, broker, deadline)
+    groups = group_questions.list_groups(connection, broker, deadline)
     found: dict[str, Any] = {}
     failed: dict[str, str] = {}
     for at in range(0, len(groups), GROUPS_AT_ONCE):

@@ -11,7 +11,7 @@ from typing import Any
 
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.facts import retention
-from bdops.components.kafka.facts.topic_ids import Ids, ids_of, require_same_ids
+from bdops.components.kafka.facts.topic_ids import Ids, require_same_ids, topic_ids
 from bdops.components.kafka.operations.topics.plan import require_same_topics
 from bdops.components.kafka.settings import SETTINGS
 from bdops.components.kafka.snapshots import execute, restore_test
@@ -180,7 +180,8 @@ class KafkaVault(FileRepository):
         with opened_brokers(self.deployment, ASK_S) as brokers:
             if wanted.topic_ids:
                 require_same_ids(
-                    wanted.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
+                    wanted.topic_ids,
+                    topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S))),
                 )
             if wanted.kind == "delete-topics":
                 require_same_topics(wanted.items, attempt=context.attempt)

@@ -46,7 +46,9 @@ _HAS_MEMBERS = {22, 25, 27, 113}
 """ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS, STALE_MEMBER_EPOCH: only a member may commit."""
 
 
-def create_topics(connection: Connection, topics: Mapping[str, Any], deadline: float, *, trial: bool = False) -> None:
+def create_topics(
+    connection: Connection, topics: Mapping[str, Any], deadline: float, *, validate_only: bool = False
+) -> None:
     """`assignment`: replicas by partition, empty lists for the controller to choose `factor` ones; `configs`."""
     entry = CreateTopicsRequest.CreatableTopic
 
@@ -65,7 +67,7 @@ def create_topics(connection: Connection, topics: Mapping[str, Any], deadline: f
     request = CreateTopicsRequest(
         topics=[creatable(name, body) for name, body in topics.items()],
         timeout_ms=_left_ms(deadline),
-        validate_only=trial,
+        validate_only=validate_only,
     )
     for topic in connection.call(request, deadline=deadline).topics:
         if topic.error_code != _EXISTS:
@@ -77,7 +79,9 @@ def create_topics(connection: Connection, topics: Mapping[str, Any], deadline: f
             )
 
 
-def add_partitions(connection: Connection, topics: Mapping[str, Any], deadline: float, *, trial: bool = False) -> None:
+def add_partitions(
+    connection: Connection, topics: Mapping[str, Any], deadline: float, *, validate_only: bool = False
+) -> None:
     """`to`: how many there shall be; `assignment`: replicas of the new ones, None for the controller to choose."""
     entry = CreatePartitionsRequest.CreatePartitionsTopic
 
@@ -89,7 +93,7 @@ def add_partitions(connection: Connection, topics: Mapping[str, Any], deadline: 
     request = CreatePartitionsRequest(
         topics=[grown(name, body) for name, body in topics.items()],
         timeout_ms=_left_ms(deadline),
-        validate_only=trial,
+        validate_only=validate_only,
     )
     for topic in connection.call(request, deadline=deadline).results:
         if topic.error_code in _GONE:
@@ -105,7 +109,7 @@ def add_partitions(connection: Connection, topics: Mapping[str, Any], deadline: 
 def delete_topics(connection: Connection, ids: Mapping[str, str | None], deadline: float) -> None:
     """By their ids, so that one that was made anew under the name stays; by their names before Kafka 2.8."""
     names = {uuid.UUID(bytes=base64.urlsafe_b64decode(id + "==")): name for name, id in ids.items() if id}
-    if len(names) == len(ids) and connection.knows(DeleteTopicsRequest, 6):
+    if len(names) == len(ids) and connection.supports(DeleteTopicsRequest, 6):
         topics = [DeleteTopicsRequest.DeleteTopicState(name=None, topic_id=id) for id in names]
         response = connection.call(DeleteTopicsRequest(topics=topics, timeout_ms=_left_ms(deadline)), deadline=deadline)
     else:
@@ -194,7 +198,7 @@ def alter_quotas(connection: Connection, quotas: Sequence[Mapping[str, Any]], de
 def coordinator(connection: Connection, group: str, deadline: float) -> int:
     """The broker that keeps a group's offsets. Waits while there is none yet."""
     # Before Kafka 3.0 (KIP-699) a request is about one group, and the answer itself is its coordinator.
-    several = connection.knows(FindCoordinatorRequest, 4)
+    several = connection.supports(FindCoordinatorRequest, 4)
     asked = {"coordinator_keys": [group]} if several else {"key": group}
     while True:
         response = connection.call(FindCoordinatorRequest(key_type=0, **asked), deadline=deadline)

@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 from typing import Any, TypeVar
 
 from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
-from bdops.components.kafka.facts.retention import OF_BROKERS, may_delete
+from bdops.components.kafka.facts.retention import BROKER_DEFAULTS, may_delete
 from bdops.components.kafka.facts.throttles import BROKER_THROTTLES, TOPIC_THROTTLES
 from bdops.components.kafka.facts.tool_commands import set_replication
 from bdops.components.kafka.facts.topic_ids import Ids
@@ -276,7 +276,7 @@ class _Plan:
 
     def _default(self, key: str) -> str | None:
         """Of a topic's setting, where it is set for the whole cluster and no broker has another."""
-        told = {name: body["configs"].get(OF_BROKERS.get(key)) for name, body in self.live.part("brokers").items()}
+        told = {name: body["configs"].get(BROKER_DEFAULTS.get(key)) for name, body in self.live.part("brokers").items()}
         is_known = len(set(told.values()) - {None}) == 1 and not self.live.unread_of("brokers")
         return told.get(DEFAULT) if is_known else None
 

@@ -1,4 +1,4 @@
-"""Lag as time: how old the next record is, how fast a group reads, and when it will have caught up. Pure."""
+"""The report of `bdops kafka lag`: lag as time, consumption rates, and the time to catch up."""
 
 from __future__ import annotations
 
@@ -13,19 +13,22 @@ from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_list, plural
 
 Series = Sequence[tuple[float, int]]
-"""An offset at several moments (s), in their order."""
+"""Pairs of time (s) and offset, in order."""
 
-CLOCKS_APART_S = 60.0
-"""A record that is further in the future than this has a time that says nothing."""
+MAX_CLOCK_SKEW_S = 60.0
+"""A timestamp that is further in the future than this is ignored."""
 _MARKER = (
-    "the end of a transaction takes an offset and is no record. Some clients never commit past it: the lag stays 1 and "
-    "BEHIND grows, with nothing to read. If the producers use no transactions, one record does wait"
+    "A transaction marker takes an offset but is not a record. Some clients never commit past it, so the lag "
+    "stays 1 and BEHIND grows. Without transactions, one record is really waiting."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Pace:
-    """Of a partition or a group. None is not known. `lag` is in records, `behind_s` the age of the first unread one."""
+class LagRate:
+    """The lag and rates of a partition or group.
+
+    `behind_s` is the age of the first unread record. None means unknown.
+    """
 
     lag: int | None
     behind_s: float | None = None
@@ -34,30 +37,31 @@ class Pace:
 
     @property
     def may_be_marker(self) -> bool:
-        """Whether a partition rests one offset before its end. Offsets do not tell a marker from a record there."""
+        """Whether a partition rests one offset before its end, which may be a transaction marker."""
         is_fresh = self.behind_s is not None and self.behind_s <= UNCOMMITTED_S
         return self.lag == 1 and not (is_fresh or self.read_per_s or self.written_per_s)
 
 
-def pace_of(committed: Series, ends: Series, start: int, age_s: float | None) -> Pace:
-    """Of one partition. `start`: where its log begins now. `age_s`: of the first unread record, by its own time."""
+def partition_rate(committed: Series, ends: Series, start: int, age_s: float | None) -> LagRate:
+    """Compute a partition's rates. `start` is its log start offset, and `age_s` the age of the first unread record."""
     if not ends or not committed:
-        return Pace(lag=None)
+        return LagRate(lag=None)
     lag = max(0, ends[-1][1] - max(committed[-1][1], start))
-    behind_s = 0.0 if not lag else None if age_s is None or age_s < -CLOCKS_APART_S else max(0.0, age_s)
-    return Pace(lag=lag, behind_s=behind_s, written_per_s=_slope(ends), read_per_s=read_per_s(committed))
+    behind_s = 0.0 if not lag else None if age_s is None or age_s < -MAX_CLOCK_SKEW_S else max(0.0, age_s)
+    return LagRate(lag=lag, behind_s=behind_s, written_per_s=_slope(ends), read_per_s=read_per_s(committed))
 
 
 def read_per_s(committed: Series) -> float | None:
-    """Records a second. An offset moves in jumps, every 5 s as a rule, so that is measured from one jump to another.
+    """Return the records consumed per second.
 
-    Over the whole time where there are fewer than two, or where they stopped or began within it.
+    Offsets advance in commits, usually every 5 s, so this measures from the first commit to the last. It uses the whole
+    period if there are fewer than two commits, or if they started or stopped within it.
     """
-    jumps = [after for before, after in pairwise(committed) if after[1] != before[1]]
-    if len(jumps) >= 2:
-        every_s = (jumps[-1][0] - jumps[0][0]) / (len(jumps) - 1)
-        if max(jumps[0][0] - committed[0][0], committed[-1][0] - jumps[-1][0]) <= 2 * every_s:
-            return _slope(jumps)
+    commits = [after for before, after in pairwise(committed) if after[1] != before[1]]
+    if len(commits) >= 2:
+        every_s = (commits[-1][0] - commits[0][0]) / (len(commits) - 1)
+        if max(commits[0][0] - committed[0][0], committed[-1][0] - commits[-1][0]) <= 2 * every_s:
+            return _slope(commits)
     return _slope(committed)
 
 
@@ -66,37 +70,37 @@ def _slope(series: Series) -> float | None:
     return (series[-1][1] - series[0][1]) / span_s if span_s > 0 else None
 
 
-def together(paces: Sequence[Pace]) -> Pace:
-    """Of a group: the sums, and the oldest record. What is not known of one partition is not known of the group."""
+def group_rate(rates: Sequence[LagRate]) -> LagRate:
+    """Combine the partitions of a group. A value that is unknown for one partition is unknown for the group."""
 
-    def of_all(name: str, combine: Any) -> Any:
-        values = [getattr(p, name) for p in paces]
+    def combined(name: str, combine: Any) -> Any:
+        values = [getattr(p, name) for p in rates]
         return None if None in values else combine([0, *values])
 
-    return Pace(
-        lag=of_all("lag", sum),
-        behind_s=of_all("behind_s", max),
-        written_per_s=of_all("written_per_s", sum),
-        read_per_s=of_all("read_per_s", sum),
+    return LagRate(
+        lag=combined("lag", sum),
+        behind_s=combined("behind_s", max),
+        written_per_s=combined("written_per_s", sum),
+        read_per_s=combined("read_per_s", sum),
     )
 
 
-def outlook(pace: Pace, group: Group, over_s: float) -> tuple[float | None, str]:
-    """In how many seconds it has caught up, if rates stay so (None: never, or not known), and that in words."""
-    if pace.lag is None:
-        return None, "not known: a broker does not answer"
-    if not pace.lag:
+def estimate_catch_up(rate: LagRate, group: Group, over_s: float) -> tuple[float | None, str]:
+    """Return the seconds until a group catches up at these rates (None: never or unknown), and a description."""
+    if rate.lag is None:
+        return None, "unknown: a broker does not respond"
+    if not rate.lag:
         return 0.0, "caught up"
-    if pace.read_per_s is None or pace.written_per_s is None:
+    if rate.read_per_s is None or rate.written_per_s is None:
         return None, "not measured"
-    if pace.read_per_s < 0:
+    if rate.read_per_s < 0:
         return None, "went back"
-    if not pace.read_per_s:
-        stopped = not group.has_members and not group.assigns_itself
+    if not rate.read_per_s:
+        stopped = not group.has_members and not group.is_self_assigned
         return None, "stopped" if stopped else f"no commit in {format_duration(over_s)}"
-    if pace.read_per_s > pace.written_per_s * 1.1 or pace.lag > pace.read_per_s * UNCOMMITTED_S:
-        gain = pace.read_per_s - pace.written_per_s
-        return (pace.lag / gain, "catches up") if gain > 0 else (None, "does not catch up")
+    if rate.read_per_s > rate.written_per_s * 1.1 or rate.lag > rate.read_per_s * UNCOMMITTED_S:
+        gain = rate.read_per_s - rate.written_per_s
+        return (rate.lag / gain, "catches up") if gain > 0 else (None, "does not catch up")
     return 0.0, "keeps up"
 
 
@@ -111,58 +115,74 @@ _COLUMNS = (
 
 
 def lag_report(
-    found: Mapping[Group, Mapping[str, Pace]],
+    groups: Mapping[Group, Mapping[str, LagRate]],
     over_s: float,
     *,
     each_partition: bool,
     unread: Sequence[str] = (),
     uncommitted: Mapping[str, Sequence[str]] | None = None,
 ) -> Report:
-    """One row a group, the furthest behind first; or one a partition. `unread`: whose groups are missing.
+    """Return one row per group, the furthest behind first, or one row per partition.
 
-    `uncommitted`: by group, the partitions that get records and of which it has no offset, and so no lag.
+    `unread` names the brokers whose groups are missing. `uncommitted` has each group's partitions without an offset.
     """
-    rows = []
-    for group, paces in found.items():
-        never = (uncommitted or {}).get(group.name, ())
-        if each_partition:
-            for name, pace in paces.items():
-                row = {"partition": name, **_row(group, pace, over_s)}
-                row["outlook"] += "; perhaps only a marker is left" if pace.may_be_marker else ""
-                rows.append(row)
-            blank = _row(group, Pace(lag=None), over_s) | {"outlook": "not known without a commit"}
-            rows += [{"partition": name, **blank} for name in never]
-            continue
-        row = _row(group, together(list(paces.values())), over_s)
-        still = sum(bool(p.lag) and p.read_per_s == 0 and not p.may_be_marker for p in paces.values())
-        if still and row["read_per_s"]:
-            row["outlook"] += f"; {plural(still, 'partition')} did not move"
-        if markers := sum(p.may_be_marker for p in paces.values()):
-            row["outlook"] += f"; perhaps only a marker is left in {plural(markers, 'partition')}"
-        if never:
-            row["outlook"] += f"; {plural(len(never), 'partition')} without a commit"
-        rows.append(row)
-    if not each_partition:
+    uncommitted = uncommitted or {}
+    if each_partition:
+        rows = [
+            row for g, rates in groups.items() for row in _partition_rows(g, rates, uncommitted.get(g.name, ()), over_s)
+        ]
+    else:
+        rows = [_group_row(g, list(rates.values()), uncommitted.get(g.name, ()), over_s) for g, rates in groups.items()]
         rows.sort(key=lambda row: (-(row["behind_s"] or 0), -(row["lag"] or 0)))
-    told = [plural(len(found), "group")]
-    told += [f"rates are records a second, over {format_duration(over_s)}"] if over_s and found else []
-    every = [pace for paces in found.values() for pace in paces.values()]
-    if timeless := sum(bool(p.lag) and p.behind_s is None and not p.may_be_marker for p in every):
-        told.append(f"{plural(timeless, 'partition')} without a time: not found within --timeout, or in the future")
-    told += [f"groups are not known of {format_list(unread, 3)}"] if unread else []
-    lacking = unread or any((uncommitted or {}).values()) or any(row["lag"] is None for row in rows)
+    partitions = [rate for rates in groups.values() for rate in rates.values()]
+    is_incomplete = unread or any(uncommitted.values()) or any(row["lag"] is None for row in rows)
     first = (Column("group"), Column("partition")) if each_partition else (Column("group"),)
     return Report(
-        status="warning" if lacking else "ok",
-        summary="; ".join(told),
-        facts={"_over_s": over_s} | ({"a marker": _MARKER} if any(p.may_be_marker for p in every) else {}),
+        status="warning" if is_incomplete else "ok",
+        summary=_summary(len(groups), partitions, over_s, unread),
+        facts={"_over_s": over_s} | ({"a marker": _MARKER} if any(p.may_be_marker for p in partitions) else {}),
         tables=(Table(name="partitions" if each_partition else "groups", columns=(*first, *_COLUMNS), rows=rows),),
     )
 
 
-def _row(group: Group, pace: Pace, over_s: float) -> dict[str, Any]:
-    in_s, words = outlook(pace, group, over_s)
-    shown = replace(pace, written_per_s=_rounded(pace.written_per_s), read_per_s=_rounded(pace.read_per_s))
+def _summary(groups: int, partitions: Sequence[LagRate], over_s: float, unread: Sequence[str]) -> str:
+    parts = [plural(groups, "group")]
+    if over_s and groups:
+        parts.append(f"rates are records per second over {format_duration(over_s)}")
+    if undated := sum(bool(p.lag) and p.behind_s is None and not p.may_be_marker for p in partitions):
+        parts.append(f"{plural(undated, 'partition')} without a time: not found within --timeout, or in the future")
+    if unread:
+        parts.append(f"no groups from {format_list(unread, 3)}")
+    return "; ".join(parts)
+
+
+def _partition_rows(
+    group: Group, rates: Mapping[str, LagRate], uncommitted: Sequence[str], over_s: float
+) -> list[dict[str, Any]]:
+    rows = []
+    for name, rate in rates.items():
+        row = {"partition": name, **_row(group, rate, over_s)}
+        row["outlook"] += "; perhaps only a marker is left" if rate.may_be_marker else ""
+        rows.append(row)
+    blank = _row(group, LagRate(lag=None), over_s) | {"outlook": "unknown without a commit"}
+    return rows + [{"partition": name, **blank} for name in uncommitted]
+
+
+def _group_row(group: Group, rates: Sequence[LagRate], uncommitted: Sequence[str], over_s: float) -> dict[str, Any]:
+    row = _row(group, group_rate(rates), over_s)
+    stalled = sum(bool(p.lag) and p.read_per_s == 0 and not p.may_be_marker for p in rates)
+    if stalled and row["read_per_s"]:
+        row["outlook"] += f"; {plural(stalled, 'partition')} did not move"
+    if markers := sum(p.may_be_marker for p in rates):
+        row["outlook"] += f"; perhaps only a marker is left in {plural(markers, 'partition')}"
+    if uncommitted:
+        row["outlook"] += f"; {plural(len(uncommitted), 'partition')} without a commit"
+    return row
+
+
+def _row(group: Group, rate: LagRate, over_s: float) -> dict[str, Any]:
+    in_s, description = estimate_catch_up(rate, group, over_s)
+    shown = replace(rate, written_per_s=_rounded(rate.written_per_s), read_per_s=_rounded(rate.read_per_s))
     return {
         "group": group.name,
         "lag": shown.lag,
@@ -170,7 +190,7 @@ def _row(group: Group, pace: Pace, over_s: float) -> dict[str, Any]:
         "written_per_s": shown.written_per_s,
         "read_per_s": shown.read_per_s,
         "caught_up_in_s": _rounded(in_s),
-        "outlook": words,
+        "outlook": description,
     }
 
 

@@ -1,4 +1,4 @@
-"""The lists of Kafka: a state in, a report out. Pure."""
+"""The tables of the Kafka status and list commands."""
 
 from __future__ import annotations
 
@@ -17,50 +17,50 @@ from bdops.components.kafka.facts.cluster import (
     required_in_sync,
 )
 from bdops.components.kafka.facts.groups import group_lags
-from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules
+from bdops.components.kafka.facts.lag import Condition, GroupLag, LagRules
 from bdops.components.kafka.facts.log_dirs import size_bytes, used_percent
 from bdops.components.kafka.facts.partitions import leaderless, leaders_by_broker, replicas_by_broker, under_replicated
 from bdops.components.kafka.facts.servers import KafkaView
-from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState, Partition, Server, Topic, Voter
+from bdops.components.kafka.state import PARTIAL_TOPICS, Broker, KafkaState, Partition, Server, Topic, Voter
 from bdops.core.patterns import matcher
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import plural
 from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable
 
-STATUS_READINGS = frozenset(
+STATUS_FIELDS = frozenset(
     {"servers", "cluster_id", "brokers", "quorum", "topics", "topic_configs", "reassignments", "log_dirs"}
 )
-PARTITION_READINGS = frozenset({"servers", "brokers", "topics", "topic_configs", "reassignments", "log_dirs"})
-GROUP_READINGS = frozenset({"servers", "brokers", "groups", "group_samples"})
-LOG_DIR_READINGS = frozenset({"servers", "brokers", "log_dirs"})
-"""What each list needs of the servers."""
+PARTITION_FIELDS = frozenset({"servers", "brokers", "topics", "topic_configs", "reassignments", "log_dirs"})
+GROUP_FIELDS = frozenset({"servers", "brokers", "groups", "group_samples"})
+LOG_DIR_FIELDS = frozenset({"servers", "brokers", "log_dirs"})
+"""The state fields that each list needs."""
 
 
 def require(state: KafkaState, *readings: str) -> None:
-    """Raise when a reading that a list is made of is not there: Unreachable or NotAuthorised if no server answered."""
+    """Raise if a required state field is missing: Unreachable or NotAuthorised if no server responded."""
     if "topics" in readings and PARTIAL_TOPICS in state.unread:
         raise StateUnknown(state.unread[PARTIAL_TOPICS], hint=WHOLE_OUTPUT)
     for name in readings:
         if getattr(state, name) is not None:
             continue
-        why = f"{name} of {state.cluster}/kafka: {state.unread.get(name, 'absent from the state')}"
+        message = f"{name} of {state.cluster}/kafka: {state.unread.get(name, 'absent from the state')}"
         errors = [s for s in state.servers or () if s.error]
         kind: type[BdopsError] = StateUnknown
         if errors and len(errors) == len(state.servers or ()):
             refused = any(s.error_code == NotAuthorised.default_code for s in errors)
             kind = NotAuthorised if refused else Unreachable
-        raise kind(why, hint=hint_of_unread(state, name))
+        raise kind(message, hint=missing_field_hint(state, name))
 
 
-def hint_of_unread(state: KafkaState, reading: str) -> str:
-    """What to do about a reading that is not there. Where no server was asked, it is a file that lacks it."""
-    if state.servers is None and reading not in state.unread:
+def missing_field_hint(state: KafkaState, field: str) -> str:
+    """Return the hint for a missing state field."""
+    if state.servers is None and field not in state.unread:
         return file_hint(f"{state.cluster}/kafka")
-    return "bdops kafka check shows which servers answer"
+    return "Run `bdops kafka check` to see which servers respond."
 
 
 def status(state: KafkaState) -> Report:
-    """One row a server, the quorum, and how many partitions are not as they should be."""
+    """List the servers, with the controller and the partition counts."""
     if not any(s.error is None for s in state.servers or ()):
         require(state, "brokers")
     names = instance_names(state)
@@ -105,38 +105,47 @@ def status(state: KafkaState) -> Report:
     )
 
 
-def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
-    state = cluster.state
-    number = next((n for n, name in cluster.names.items() if name == server.name), None)
+def _server_condition(server: Server, broker: Broker | None, cluster: KafkaView) -> str:
     expected = cluster.servers.get(server.name)
-    broker = cluster.registered.get(number) if number is not None else None
+    if server.name in cluster.state.decommissioned:
+        return "decommissioned"
+    if server.error:
+        return "fenced, no answer" if broker and broker.fenced else "no answer"
+    if cluster.state.brokers is None or (expected is not None and "broker" not in expected.roles):
+        return "up"
+    if broker is None:
+        return "not registered"
+    if broker.unlisted:
+        return "up, on another listener"
+    return "fenced" if broker.fenced else "up"
+
+
+def _load_columns(state: KafkaState, node_id: int | None) -> dict[str, Any]:
+    dirs = [d for d in state.log_dirs or () if d.broker == node_id]
     voters: tuple[Voter, ...] = (*state.quorum.voters, *state.quorum.observers) if state.quorum else ()
-    voter = next((v for v in voters if v.id == number), None)
-    dirs = [d for d in state.log_dirs or () if d.broker == number]
-    is_broker = expected is None or "broker" in expected.roles
-    is_decommissioned = server.name in state.decommissioned
-    if is_decommissioned:
-        condition = "decommissioned"
-    elif server.error:
-        condition = "fenced, no answer" if broker and broker.fenced else "no answer"
-    elif is_broker and state.brokers is not None:
-        condition = "not registered" if broker is None else "fenced" if broker.fenced else "up"
-        if broker and broker.unlisted:
-            condition = "up, on another listener"
-    else:
-        condition = "up"
+    return {
+        "leaders": leaders_by_broker(state).get(node_id) if node_id is not None and state.topics is not None else None,
+        "replicas": replicas_by_broker(state).get(node_id)
+        if node_id is not None and state.topics is not None
+        else None,
+        "size_bytes": sum(map(size_bytes, dirs)) if dirs else None,
+        "used": max((used for d in dirs if (used := used_percent(d)) is not None), default=None),
+        "lag_ms": next((v.lag_ms for v in voters if v.id == node_id), None),
+    }
+
+
+def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
+    node_id = next((n for n, name in cluster.names.items() if name == server.name), None)
+    expected = cluster.servers.get(server.name)
+    broker = cluster.registered.get(node_id) if node_id is not None else None
     return {
         "server": server.name.rsplit("/", 1)[-1],
-        "id": number,
+        "id": node_id,
         "roles": ",".join(expected.roles) if expected else None,
         "rack": broker.rack if broker else expected.rack if expected else None,
-        "state": condition,
-        "leaders": leaders_by_broker(state).get(number) if number is not None and state.topics is not None else None,
-        "replicas": replicas_by_broker(state).get(number) if number is not None and state.topics is not None else None,
-        "size_bytes": sum(map(size_bytes, dirs)) if dirs else None,
-        "used": max((u for d in dirs if (u := used_percent(d)) is not None), default=None),
-        "lag_ms": voter.lag_ms if voter else None,
-        "error": None if is_decommissioned else server.error,
+        "state": _server_condition(server, broker, cluster),
+        **_load_columns(cluster.state, node_id),
+        "error": None if server.name in cluster.state.decommissioned else server.error,
     }
 
 
@@ -157,19 +166,19 @@ _PARTITION_COLUMNS = (
 
 
 def partitions(state: KafkaState, *, wanted: Iterable[str] = (), topic: str | None = None) -> Report:
-    """One row a partition, as a stream. `wanted`: conditions of CONDITIONS, any of which is enough (none: all)."""
+    """List the partitions that meet any of the `wanted` CONDITIONS, or all. The rows are generated lazily."""
     require(state, "topics")
-    chosen = [CONDITIONS[name](state) for name in wanted]
+    filters = [CONDITIONS[name](state) for name in wanted]
     if {"at_min_isr", "under_min_isr"} & set(wanted):
         require(state, "topic_configs")
     if {"reassigning"} & set(wanted):
         require(state, "reassignments")
 
-    is_meant = matcher(topic, (t.name for t in state.topics or ()))
+    is_selected = matcher(topic, (t.name for t in state.topics or ()))
 
     def selected() -> Iterator[tuple[Topic, Partition]]:
         for t, p in state.partitions():
-            if is_meant(t.name) and (not chosen or any(test(t, p) for test in chosen)):
+            if is_selected(t.name) and (not filters or any(test(t, p) for test in filters)):
                 yield t, p
 
     count = sum(1 for _ in selected())
@@ -180,14 +189,14 @@ def partitions(state: KafkaState, *, wanted: Iterable[str] = (), topic: str | No
     )
 
 
-def _partition_rows(state: KafkaState, found: Iterator[tuple[Topic, Partition]]) -> Iterator[dict[str, Any]]:
+def _partition_rows(state: KafkaState, selected: Iterator[tuple[Topic, Partition]]) -> Iterator[dict[str, Any]]:
     sizes: dict[str, int] = defaultdict(int)
     for d in state.log_dirs or ():
         for name, size in d.replicas.items():
             sizes[name] = max(sizes[name], size)
     adding = adding_replicas(state)
     moving = {r.partition for r in state.reassignments or ()}
-    for topic, p in found:
+    for topic, p in selected:
         name = partition_key(topic, p)
         minimum = required_in_sync(state, topic.name, len(p.replicas))
         yield {
@@ -195,7 +204,7 @@ def _partition_rows(state: KafkaState, found: Iterator[tuple[Topic, Partition]])
             "leader": p.leader,
             "replicas": list(p.replicas),
             "isr": list(p.isr),
-            "missing": [b for b in p.to_sync if b not in p.isr],
+            "missing": [b for b in p.expected_isr if b not in p.isr],
             "min_isr": min_isr(state, topic.name),
             "size_bytes": sizes.get(name),
             "state": _partition_state(p, minimum, name in moving, len(adding.get(name, ()))),
@@ -205,70 +214,70 @@ def _partition_rows(state: KafkaState, found: Iterator[tuple[Topic, Partition]])
 
 
 def _partition_state(p: Partition, minimum: int | None, moving: bool, adding: int) -> str:
-    if not p.is_led:
+    if not p.has_leader:
         return "offline"
     if minimum is not None and len(p.isr) < minimum:
         return "under min ISR"
-    if len(p.isr) < len(p.to_sync) - adding:
+    if len(p.isr) < len(p.expected_isr) - adding:
         return "under-replicated"
     return "reassigning" if moving else "ok"
 
 
 def _is_under_replicated(state: KafkaState) -> Filter:
-    found = {partition_key(t, p) for t, p, _ in under_replicated(state)}
-    return lambda t, p: partition_key(t, p) in found
+    matching = {partition_key(t, p) for t, p, _ in under_replicated(state)}
+    return lambda t, p: partition_key(t, p) in matching
 
 
 def _is_reassigning(state: KafkaState) -> Filter:
-    found = {r.partition for r in state.reassignments or ()}
-    return lambda t, p: partition_key(t, p) in found
+    matching = {r.partition for r in state.reassignments or ()}
+    return lambda t, p: partition_key(t, p) in matching
 
 
 def _compares(state: KafkaState, test: Callable[[int, int], bool]) -> Filter:
     def compare(t: Topic, p: Partition) -> bool:
         minimum = required_in_sync(state, t.name, len(p.replicas))
-        return p.is_led and minimum is not None and test(len(p.isr), minimum)
+        return p.has_leader and minimum is not None and test(len(p.isr), minimum)
 
     return compare
 
 
 CONDITIONS: Mapping[str, Callable[[KafkaState], Filter]] = {
     "under_replicated": _is_under_replicated,
-    "offline": lambda state: lambda t, p: not p.is_led,
+    "offline": lambda state: lambda t, p: not p.has_leader,
     "under_min_isr": lambda state: _compares(state, lambda isr, minimum: isr < minimum),
     "at_min_isr": lambda state: _compares(state, lambda isr, minimum: isr == minimum),
     "off_preferred": lambda state: lambda t, p: p.leader is not None and p.leader != p.replicas[0],
     "reassigning": _is_reassigning,
 }
-"""What `partitions` can be narrowed to."""
+"""The filters of `partitions`."""
 
 
 def topics(
     state: KafkaState, *, under_replicated_only: bool = False, by_size: bool = False, topic: str | None = None
 ) -> Report:
-    """One row a topic."""
+    """List the topics."""
     require(state, "topics")
     sizes: dict[str, int] = defaultdict(int)
     for d in state.log_dirs or ():
         for name, size in d.replicas.items():
             sizes[name.rpartition("-")[0]] += size
-    lacking: dict[str, int] = defaultdict(int)
+    under_replicated_counts: dict[str, int] = defaultdict(int)
     for t, _, _ in under_replicated(state):
-        lacking[t.name] += 1
-    is_meant = matcher(topic, (t.name for t in state.topics or ()))
+        under_replicated_counts[t.name] += 1
+    is_selected = matcher(topic, (t.name for t in state.topics or ()))
     rows = [
         {
             "topic": t.name,
             "partitions": len(t.partitions),
             "replicas": min((len(p.replicas) for p in t.partitions), default=0),
             "min_isr": min_isr(state, t.name),
-            "under_replicated": lacking[t.name],
-            "offline": sum(not p.is_led for p in t.partitions),
+            "under_replicated": under_replicated_counts[t.name],
+            "offline": sum(not p.has_leader for p in t.partitions),
             "size_bytes": sizes.get(t.name, 0) if state.log_dirs is not None else None,
             "internal": t.internal,
         }
         for t in state.topics or ()
-        if is_meant(t.name) and (not under_replicated_only or lacking[t.name])
+        if is_selected(t.name) and (not under_replicated_only or under_replicated_counts[t.name])
     ]
     if by_size:
         rows.sort(key=lambda row: -int(row["size_bytes"] or 0))
@@ -291,23 +300,23 @@ def topics(
 def groups(
     state: KafkaState, *, lagging: bool = False, group: str | None = None, each_partition: bool = False
 ) -> Report:
-    """One row a consumer group, judged by the same rules as the checks; or one row a partition of a group."""
+    """List the consumer groups or their partitions, evaluated with the same rules as the checks."""
     require(state, "groups", "group_samples")
-    is_meant = matcher(group, (g.name for g in state.groups or ()))
-    found = [
+    is_selected = matcher(group, (g.name for g in state.groups or ()))
+    matching = [
         g
-        for g in group_lags(state, Rules())
-        if is_meant(g.group.name) and (not lagging or g.lag > 0 or g.left or g.condition is not Condition.OK)
+        for g in group_lags(state, LagRules())
+        if is_selected(g.group.name) and (not lagging or g.lag > 0 or g.left or g.condition is not Condition.OK)
     ]
-    table = _group_partitions(found) if each_partition else _groups(found)
+    table = _group_partitions(matching) if each_partition else _groups(matching)
     return Report(
-        summary=f"{len(found)} of {plural(len(state.groups or ()), 'group')}",
-        facts={"lag": sum(g.lag for g in found)},
+        summary=f"{len(matching)} of {plural(len(state.groups or ()), 'group')}",
+        facts={"lag": sum(g.lag for g in matching)},
         tables=(table,),
     )
 
 
-def _groups(found: list[GroupLag]) -> Table:
+def _groups(matching: list[GroupLag]) -> Table:
     columns = (
         Column("group"),
         Column("state"),
@@ -320,7 +329,7 @@ def _groups(found: list[GroupLag]) -> Table:
         Column("coordinator", wide=True),
     )
     rows = []
-    for g in found:
+    for g in matching:
         worst = max(g.partitions, key=lambda p: (p.condition.rank, p.lag or 0), default=None)
         rows.append(
             {
@@ -330,7 +339,7 @@ def _groups(found: list[GroupLag]) -> Table:
                 "lag": g.lag,
                 "partitions": len(g.partitions),
                 "worst": worst.partition if worst else None,
-                "why": "; ".join([*((worst.why,) if worst else ()), *_left(g)]) or None,
+                "why": "; ".join([*((worst.why,) if worst else ()), *_abandoned_topics(g)]) or None,
                 "type": g.group.type,
                 "coordinator": g.group.coordinator,
             }
@@ -338,12 +347,12 @@ def _groups(found: list[GroupLag]) -> Table:
     return Table(name="groups", columns=columns, rows=rows)
 
 
-def _left(group: GroupLag) -> Iterator[str]:
+def _abandoned_topics(group: GroupLag) -> Iterator[str]:
     if group.condition is not Condition.LEFT:
         yield from (f"{topic} is not consumed any more, {lag} behind" for topic, lag in group.left.items())
 
 
-def _group_partitions(found: list[GroupLag]) -> Table:
+def _group_partitions(matching: list[GroupLag]) -> Table:
     columns = (
         Column("group"),
         Column("partition"),
@@ -361,14 +370,14 @@ def _group_partitions(found: list[GroupLag]) -> Table:
             "condition": p.condition.value,
             "why": p.why,
         }
-        for g in found
+        for g in matching
         for p in g.partitions
     )
     return Table(name="partitions", columns=columns, rows=rows)
 
 
 def log_dirs(state: KafkaState, *, offline: bool = False) -> Report:
-    """One row a log directory."""
+    """List the log directories."""
     require(state, "log_dirs")
     names = instance_names(state)
     rows = [
@@ -401,6 +410,6 @@ def log_dirs(state: KafkaState, *, offline: bool = False) -> Report:
     summary = plural(len(rows), "log directory", "log directories")
     return Report(
         status="warning" if missing else "ok",
-        summary=summary + (f"; not known of {', '.join(missing)}" if missing else ""),
+        summary=summary + (f"; no data from {', '.join(missing)}" if missing else ""),
         tables=(Table(name="log_dirs", columns=columns, rows=rows),),
     )

@@ -1,4 +1,4 @@
-"""What `bdops watch` lists of Kafka, and what `bdops changes` compares. Pure."""
+"""The Kafka lists of `bdops watch`, and the attributes that `bdops changes` compares."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ LISTS: tuple[Listing[KafkaState], ...] = (
 
 def _traits(state: KafkaState) -> Iterator[Attributes]:
     if state.topics is not None:
-        # The fewest replicas: a partition has more while it is moved.
+        # Use the lowest replica count, because a partition has more during a reassignment.
         shapes = {
             t.name: f"{plural(len(t.partitions), 'partition')}, "
             + plural(min((len(p.replicas) for p in t.partitions), default=0), "replica")

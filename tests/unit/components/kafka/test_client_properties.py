@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.client.connection import Endpoint, connect
-from bdops.components.kafka.client.properties import security_of
-from bdops.components.kafka.collect.endpoints import login_of
+from bdops.components.kafka.client.properties import effective_security
+from bdops.components.kafka.collect.endpoints import describe_login
 from bdops.components.kafka.settings import Sasl, Security
 from bdops.core.model import Kerberos, SecretRef
 from bdops.errors import ConfigError
@@ -27,7 +27,7 @@ def read(folder: Path, text: str, *, mode: int = 0o600) -> Security:
     file = folder / "client.properties"
     file.write_text(text)
     file.chmod(mode)
-    found = security_of(Security(client_properties=str(file)))
+    found = effective_security(Security(client_properties=str(file)))
     assert "canary" not in repr(found)
     return found
 
@@ -203,8 +203,8 @@ def test_what_brokers_alone_heed_is_left_aside_as_by_kafkas_own_tools(tmp_path: 
 
 def test_a_certificate_in_the_file_is_not_the_name_of_the_login() -> None:
     pem = "-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----"
-    assert login_of(Security(protocol="SSL", cert=pem)) == "a certificate"
-    assert login_of(Security(protocol="SSL", cert="/me.pem")) == "the certificate /me.pem"
+    assert describe_login(Security(protocol="SSL", cert=pem)) == "a certificate"
+    assert describe_login(Security(protocol="SSL", cert="/me.pem")) == "the certificate /me.pem"
 
 
 def test_nothing_stands_beside_the_properties() -> None:
@@ -214,7 +214,7 @@ def test_nothing_stands_beside_the_properties() -> None:
 
 def test_properties_that_are_not_there(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="No such file"):
-        security_of(Security(client_properties=str(tmp_path / "x")))
+        effective_security(Security(client_properties=str(tmp_path / "x")))
 
 
 def test_what_the_connection_says_leads_to_the_properties(tmp_path: Path) -> None:
@@ -233,4 +233,4 @@ def test_what_the_connection_says_leads_to_the_properties(tmp_path: Path) -> Non
                 connect(
                     Endpoint("b1", "127.0.0.1", port), Security(client_properties=str(file)), deadline=monotonic() + 5
                 )
-            assert f"These settings are in {file}" in (caught.value.hint or "")
+            assert f"The security settings are in {file}" in (caught.value.hint or "")

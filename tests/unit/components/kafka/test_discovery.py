@@ -27,4 +27,4 @@ def test_a_controller_that_is_no_known_broker_is_in_doubt(
     monkeypatch.setattr(discovery, "questions", questions)
     found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
     assert len(found.servers) == 1 + doubtful
-    assert (discovery.NAMELESS in found.notes) == doubtful
+    assert (discovery.BOOTSTRAP_NOTE in found.notes) == doubtful

@@ -15,10 +15,10 @@ from bdops.components.kafka.collect.history import (
     Observation,
     copied_bytes,
     history_file,
-    kept,
-    may_move,
+    may_progress,
     names_by_leader,
     read_history,
+    thin_out,
     write_history,
 )
 from bdops.components.kafka.state import Group, LogDir, Partition, Reassignment, Topic
@@ -74,7 +74,7 @@ def test_a_large_history_keeps_the_newest_that_fit(tmp_path: Path, monkeypatch) 
 @given(st.lists(st.floats(0, 3600), min_size=1, max_size=200).map(sorted))
 def test_checks_in_quick_succession_do_not_push_out_the_window(seconds: list[float]) -> None:
     observations = seen(*seconds)
-    chosen = kept(observations)
+    chosen = thin_out(observations)
     assert chosen[-1] == observations[-1]
     assert len(chosen) <= history.MAX_OBSERVATIONS
     gaps = [b.at - a.at for a, b in pairwise(chosen[:-1])]
@@ -108,6 +108,6 @@ def test_log_ends_are_asked_of_the_leaders_and_of_nobody_for_a_partition_without
 
 def test_a_second_look_is_only_for_groups_that_could_move() -> None:
     behind = {"g": {"t-0": (5, 9)}}
-    assert may_move([Group(name="g", state="Stable")], behind)
-    assert not may_move([Group(name="g", state="Empty")], behind)
-    assert not may_move([Group(name="g", state="Stable")], {"g": {"t-0": (9, 9), "t-1": (5, None)}})
+    assert may_progress([Group(name="g", state="Stable")], behind)
+    assert not may_progress([Group(name="g", state="Empty")], behind)
+    assert not may_progress([Group(name="g", state="Stable")], {"g": {"t-0": (9, 9), "t-1": (5, None)}})

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.components.kafka.facts.lag import Condition, Point, Rules, judged_groups, judged_partition
+from bdops.components.kafka.facts.lag import Condition, LagRules, Point, evaluate_groups, evaluate_partition
 from bdops.components.kafka.state import Group, GroupSample
 
 T0 = datetime(2026, 11, 23, 12, 0, tzinfo=UTC)
-RULES = Rules(floor=10, window_s=300, enough_s=60)
+RULES = LagRules(floor=10, window_s=300, enough_s=60)
 
 
 def points(*samples: tuple[float, int, int | None]) -> list[Point]:
@@ -74,7 +74,7 @@ TABLE = [
 
 @pytest.mark.parametrize(("about", "has_members", "samples", "expected"), TABLE, ids=[row[0] for row in TABLE])
 def test_a_window_is_judged(about: str, has_members: bool, samples: list, expected: Condition) -> None:
-    condition, why = judged_partition(points(*samples), has_members=has_members, rules=RULES)
+    condition, why = evaluate_partition(points(*samples), has_members=has_members, rules=RULES)
     assert condition is expected, why
 
 
@@ -86,26 +86,26 @@ windows = st.lists(
 @given(windows, st.booleans())
 def test_a_lag_below_the_floor_is_never_a_problem(window: list[Point], has_members: bool) -> None:
     last = Point(window[-1].at, window[-1].committed, window[-1].committed + RULES.floor - 1)
-    assert judged_partition([*window[:-1], last], has_members=has_members, rules=RULES)[0] is OK
+    assert evaluate_partition([*window[:-1], last], has_members=has_members, rules=RULES)[0] is OK
 
 
 @given(windows)
 def test_a_group_with_members_is_never_called_stopped(window: list[Point]) -> None:
-    assert judged_partition(window, has_members=True, rules=RULES)[0] is not STOPPED
+    assert evaluate_partition(window, has_members=True, rules=RULES)[0] is not STOPPED
 
 
 @given(windows)
 def test_nobody_is_called_stalled_or_lagging_before_the_window_is_long_enough(window: list[Point]) -> None:
-    rules = Rules(floor=10, window_s=300, enough_s=1e9)
-    assert judged_partition(window, has_members=True, rules=rules)[0] in (OK, SHORT, REWOUND, OUTSIDE)
+    rules = LagRules(floor=10, window_s=300, enough_s=1e9)
+    assert evaluate_partition(window, has_members=True, rules=rules)[0] in (OK, SHORT, REWOUND, OUTSIDE)
 
 
 @given(windows, st.integers(0, 10**9))
 def test_only_differences_of_offsets_count(window: list[Point], shift: int) -> None:
     moved = [Point(p.at, p.committed + shift, None if p.end is None else p.end + shift) for p in window]
     assert (
-        judged_partition(moved, has_members=True, rules=RULES)[0]
-        is (judged_partition(window, has_members=True, rules=RULES)[0])
+        evaluate_partition(moved, has_members=True, rules=RULES)[0]
+        is (evaluate_partition(window, has_members=True, rules=RULES)[0])
     )
 
 
@@ -113,7 +113,7 @@ def test_only_differences_of_offsets_count(window: list[Point], shift: int) -> N
 def test_a_consumer_that_only_falls_back_further_is_not_well(window: list[Point]) -> None:
     """Committed rises by one a sample and the end by two: at the end it stalls nowhere, and lags."""
     falling = [Point(T0 + timedelta(seconds=30 * i), 100 + i, 200 + 2 * i) for i in range(len(window) + 3)]
-    assert judged_partition(falling, has_members=True, rules=RULES)[0] is LAGGING
+    assert evaluate_partition(falling, has_members=True, rules=RULES)[0] is LAGGING
 
 
 def test_a_group_is_what_its_worst_partition_is() -> None:
@@ -124,7 +124,7 @@ def test_a_group_is_what_its_worst_partition_is() -> None:
         )
         for s in (0, 60, 120)
     ]
-    (judged,) = judged_groups([Group(name="g", state="Stable")], samples, RULES)
+    (judged,) = evaluate_groups([Group(name="g", state="Stable")], samples, RULES)
     assert judged.condition is STALLED
     assert [p.partition for p in judged.partitions] == ["a-0", "a-1", "a-2"]
     assert judged.lag == 620 + 50
@@ -135,11 +135,11 @@ def test_a_partition_that_the_newest_sample_lacks_is_not_the_groups_any_more() -
         GroupSample(at=T0, offsets={"g": {"old-0": (0, 500)}}),
         GroupSample(at=T0 + timedelta(seconds=60), offsets={"g": {"new-0": (5, 5)}}),
     ]
-    (judged,) = judged_groups([Group(name="g", state="Empty")], samples, RULES)
+    (judged,) = evaluate_groups([Group(name="g", state="Empty")], samples, RULES)
     assert [p.partition for p in judged.partitions] == ["new-0"]
     assert judged.condition is OK
 
 
 def test_a_group_without_offsets_is_well() -> None:
-    (judged,) = judged_groups([Group(name="g", state="Empty")], [], RULES)
+    (judged,) = evaluate_groups([Group(name="g", state="Empty")], [], RULES)
     assert (judged.condition, judged.lag) == (OK, 0)

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from kafka.protocol.metadata import MetadataResponse
 
-from bdops.components.kafka.client.queries import partition_of
+from bdops.components.kafka.client.queries import parse_partition
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations.elections import plan
 from bdops.components.kafka.operations.elections.plan import Election, Remains
@@ -130,4 +130,4 @@ def test_a_partition_that_was_led_again_and_lost_again_is_planned_anew(
 def test_the_epoch_is_kept_of_a_partition_without_a_leader(leader: int, epoch: int, kept: int | None) -> None:
     entry = MetadataResponse.MetadataResponseTopic.MetadataResponsePartition
     told = entry(partition_index=0, leader_id=leader, leader_epoch=epoch, replica_nodes=[1], isr_nodes=[1])
-    assert partition_of(told).lost_in_epoch == kept
+    assert parse_partition(told).lost_in_epoch == kept

@@ -9,7 +9,14 @@ import pytest
 from bdops.components.kafka.client.groups import Member
 from bdops.components.kafka.operations.offsets.plan import Now
 from bdops.components.kafka.state import Group
-from bdops.components.kafka.views.lag import Pace, lag_report, outlook, pace_of, read_per_s, together
+from bdops.components.kafka.views.lag import (
+    LagRate,
+    estimate_catch_up,
+    group_rate,
+    lag_report,
+    partition_rate,
+    read_per_s,
+)
 from bdops.components.kafka.views.members import members_report
 
 RUNS = Group(name="g", state="Stable", protocol="consumer")
@@ -38,18 +45,18 @@ def test_commits_that_end_are_not_taken_for_a_rate_that_lasts() -> None:
     ],
 )
 def test_the_outlook(lag: int, written: float | None, read: float | None, expected: tuple[float | None, str]) -> None:
-    assert outlook(Pace(lag=lag, written_per_s=written, read_per_s=read), RUNS, 15) == expected
+    assert estimate_catch_up(LagRate(lag=lag, written_per_s=written, read_per_s=read), RUNS, 15) == expected
 
 
 def test_what_is_not_known_of_one_partition_is_not_known_of_the_group() -> None:
-    known = pace_of([(0, 5)], [(0, 50)], start=20, age_s=60)
+    known = partition_rate([(0, 5)], [(0, 50)], start=20, age_s=60)
     assert (known.lag, known.behind_s) == (30, 60)
-    assert together([known, pace_of([(0, 5)], [], 0, None)]) == Pace(lag=None)
-    assert together([known, pace_of([(0, 5)], [(0, 6)], 0, age_s=-3600)]) == Pace(lag=31)
+    assert group_rate([known, partition_rate([(0, 5)], [], 0, None)]) == LagRate(lag=None)
+    assert group_rate([known, partition_rate([(0, 5)], [(0, 6)], 0, age_s=-3600)]) == LagRate(lag=31)
 
 
 def test_a_partition_that_stands_still_is_not_hidden_by_the_others() -> None:
-    moves = Pace(lag=9000, behind_s=5, written_per_s=0, read_per_s=100)
+    moves = LagRate(lag=9000, behind_s=5, written_per_s=0, read_per_s=100)
     report = lag_report({RUNS: {"t-0": moves, "t-1": replace(moves, read_per_s=0)}}, 15, each_partition=False)
     assert [row["outlook"] for row in report.tables[0].rows] == ["catches up; 1 partition did not move"]
 
@@ -64,5 +71,5 @@ def test_partitions_without_a_member_are_named_unless_a_rebalance_is_under_way()
 
 
 def test_a_group_whose_members_have_left_is_stopped() -> None:
-    still = Pace(lag=5, written_per_s=0, read_per_s=0)
-    assert outlook(still, replace(RUNS, state="Empty"), 15) == (None, "stopped")
+    still = LagRate(lag=5, written_per_s=0, read_per_s=0)
+    assert estimate_catch_up(still, replace(RUNS, state="Empty"), 15) == (None, "stopped")

@@ -123,7 +123,7 @@ def test_a_partition_that_is_being_moved_is_left_alone() -> None:
 
 def test_only_what_is_still_in_another_order_is_put_back() -> None:
     before = {"orders-0": (1, 2, 3), "orders-1": (4, 3, 2), "gone-0": (1, 2), "orders-2": (1, 2, 3)}
-    assert leaders.to_put_back(of(4, ORDERS), before) == {"orders-1": (4, 3, 2)}
+    assert leaders.orders_to_restore(of(4, ORDERS), before) == {"orders-1": (4, 3, 2)}
 
 
 @given(st.data())
@@ -149,10 +149,10 @@ def test_moved_leaderships_leave_the_same_replicas_in_order_behind_one_that_can_
 
 def test_elections_are_asked_for_what_is_off_its_preferred_replica() -> None:
     off = of(4, topic("orders", partition(0, (2, 1, 3), leader=1), partition(1, (4, 1, 3), (1, 3))), ORDERS_AT_HOME)
-    (found,) = restart.elect_targets(off, ALL, leaders.partitions_of(off, None))
+    (found,) = restart.elect_targets(off, ALL, leaders.matching_partitions(off, None))
     assert found.args == {"partitions": ["orders-0"]}
-    assert restart.elect_targets(off, [name(1)], leaders.partitions_of(off, None)) == ()
-    assert restart.elect_targets(off, ALL, leaders.partitions_of(off, "log*")) == ()
+    assert restart.elect_targets(off, [name(1)], leaders.matching_partitions(off, None)) == ()
+    assert restart.elect_targets(off, ALL, leaders.matching_partitions(off, "log*")) == ()
     assert not restart.elected(off, ["orders-0"]).done
     assert restart.elected(off, ["orders-1"]).done
 

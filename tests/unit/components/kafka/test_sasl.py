@@ -157,7 +157,7 @@ def test_a_refusal_does_not_tell_what_the_url_has_of_secrets(client: Sasl) -> No
 
 def test_a_ticket_that_a_server_does_not_take_has_one_hint_everywhere() -> None:
     """Kafka says `invalid credentials`, and ZooKeeper nothing: a clock or a keytab is wrong, and it is the server's."""
-    by_kafka = connection.refusal(Sasl(mechanism="GSSAPI"), "invalid credentials", "node1:9092")
+    by_kafka = connection.authentication_error(Sasl(mechanism="GSSAPI"), "invalid credentials", "node1:9092")
     by_zk = login.refusal(ZkSasl(), 1, "prod/zk/node1")
     for error in (by_kafka, by_zk):
         assert (error.hint or "").startswith(SERVER_REJECTED_HINT)

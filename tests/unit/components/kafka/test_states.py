@@ -11,7 +11,7 @@ import pytest
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
-from bdops.components.kafka.collect.collector import READINGS
+from bdops.components.kafka.collect.collector import STATE_FIELDS
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import Group, GroupSample, KafkaState
 from bdops.core.model import CheckOverride
@@ -187,7 +187,7 @@ def test_a_check_names_all_readings_that_it_uses(name: str) -> None:
         names = {*check.needs, *check.uses, "servers"}
         if "group_samples" in names:
             names.add("topics")  # Offsets cannot be read without them.
-        less = replace(found, **dict.fromkeys(READINGS - names, None))
+        less = replace(found, **dict.fromkeys(STATE_FIELDS - names, None))
         assert run_checks([check], less, component="kafka") == run_checks([check], found, component="kafka"), check.code
 
 

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bdops.components.kafka.facts.volumes import Copy, together, volumes, volumes_of
+from bdops.components.kafka.facts.volumes import PendingReplica, group_by_volume, state_volumes, volumes
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment, Topic
 from bdops.placement.packing import packed
 
@@ -31,7 +31,7 @@ T = 1_000_000
     ],
 )
 def test_directories_of_one_volume_count_once(figures: list[tuple[int, int, int]], disks: int) -> None:
-    assert len(together(dict(enumerate(figures)))) == disks
+    assert len(group_by_volume(dict(enumerate(figures)))) == disks
 
 
 def test_a_volume_has_the_size_of_one_of_its_directories_and_what_is_guessed_is_marked() -> None:
@@ -76,12 +76,14 @@ def test_copies_under_way_take_the_size_that_they_will_have() -> None:
             LogDir(broker=2, path="/d", total_bytes=1000, usable_bytes=500, replicas={"t-0": 10, "t-2": 1}),
         ),
     )
-    assert [v.usable_bytes for v in volumes_of(state)] == [500, 500 - 90 - 70]
+    assert [v.usable_bytes for v in state_volumes(state)] == [500, 500 - 90 - 70]
 
 
 def test_a_copy_that_has_not_begun_goes_where_kafka_puts_it() -> None:
     dirs = [LogDir(broker=1, path=f"/{n}", total_bytes=100 + n, usable_bytes=50) for n in range(2)]
-    found = volumes(dirs, [{"a-0": 1, "a-1": 1}, {"b-0": 40}], [Copy(partition="c-0", broker=1, size_bytes=30)])
+    found = volumes(
+        dirs, [{"a-0": 1, "a-1": 1}, {"b-0": 40}], [PendingReplica(partition="c-0", broker=1, size_bytes=30)]
+    )
     assert [v.usable_bytes for v in found] == [50, 20]
 
 

@@ -1,4 +1,4 @@
-"""Requests that the client library lacks, of its own protocol classes: a name, and a schema beside this."""
+"""Requests that kafka-python lacks. Each class loads the JSON schema of the same name in this package."""
 
 from __future__ import annotations
 
@@ -6,19 +6,19 @@ from kafka.protocol.api_message import ApiMessage
 
 
 class UnregisterBrokerRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
-    """Forget a broker that is down for good (KIP-500; API key 64)."""
+    """Unregisters a broker that is permanently gone (KIP-500; API key 64)."""
 
 
 class UnregisterBrokerResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
-    """Its answer."""
+    """The response to UnregisterBrokerRequest."""
 
 
 class ConsumerGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
-    """The members of groups of the newer protocol, and what they consume (KIP-848; API key 69)."""
+    """The members and assignments of groups that use the consumer protocol (KIP-848; API key 69)."""
 
 
 class ConsumerGroupDescribeResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
-    """Its answer."""
+    """The response to ConsumerGroupDescribeRequest."""
 
 
 class ShareGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]

@@ -115,19 +115,22 @@ def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
                 return
             if time.monotonic() > deadline:
                 raise OperationFailed(
-                    f"{name} still has {'its old replicas' if p.is_led else 'no leader'}",
+                    f"{name} still has {'its old replicas' if p.has_leader else 'no leader'}",
                     where=name,
                     hint="bdops kafka partitions --offline --reassigning",
                     code="NOT_ELECTED",
                 )
             until = time.monotonic() + request_timeout(ASK_S)
             # An election is asked for only once a broker shows the order: else another replica might get it.
-            if not p.is_led and args.is_in_order(p):
+            if not p.has_leader and args.is_in_order(p):
                 brokers.controller(lambda c, d: alter.elect_unclean(c, name, d), until)
                 asked = True
             else:
                 if ELECT_STALE in step.acts:
-                    before, after = leaders.dumped({name: args.before}), leaders.dumped({name: args.order})
+                    before, after = (
+                        leaders.encode_orders({name: args.before}),
+                        leaders.encode_orders({name: args.order}),
+                    )
                     context.record_override(name, leaders.ORDER_KEYS[0], previous=before, value=after)
                 brokers.controller(lambda c, d: alter.reassign(c, {name: args.order}, d), until)
             context.wait(PAUSE_S)
@@ -137,7 +140,7 @@ def stands(deployment: Deployment, step: Step) -> str | None:
     """The new replicas of a partition that was not elected. Kafka does not cancel a move while none is in sync."""
     args = step_arguments(step, Election)
     p = dict(leaders.partitions(_cluster(deployment))).get(args.partition)
-    if p is None or p.is_led or set(p.replicas) <= set(args.before):
+    if p is None or p.has_leader or set(p.replicas) <= set(args.before):
         return None
     return f"{args.partition} keeps its new, empty replicas, and has no leader; an old one that comes back fills them"
 

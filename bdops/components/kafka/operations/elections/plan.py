@@ -90,7 +90,7 @@ def alive(cluster: KafkaView, p: Partition) -> tuple[int, ...]:
 def without_leader(cluster: KafkaView, names: Sequence[str]) -> dict[str, Partition]:
     """These partitions. Raises UsageError for one that is not there, Refused for one that has a leader."""
     found = leaders.named_partitions(cluster.state.topics or (), names)
-    if led := [name for name, p in found.items() if p.is_led]:
+    if led := [name for name, p in found.items() if p.has_leader]:
         raise Refused(
             f"refused, nothing was changed: {format_list(led, 3)}: it has a leader",
             hint="`bdops kafka partitions --offline` lists those that have none",
@@ -221,7 +221,7 @@ def against(election: Election, cluster: KafkaView) -> Iterator[Reason]:
         yield missing
         return
     p = dict(leaders.partitions(cluster)).get(name)
-    if p is None or p.is_led:
+    if p is None or p.has_leader:
         return
     if election.is_another_loss(p):
         epochs = f"its leader epoch was {election.epoch}, and is {p.lost_in_epoch}"
@@ -235,9 +235,9 @@ def against(election: Election, cluster: KafkaView) -> Iterator[Reason]:
         harm = f"its replicas are on {_named(cluster, p.replicas)} by now: plan again"
     elif back := [b for b in able if b in election.before and b not in election.alive]:
         harm = f"the replica on {_named(cluster, back)} is back, and may have more: plan again"
-    elif cluster.is_out(first_alive(election)):
+    elif cluster.is_down(first_alive(election)):
         harm = "the broker that was to lead it is down: plan again"
-    elif name in leaders.in_flight(cluster) and not election.is_in_order(p):
+    elif name in leaders.reassigning(cluster) and not election.is_in_order(p):
         harm = "somebody is moving its replicas, and bdops never cancels that"
     else:
         return
@@ -250,7 +250,7 @@ def is_done(election: Election, p: Partition) -> bool:
     The controller looks whether a move is complete before it elects, and not after: it must be told the list again.
     """
     is_half_moved = p.leader in election.order and election.is_in_order(p) and len(p.replicas) > len(election.order)
-    return p.is_led and not is_half_moved
+    return p.has_leader and not is_half_moved
 
 
 def first_alive(election: Election) -> int:

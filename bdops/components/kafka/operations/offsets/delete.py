@@ -58,7 +58,7 @@ def _with_subscriptions(brokers: Brokers, group: str) -> Now:
     now = group_now(brokers, group, {}, deadline)
     if now.group is None or not now.group.has_members:
         return now
-    members = groups.members_of(brokers.coordinator(group, deadline)[1], now.group, deadline)
+    members = groups.fetch_members(brokers.coordinator(group, deadline)[1], now.group, deadline)
     if not members or any(m.topics is None for m in members):
         return now
     return replace(now, subscribed=frozenset(topic for m in members for topic in m.topics or ()))

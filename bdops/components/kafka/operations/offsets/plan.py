@@ -9,8 +9,8 @@ from datetime import UTC, datetime, timedelta
 from difflib import get_close_matches
 from typing import Literal
 
-from bdops.components.kafka.facts.topic_ids import Ids, made_anew
-from bdops.components.kafka.state import UNTOLD, Group, partition_name, split_partition
+from bdops.components.kafka.facts.topic_ids import Ids, recreated_topics
+from bdops.components.kafka.state import UNKNOWN_GROUP_STATE, Group, partition_name, split_partition
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, Step, Target, not_undone
 from bdops.core.step_arguments import as_json, step_arguments
@@ -185,7 +185,7 @@ def _beyond_all(number: int, last: int) -> UsageError:
 def offset_targets(name: str, offsets: Mapping[str, int], now: Now) -> tuple[Target, ...]:
     """One target for each topic; none where the group is there already. Raises Refused while it has members."""
     # Some services do not tell the state. The coordinator refuses then, while there are members.
-    if now.group is not None and now.group.has_members and now.group.state != UNTOLD:
+    if now.group is not None and now.group.has_members and now.group.state != UNKNOWN_GROUP_STATE:
         raise Refused(
             f"group {name} has members ({now.group.state}): they would go on where they are",
             hint="stop its clients first, and wait until `bdops kafka groups` says Empty",
@@ -273,7 +273,7 @@ def _told(offsets: Mapping[str, int], now: Now) -> str:
     what = f"{plural(len(offsets), 'partition')}: {', '.join(told) or 'nothing is read again or skipped'}"
     if now.group is None:
         return f"{what}; the cluster has no such group yet"
-    if now.group.assigns_itself:
+    if now.group.is_self_assigned:
         return f"{what}; Kafka cannot tell whether its clients are stopped. Flink goes on from its own checkpoint"
     return what
 
@@ -298,7 +298,7 @@ def deletion_targets(name: str, wanted: Sequence[str], now: Now) -> tuple[Target
         f"{'' if wanted else 'the group and its '}{plural(len(previous), 'offset')} of {topics}. A consumer that comes "
         "then begins where its auto.offset.reset says, by default at the end"
     )
-    if now.group.assigns_itself:
+    if now.group.is_self_assigned:
         note += "; Kafka cannot tell whether its clients are stopped"
     args = as_json(Deletion(group=name, previous=previous, whole=not wanted, topic_ids=now.ids_for(previous)))
     return (Target(name=name, acts=(GATE, DELETE), role="offsets", note=note, args=args),)
@@ -310,7 +310,7 @@ def against_deletion(deletion: Deletion, now: Now) -> Iterator[Reason]:
     if now.group is None or not (mine or deletion.whole):
         return
     topics = {split_partition(p)[0] for p in mine}
-    has_members = now.group.has_members and now.group.state != UNTOLD
+    has_members = now.group.has_members and now.group.state != UNKNOWN_GROUP_STATE
     if has_members and (deletion.whole or now.subscribed is None):
         harm = f"it has members ({now.group.state}): stop its clients first"
     elif has_members and (read := sorted(topics.intersection(now.subscribed or ()))):
@@ -341,7 +341,7 @@ def back_targets(group: str, offsets: Mapping[str, int], ids: Ids, now: Now) -> 
 
     Without an id, only a log that is too short hints at that. Raises as `offset_targets`, and StateUnknown.
     """
-    anew = made_anew(ids, now.topic_ids)
+    anew = recreated_topics(ids, now.topic_ids)
     beyond = (split_partition(p)[0] for p, offset in offsets.items() if offset > now.ends.get(p, offset))
     short = {topic for topic in beyond if not ids.get(topic)}
     fitting = {p: offset for p, offset in offsets.items() if split_partition(p)[0] not in (*anew, *short)}

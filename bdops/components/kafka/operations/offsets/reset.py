@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.kafka.client import groups
-from bdops.components.kafka.facts.topic_ids import ids_of, require_same_ids
+from bdops.components.kafka.facts.topic_ids import require_same_ids, topic_ids
 from bdops.components.kafka.operations.offsets.commit import commit, counts, logs
 from bdops.components.kafka.operations.offsets.plan import (
     Now,
@@ -65,11 +65,11 @@ def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ..
 def group_now(brokers: Brokers, group: str, topics: Mapping[str, Any], deadline: float) -> Now:
     """A group by its coordinator, without the logs that it reads."""
     number, connection = brokers.coordinator(group, deadline)
-    known = {g.name: g for g in groups.listed_groups(connection, number, deadline)}
+    known = {g.name: g for g in groups.list_groups(connection, number, deadline)}
     found, failed = groups.committed_offsets(connection, [group], deadline)
     if group in failed:
         raise OperationFailed(f"the offsets of group {group}: {failed[group]}", where=group)
-    return Now(group=known.get(group), committed=found[group], topics=counts(topics), topic_ids=ids_of(topics))
+    return Now(group=known.get(group), committed=found[group], topics=counts(topics), topic_ids=topic_ids(topics))
 
 
 def reset(deployment: Deployment, step: Step, context: ActionContext) -> None:
@@ -77,7 +77,7 @@ def reset(deployment: Deployment, step: Step, context: ActionContext) -> None:
     args = step_arguments(step, Reset)
     with opened_brokers(deployment, ASK_S) as brokers:
         require_same_ids(
-            args.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
+            args.topic_ids, topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
         )
         commit(
             brokers,

@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from bdops.components.kafka.collect.describe_output import is_described
+from bdops.components.kafka.collect.describe_output import is_describe_output
 from bdops.components.kafka.facts.volumes import cordoned_brokers
 from bdops.components.kafka.operations.planner import compact, tool_formats
 from bdops.components.kafka.operations.planner.assembly import BrokerRow, Source, assemble, invalid
@@ -201,7 +201,7 @@ def _source(path: Path) -> tuple[Source, KafkaState | None]:
     current = tool_formats.generated_json(text)
     if current is not None:
         return _of_json(_json(current.encode(), where), path)
-    if is_described(text):
+    if is_describe_output(text):
         return tool_formats.read_describe(text, where), None
     raise invalid("this is not a form of file that is known", where, hint=f"expected {KNOWN}")
 

@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 
 from bdops.components.kafka.facts.cluster import min_isr
 from bdops.components.kafka.facts.replicas import CONSTRAINTS
-from bdops.components.kafka.facts.volumes import Copy, Volume, behind, volumes
+from bdops.components.kafka.facts.volumes import PendingReplica, Volume, incomplete_replicas, volumes
 from bdops.components.kafka.operations.planner.assembly import (
     MAX_TOTAL_BYTES,
     MAX_WIDTH,
@@ -30,7 +30,7 @@ from bdops.components.kafka.operations.planner.assembly import (
     late_of,
 )
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment, Topic, partition_name
-from bdops.components.kafka.views.lists import hint_of_unread
+from bdops.components.kafka.views.lists import missing_field_hint
 from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
@@ -150,7 +150,7 @@ def _source(state: KafkaState, topics: Sequence[_Rows] | None, held: Sequence[Ma
             raise StateUnknown(
                 f"{name} of {state.cluster}/kafka: {state.unread.get(name, 'absent from the state')}",
                 where=where,
-                hint=hint_of_unread(state, name),
+                hint=missing_field_hint(state, name),
             )
     assert topics is not None
     dirs = list(state.log_dirs or ())
@@ -184,15 +184,17 @@ def _source(state: KafkaState, topics: Sequence[_Rows] | None, held: Sequence[Ma
     )
 
 
-def _copies(topics: Sequence[_Rows], columns: Sequence[TopicColumns], flying: Iterable[Reassignment]) -> Iterator[Copy]:
+def _copies(
+    topics: Sequence[_Rows], columns: Sequence[TopicColumns], flying: Iterable[Reassignment]
+) -> Iterator[PendingReplica]:
     """Replicas that are not in sync or are being added, with the size that they will have."""
     adding = {r.partition: r.adding for r in flying}
     for rows, topic in zip(topics, columns, strict=True):
         for n, (replicas, in_sync) in enumerate(zip(rows.replicas, rows.in_sync, strict=True)):
             if len(in_sync) < len(replicas) or adding:
                 name = partition_name(rows.name, rows.numbers[n])
-                for broker in behind(replicas, in_sync, adding.get(name, ())):
-                    yield Copy(partition=name, broker=broker, size_bytes=int(topic.size_bytes[n]))
+                for broker in incomplete_replicas(replicas, in_sync, adding.get(name, ())):
+                    yield PendingReplica(partition=name, broker=broker, size_bytes=int(topic.size_bytes[n]))
 
 
 def _columns(rows: _Rows, where: str) -> TopicColumns:

@@ -14,7 +14,7 @@ from typing import Any
 import numpy as np
 import orjson
 
-from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT, Row, described
+from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT, Row, parse_describe_output
 from bdops.components.kafka.operations.planner.assembly import (
     MAX_WIDTH,
     NONE,
@@ -33,7 +33,7 @@ _CURRENT = "Current partition replica assignment"
 
 def read_describe(text: str, where: str) -> Source:
     """The partitions of `kafka-topics --describe`. Raises ConfigError naming the line."""
-    found = described(text, where)
+    found = parse_describe_output(text, where)
     if found.partial:
         raise invalid(found.partial, where, hint=WHOLE_OUTPUT)
     source = _source(found.topics, where)

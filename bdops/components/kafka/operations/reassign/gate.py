@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from bdops.components.kafka.facts.cluster import down_brokers, live_brokers, required_in_sync
-from bdops.components.kafka.facts.volumes import copies_under_way, cordoned_brokers, volumes
+from bdops.components.kafka.facts.volumes import cordoned_brokers, pending_replicas, volumes
 from bdops.components.kafka.operations.reassign.moves import PartitionMove, Stand, stands
 from bdops.components.kafka.state import KafkaState, Partition, partition_name
 from bdops.core.gate import Permission, Reason, unknown_reason
@@ -90,7 +90,7 @@ def _in_sync(state: KafkaState, job: Sequence[PartitionMove]) -> Iterator[Reason
     live = frozenset(live_brokers(state))
     under_min, under_replicated = [], []
     for topic, p in state.partitions():
-        if len(p.isr) == len(p.replicas) or set(p.to_sync) - set(p.isr) <= lost:
+        if len(p.isr) == len(p.replicas) or set(p.expected_isr) - set(p.isr) <= lost:
             continue
         name = partition_name(topic.name, p.id)
         least = required_in_sync(state, topic.name, len(p.replicas))
@@ -119,7 +119,7 @@ def _disks(state: KafkaState, found: Sequence[Stand], watermark: float) -> Itera
     for volume in volumes(
         state.log_dirs or (),
         [d.replicas for d in state.log_dirs or ()],
-        [c for c in copies_under_way(state) if c.partition not in ours],
+        [c for c in pending_replicas(state) if c.partition not in ours],
     ):
         rooms.setdefault(volume.broker, []).append(volume.room_bytes(watermark))
     there = {(d.broker, p): size for d in state.log_dirs or () for p, size in d.replicas.items() if p in ours}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bdops.components.kafka.facts.volumes import volumes_of
+from bdops.components.kafka.facts.volumes import state_volumes
 from bdops.components.kafka.operations.reassign.moves import Stand
 from bdops.components.kafka.state import KafkaState
 from bdops.placement.packing import packed
@@ -20,7 +20,7 @@ def places(state: KafkaState, beginning: Sequence[Stand]) -> dict[int, dict[str,
     for stand in beginning:
         for broker in stand.move.added:
             coming.setdefault(broker, []).append((stand.move.size_bytes, stand.move.partition))
-    dirs, disks = state.log_dirs or (), volumes_of(state) if coming else []
+    dirs, disks = state.log_dirs or (), state_volumes(state) if coming else []
     found: dict[int, dict[str, str]] = {}
     for broker, replicas in coming.items():
         mine = [d for d in disks if d.broker == broker]

@@ -151,7 +151,7 @@ def _left_behind(state: KafkaState, broker: int, held: set[str]) -> set[str]:
         for t in state.topics or ()
         if t.name in topics
         for p in t.partitions
-        if p.is_led and broker not in p.replicas
+        if p.has_leader and broker not in p.replicas
     }
 
 

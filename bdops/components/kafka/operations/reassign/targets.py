@@ -102,9 +102,9 @@ def decommission_target(
     `why_no_service` tells why the service of an instance cannot be asked about, or None. One that is down for good may
     have lost its host, or its place in the inventory, and needs no stop then.
     """
-    words = {n: (str(number), n, n.rpartition("/")[2]) for n, number in cluster.numbers.items() if cluster.is_broker(n)}
-    found = {n: cluster.numbers[n] for n in words if broker in words[n]}
-    if not found and broker.isdecimal() and cluster.is_out(int(broker)):
+    words = {n: (str(number), n, n.rpartition("/")[2]) for n, number in cluster.node_ids.items() if cluster.is_broker(n)}
+    found = {n: cluster.node_ids[n] for n in words if broker in words[n]}
+    if not found and broker.isdecimal() and cluster.is_down(int(broker)):
         found = {cluster.name(int(broker)): int(broker)}
     if len(found) != 1:
         raise UsageError(f"{broker} is {len(found)} brokers of the inventory", hint="bdops kafka status")
@@ -117,7 +117,7 @@ def decommission_target(
     else:
         why = "it is not in the inventory"
     # One that recovers its logs after a crash is out as well, and comes back.
-    lost = why is not None and cluster.is_out(number) and not (is_broker and cluster.is_starting(number))
+    lost = why is not None and cluster.is_down(number) and not (is_broker and cluster.is_starting(number))
     return Target(
         name=name,
         instance=None if lost else name,
@@ -133,7 +133,7 @@ def decommission_target(
 
 def emptied(cluster: KafkaView, instances: Collection[str]) -> KafkaState:
     """The state without what a drain of these brokers mends: their partitions, their full disks, moves in flight."""
-    state, gone = cluster.state, {cluster.numbers[name] for name in instances if name in cluster.numbers}
+    state, gone = cluster.state, {cluster.node_ids[name] for name in instances if name in cluster.node_ids}
     topics = tuple(
         replace(topic, partitions=tuple(p for p in topic.partitions if gone.isdisjoint(p.replicas)))
         for topic in state.topics or ()

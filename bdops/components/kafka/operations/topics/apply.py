@@ -50,7 +50,9 @@ def plan_apply(
         problems: list[ConfigError] = []
         for target in (t for t in targets if DELETE not in t.acts):
             try:
-                _send(brokers, target.acts[-1], step_arguments(target, Change), live.get(target.name), trial=True)
+                _send(
+                    brokers, target.acts[-1], step_arguments(target, Change), live.get(target.name), validate_only=True
+                )
             except Unsupported as e:
                 hint = "changing a setting needs Kafka 2.3 or newer"
                 raise Refused(f"{target.name}: {e.message}", hint=hint, code="UNSUPPORTED_BY_SERVER") from None
@@ -126,11 +128,11 @@ def apply(deployment: Deployment, step: Step, context: ActionContext) -> None:
                 require_same_ids({change.topic: change.id}, {change.topic: now.id} if now else {})
                 if act == DELETE:
                     plan.require_same_topics({change.topic: change.id}, attempt=context.attempt)
-                _send(brokers, act, change, now, trial=False)
+                _send(brokers, act, change, now, validate_only=False)
                 sent = True
 
 
-def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, trial: bool) -> None:
+def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, validate_only: bool) -> None:
     """The requests of a step. `trial`: the controller only says whether it would take them."""
     name = change.topic
 
@@ -139,12 +141,14 @@ def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, trial
             requests.delete_topics(connection, {name: change.id}, deadline)
         elif act == CREATE:
             body = {"assignment": [[]] * (change.partitions or 1), "factor": change.replicas or -1}
-            requests.create_topics(connection, {name: {**body, "configs": change.settings}}, deadline, trial=trial)
+            requests.create_topics(
+                connection, {name: {**body, "configs": change.settings}}, deadline, validate_only=validate_only
+            )
         elif now is not None:
             if settings := changed_settings(change.settings, now):
-                alter.set_configs(connection, _TOPIC, name, settings, deadline, trial=trial)
+                alter.set_configs(connection, _TOPIC, name, settings, deadline, validate_only=validate_only)
             if change.partitions and change.partitions > now.partitions:
                 more = {name: {"to": change.partitions, "assignment": None}}
-                requests.add_partitions(connection, more, deadline, trial=trial)
+                requests.add_partitions(connection, more, deadline, validate_only=validate_only)
 
     brokers.controller(send, time.monotonic() + request_timeout(ASK_S))

@@ -63,7 +63,7 @@ def live_topics(
     leaving = _leaving(brokers, deadline) if lacking else {}
     found = {}
     for topic in (t for t in told if t.name in settings):
-        partitions = [queries.partition_of(p) for p in topic.partitions]
+        partitions = [queries.parse_partition(p) for p in topic.partitions]
         copies = Counter(len(p.replicas) - leaving.get(partition_name(topic.name, p.id), 0) for p in partitions)
         own, effective = settings[topic.name]
         found[topic.name] = Live(

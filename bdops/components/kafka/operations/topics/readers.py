@@ -39,7 +39,7 @@ def readers_by_topic(brokers: Brokers, deadline: float) -> tuple[dict[str, list[
 
 def _subscriptions(connection: Connection, broker: int, deadline: float) -> set[tuple[str, str]]:
     """Return the pairs of topic and group for the active groups that this broker coordinates."""
-    groups = group_questions.listed_groups(connection, broker, deadline, with_share=True)
+    groups = group_questions.list_groups(connection, broker, deadline, with_share=True)
     return {(topic, g.name) for g in groups if g.has_members for topic in _subscribed_topics(connection, g, deadline)}
 
 
@@ -51,7 +51,7 @@ def _subscribed_topics(connection: Connection, group: Group, deadline: float) ->
         for described in _describe(connection, StreamsGroupDescribeRequest(group_ids=[group.name]), deadline):
             yield from _topology_topics(described.topology)
     else:
-        for member in group_questions.members_of(connection, group, deadline) or ():
+        for member in group_questions.fetch_members(connection, group, deadline) or ():
             yield from member.topics or ()
             yield from (split_partition(partition)[0] for partition in member.partitions or ())
 

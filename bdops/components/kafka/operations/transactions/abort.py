@@ -96,7 +96,7 @@ def abort(deployment: Deployment, step: Step, context: ActionContext) -> None:
 
 def _search(brokers: Brokers, timeout_s: float) -> Search:
     deadline = time.monotonic() + timeout_s
-    return Search(brokers.connections, brokers.any(queries.described_topics, deadline), deadline)
+    return Search(brokers.connections, brokers.any(queries.describe_topics, deadline), deadline)
 
 
 def _exists(search: Search, partition: str) -> bool:

@@ -26,7 +26,7 @@ from bdops.core.units import format_list
 
 
 def of_leaders(
-    of_broker: Mapping[int, Connection],
+    connections_by_id: Mapping[int, Connection],
     topics: Iterable[Topic],
     question: Callable[..., Any],
     partitions: Iterable[str],
@@ -34,9 +34,9 @@ def of_leaders(
 ) -> Collected:
     """Ask the leader of each partition about all that it leads, in one request."""
     tasks = {
-        str(leader): partial(question, of_broker[leader], names, deadline)
+        str(leader): partial(question, connections_by_id[leader], names, deadline)
         for leader, names in names_by_leader(topics, set(partitions)).items()
-        if leader in of_broker
+        if leader in connections_by_id
     }
     return read_all(tasks, timeout_s=max(0.0, deadline - time.monotonic()))
 
@@ -45,7 +45,7 @@ def of_leaders(
 class Search:
     """One look at a cluster's transactions. `unread` fills with what was not told, under the keys of a state's."""
 
-    of_broker: Mapping[int, Connection]
+    connections_by_id: Mapping[int, Connection]
     topics: Sequence[Topic]
     deadline: float
     unread: dict[str, str] = field(default_factory=dict)
@@ -65,7 +65,8 @@ class Search:
         if not held:
             return ()
         if not all(
-            c.knows(DescribeProducersRequest) and c.knows(ListTransactionsRequest) for c in self.of_broker.values()
+            c.supports(DescribeProducersRequest) and c.supports(ListTransactionsRequest)
+            for c in self.connections_by_id.values()
         ):
             self.unread["transactions"] = "brokers before Kafka 3.0 do not tell whose transactions are open"
             return ()
@@ -73,7 +74,7 @@ class Search:
         wanted = {p.producer for p in producers.values()}
         tasks = {
             str(n): partial(known_transactions, connection, wanted, self.deadline)
-            for n, connection in self.of_broker.items()
+            for n, connection in self.connections_by_id.items()
             if wanted
         }
         answers = read_all(tasks, timeout_s=max(0.0, self.deadline - time.monotonic()))
@@ -83,7 +84,7 @@ class Search:
         # One that has ended meanwhile is no longer there when it is looked for again.
         still = strange & self.producers({at for at, _, _ in strange}).keys() if strange else set()
         # Whose coordinator did not answer, or was not asked, may be known there: to abort it would tear it apart.
-        unasked = unasked_coordinators(self.topics, self.of_broker) if still else {}
+        unasked = unasked_coordinators(self.topics, self.connections_by_id) if still else {}
         self.unread.update({f"transactions/{who}": why for who, why in unasked.items()})
         hanging = set() if answers.unread or unasked else still
         return tuple(
@@ -104,7 +105,7 @@ class Search:
         return "; ".join(told).replace("leaders: ", "")
 
     def _ask(self, question: Callable[..., Any], partitions: Iterable[str]) -> Collected:
-        answers = of_leaders(self.of_broker, self.topics, question, partitions, self.deadline)
+        answers = of_leaders(self.connections_by_id, self.topics, question, partitions, self.deadline)
         self._note(answers)
         return answers
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from kafka.protocol.admin import DescribeProducersRequest, DescribeTransactionsRequest, ListTransactionsRequest
 
-from bdops.components.kafka.client.connection import Connection, lacking, raise_for
+from bdops.components.kafka.client.connection import Connection, missing_acl_error, raise_for
 from bdops.components.kafka.state import by_topic, partition_name
 
 _OPEN = frozenset({"Ongoing", "PrepareCommit", "PrepareAbort"})
@@ -84,7 +84,7 @@ def known_transactions(
     request = DescribeTransactionsRequest(transactional_ids=[*names, _NO_ID])
     described = connection.call(request, deadline=deadline).transaction_states
     if any(t.error_code == _NOT_AUTHORISED for t in described):
-        raise lacking("transactions may be hidden from us", _DESCRIBE_ALL, code="KAFKA_TRANSACTIONS_HIDDEN")
+        raise missing_acl_error("transactions may be hidden from us", _DESCRIBE_ALL, code="KAFKA_TRANSACTIONS_HIDDEN")
     for t in described:
         # One that is not found has ended since. After any other error it may still be open.
         if t.transactional_id != _NO_ID and t.error_code != _NOT_FOUND:
