@@ -18,7 +18,7 @@ from bdops.collect.state_file import load_state
 from bdops.components.kafka.collect.history import read_history, write_history
 from bdops.components.kafka.operations.planner.files import read_layout
 from bdops.components.kafka.operations.planner.plan_file import read_plan
-from bdops.components.kafka.operations.topics.file import wanted_topics
+from bdops.components.kafka.operations.topics.file import parse_topics_file
 from bdops.components.kafka.snapshots.repository import load_file
 from bdops.components.zk.snapshots.logical import check_export, read_export
 from bdops.errors import ConfigError
@@ -191,9 +191,9 @@ def test_a_newer_snapshot_record_is_unknown(stored: Path) -> None:
 
 def test_a_topics_file_may_have_a_version_and_a_newer_one_is_refused() -> None:
     topics = {"topics": {"orders": {"partitions": 3}}}
-    assert wanted_topics({"version": 1, **topics}, str)["orders"].partitions == 3
+    assert parse_topics_file({"version": 1, **topics}, str)["orders"].partitions == 3
     with pytest.raises(ConfigError, match=f"format version {NEWER}"):
-        wanted_topics({"version": NEWER, **topics}, str)
+        parse_topics_file({"version": NEWER, **topics}, str)
 
 
 def test_newer_kafka_offsets_are_neither_used_nor_overwritten(stored: Path) -> None:

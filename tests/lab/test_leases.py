@@ -13,8 +13,8 @@ import yaml
 
 from bdops.components.es.operations.driver import EsDriver
 from bdops.components.kafka.lab import client as kafka_client
-from bdops.components.kafka.operations.driver import KafkaActor
-from bdops.components.kafka.operations.job_marker import GroupBoard
+from bdops.components.kafka.operations.driver import KafkaDriver
+from bdops.components.kafka.operations.job_marker import GroupJobMarker
 from bdops.inventory.load import load_inventory
 from bdops.jobs.lease import Lease, LeaseHeld
 from bdops.lab.lab import Lab
@@ -45,7 +45,7 @@ def new_marker(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[]
     made = []
 
     def new() -> JobMarker:
-        kind = KafkaActor if request.param == "kafka" else EsDriver
+        kind = KafkaDriver if request.param == "kafka" else EsDriver
         made.append(kind(lab.deployment(request.param)))
         return made[-1].job_marker()
 
@@ -89,7 +89,7 @@ def test_a_job_runs_without_ssh_but_not_beside_another(lab: Lab, bdops: Bdops, n
     here = {"BDOPS_INVENTORY": str(no_ssh)}
     kafka_client.create_topic(lab, "leased", [[1, 2], [2, 3]])
     change = ("kafka", "set-replication", "1", "--topic", "leased", "--yes")
-    mine = KafkaActor(lab.deployment("kafka")).job_marker()
+    mine = KafkaDriver(lab.deployment("kafka")).job_marker()
     assert mine.post(ANN, must=True) is None
     refused = bdops(*change, **here)
     assert refused.returncode == 75, refused.stderr
@@ -111,7 +111,7 @@ def test_a_broker_that_hangs_leaves_time_for_the_others(lab: Lab) -> None:
     brokers = [instance for instance in lab.deployment("kafka").instances if "broker" in instance.roles]
     with socket.create_server((brokers[0].host.address, 0)) as silent:
         hung = replace(brokers[0], settings=replace(brokers[0].settings, port=silent.getsockname()[1]))
-        mine = GroupBoard([replace(hung, host=replace(hung.host, name="hung")), *brokers])
+        mine = GroupJobMarker([replace(hung, host=replace(hung.host, name="hung")), *brokers])
         try:
             assert mine.post(ANN, must=True) is None
         finally:

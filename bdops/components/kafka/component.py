@@ -13,7 +13,7 @@ from bdops.components.kafka.client.permissions import missing_right
 from bdops.components.kafka.collect.endpoints import ENDPOINTS
 from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
-from bdops.components.kafka.gates.stop import GATE_READINGS, RULES, gate_facts
+from bdops.components.kafka.gates.stop import GATE_FIELDS, RULES, gate_facts
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.operations.reassign.gate import RULES as MOVE_RULES
 from bdops.components.kafka.settings import Settings
@@ -58,9 +58,9 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[KafkaState]:
-    from bdops.components.kafka.operations.driver import KafkaActor
+    from bdops.components.kafka.operations.driver import KafkaDriver
 
-    return KafkaActor(deployment, pool)
+    return KafkaDriver(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
@@ -93,7 +93,7 @@ COMPONENT = Component(
     serving=serving,
     gate=gate_facts,
     gate_rules={**RULES, **MOVE_RULES, **OPERATION_RULES},
-    gate_readings=GATE_READINGS,
+    gate_readings=GATE_FIELDS,
     driver=driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="port", role="broker"),

@@ -14,8 +14,8 @@ from bdops.components.kafka.facts.cluster import partition_key
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.operations import restart
-from bdops.components.kafka.operations.driver import KafkaActor
-from bdops.components.kafka.operations.reassign.delay import MOST_S, led_by, replication_delay_s
+from bdops.components.kafka.operations.driver import KafkaDriver
+from bdops.components.kafka.operations.reassign.delay import MAX_DELAY_S, replication_delay_s, sample_partitions
 from bdops.components.kafka.state import Partition
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
@@ -34,7 +34,7 @@ Ledger = dict[tuple[str, str], tuple[Override, set[str]]]
 class Context:
     """One step's view of a ledger in memory that does what the engine's does: core.actor.ActContext."""
 
-    actor: KafkaActor
+    actor: KafkaDriver
     ledger: Ledger
     holder: str
     timeout_s: float = CALL_S
@@ -68,15 +68,15 @@ def step(lab: Lab, host: str) -> Step:
     )
 
 
-def done(actor: KafkaActor, of: Step, act: str) -> bool:
+def done(actor: KafkaDriver, of: Step, act: str) -> bool:
     progress = actor.act(of, act).progress
     assert progress is not None
     return progress(actor.read(timeout_s=CALL_S), of, {}).done
 
 
 @pytest.fixture
-def actor(lab: Lab) -> KafkaActor:
-    return KafkaActor(lab.deployment("kafka"))
+def actor(lab: Lab) -> KafkaDriver:
+    return KafkaDriver(lab.deployment("kafka"))
 
 
 @pytest.fixture
@@ -97,7 +97,7 @@ def layout(lab: Lab) -> dict[str, tuple[tuple[int, ...], int | None]]:
 
 
 def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
-    lab: Lab, actor: KafkaActor, topic: str, eventually: Callable[..., Any]
+    lab: Lab, actor: KafkaDriver, topic: str, eventually: Callable[..., Any]
 ) -> None:
     before, ledger, one = layout(lab), dict[Any, Any](), step(lab, "node4")
     context = Context(actor, ledger, one.id)
@@ -114,7 +114,7 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
     actor.act(one, restart.MOVE_LEADERS).perform(one, context)
     assert len(ledger) == 1
     # Another process takes over.
-    other = KafkaActor(lab.deployment("kafka"))
+    other = KafkaDriver(lab.deployment("kafka"))
     assert other.act(one, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
     other.act(one, restart.ELECT_PREFERRED).perform(one, Context(other, ledger, one.id))
     eventually(lambda: done(other, one, restart.ELECT_PREFERRED), 10)
@@ -124,7 +124,7 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
 
 @pytest.mark.parametrize("first_back", [0, 1])
 def test_what_two_brokers_borrow_of_one_partition_comes_back_whoever_is_first(
-    lab: Lab, actor: KafkaActor, topic: str, first_back: int, eventually: Callable[..., Any]
+    lab: Lab, actor: KafkaDriver, topic: str, first_back: int, eventually: Callable[..., Any]
 ) -> None:
     before, ledger = layout(lab), dict[Any, Any]()
     steps = [step(lab, "node4"), step(lab, "node1")]
@@ -143,7 +143,7 @@ def test_what_two_brokers_borrow_of_one_partition_comes_back_whoever_is_first(
     eventually(lambda: layout(lab) == before, 10)
 
 
-def test_what_somebody_moved_or_deleted_meanwhile_is_left_alone(lab: Lab, actor: KafkaActor, topic: str) -> None:
+def test_what_somebody_moved_or_deleted_meanwhile_is_left_alone(lab: Lab, actor: KafkaDriver, topic: str) -> None:
     kafka_client.reassign(lab, {f"{topic}-0": [4, 1, 3]})
     kafka_client.wait_state(lab, "it to be moved", ["reassignments"], lambda s: s.reassignments == ())
     orders = {f"{topic}-0": LISTS[0], f"{topic}-1": [1, 2, 4], "gone-0": [1, 2, 3]}
@@ -183,14 +183,14 @@ def test_a_broker_gives_all_its_leaderships_away_for_good(
         assert not bdops("doctor", "-o", "json").json["data"].get("open_jobs")
     finally:
         orders = {n: [*replicas] for n, (replicas, _) in before.items()}
-        KafkaActor(lab.deployment("kafka")).restore(
+        KafkaDriver(lab.deployment("kafka")).restore(
             Override(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value=None)
         )
         kafka_client.elect_preferred(lab)
     eventually(lambda: layout(lab) == before, 15)
 
 
-def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: KafkaActor) -> None:
+def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: KafkaDriver) -> None:
     rate, replicas = "leader.replication.throttled.rate", "leader.replication.throttled.replicas"
     kafka_client.set_configs(lab, "broker", "4", {rate: "1000000"})
     kafka_client.set_configs(lab, "topic", "orders", {replicas: "*"})
@@ -206,7 +206,7 @@ def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: Kaf
         kafka_client.set_configs(lab, "topic", "orders", {replicas: None})
 
 
-def test_a_reading_of_a_job_is_quick_and_has_what_the_rules_need(lab: Lab, actor: KafkaActor) -> None:
+def test_a_reading_of_a_job_is_quick_and_has_what_the_rules_need(lab: Lab, actor: KafkaDriver) -> None:
     kafka_client.await_in_sync(lab)
     began = time.monotonic()
     state = actor.read(timeout_s=CALL_S)
@@ -218,7 +218,7 @@ def test_a_reading_of_a_job_is_quick_and_has_what_the_rules_need(lab: Lab, actor
 
 
 @pytest.mark.thorough  # tests/faults/test_kill.py does both to a broker
-def test_a_closed_port_is_told_from_a_server_that_is_silent(lab: Lab, actor: KafkaActor) -> None:
+def test_a_closed_port_is_told_from_a_server_that_is_silent(lab: Lab, actor: KafkaDriver) -> None:
     name = f"{lab.name}/kafka/node4"
     kafka_client.await_in_sync(lab)
     lab.pause(kafka.PROGRAM, "node4")
@@ -240,9 +240,9 @@ def test_a_closed_port_is_told_from_a_server_that_is_silent(lab: Lab, actor: Kaf
 
 
 def test_how_long_records_wait_for_a_follower_is_seen_without_producing(
-    lab: Lab, actor: KafkaActor, topic: str
+    lab: Lab, actor: KafkaDriver, topic: str
 ) -> None:
-    led = led_by(kafka_client.state_of(lab, "topics"), [1])
+    led = sample_partitions(kafka_client.state_of(lab, "topics"), [1])
     mine = {1: tuple(n for n in led[1] if n.startswith(topic))}
     assert mine[1]
 
@@ -252,7 +252,7 @@ def test_how_long_records_wait_for_a_follower_is_seen_without_producing(
         return found
 
     usual_s = delay_s()
-    assert usual_s < MOST_S / 2
+    assert usual_s < MAX_DELAY_S / 2
     with kafka_client.producer(lab, acks=1) as client:
         # Asked for only now, the paused broker might be asked, and be out of sync when another answers.
         client.partitions_for(topic)
@@ -262,9 +262,9 @@ def test_how_long_records_wait_for_a_follower_is_seen_without_producing(
                 client.send(topic, b"x", partition=int(name.rpartition("-")[2]))
             client.flush(timeout=20)
             # It is in sync for two rounds of the three, or nearly.
-            assert delay_s() >= MOST_S / 2, "the paused follower has not got it, and is in sync still"
+            assert delay_s() >= MAX_DELAY_S / 2, "the paused follower has not got it, and is in sync still"
         finally:
             lab.resume(kafka.PROGRAM, "node4")
     kafka_client.await_in_sync(lab)
     kafka_client.elect_preferred(lab)
-    assert delay_s() < MOST_S / 2
+    assert delay_s() < MAX_DELAY_S / 2

@@ -14,7 +14,7 @@ from bdops.components.hdfs.snapshots.copying import CopyArgs
 from bdops.components.hdfs.snapshots.planning import DirectoryArgs, RenameArgs
 from bdops.components.hdfs.snapshots.restore_test import RestoreTestArgs
 from bdops.components.host.operations.driver import Command
-from bdops.components.kafka.operations.driver import KafkaActor
+from bdops.components.kafka.operations.driver import KafkaDriver
 from bdops.components.kafka.operations.reassign.dirs import DirBatch
 from bdops.components.kafka.operations.reassign.moves import Batch
 from bdops.components.kafka.operations.reassign.targets import Decommission
@@ -95,7 +95,7 @@ def test_an_elasticsearch_restore_is_identified_by_its_arguments() -> None:
 
 def test_an_action_is_found_by_its_former_name() -> None:
     step = STEPS["a broker that goes"]
-    actor = KafkaActor(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
+    actor = KafkaDriver(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
     assert "require-empty" in step.acts
     assert all(actor.act(step, name) for name in step.acts)
 

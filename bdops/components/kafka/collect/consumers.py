@@ -15,7 +15,7 @@ from bdops.components.kafka.client import groups as group_queries
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.facts.groups import group_lags
 from bdops.components.kafka.facts.lag import Condition, LagRules
-from bdops.components.kafka.operations.offsets.commit import logs
+from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
 from bdops.components.kafka.snapshots.queries import described_topics
 from bdops.components.kafka.snapshots.timestamps import find_timestamps, in_turns
@@ -86,7 +86,7 @@ def _measure(
                 committed[group, name].append((at, offset))
 
     def sample_logs() -> tuple[dict[str, int], dict[str, int]]:
-        begins, now = logs(brokers, topics, names, time.monotonic() + timeout_s)
+        begins, now = log_bounds(brokers, topics, names, time.monotonic() + timeout_s)
         at = time.monotonic()
         for name, end in now.items():
             ends[name].append((at, end))

@@ -25,7 +25,7 @@ from bdops.components.kafka.collect.history import (
     without_offset,
     write_history,
 )
-from bdops.components.kafka.operations.transactions.find import Search, of_leaders
+from bdops.components.kafka.operations.transactions.find import Search, query_leaders
 from bdops.components.kafka.state import (
     Group,
     GroupSample,
@@ -157,7 +157,7 @@ class Sampler:
         `held` is the blocked record count by partition.
         """
         search = Search(self.connections_by_id, self.fields.get("topics", ()), self.deadline, self.unread)
-        return search.holding(held)
+        return search.blocking(held)
 
     def _observation(self, committed: Mapping[str, Mapping[str, int]]) -> Observation:
         wanted = {name for partitions in committed.values() for name in partitions}
@@ -186,7 +186,7 @@ class Sampler:
         return {group: offsets for part in results.values.values() for group, offsets in part[1].items()}
 
     def _query_leaders(self, request: Callable[..., Any], partitions: Iterable[str]) -> Collected:
-        return of_leaders(self.connections_by_id, self.fields.get("topics", ()), request, partitions, self.deadline)
+        return query_leaders(self.connections_by_id, self.fields.get("topics", ()), request, partitions, self.deadline)
 
     def _remaining_s(self) -> float:
         return max(0.0, self.deadline - time.monotonic())

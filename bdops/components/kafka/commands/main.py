@@ -187,9 +187,9 @@ def _change(
     from bdops.cli.rolling import plan_and_run
 
     def of_state(driver: Driver[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
-        from bdops.components.kafka.operations.driver import KafkaActor
+        from bdops.components.kafka.operations.driver import KafkaDriver
 
-        assert isinstance(driver, KafkaActor)
+        assert isinstance(driver, KafkaDriver)
         return targets(driver.cluster(state), names)
 
     plan_and_run(get_session(ctx), "kafka", selector, of_state, command=command)

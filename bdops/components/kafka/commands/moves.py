@@ -23,10 +23,10 @@ def carry_out_moves(
     """Ask, then move what was planned, as a job. Raises what a job raises."""
     from bdops.cli.rolling import plan_and_run
     from bdops.cli.site import open_site
-    from bdops.components.kafka.operations.reassign.planned import drained_by, moves_of
+    from bdops.components.kafka.operations.reassign.planned import drained_brokers, partition_moves
     from bdops.components.kafka.operations.reassign.targets import MoveLimits, move_targets
 
-    moves, drained = moves_of(found), drained_by(found)
+    moves, drained = partition_moves(found), drained_brokers(found)
     limits = MoveLimits(
         throttle=asked.throttle, slots=asked.slots, one_at_a_time=asked.one_at_a_time, watermark=asked.watermark
     )
@@ -46,9 +46,9 @@ def carry_out_disks(session: Session, found: DisksPlan, asked: Asked) -> None:
     """Ask, then move replicas between the log directories of their brokers, as a job. Raises what a job raises."""
     from bdops.cli.rolling import plan_and_run
     from bdops.components.kafka.operations.reassign.dirs import dir_targets
-    from bdops.components.kafka.operations.reassign.planned import dir_moves_of
+    from bdops.components.kafka.operations.reassign.planned import dir_moves
 
-    moves = dir_moves_of(found)
+    moves = dir_moves(found)
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         return dir_targets(state.cluster, moves, throttle=asked.throttle, slots=asked.slots)

@@ -47,10 +47,10 @@ def register(app: App) -> None:
 
         Example: bdops kafka reset-offsets billing --to 2026-12-24T08:00 --topic orders --dry-run
         """
-        from bdops.components.kafka.operations.offsets.plan import Place
+        from bdops.components.kafka.operations.offsets.plan import Position
         from bdops.components.kafka.operations.offsets.reset import plan_reset
 
-        session, place = get_session(ctx), Place.parse(to, datetime.now(UTC))
+        session, place = get_session(ctx), Position.parse(to, datetime.now(UTC))
         deployment = session.deployment("kafka", None)
 
         def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:

@@ -146,7 +146,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
     from bdops.components.kafka.operations.planner.plan_file import write_files
     from bdops.components.kafka.operations.planner.report import even_enough_report, plan_report
     from bdops.components.kafka.operations.planner.request import imbalance_of, planned
-    from bdops.components.kafka.operations.reassign.planned import consequences_of
+    from bdops.components.kafka.operations.reassign.planned import describe_consequences
 
     accepted = accepted_risks(["kafka"], asked.accept_risk)
     loaded = layout(session, asked)
@@ -176,7 +176,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
             curve=curve,
         ),
         partial(carry_out_moves, session, found, asked, accepted, last) if to_do and not asked.state else None,
-        consequences=consequences_of(found, asked.throttle),
+        consequences=describe_consequences(found, asked.throttle),
         pending=to_do and asked.detailed_exitcode,
         whole=last is not None,
     )

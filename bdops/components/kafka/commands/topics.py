@@ -17,7 +17,7 @@ from bdops.core.units import format_list
 from bdops.errors import ConfigError, ConfigErrors, ExitCode, UsageError
 
 if TYPE_CHECKING:
-    from bdops.components.kafka.operations.topics.file import Wanted
+    from bdops.components.kafka.operations.topics.file import TopicSpec
 
 app = App(cls=OwnCommandGroup, help="Topics: list them, or keep them in a file (export, diff, apply).")
 
@@ -59,12 +59,12 @@ def export(ctx: typer.Context, topic: TopicOption = None) -> None:
 
     Example: bdops kafka topics export --topic 'orders*'
     """
-    from bdops.components.kafka.operations.topics.collect import exported
+    from bdops.components.kafka.operations.topics.collect import export_topics
     from bdops.components.kafka.operations.topics.file import as_data, as_text
     from bdops.core.report import Column, Report, Table
 
     session = get_session(ctx)
-    found = exported(session.deployment("kafka", None), topic, session.timeout_s)
+    found = export_topics(session.deployment("kafka", None), topic, session.timeout_s)
     if session.output in ("table", "yaml"):
         sys.stdout.write(as_text(found))
     else:
@@ -124,9 +124,9 @@ def apply(
     )
 
 
-def _loaded(argument: Path | None, option: Path | None) -> dict[str, Wanted]:
+def _loaded(argument: Path | None, option: Path | None) -> dict[str, TopicSpec]:
     """Raises UsageError unless just one is given, ConfigError (TOPICS_INVALID) with file and line."""
-    from bdops.components.kafka.operations.topics.file import invalid, wanted_topics
+    from bdops.components.kafka.operations.topics.file import invalid, parse_topics_file
     from bdops.user_files.yaml_data import origin_of
     from bdops.user_files.yaml_source import parse_yaml, read_text
 
@@ -140,4 +140,4 @@ def _loaded(argument: Path | None, option: Path | None) -> dict[str, Wanted]:
         problems.append(e)
     if problems:
         raise ConfigErrors([invalid(e.message, e.where or str(file), e.hint) for e in problems])
-    return wanted_topics(data, lambda path: str(origin_of(data, path) or file))
+    return parse_topics_file(data, lambda path: str(origin_of(data, path) or file))

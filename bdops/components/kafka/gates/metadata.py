@@ -1,4 +1,4 @@
-"""What speaks against a stop where brokers and controllers do not know the same: for `gates`. Pure."""
+"""Stop rules for brokers whose metadata disagrees with the controllers."""
 
 from __future__ import annotations
 
@@ -11,37 +11,40 @@ from bdops.components.kafka.facts.upgrades import split_by_kraft
 from bdops.core.gate import Obstacle, Permission
 
 
-def why_starting(cluster: KafkaView, name: str) -> str:
-    """Why a server is not disturbed that has a process and does not serve."""
-    number = cluster.node_ids.get(name)
-    follows = None if number is None else cluster.follows(number)
-    idle = f"does not serve ({cluster.describe_problem(name)})"
-    if follows is False and number is not None:
-        lag = cluster.describe_lag(number)
-        return f"it {idle}, and is {lag}. If its log grows, it is starting: wait. If not, it hangs: accept this"
+def describe_starting(cluster: KafkaView, name: str) -> str:
+    """Explain why a server that has a process but does not serve should be left alone."""
+    node_id = cluster.node_ids.get(name)
+    follows = None if node_id is None else cluster.follows(node_id)
+    idle = f"is not serving ({cluster.describe_problem(name)})"
+    if follows is False and node_id is not None:
+        lag = cluster.describe_lag(node_id)
+        return (
+            f"it {idle} and is {lag}. If its log is growing, wait for it to start. Otherwise it hangs, so "
+            f"accept this risk"
+        )
     fetches = "fetches the metadata log and " if follows else ""
-    return f"it {fetches}{idle}: it starts, recovers its logs, or is on its way down"
+    return f"it {fetches}{idle}: it is starting, recovering its logs or shutting down"
 
 
-def forgotten(cluster: KafkaView, alive: frozenset[str]) -> Iterator[Obstacle]:
-    """While a broker runs, its logs stay as they are. One that starts with KRaft renames those that nobody knows."""
+def lost_metadata_obstacles(cluster: KafkaView, alive: frozenset[str]) -> Iterator[Obstacle]:
+    """Block stops while metadata is lost. A KRaft broker sets aside the logs of unknown topics when it starts."""
     apart = frozenset(split_by_kraft(cluster.state))
-    if apart and (hit := alive - apart):
+    if apart and (affected := alive - apart):
         yield Obstacle(
             rule="KAFKA_METADATA_LOST",
             object=", ".join(sorted(map(short_name, apart))),
-            harm="it follows other controllers, which do not know the topics: a broker that goes there too loses them. "
-            "`bdops kafka check` (KAFKA_UPGRADE_UNFINISHED) says what to do first",
+            harm="it follows other controllers that do not know the topics, and a broker that joins them loses "
+            "its data. Run `bdops kafka check KAFKA_UPGRADE_UNFINISHED` first",
             verdict=Permission.WAIT,
-            instances=hit,
+            instances=affected,
             acceptable=True,
         )
     elif alive and has_lost_metadata(cluster.state):
         yield Obstacle(
             rule="KAFKA_METADATA_LOST",
             object="the topics",
-            harm="the cluster does not know them any more, and the brokers have their logs: one that starts may put "
-            "them aside. `bdops kafka check` (KAFKA_LOG_LEFT) says what to do first",
+            harm="the cluster has lost their metadata, and a restarted broker may discard their logs. Run "
+            "`bdops kafka check KAFKA_LOG_LEFT` first",
             verdict=Permission.REFUSE,
             instances=alive,
             acceptable=True,

@@ -1,4 +1,4 @@
-"""The acts on groups, topics, transactions and lost partitions: what carries each out, and its gate."""
+"""The actions on groups, topics, transactions and offline partitions, each with its gate."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.components.kafka.operations.elections.plan import ELECT_EMPTY, ELECT_
 from bdops.components.kafka.operations.offsets import delete, reset
 from bdops.components.kafka.operations.offsets.plan import DELETE, RESET
 from bdops.components.kafka.operations.topics import apply
-from bdops.components.kafka.operations.topics.plan import ACTS, CHANGE, CREATE
+from bdops.components.kafka.operations.topics.plan import ACTIONS, CHANGE, CREATE
 from bdops.components.kafka.operations.topics.plan import DELETE as DELETE_TOPIC
 from bdops.components.kafka.operations.transactions import abort
 from bdops.components.kafka.operations.transactions.plan import ABORT
@@ -22,38 +22,39 @@ from bdops.plugin.driver import ActionContext
 
 @dataclass(frozen=True, slots=True)
 class Operation:
-    """`perform` reads what is there, does what is left, and waits for its effect: a job's state does not show it.
+    """An action whose effect the job's state does not show.
 
-    `gate` says what speaks against some steps now. A resumed job also asks about one that is done: that passes.
+    `perform` reads the cluster, does what remains, and waits for the effect. `gate` returns the reasons against running
+    some steps now; a step that is already done passes.
     """
 
     perform: Callable[[Deployment, Step, ActionContext], None]
     gate: Callable[[Deployment, Sequence[Step]], tuple[Reason, ...]] = lambda deployment, steps: ()
-    stands: Callable[[Deployment, Step], str | None] = lambda deployment, step: None
-    """What stands of a step that is closed half done, where that is to be known."""
+    describe_remains: Callable[[Deployment, Step], str | None] = lambda deployment, step: None
+    """Describes what remains of a step that is abandoned halfway."""
 
 
 OPERATIONS: Mapping[str, Operation] = {
     RESET: Operation(reset.reset),
     DELETE: Operation(delete.delete, delete.obstacles),
     ABORT: Operation(abort.abort, abort.obstacles),
-    **dict.fromkeys(ACTS, Operation(apply.apply, apply.obstacles)),
-    **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), Operation(elect.elect, elect.obstacles, elect.stands)),
+    **dict.fromkeys(ACTIONS, Operation(apply.apply, apply.obstacles)),
+    **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), Operation(elect.elect, elect.obstacles, elect.describe_remains)),
 }
-"""By the name of the act, which is the last of its step."""
+"""The operations by action name, which is the last action of a step."""
 
-WAY_BACK: Mapping[str, str] = {
-    **dict.fromkeys((RESET, DELETE), "The group gets its old offsets back, as far as those records are still there."),
-    CREATE: "New topics stay.",
-    CHANGE: "Topics get their old settings back. New partitions stay.",
-    DELETE_TOPIC: "A deleted topic and its records cannot be brought back.",
-    ABORT: "An aborted transaction cannot be brought back.",
-    **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), "The records that the new leader lacks are lost for good."),
+UNDO_NOTES: Mapping[str, str] = {
+    **dict.fromkeys((RESET, DELETE), "The group's previous offsets are restored, as far as those records still exist."),
+    CREATE: "New topics are kept.",
+    CHANGE: "The previous topic settings are restored. New partitions are kept.",
+    DELETE_TOPIC: "A deleted topic and its records cannot be restored.",
+    ABORT: "An aborted transaction cannot be restored.",
+    **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), "The records that the new leader lacks are permanently lost."),
 }
 
 
 def obstacles(deployment: Deployment, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-    """The gate of a step. For a job's first one it judges all, so that no job is begun and refused half way."""
+    """Run a step's gate. The job's first step evaluates all steps, so that a job is not refused halfway."""
     operation = OPERATIONS[step.acts[-1]]
     alike = [s for s in job if OPERATIONS.get(s.acts[-1]) is operation]
     return operation.gate(deployment, alike if alike[0].id == step.id else [step])

@@ -1,4 +1,7 @@
-"""Kafka's side of a job: leaders away, restart, replicas back in sync, leaders back; the active controller last."""
+"""The Kafka driver, which performs the actions of a job.
+
+A restart moves leadership away, restarts the broker, waits for its replicas and moves leadership back.
+"""
 
 from __future__ import annotations
 
@@ -17,14 +20,14 @@ from bdops.components.kafka.facts import decommissioned, leaders
 from bdops.components.kafka.facts.leaders import ORDER_KEYS, ORDERS, encode_orders
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.facts.throttles import BROKER_THROTTLES
-from bdops.components.kafka.gates.stop import GATE_READINGS, gate_facts
+from bdops.components.kafka.gates.stop import GATE_FIELDS, gate_facts
 from bdops.components.kafka.operations import actions as operations
 from bdops.components.kafka.operations import empty_disk, losses, restart
-from bdops.components.kafka.operations.job_marker import GroupBoard
-from bdops.components.kafka.operations.offsets.reset import plan_back
+from bdops.components.kafka.operations.job_marker import GroupJobMarker
+from bdops.components.kafka.operations.offsets.reset import plan_undo as undo_offsets
 from bdops.components.kafka.operations.reassign import dirs, execute
 from bdops.components.kafka.operations.reassign.gate import obstacles
-from bdops.components.kafka.operations.reassign.moves import Batch, moves_of
+from bdops.components.kafka.operations.reassign.moves import Batch, batch_moves
 from bdops.components.kafka.operations.reassign.outdated import outdated_dirs, outdated_moves
 from bdops.components.kafka.operations.reassign.targets import (
     FORMER_EMPTY,
@@ -32,10 +35,10 @@ from bdops.components.kafka.operations.reassign.targets import (
     Decommission,
     batch_progress,
     emptied,
-    way_back,
+    undo_moves,
 )
-from bdops.components.kafka.operations.stale_throttles import BROKER, leftovers_in, resource_of, still_in_force
-from bdops.components.kafka.operations.topics.apply import plan_back as settings_back
+from bdops.components.kafka.operations.stale_throttles import BROKER, parse_entity, remaining_throttles, stale_throttles
+from bdops.components.kafka.operations.topics.apply import plan_undo as undo_settings
 from bdops.components.kafka.settings import KafkaRestartRules, Settings
 from bdops.components.kafka.snapshots.repository import KafkaVault
 from bdops.components.kafka.state import KafkaState
@@ -64,35 +67,38 @@ from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.ssh.pool import SshPool
 
-LEADER_READINGS = frozenset({"servers", "brokers", "topics", "reassignments"})
-LEFTOVER_READINGS = frozenset({"servers", "brokers", "broker_configs", "topics", "topic_configs", "reassignments"})
+LEADER_FIELDS = frozenset({"servers", "brokers", "topics", "reassignments"})
+THROTTLE_FIELDS = frozenset({"servers", "brokers", "broker_configs", "topics", "topic_configs", "reassignments"})
 READ_TIMEOUT_S = 15.0
-HEARD_S = 10.0
-"""By then a broker has heard of a change of its configuration."""
+CONFIG_PROPAGATION_S = 10.0
+"""The time within which a broker learns of a configuration change."""
 READ_AGAIN_S = 0.5
 RECENT_S = 5.0
 ALTER_TIMEOUT_S = 30.0
 CONNECT_S = 5.0
 ATTEMPTS = 3
-"""A leadership may move once more while it is being moved: so often the move is planned anew."""
+"""The attempts to move leadership, which can change again during the move."""
 
 _NOT_CONTROLLER = "KAFKA_41"
 
 
-WAY_BACK: Mapping[str, str] = {
-    execute.MOVE: "Replicas are moved back to the brokers that had them. That copies their data again.",
-    dirs.MOVE_DIRS: "Replicas are moved back to the directories that had them.",
-    restart.ELECT: "Elections are not taken back: the first replica of each partition leads.",
-    **operations.WAY_BACK,
-    UNREGISTER: "A broker that was unregistered registers again when it is started.",
+UNDO_NOTES: Mapping[str, str] = {
+    execute.MOVE: "Replicas are moved back to their original brokers, which copies their data again.",
+    dirs.MOVE_DIRS: "Replicas are moved back to their original directories.",
+    restart.ELECT: "Elections are not undone: each partition's first replica stays its leader.",
+    **operations.UNDO_NOTES,
+    UNREGISTER: "An unregistered broker registers again when it starts.",
 }
 
 
-class KafkaActor(BaseDriver):
-    """One cluster. The order of replicas is what is borrowed: object is the instance, the value a JSON of orders."""
+class KafkaDriver(BaseDriver):
+    """The driver of one cluster.
+
+    Replica orders are recorded as overrides, with the instance as object and JSON as value.
+    """
 
     component = "kafka"
-    way_back = WAY_BACK
+    way_back = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         settings: Settings = deployment.settings
@@ -101,24 +107,24 @@ class KafkaActor(BaseDriver):
         self._deployment = deployment
         self._pool = pool or SshPool(i.host for i in deployment.instances)
         self._latest: tuple[float, KafkaState] | None = None
-        # One move at a time: each looks at who leads what, and at what the others have borrowed.
+        # Moves are serialized, because each depends on the current leaders and on the other overrides.
         self._moving = threading.Lock()
         self._leaving: set[int] = set()
-        # Which broker an instance is: that does not change while it is in a cluster.
-        self._numbers: Mapping[str, int] = {}
+        # An instance keeps its broker ID while it is in the cluster.
+        self._node_ids: Mapping[str, int] = {}
         self._reassigner = execute.Reassigner(deployment, self._with_connection, self._with_controller)
 
     def read(self, *, timeout_s: float) -> KafkaState:
-        state = read_state(self._deployment, timeout_s=timeout_s, readings=GATE_READINGS)
+        state = read_state(self._deployment, timeout_s=timeout_s, readings=GATE_FIELDS)
         self._latest = time.monotonic(), state
         return state
 
     def cluster(self, state: KafkaState) -> KafkaView:
-        """The state as the rules look at it, with the inventory's limits."""
+        """Wrap a state with the inventory's limits."""
         return KafkaView(state, self._rules.max_behind_ms)
 
-    def job_marker(self) -> GroupBoard:
-        return GroupBoard([i for i in self._deployment.instances if "broker" in i.roles])
+    def job_marker(self) -> GroupJobMarker:
+        return GroupJobMarker([i for i in self._deployment.instances if "broker" in i.roles])
 
     def ticket(self) -> Ticket | None:
         from bdops.components.kafka.client.sasl import kerberos_ticket
@@ -151,19 +157,17 @@ class KafkaActor(BaseDriver):
 
     def verify_started(self, state: KafkaState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
-        return restart.whole(self.cluster(state), step.instance, baseline)
-
-    # -- acts --------------------------------------------------------------------------------------------------
+        return restart.server_recovered(self.cluster(state), step.instance, baseline)
 
     def actions(self, step: Step) -> ActionTable:
         moves = self._reassigner
         return {
-            restart.MOVE_LEADERS: lambda: Action(partial(self._move_leaders, for_good=False), self._leaders_moved),
-            restart.MOVE_AWAY: lambda: Action(partial(self._move_leaders, for_good=True), self._leaders_moved),
-            # The borrowed order makes another the preferred leader: a state does not tell that elections were held.
+            restart.MOVE_LEADERS: lambda: Action(partial(self._move_leaders, permanently=False), self._leaders_moved),
+            restart.MOVE_AWAY: lambda: Action(partial(self._move_leaders, permanently=True), self._leaders_moved),
+            # While the order is overridden, the state cannot show whether the election has been held.
             restart.ELECT_PREFERRED: lambda: Action(self._elect_preferred, self._leaders_back, once_per_run=True),
             restart.ELECT: lambda: Action(self._elect, self._elected),
-            # Throttles may be somebody else's. The ledger makes it harmless to set ours again.
+            # A throttle may belong to someone else. The ledger makes it safe to set the job's own again.
             execute.THROTTLE: lambda: Action(lambda s, context: moves.throttle(_batch(s), context)),
             execute.MOVE: lambda: Action(
                 lambda s, context: moves.move(_batch(s), context, throttled=execute.THROTTLE in s.acts),
@@ -171,12 +175,12 @@ class KafkaActor(BaseDriver):
                 abandon=lambda s: moves.cancel(_batch(s)),
             ),
             execute.UNTHROTTLE: lambda: Action(lambda s, context: moves.unthrottle(_batch(s), context)),
-            # Before Kafka 4.0 one that is down is not listed, registered or not: to forget it again costs nothing.
-            UNREGISTER: lambda: Action(self._unregister, _is_forgotten, once_per_run=True),
+            # Before Kafka 4.0 a stopped broker is not listed even if registered. Unregistering twice is harmless.
+            UNREGISTER: lambda: Action(self._unregister, _is_unregistered, once_per_run=True),
             **dict.fromkeys((EMPTY, FORMER_EMPTY), lambda: Action(self._await_empty)),
             **{name: partial(self._operation, operation) for name, operation in operations.OPERATIONS.items()},
-            **{name: partial(dirs.dirs_act, moves, name) for name in dirs.ACTS},
-            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTIONS},
+            **{name: partial(dirs.dir_action, moves, name) for name in dirs.ACTIONS},
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -194,11 +198,11 @@ class KafkaActor(BaseDriver):
             return self._latest[1]
         return self.read(timeout_s=request_timeout(READ_TIMEOUT_S))
 
-    def _snapshot_act(self, step: Step, name: str) -> Action:
+    def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
-    def _operation(self, own: operations.Operation) -> Action:
-        return Action(partial(own.perform, self._deployment), abandon=partial(own.stands, self._deployment))
+    def _operation(self, item: operations.Operation) -> Action:
+        return Action(partial(item.perform, self._deployment), abandon=partial(item.describe_remains, self._deployment))
 
     def _await_empty(self, step: Step, context: ActionContext) -> None:
         self._reassigner.await_empty(step_arguments(step, Decommission).broker, context)
@@ -207,7 +211,7 @@ class KafkaActor(BaseDriver):
         return restart.leaders_moved(self.cluster(state), step.instance or "")
 
     def _leaders_back(self, state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-        return restart.leaders_back(self.cluster(state), step.instance or "")
+        return restart.leaders_restored(self.cluster(state), step.instance or "")
 
     def _elected(self, state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         return restart.elected(self.cluster(state), step_arguments(step, restart.Election).partitions)
@@ -224,56 +228,60 @@ class KafkaActor(BaseDriver):
         self._with_connection(deadline, lambda c: alter.unregister(c, broker, deadline))
         decommissioned.record(self._deployment.cluster, cluster_id, step.name, broker)
 
-    def _move_leaders(self, step: Step, context: ActionContext, *, for_good: bool) -> None:
+    def _move_leaders(self, step: Step, context: ActionContext, *, permanently: bool) -> None:
         assert step.instance is not None
         deadline = time.monotonic() + context.timeout_s
-        left: tuple[str, ...] = ()
+        failed: tuple[str, ...] = ()
         for _ in range(ATTEMPTS):
             with self._moving:
                 cluster = self._leaders()
-                number = cluster.node_ids[step.instance]
-                self._leaving.add(number)
-                moves = leaders.moves_away(cluster, number, self._leaving | self._lenders(cluster, context))
+                broker = cluster.node_ids[step.instance]
+                self._leaving.add(broker)
+                moves = leaders.moves_away(cluster, broker, self._leaving | self._leaving_brokers(cluster, context))
                 if not moves.elect:
                     return
-                if for_good:
-                    context.say(f"order of replicas until now: {encode_orders(moves.before)}")
+                if permanently:
+                    context.say(f"previous replica order: {encode_orders(moves.before)}")
                 else:
-                    self._borrow(step.instance, moves, cluster, context)
-                left = self._with_connection(deadline, lambda c, m=moves: _move(c, m, deadline))  # type: ignore[misc]
-            if not left:
+                    self._record_orders(step.instance, moves, cluster, context)
+                failed = self._with_connection(deadline, lambda c, m=moves: _move(c, m, deadline))  # type: ignore[misc]
+            if not failed:
                 return
         raise OperationFailed(
-            f"{plural(len(left), 'leadership')} cannot be moved away: {format_list(left, 3)}: the replica that should "
-            "lead is not in sync any more",
+            f"cannot move the leadership of {plural(len(failed), 'partition')}, because the new leader is "
+            f"no longer in sync: {format_list(failed, 3)}",
             where=step.instance,
-            hint="bdops kafka partitions --under-replicated; then resume",
+            hint="Check `bdops kafka partitions --under-replicated`, then resume the job.",
             code="NOT_ELECTED",
         )
 
-    def _borrow(self, instance: str, moves: leaders.LeaderMoves, cluster: KafkaView, context: ActionContext) -> None:
-        """Write down the orders that are about to change, but for those that the ledger has already."""
-        lent: set[str] = set()
+    def _record_orders(
+        self, instance: str, moves: leaders.LeaderMoves, cluster: KafkaView, context: ActionContext
+    ) -> None:
+        """Record the replica orders that are about to change, except those that the ledger already has."""
+        recorded: set[str] = set()
         for other in cluster.servers:
-            lent |= {p for loan in _loans(other, context) for p in json.loads(loan.previous or "{}")}
-        fresh = {p: replicas for p, replicas in moves.before.items() if p not in lent}
+            recorded |= {
+                p for override in _order_overrides(other, context) for p in json.loads(override.previous or "{}")
+            }
+        fresh = {p: replicas for p, replicas in moves.before.items() if p not in recorded}
         if fresh:
             key = next((k for k in ORDER_KEYS if context.override(instance, k) is None), None)
             if key is None:
-                raise OperationFailed("its leaderships were moved away again and again", where=instance)
+                raise OperationFailed("too many attempts to move its leadership away", where=instance)
             after = {p: moves.after[p] for p in fresh}
             context.record_override(instance, key, previous=encode_orders(fresh), value=encode_orders(after))
 
-    def _lenders(self, cluster: KafkaView, context: ActionContext) -> set[int]:
-        """The brokers whose leaderships are away now: they go down, or are down."""
-        return {n for name, n in cluster.node_ids.items() if any(True for _ in _loans(name, context))}
+    def _leaving_brokers(self, cluster: KafkaView, context: ActionContext) -> set[int]:
+        """Return the brokers whose leadership is currently moved away, because they are stopping or stopped."""
+        return {n for name, n in cluster.node_ids.items() if any(True for _ in _order_overrides(name, context))}
 
     def _elect_preferred(self, step: Step, context: ActionContext) -> None:
         assert step.instance is not None
         deadline = time.monotonic() + context.timeout_s
-        for loan in list(_loans(step.instance, context)):
-            # The engine calls `restore`, if no other step needs it.
-            context.release_override(loan.object, loan.key)
+        for override in list(_order_overrides(step.instance, context)):
+            # The engine calls `restore` unless another step needs the override.
+            context.release_override(override.object, override.key)
         cluster = self._leaders()
         number = cluster.node_ids[step.instance]
         self._leaving.discard(number)
@@ -282,40 +290,39 @@ class KafkaActor(BaseDriver):
             self._with_connection(deadline, lambda c: alter.elect_preferred(c, partitions, deadline))
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        """The gate before a batch of moves, or before one of `operations`."""
+        """Run the gate before a batch of moves or an operation."""
         if step.acts[-1] in operations.OPERATIONS:
             return operations.obstacles(self._deployment, step, job)
         batch = _batch(step)
-        planned = [m for s in job if execute.MOVE in s.acts for m in moves_of(_batch(s))]
-        # Whatever of these is in flight already a former run began.
+        planned = [m for s in job if execute.MOVE in s.acts for m in batch_moves(_batch(s))]
+        # Any of these moves that is already running was started by an earlier run.
         self._reassigner.ours |= set(batch.moves)
-        return obstacles(self._reassigner.read(), moves_of(batch), watermark=batch.watermark, job=planned)
+        return obstacles(self._reassigner.read(), batch_moves(batch), watermark=batch.watermark, job=planned)
 
     def reversal(self, state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
-        """The way back: what has been moved goes where it was when the job began."""
-        found = way_back(state, steps) + plan_back(self._deployment, steps) + settings_back(self._deployment, steps)
+        """Plan the undo, which returns everything to where it was when the job began."""
+        undo_targets = (
+            undo_moves(state, steps) + undo_offsets(self._deployment, steps) + undo_settings(self._deployment, steps)
+        )
         if any(dirs.MOVE_DIRS in step.acts for step in steps):
-            found += dirs.dirs_back(self._reassigner.read(dirs.READINGS), steps)
-        return found
+            undo_targets += dirs.undo_dir_moves(self._reassigner.read(dirs.DIR_FIELDS), steps)
+        return undo_targets
 
     def outdated(self, state: KafkaState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
-        """All moves are looked at together, and told of with the first batch."""
-        found: dict[str, Sequence[str]] = {s.id: () for s in steps if {restart.ELECT, UNREGISTER} & {*s.acts}}
+        """Return how the cluster differs from the plan. All moves are reported with the first batch."""
+        changes: dict[str, Sequence[str]] = {s.id: () for s in steps if {restart.ELECT, UNREGISTER} & {*s.acts}}
         if batches := {s.id: _batch(s) for s in steps if execute.MOVE in s.acts}:
-            moves = [move for batch in batches.values() for move in moves_of(batch)]
+            moves = [move for batch in batches.values() for move in batch_moves(batch)]
             numbers = self.cluster(state).node_ids
             drained = {numbers[name] for batch in batches.values() for name in batch.taken_down if name in numbers}
-            found[min(batches)] = list(outdated_moves(self._reassigner.read(), moves, drained))
+            changes[min(batches)] = list(outdated_moves(self._reassigner.read(), moves, drained))
         if within := [s for s in steps if dirs.MOVE_DIRS in s.acts]:
-            now = self._reassigner.read(dirs.READINGS)
-            found |= {s.id: list(outdated_dirs(now, step_arguments(s, dirs.DirBatch))) for s in within}
-        return found
+            current = self._reassigner.read(dirs.DIR_FIELDS)
+            changes |= {s.id: list(outdated_dirs(current, step_arguments(s, dirs.DirBatch))) for s in within}
+        return changes
 
     def restore(self, override: Override) -> str | None:
-        """Put the orders of replicas back: a request that changes nothing but the order, whoever is down now.
-
-        Or a setting of the throttle, unless moves go on under it.
-        """
+        """Restore a replica order or a throttle setting. Reordering works even while brokers are down."""
         if not override.key.startswith(ORDERS):
             return self._reassigner.restore(override)
         before = {p: tuple(replicas) for p, replicas in json.loads(override.previous or "{}").items()}
@@ -324,84 +331,74 @@ class KafkaActor(BaseDriver):
         orders = leaders.orders_to_restore(cluster, before)
         if moving := leaders.reassigning(cluster) & orders.keys():
             raise OperationFailed(
-                f"the replicas of {format_list(sorted(moving), 3)} are being moved, which putting their order back "
-                "would cancel",
+                f"restoring the replica order would cancel the running reassignment of "
+                f"{format_list(sorted(moving), 3)}",
                 where=override.object,
-                hint="wait for the reassignment (`bdops kafka partitions --reassigning`), then resume or abort the job",
+                hint="Wait until `bdops kafka partitions --reassigning` is empty, then resume or abort the job.",
                 code="REASSIGNMENT_UNDER_WAY",
             )
         if orders:
             self._with_connection(deadline, lambda c: alter.reassign(c, orders, deadline, same_factor=True))
-        there = {name for name, _ in leaders.partitions(cluster)}
-        return None if not before or there & before.keys() else "their topics were deleted"
+        existing = {name for name, _ in leaders.partitions(cluster)}
+        return None if not before or existing & before.keys() else "their topics were deleted"
 
     def vault(self, destination: str | None) -> KafkaVault:
-        """The snapshots in a folder: the one that is named, else the inventory's, else one of bdops' own."""
+        """Return the snapshot repository in the given directory, the inventory's, or the default one."""
         return KafkaVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
-    # -- what is left behind -----------------------------------------------------------------------------------
-
     def stale_settings(self, state: KafkaState) -> tuple[StaleSetting, ...]:
-        """Throttles of replication. Reads what `read` leaves out, as a job does not need it each second."""
-        found = read_state(self._deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=LEFTOVER_READINGS)
-        return leftovers_in(found)
+        """Return the replication throttles. This collects the settings that `read` skips."""
+        configs = read_state(self._deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=THROTTLE_FIELDS)
+        return stale_throttles(configs)
 
     def clear(self, leftover: StaleSetting) -> None:
-        """Delete the dynamic configuration. Raises OperationFailed when it is set in the broker's own file."""
-        kind, name = resource_of(leftover.object)
+        """Delete a dynamic setting. Raises OperationFailed if it is set in server.properties."""
+        kind, name = parse_entity(leftover.object)
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
-        # A broker's own configuration is taken by that broker alone.
+        # Only the broker itself accepts changes to its own settings.
         only = int(name) if kind == BROKER and name else None
         self._with_connection(
             deadline, lambda c: alter.set_configs(c, kind, name, {leftover.key: None}, deadline), only
         )
         if kind != BROKER or leftover.key not in BROKER_THROTTLES:
             return
-        # A broker hears of its configuration from the controllers, a moment later.
-        heard_by = time.monotonic() + HEARD_S
-        while left := still_in_force(leftover, self.stale_settings(self._leaders().state)):
-            if time.monotonic() < heard_by:
+        # The broker learns of the change from the controllers a moment later.
+        visible_by = time.monotonic() + CONFIG_PROPAGATION_S
+        while remaining := remaining_throttles(leftover, self.stale_settings(self._leaders().state)):
+            if time.monotonic() < visible_by:
                 time.sleep(READ_AGAIN_S)
                 continue
-            if any(x.object == leftover.object for x in left):
+            if any(x.object == leftover.object for x in remaining):
                 raise OperationFailed(
-                    f"{leftover.key} is still there: it is set in server.properties",
+                    f"{leftover.key} is set in server.properties",
                     where=leftover.object,
-                    hint="remove it there and restart the broker",
+                    hint="Remove it there and restart the broker.",
                     code="SET_IN_FILE",
                 )
-            for own in left:
-                self.clear(own)
-
-    # -- asking ------------------------------------------------------------------------------------------------
+            for item in remaining:
+                self.clear(item)
 
     def _leaders(self) -> KafkaView:
-        """Who leads what right now. While controllers elect, some of it cannot be read: that is waited for a little.
-
-        Raises StateUnknown when it cannot be read for long.
-        """
+        """Collect the current leaders, retrying during a controller election. Raises StateUnknown on a timeout."""
         deadline = time.monotonic() + request_timeout(READ_TIMEOUT_S)
         while True:
             left_s = max(1.0, deadline - time.monotonic())
-            state = read_state(self._deployment, timeout_s=left_s, readings=LEADER_READINGS)
+            state = read_state(self._deployment, timeout_s=left_s, readings=LEADER_FIELDS)
             missing = [name for name in ("brokers", "topics", "reassignments") if getattr(state, name) is None]
             if not missing:
                 return self.cluster(state)
             if time.monotonic() >= deadline:
-                why = state.unread.get(missing[0], "not read")
-                raise StateUnknown(f"{missing[0]} cannot be read: {why}", where=self._deployment.name)
+                reason = state.unread.get(missing[0], "not read")
+                raise StateUnknown(f"{missing[0]} cannot be read: {reason}", where=self._deployment.name)
             time.sleep(READ_AGAIN_S)
 
     def _with_connection(self, deadline: float, call: Callable[[Connection], Any], only: int | None = None) -> Any:
-        """Ask the first broker that can be connected to. Only a connection that fails makes the next one be asked.
-
-        `only`: none but the broker of this number.
-        """
-        if only is not None and only not in self._numbers.values():
-            self._numbers = self._leaders().node_ids
+        """Call the first broker that accepts a connection, or only the broker with the ID `only`."""
+        if only is not None and only not in self._node_ids.values():
+            self._node_ids = self._leaders().node_ids
         error: BdopsError = ConfigError("the inventory has no such broker", where=self._deployment.name)
         for instance in self._deployment.instances:
-            if "broker" not in instance.roles or (only is not None and self._numbers.get(instance.name) != only):
+            if "broker" not in instance.roles or (only is not None and self._node_ids.get(instance.name) != only):
                 continue
             try:
                 connection = connect_instance(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)))
@@ -410,7 +407,7 @@ class KafkaActor(BaseDriver):
                 continue
             with closing(connection):
                 if only is None and connection.by_zookeeper:
-                    # Brokers pass on to a controller of KRaft alone what only the controller does.
+                    # In ZooKeeper mode, brokers do not forward requests to the controller.
                     leader = queries.zookeeper_controller(connection, deadline).leader_id
                     if leader is not None:
                         return self._with_connection(deadline, call, leader)
@@ -418,7 +415,7 @@ class KafkaActor(BaseDriver):
         raise error
 
     def _with_controller(self, deadline: float, call: Callable[[Connection], Any]) -> Any:
-        """Ask the controllers at their own port, one after the other: only the active one does what it is asked."""
+        """Try each controller's own listener. Only the active one accepts the request."""
         errors: list[BdopsError] = []
         for instance in self._deployment.instances:
             if "controller" in instance.roles:
@@ -431,7 +428,7 @@ class KafkaActor(BaseDriver):
                     errors.append(e)
         if not errors:
             raise ConfigError("the inventory has no controller", where=self._deployment.name)
-        # That one is not the active one tells the least.
+        # NOT_CONTROLLER is the least informative error.
         raise min(errors, key=lambda e: e.code == _NOT_CONTROLLER)
 
 
@@ -439,9 +436,9 @@ def _batch(step: Step) -> Batch:
     return step_arguments(step, Batch)
 
 
-def _is_forgotten(state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+def _is_unregistered(state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
     gone = state.brokers is not None and step_arguments(step, Decommission).broker not in {b.id for b in state.brokers}
-    return DONE if gone else pending("the controllers to forget it")
+    return DONE if gone else pending("the broker to be unregistered")
 
 
 def _move(connection: Connection, moves: leaders.LeaderMoves, deadline: float) -> tuple[str, ...]:
@@ -449,5 +446,5 @@ def _move(connection: Connection, moves: leaders.LeaderMoves, deadline: float) -
     return alter.elect_preferred(connection, moves.elect, deadline)
 
 
-def _loans(instance: str, context: ActionContext) -> Iterable[Override]:
-    return (loan for key in ORDER_KEYS if (loan := context.override(instance, key)) is not None)
+def _order_overrides(instance: str, context: ActionContext) -> Iterable[Override]:
+    return (override for key in ORDER_KEYS if (override := context.override(instance, key)) is not None)

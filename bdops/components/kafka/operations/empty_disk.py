@@ -32,8 +32,8 @@ HostOutput = Callable[[Sequence[str]], Collection[str]]
 
 def start_losses(cluster: KafkaView, instance: Instance, run: HostOutput) -> Iterator[Loss]:
     """Yield what the start of an instance can destroy. Data that is not found on its host counts as missing."""
-    answer = cluster.answers.get(instance.name)
-    if answer is not None and not answer.error:
+    response = cluster.answers.get(instance.name)
+    if response is not None and not response.error:
         return
     if "broker" in instance.roles:
         yield from _record_losses(cluster, instance, run)
@@ -69,7 +69,7 @@ def _record_losses(cluster: KafkaView, instance: Instance, run: HostOutput) -> I
 def _would_lead(cluster: KafkaView, broker: int | None) -> list[str]:
     """Return the partitions that the broker may come to lead, and whose other replicas would then follow it.
 
-    A broker of unknown number may be any broker.
+    A broker with an unknown ID could be any broker.
     """
     state = cluster.state
     partitions = []
@@ -104,5 +104,5 @@ def _not_found(instance: Instance, dirs: Sequence[str]) -> str:
     return f"logs not found on {short_name(instance.name)} in {', '.join(dirs)}"
 
 
-def _loss(what: str, unit: str) -> Loss:
-    return Loss(object=what, kind="deleted", amount=None, unit=unit, rule=RULE)
+def _loss(name: str, unit: str) -> Loss:
+    return Loss(object=name, kind="deleted", amount=None, unit=unit, rule=RULE)

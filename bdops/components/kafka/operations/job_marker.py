@@ -1,7 +1,7 @@
-"""The board of a Kafka cluster: the one member of a group of its own, as the Schema Registry elects its leader.
+"""The job marker of a Kafka cluster: the single member of a dedicated group, as in the Schema Registry's election.
 
-Whoever leads the group has the cluster in hand. A member that sends no heartbeat is put out of the group by Kafka,
-and a group without members vanishes, so a killed bdops leaves nothing behind.
+The group's leader holds the lease. Kafka removes a member that stops sending heartbeats and deletes an empty group, so
+a killed bdops leaves nothing behind.
 """
 
 from __future__ import annotations
@@ -26,39 +26,39 @@ GROUP = "bdops-lease"
 PROTOCOL = "bdops"
 SESSION_MS = 45_000
 REBALANCE_MS = 20_000
-"""For the holder to join again when another has joined: it looks every 15 s."""
+"""The time for the holder to rejoin after another member joins. It sends a heartbeat every 15 s."""
 CALL_S, QUICK_CALL_S = 30.0, 8.0
 NEEDS = f"READ on group {GROUP}"
 
-_ELSEWHERE = {14, 15, 16}
+_NOT_COORDINATOR = {14, 15, 16}
 """COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR."""
 _NO_MEMBER = {22, 25}
 """ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID."""
 _REBALANCE = 27
 _MEMBER_ID_REQUIRED = 79
 _NO_GROUP = 69
-"""GROUP_ID_NOT_FOUND, of Kafka 4 (KIP-1043); earlier ones answer with a group that is dead."""
+"""GROUP_ID_NOT_FOUND, since Kafka 4 (KIP-1043). Earlier versions return a dead group."""
 
 
-class GroupBoard:
-    """core.board.Board. Not for several threads at once."""
+class GroupJobMarker:
+    """A JobMarker that uses group membership. It is not thread-safe."""
 
     def __init__(self, brokers: Sequence[Instance]) -> None:
         self._brokers = {broker.name: broker for broker in brokers}
         self._failover = Failover()
         self._member = ""
         self._generation = -1
-        self._patient = False
+        self._is_required = False
 
     def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
-        self._patient = must
+        self._is_required = must
         if self._member and self._still_leads():
             return None
         if not self._member:
             for member, other in self._members():
                 if other.job != owner.job:
                     return other
-                self._leave(member)  # the same job's, of a process that was killed
+                self._leave(member)  # left by a killed process of the same job
         return self._join(owner)
 
     def holder(self) -> LeaseOwner | None:
@@ -70,14 +70,14 @@ class GroupBoard:
             self._leave(member)
 
     def _still_leads(self) -> bool:
-        """A heartbeat. False when the group wants its members to join again, or does not know this one any more."""
-        answer = self._ask(
+        """Send a heartbeat. Return False if the group is rebalancing or has dropped this member."""
+        response = self._call_coordinator(
             lambda: HeartbeatRequest(group_id=GROUP, generation_id=self._generation, member_id=self._member)
         )
-        if answer.error_code in _NO_MEMBER:
+        if response.error_code in _NO_MEMBER:
             self._member = ""
-        elif answer.error_code != _REBALANCE:
-            raise_for(answer.error_code, None, f"heartbeat to group {GROUP}", needs=NEEDS)
+        elif response.error_code != _REBALANCE:
+            raise_for(response.error_code, None, f"heartbeat to group {GROUP}", needs=NEEDS)
             return True
         return False
 
@@ -94,20 +94,20 @@ class GroupBoard:
                 protocols=[protocol],
             )
 
-        answer = self._ask(request)
-        if answer.error_code == _MEMBER_ID_REQUIRED:  # KIP-394
-            self._member = answer.member_id
-            answer = self._ask(request)
-        if answer.error_code:
+        response = self._call_coordinator(request)
+        if response.error_code == _MEMBER_ID_REQUIRED:  # KIP-394
+            self._member = response.member_id
+            response = self._call_coordinator(request)
+        if response.error_code:
             self._member = ""
-            raise_for(answer.error_code, None, f"join group {GROUP}", needs=NEEDS)
-        self._member, self._generation = answer.member_id, answer.generation_id
-        if answer.leader != self._member:
-            # Two came at the same moment: the other one leads.
+            raise_for(response.error_code, None, f"join group {GROUP}", needs=NEEDS)
+        self._member, self._generation = response.member_id, response.generation_id
+        if response.leader != self._member:
+            # Two joined at the same time, and the other one leads.
             self.clear()
-            return self.holder() or LeaseOwner(job="another", command="not told", by="somebody else")
+            return self.holder() or LeaseOwner(job="another", command="unknown", by="unknown")
         assignment = SyncGroupRequest.SyncGroupRequestAssignment(member_id=self._member, assignment=b"")
-        synced = self._ask(
+        synced = self._call_coordinator(
             lambda: SyncGroupRequest(
                 group_id=GROUP,
                 generation_id=self._generation,
@@ -121,68 +121,72 @@ class GroupBoard:
         return None
 
     def _members(self) -> list[tuple[str, LeaseOwner]]:
-        answer = self._ask(lambda: DescribeGroupsRequest(groups=[GROUP]), lambda a: a.groups[0].error_code)
-        group = answer.groups[0]
+        response = self._call_coordinator(
+            lambda: DescribeGroupsRequest(groups=[GROUP]), lambda a: a.groups[0].error_code
+        )
+        group = response.groups[0]
         if group.error_code == _NO_GROUP:
             return []
         raise_for(group.error_code, None, f"describe group {GROUP}", needs=NEEDS)
-        found = []
+        members = []
         for member in group.members:
             try:
-                found.append((member.member_id, LeaseOwner.parse(bytes(member.member_metadata).decode())))
-            except (ValueError, TypeError):  # it is joining right now, and not told yet
-                found.append((member.member_id, LeaseOwner(job="another", command="not told", by=member.client_host)))
-        return found
+                members.append((member.member_id, LeaseOwner.parse(bytes(member.member_metadata).decode())))
+            except (ValueError, TypeError):  # the member is still joining
+                members.append((member.member_id, LeaseOwner(job="another", command="unknown", by=member.client_host)))
+        return members
 
     def _leave(self, member: str) -> None:
-        # Version 3 and later name several members.
-        answer = self._ask(lambda: LeaveGroupRequest(group_id=GROUP, member_id=member), max_version=2, wait=True)
-        if answer.error_code not in _NO_MEMBER:
-            raise_for(answer.error_code, None, f"leave group {GROUP}", needs=NEEDS)
+        # Version 3 and later take a list of members.
+        response = self._call_coordinator(
+            lambda: LeaveGroupRequest(group_id=GROUP, member_id=member), max_version=2, wait=True
+        )
+        if response.error_code not in _NO_MEMBER:
+            raise_for(response.error_code, None, f"leave group {GROUP}", needs=NEEDS)
 
-    def _ask(
+    def _call_coordinator(
         self,
         request: Callable[[], Any],
-        code: Callable[[Any], int] = lambda answer: answer.error_code,
+        code: Callable[[Any], int] = lambda response: response.error_code,
         max_version: int | None = None,
         *,
         wait: bool = False,
     ) -> Any:
-        """The coordinator's answer: the brokers are asked until one of them is it.
+        """Send a request to each broker until the coordinator responds.
 
-        Once only, and without making Kafka's topic of the groups, where nothing depends on it. `wait`: until the group
-        has a coordinator again, as a restart ends with elections.
+        Unless the marker is required, this makes one pass and does not create __consumer_offsets. `wait` retries until
+        the group has a coordinator again, because a restart ends with elections.
         """
-        deadline = time.monotonic() + (CALL_S if self._patient else QUICK_CALL_S)
+        deadline = time.monotonic() + (CALL_S if self._is_required else QUICK_CALL_S)
         error: BdopsError | None = None
         while time.monotonic() < deadline:
             error, elsewhere = None, False
             for name in self._failover.order(self._brokers):
-                # One that is switched off, or hangs, must leave time for the others.
+                # A dead or hung broker must leave time for the others.
                 connect_by = (time.monotonic() + deadline) / 2 if len(self._brokers) > 1 else deadline
                 try:
                     with (
                         self._failover.trying(name),
                         closing(connect_instance(self._brokers[name], connect_by)) as connection,
                     ):
-                        answer = connection.call(request(), deadline=deadline, max_version=max_version)
-                        if code(answer) not in _ELSEWHERE:
-                            self._ask_first(name)
-                            return answer
+                        response = connection.call(request(), deadline=deadline, max_version=max_version)
+                        if code(response) not in _NOT_COORDINATOR:
+                            self._prefer(name)
+                            return response
                         elsewhere = True
-                        if self._patient:
-                            _have_a_coordinator(connection, deadline)
+                        if self._is_required:
+                            _request_coordinator(connection, deadline)
                 except Unreachable as e:
                     error = error or e
-            if not elsewhere or not (wait or self._patient):
+            if not elsewhere or not (wait or self._is_required):
                 break
             time.sleep(0.2)
         raise error or Unreachable(f"no broker is the coordinator of group {GROUP}", code="KAFKA_NO_COORDINATOR")
 
-    def _ask_first(self, name: str) -> None:
+    def _prefer(self, name: str) -> None:
         self._brokers = {name: self._brokers[name], **self._brokers}
 
 
-def _have_a_coordinator(connection: Connection, deadline: float) -> None:
-    """Kafka makes the topic of the groups when it is first asked for a coordinator."""
+def _request_coordinator(connection: Connection, deadline: float) -> None:
+    """Request a coordinator, which makes Kafka create __consumer_offsets."""
     connection.call(FindCoordinatorRequest(key=GROUP, key_type=0), deadline=deadline, max_version=3)

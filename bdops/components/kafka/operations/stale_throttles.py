@@ -1,4 +1,4 @@
-"""Throttles that somebody left behind, for `bdops doctor`."""
+"""Stale replication throttles, for `bdops doctor`."""
 
 from __future__ import annotations
 
@@ -13,20 +13,23 @@ TOPIC, BROKER = 2, 4
 """Resource types of the protocol."""
 
 
-def leftovers_in(state: KafkaState) -> tuple[StaleSetting, ...]:
-    """Every throttle that is set, and what could not be read. While replicas move it may be there for them."""
+def stale_throttles(state: KafkaState) -> tuple[StaleSetting, ...]:
+    """Return every throttle, and the settings that could not be read.
+
+    Throttles are not fixable during a reassignment.
+    """
     moving = plural(len(state.reassignments or ()), "reassignment")
     unknown = (
         StaleSetting(
             component="kafka",
-            object=what,
+            object=field,
             key="throttles",
-            value="not known",
-            harm=f"whether any is set could not be read: {why}",
+            value="unknown",
+            harm=f"the settings could not be read: {error}",
             fixable=False,
         )
-        for what, why in state.unread.items()
-        if what.partition("/")[0] in ("broker_configs", "topic_configs")
+        for field, error in state.unread.items()
+        if field.partition("/")[0] in ("broker_configs", "topic_configs")
     )
     return tuple(unknown) + tuple(
         StaleSetting(
@@ -35,22 +38,24 @@ def leftovers_in(state: KafkaState) -> tuple[StaleSetting, ...]:
             key=key,
             value=value,
             harm="it slows down replicas that catch up"
-            + (f"; {moving} under way, which it may be there for" if state.reassignments else ""),
+            + (f"; it may be needed for {moving} in progress" if state.reassignments else ""),
             fixable=state.reassignments == (),
         )
         for entity, key, value, _ in throttles(state)
     )
 
 
-def still_in_force(cleared: StaleSetting, now: Sequence[StaleSetting]) -> list[StaleSetting]:
-    """What is left of a throttle that was cleared: itself, and of a default what brokers have set to the same value."""
+def remaining_throttles(cleared: StaleSetting, current: Sequence[StaleSetting]) -> list[StaleSetting]:
+    """Return what remains after clearing a throttle: the setting itself, or broker values that equaled the default."""
     default = cleared.object == ALL_BROKERS
-    same = [x for x in now if x.key == cleared.key]
-    return [x for x in same if x.object == cleared.object or (default and x.value == cleared.value)]
+    same = [setting for setting in current if setting.key == cleared.key]
+    return [
+        setting for setting in same if setting.object == cleared.object or (default and setting.value == cleared.value)
+    ]
 
 
-def resource_of(entity: str) -> tuple[int, str]:
-    """The protocol's resource of a throttle's entity: `topic orders`, `broker 3 (node3)`, `all brokers`."""
+def parse_entity(entity: str) -> tuple[int, str]:
+    """Return the protocol's resource type and name for `topic orders`, `broker 3 (node3)` or `all brokers`."""
     if entity.startswith("topic "):
         return TOPIC, entity.removeprefix("topic ")
     return BROKER, "" if entity == ALL_BROKERS else entity.split()[1]

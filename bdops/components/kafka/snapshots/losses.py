@@ -11,14 +11,14 @@ from bdops.components.kafka.facts.min_isr import is_capped
 from bdops.components.kafka.facts.topic_ids import Ids
 from bdops.components.kafka.operations.offsets.losses import committed_offsets, replaced_offsets
 from bdops.components.kafka.operations.topics.collect import live_topics
-from bdops.components.kafka.operations.topics.difference import Live
+from bdops.components.kafka.operations.topics.difference import LiveTopic
 from bdops.components.kafka.operations.topics.losses import (
     MEASURE_S,
     deleted_topics,
     expired_records,
     unclean_elections,
 )
-from bdops.components.kafka.operations.topics.plan import CHANGE, Change, against
+from bdops.components.kafka.operations.topics.plan import CHANGE, Change, change_obstacles
 from bdops.components.kafka.operations.topics.readers import readers_by_topic
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.components.kafka.snapshots.content import acl_text, quota_text
@@ -78,10 +78,10 @@ def _risks(deployment: Deployment, changes: Sequence[Change]) -> Iterator[Loss]:
             yield from topic_risks(change, live[change.topic], capped=capped)
 
 
-def topic_risks(change: Change, topic: Live, *, capped: bool) -> Iterator[Loss]:
+def topic_risks(change: Change, topic: LiveTopic, *, capped: bool) -> Iterator[Loss]:
     """Yield as losses what the gate of `topics apply` would refuse about the same change."""
     current = replace(change, id=topic.id, previous={key: topic.settings.get(key) for key in change.settings})
-    rules = {reason.rule for reason in against(CHANGE, current, topic, capped=capped)}
+    rules = {reason.rule for reason in change_obstacles(CHANGE, current, topic, capped=capped)}
     if (rule := "KAFKA_TOPIC_KEYS") in rules:
         name = f"partitioning of compacted topic {change.topic}"
         yield Loss(object=name, kind="overwritten", amount=None, unit="keys", rule=rule)

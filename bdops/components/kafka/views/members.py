@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.kafka.client.groups import Member, fetch_members
-from bdops.components.kafka.operations.offsets.commit import logs
-from bdops.components.kafka.operations.offsets.plan import Now, is_there, no_such_group
-from bdops.components.kafka.operations.offsets.reset import ASK_S, group_now
+from bdops.components.kafka.operations.offsets.commit import log_bounds
+from bdops.components.kafka.operations.offsets.plan import GroupOffsets, no_such_group, partition_exists
+from bdops.components.kafka.operations.offsets.reset import TIMEOUT_S, fetch_group
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.components.kafka.snapshots.queries import described_topics
 from bdops.components.kafka.state import by_topic, partition_name, split_partition
@@ -37,7 +37,7 @@ _NO_COMMIT = (
 )
 
 
-def members(deployment: Deployment, group: str, timeout_s: float = ASK_S) -> Report:
+def members(deployment: Deployment, group: str, timeout_s: float = TIMEOUT_S) -> Report:
     """Query the group's coordinator.
 
     Raises UsageError for an unknown group, and StateUnknown for an unsupported type.
@@ -45,7 +45,7 @@ def members(deployment: Deployment, group: str, timeout_s: float = ASK_S) -> Rep
     deadline = time.monotonic() + timeout_s
     with opened_brokers(deployment, timeout_s) as brokers:
         topics = brokers.any(described_topics, deadline)
-        now = group_now(brokers, group, topics, deadline)
+        now = fetch_group(brokers, group, topics, deadline)
         if now.group is None:
             raise no_such_group(group)
         group_members = fetch_members(brokers.coordinator(group, deadline)[1], now.group, deadline)
@@ -54,12 +54,12 @@ def members(deployment: Deployment, group: str, timeout_s: float = ASK_S) -> Rep
                 f"bdops cannot list the members of {group}, because it is a {now.group.type} group",
                 hint=command("kafka-streams-groups.sh --describe --members --group", group),
             )
-        assigned = {p for m in group_members for p in m.partitions or () if is_there(p, now.topics)}
-        starts, ends = logs(brokers, topics, {*now.committed, *assigned}, deadline)
+        assigned = {p for m in group_members for p in m.partitions or () if partition_exists(p, now.topics)}
+        starts, ends = log_bounds(brokers, topics, {*now.committed, *assigned}, deadline)
     return members_report(group_members, replace(now, starts=starts, ends=ends))
 
 
-def members_report(members: Sequence[Member], now: Now) -> Report:
+def members_report(members: Sequence[Member], now: GroupOffsets) -> Report:
     """Return one row per member. Its lag is None if a log end is unknown or nothing is committed."""
     assert now.group is not None
     rows = [_row(m, now) for m in sorted(members, key=lambda m: (m.client, m.host, m.id))]
@@ -76,7 +76,7 @@ def members_report(members: Sequence[Member], now: Now) -> Report:
     return Report(summary=summary, facts=facts, tables=(Table(name="members", columns=_COLUMNS, rows=rows, empty=""),))
 
 
-def _assignment_facts(members: Sequence[Member], now: Now) -> dict[str, str | None]:
+def _assignment_facts(members: Sequence[Member], now: GroupOffsets) -> dict[str, str | None]:
     assigned = {p for m in members for p in m.partitions or ()}
     topics = {split_partition(p)[0] for p in (*assigned, *now.committed)}
     partitions = (partition_name(t, n) for t in topics for n in range(now.topics.get(t, 0)))
@@ -88,12 +88,12 @@ def _assignment_facts(members: Sequence[Member], now: Now) -> dict[str, str | No
     return facts
 
 
-def _is_empty(partition: str, now: Now) -> bool:
+def _is_empty(partition: str, now: GroupOffsets) -> bool:
     """Return whether a partition is known to be empty."""
     return partition in now.ends and now.ends[partition] <= now.starts.get(partition, 0)
 
 
-def _idle_reason(member: Member, members: Sequence[Member], now: Now) -> str:
+def _idle_reason(member: Member, members: Sequence[Member], now: GroupOffsets) -> str:
     if now.group and now.group.state != "Stable":
         return "the group is rebalancing, so try again"
     if not member.topics:
@@ -120,8 +120,8 @@ def _idle_reason(member: Member, members: Sequence[Member], now: Now) -> str:
     )
 
 
-def _row(member: Member, now: Now) -> dict[str, Any]:
-    committed = [p for p in member.partitions or () if p in now.committed and is_there(p, now.topics)]
+def _row(member: Member, now: GroupOffsets) -> dict[str, Any]:
+    committed = [p for p in member.partitions or () if p in now.committed and partition_exists(p, now.topics)]
     known = bool(committed) and all(p in now.ends for p in committed)
     lags = (max(0, now.ends[p] - max(now.committed[p], now.starts.get(p, 0))) for p in committed)
     return {

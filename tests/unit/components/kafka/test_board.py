@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.operations import job_marker
-from bdops.components.kafka.operations.job_marker import GroupBoard
+from bdops.components.kafka.operations.job_marker import GroupJobMarker
 from bdops.errors import Unreachable
 from bdops.plugin.job_marker import LeaseOwner
 
@@ -46,7 +46,7 @@ def test_who_is_done_leaves_the_group_once_its_coordinator_has_loaded_it(
     coordinator = Coordinator()
     monkeypatch.setattr(job_marker, "connected", lambda broker, deadline: coordinator)
     broker: Any = SimpleNamespace(name="node1")
-    ours = GroupBoard([broker])
+    ours = GroupJobMarker([broker])
     assert ours.post(ANN, must=must) is None
     assert ours.holder() == ANN
     coordinator.loading = 2
@@ -66,5 +66,5 @@ def test_a_silent_broker_is_asked_last_in_the_next_round(monkeypatch: pytest.Mon
     monkeypatch.setattr(job_marker, "connected", connected)
     brokers: Any = [SimpleNamespace(name=name) for name in ("off", "on")]
     coordinator.loading = 1
-    assert GroupBoard(brokers).post(ANN, must=True) is None
+    assert GroupJobMarker(brokers).post(ANN, must=True) is None
     assert asked.count("off") == 1

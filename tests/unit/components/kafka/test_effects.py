@@ -7,7 +7,7 @@ from bdops.components.kafka.operations.offsets.losses import replaced_offsets
 from bdops.components.kafka.operations.reassign.moves import PartitionMove
 from bdops.components.kafka.operations.reassign.targets import MoveLimits, move_targets
 from bdops.components.kafka.operations.topics import plan
-from bdops.components.kafka.operations.topics.difference import Live
+from bdops.components.kafka.operations.topics.difference import LiveTopic
 from bdops.components.kafka.operations.topics.losses import leaderless_partitions
 from bdops.components.kafka.snapshots import execute
 from bdops.components.kafka.snapshots.losses import topic_risks
@@ -40,7 +40,7 @@ def test_allowing_unclean_elections_loses_an_unknown_amount_where_no_replica_lea
 
 
 def test_a_restore_has_the_risks_of_the_same_change_in_a_topics_file() -> None:
-    def rules(change: plan.Change, topic: Live) -> list[str]:
+    def rules(change: plan.Change, topic: LiveTopic) -> list[str]:
         return [loss.rule for loss in topic_risks(change, topic, capped=True)]
 
     grow, compacted = plan.Change(topic="t", partitions=9), {"cleanup.policy": "compact"}
@@ -53,7 +53,7 @@ def test_a_restore_has_the_risks_of_the_same_change_in_a_topics_file() -> None:
 
 def test_a_deleted_topic_blocks_neither_apply_nor_restore() -> None:
     change = plan.Change(topic="t", id="a", settings={"x": "1"}, previous={"x": None})
-    assert list(plan.against(plan.CHANGE, change, None)) == []
+    assert list(plan.change_obstacles(plan.CHANGE, change, None)) == []
     assert execute.done(metadata(), "configs", [{"type": 2, "name": "t", "changes": {"x": "1"}}]).done
     assert execute.done(metadata(), "add-partitions", {"t": {"to": 3}}).done
     assert not execute.done(metadata(unread={"topics": "timeout"}), "add-partitions", {"t": {"to": 3}}).done

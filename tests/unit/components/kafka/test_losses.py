@@ -12,9 +12,14 @@ from kafka.protocol.metadata import MetadataResponse
 from bdops.components.kafka.client.queries import parse_partition
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations.elections import plan
-from bdops.components.kafka.operations.elections.plan import Election, Remains
-from bdops.components.kafka.operations.offsets.plan import Deletion, Now, against_deletion, deletion_targets
-from bdops.components.kafka.operations.transactions.plan import Abort, abort_targets, against_abort, transactions_report
+from bdops.components.kafka.operations.elections.plan import Election, RemainingRecords
+from bdops.components.kafka.operations.offsets.plan import Deletion, GroupOffsets, deletion_obstacles, deletion_targets
+from bdops.components.kafka.operations.transactions.plan import (
+    Abort,
+    abort_obstacles,
+    abort_targets,
+    transactions_report,
+)
 from bdops.components.kafka.state import Group, OpenTransaction, Reassignment
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused, StateUnknown, UsageError
@@ -32,20 +37,22 @@ def lost(*replicas: int, dead: tuple[int, ...] = (4,), leader: int | None = None
 
 def test_the_longest_log_leads_and_the_loss_is_named() -> None:
     view = lost(4, 2, 3)
-    (p,) = plan.without_leader(view, ["t-0"]).values()
-    target = plan.stale_target(view, "t-0", p, Remains(ends={2: 10, 3: 20}, committed={"a": 27, "b": 20}), None)
+    (p,) = plan.offline_partitions(view, ["t-0"]).values()
+    target = plan.stale_target(
+        view, "t-0", p, RemainingRecords(ends={2: 10, 3: 20}, committed={"a": 27, "b": 20}), None
+    )
     assert step_arguments(target, Election) == STALE
     assert "from offset 20 on will be lost. That is at least 7 records" in target.note
     assert target.note.endswith("skip new records: a")
     with pytest.raises(StateUnknown, match="no answer from node3"):
-        plan.stale_target(view, "t-0", p, Remains(ends={2: 10}), None)
+        plan.stale_target(view, "t-0", p, RemainingRecords(ends={2: 10}), None)
     with pytest.raises(Refused, match="still has a replica on node2, node3"):
-        plan.empty_targets(view, {"t-0": p}, {"t-0": Remains()})
+        plan.empty_targets(view, {"t-0": p}, {"t-0": RemainingRecords()})
 
 
 def test_new_replicas_are_spread_over_the_racks() -> None:
     view = lost(4, 5, dead=(4, 5), racks={1: "a", 2: "a", 3: "b", 6: "a"})
-    (target,) = plan.empty_targets(view, plan.without_leader(view, ["t-0"]), {"t-0": Remains()})
+    (target,) = plan.empty_targets(view, plan.offline_partitions(view, ["t-0"]), {"t-0": RemainingRecords()})
     assert step_arguments(target, Election).order == (1, 3)
 
 
@@ -65,15 +72,15 @@ def test_new_replicas_are_spread_over_the_racks() -> None:
     ],
 )
 def test_the_gate_of_an_election(election: Election, view: KafkaView, rule: str | None) -> None:
-    assert [r.rule for r in plan.against(election, view)] == ([f"KAFKA_ELECTION_{rule}"] if rule else [])
+    assert [r.rule for r in plan.election_obstacles(election, view)] == ([f"KAFKA_ELECTION_{rule}"] if rule else [])
 
 
 def test_nothing_is_aborted_while_a_coordinator_does_not_answer() -> None:
     now = datetime.now(UTC)
     found = [OpenTransaction(partition="t-0", producer=7, start=5, since=now - timedelta(1), held=9, hanging=True)]
     abort = Abort(partition="t-0", producer=7, start=5)
-    assert list(against_abort(abort, found, "", now)) == []
-    assert [r.acceptable for r in against_abort(abort, [], "broker 2: no answer", now)] == [False]
+    assert list(abort_obstacles(abort, found, "", now)) == []
+    assert [r.acceptable for r in abort_obstacles(abort, [], "broker 2: no answer", now)] == [False]
     assert transactions_report([], 1, "broker 2: no answer", now).status == "unknown"
     with pytest.raises(StateUnknown):
         abort_targets(["t-0"], None, [], "broker 2: no answer")
@@ -86,7 +93,7 @@ def test_offsets_that_have_moved_since_the_plan_are_not_deleted() -> None:
 
     def refused(committed: dict[str, int], *, whole: bool) -> bool:
         deletion = Deletion(group="g", previous={"t-0": 5}, whole=whole)
-        return any(against_deletion(deletion, Now(group=flink, committed=committed, topics={})))
+        return any(deletion_obstacles(deletion, GroupOffsets(group=flink, committed=committed, topics={})))
 
     assert [refused(c, whole=True) for c in ({"t-0": 5}, {"t-0": 6}, {"t-0": 5, "u-0": 1})] == [False, True, True]
     assert [refused(c, whole=False) for c in ({}, {"t-0": 6}, {"t-0": 5, "u-0": 1})] == [False, True, False]
@@ -97,14 +104,20 @@ def test_a_broker_that_refuses_bdops_alone_still_has_its_replica() -> None:
     p = partition(0, (4, 2, 3), [4], leader=None, offline=(4,))
     view = KafkaView(cluster(6, topic("t", p), refused=(2, 3, 4), fenced=(4,)))
     with pytest.raises(Refused, match="still has a replica on node2, node3"):
-        plan.empty_targets(view, {"t-0": p}, {"t-0": Remains()})
+        plan.empty_targets(view, {"t-0": p}, {"t-0": RemainingRecords()})
     view = KafkaView(cluster(6, topic("t", p), refused=(2, 4), fenced=(4,)))
-    assert step_arguments(plan.stale_target(view, "t-0", p, Remains(ends={3: 20}), 3), Election).order == (3, 4, 2)
+    assert step_arguments(plan.stale_target(view, "t-0", p, RemainingRecords(ends={3: 20}), 3), Election).order == (
+        3,
+        4,
+        2,
+    )
 
 
 def test_an_empty_list_of_partitions_is_not_all_of_them() -> None:
     """`--topic t:$N`, where N is not set."""
-    now = Now(group=Group(name="g", state="Empty", protocol=""), committed={"t-0": 5, "t-1": 5}, topics={"t": 2})
+    now = GroupOffsets(
+        group=Group(name="g", state="Empty", protocol=""), committed={"t-0": 5, "t-1": 5}, topics={"t": 2}
+    )
     with pytest.raises(UsageError, match="not numbers"):
         deletion_targets("g", ["t:"], now)
 
@@ -121,8 +134,8 @@ def test_a_partition_that_was_led_again_and_lost_again_is_planned_anew(
         return KafkaView(cluster(6, topic("t", p), refused=(4,), fenced=(4,)))
 
     then = at((4, 2, 3), 5)
-    target = plan.stale_target(then, "t-0", plan.without_leader(then, ["t-0"])["t-0"], Remains(), 3)
-    found = plan.against(step_arguments(target, Election), at(replicas, epoch))
+    target = plan.stale_target(then, "t-0", plan.offline_partitions(then, ["t-0"])["t-0"], RemainingRecords(), 3)
+    found = plan.election_obstacles(step_arguments(target, Election), at(replicas, epoch))
     assert [r.rule for r in found] == ["KAFKA_ELECTION_EPOCH"] * refused
 
 

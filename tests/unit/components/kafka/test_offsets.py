@@ -9,15 +9,15 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.operations.offsets.plan import (
-    Now,
-    Place,
+    GroupOffsets,
+    Position,
     Reset,
-    as_logs_are,
-    back_targets,
+    clamp_to_logs,
     offset_targets,
     offsets_before,
     partitions,
     reset_targets,
+    undo_targets,
 )
 from bdops.components.kafka.state import Group
 from bdops.core.plan import Step
@@ -25,7 +25,7 @@ from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused, StateUnknown, UsageError
 
 AT = datetime(2026, 12, 24, 12, tzinfo=UTC)
-NOW = Now(
+NOW = GroupOffsets(
     group=Group(name="billing", state="Empty", protocol="consumer"),
     committed={"orders-0": 50, "orders-1": 70, "gone-0": 3},
     topics={"orders": 3, "clicks": 1},
@@ -34,8 +34,8 @@ NOW = Now(
 )
 
 
-def planned(to: str, *topics: str, now: Now = NOW) -> dict[str, int]:
-    targets = reset_targets("billing", Place.parse(to, AT), partitions(now, "billing", topics), now)
+def planned(to: str, *topics: str, now: GroupOffsets = NOW) -> dict[str, int]:
+    targets = reset_targets("billing", Position.parse(to, AT), partitions(now, "billing", topics), now)
     return {p: o for t in targets for p, o in step_arguments(t, Reset).offsets.items()}
 
 
@@ -97,7 +97,7 @@ def test_a_group_with_members_is_refused_and_one_without_offsets_is_no_group_to_
 
 
 def test_the_plan_counts_what_is_read_again_and_skipped_and_can_be_taken_back() -> None:
-    (target,) = reset_targets("billing", Place.parse("60", AT), ("orders-0", "orders-1", "orders-2"), NOW)
+    (target,) = reset_targets("billing", Position.parse("60", AT), ("orders-0", "orders-1", "orders-2"), NOW)
     assert target.note == (
         "3 partitions: reads 10 records again, skips 10 records, 1 partition had no offset. "
         "Offsets: orders-0 50 -> 60, orders-1 70 -> 60, orders-2 none -> 60"
@@ -109,9 +109,9 @@ def test_the_plan_counts_what_is_read_again_and_skipped_and_can_be_taken_back() 
 def test_a_job_of_yesterday_sets_no_offset_whose_record_is_deleted_by_now() -> None:
     """A consumer would begin where its auto.offset.reset says: mostly at the end, past all records."""
     old = {"orders-0": 5, "orders-1": 70, "orders-2": 500, "orders-3": 1, "gone-0": 3}
-    assert as_logs_are(old, NOW.topics, NOW.starts, NOW.ends) == {"orders-0": 10, "orders-1": 70, "orders-2": 100}
+    assert clamp_to_logs(old, NOW.topics, NOW.starts, NOW.ends) == {"orders-0": 10, "orders-1": 70, "orders-2": 100}
     with pytest.raises(StateUnknown, match="orders-1"):
-        as_logs_are(old, NOW.topics, {"orders-0": 10, "orders-2": 10}, NOW.ends)
+        clamp_to_logs(old, NOW.topics, {"orders-0": 10, "orders-2": 10}, NOW.ends)
 
 
 def test_offsets_of_partitions_that_are_gone_are_no_leader_that_does_not_answer() -> None:
@@ -125,7 +125,7 @@ def test_the_plan_says_what_nobody_would_notice() -> None:
     """A wrong name makes a new group; Flink is no member of its group, and does not read what is committed."""
 
     def note(group: Group | None) -> str:
-        return reset_targets("billing", Place.parse("60", AT), ("orders-0",), replace(NOW, group=group))[0].note
+        return reset_targets("billing", Position.parse("60", AT), ("orders-0",), replace(NOW, group=group))[0].note
 
     assert note(NOW.group).endswith("skips 10 records. Offsets: orders-0 50 -> 60")
     assert "no such group yet" in note(None)
@@ -151,6 +151,6 @@ def test_an_undo_leaves_alone_what_is_there_already() -> None:
 )
 def test_an_undo_leaves_out_only_a_topic_that_was_made_anew(then: str, id: str, offset: int, is_anew: bool) -> None:
     logs: Any = {"starts": {"t-0": 0, "u-0": 0}, "ends": {"t-0": 9, "u-0": 9}}
-    now = Now(group=None, committed={}, topics={"t": 1, "u": 1}, topic_ids={"t": id}, **logs)
-    found = back_targets("billing", {"t-0": offset, "u-0": 9}, {"t": then}, now)
+    now = GroupOffsets(group=None, committed={}, topics={"t": 1, "u": 1}, topic_ids={"t": id}, **logs)
+    found = undo_targets("billing", {"t-0": offset, "u-0": 9}, {"t": then}, now)
     assert {one.name: bool(one.acts) for one in found} == {"t": not is_anew, "u": True}

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.kafka.client.groups import Member
-from bdops.components.kafka.operations.offsets.plan import Now
+from bdops.components.kafka.operations.offsets.plan import GroupOffsets
 from bdops.components.kafka.state import Group
 from bdops.components.kafka.views.lag import (
     LagRate,
@@ -62,7 +62,7 @@ def test_a_partition_that_stands_still_is_not_hidden_by_the_others() -> None:
 
 
 def test_partitions_without_a_member_are_named_unless_a_rebalance_is_under_way() -> None:
-    now = Now(group=RUNS, committed={"t-0": 3, "old-0": 1}, topics={"t": 3, "old": 1}, ends={"t-0": 10})
+    now = GroupOffsets(group=RUNS, committed={"t-0": 3, "old-0": 1}, topics={"t": 3, "old": 1}, ends={"t-0": 10})
     busy, idle = (Member(id=n, client=n, host="h", partitions=p) for n, p in (("a", ("t-0", "t-1")), ("b", ())))
     report = members_report([busy, idle], now)
     assert (report.facts["no member has"], report.summary) == ("old:0 t:2", "2 members, 1 without a partition")

@@ -14,20 +14,20 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.components.kafka.operations.reassign import dirs, throttle
-from bdops.components.kafka.operations.reassign.delay import led_by
+from bdops.components.kafka.operations.reassign.delay import sample_partitions
 from bdops.components.kafka.operations.reassign.dirs import (
     DirBatch,
     DirMove,
     dir_phases,
     dir_progress,
     dir_targets,
-    dirs_back,
+    undo_dir_moves,
 )
 from bdops.components.kafka.operations.reassign.gate import RULES, obstacles
-from bdops.components.kafka.operations.reassign.losses import Losses
-from bdops.components.kafka.operations.reassign.moves import Batch, PartitionMove, next_replicas, stands
+from bdops.components.kafka.operations.reassign.losses import FailureMonitor
+from bdops.components.kafka.operations.reassign.moves import Batch, PartitionMove, move_statuses, next_replicas
 from bdops.components.kafka.operations.reassign.outdated import outdated_dirs, outdated_moves
-from bdops.components.kafka.operations.reassign.targets import MoveLimits, batch_progress, move_targets, way_back
+from bdops.components.kafka.operations.reassign.targets import MoveLimits, batch_progress, move_targets, undo_moves
 from bdops.components.kafka.state import Broker, KafkaState, LogDir, Partition, Reassignment, Server, Topic
 from bdops.core.moves import batches, startable
 from bdops.core.plan import Step, Target
@@ -101,12 +101,12 @@ def test_how_far_a_move_has_come_is_told_by_the_replicas(
     replicas: tuple[int, ...], flying: tuple[tuple[int, ...], tuple[int, ...]] | None, phase: str
 ) -> None:
     inflight = (Reassignment(partition="t-0", adding=flying[0], removing=flying[1]),) if flying else ()
-    (found,) = stands(state(topics=at(replicas), reassignments=inflight), [MOVE])
+    (found,) = move_statuses(state(topics=at(replicas), reassignments=inflight), [MOVE])
     assert found.phase == phase
 
 
 def test_a_deleted_partition_is_gone_and_holds_nothing_up() -> None:
-    (found,) = stands(state(topics=()), [MOVE])
+    (found,) = move_statuses(state(topics=()), [MOVE])
     assert found.phase == "gone"
     assert batch_progress(
         state(topics=()), step_arguments(step_of(move_targets("prod", [MOVE], MoveLimits())[0]), Batch)
@@ -118,7 +118,7 @@ def test_one_at_a_time_every_step_exchanges_one_replica_and_it_ends(old: tuple[i
     move = PartitionMove(partition="t-0", old=old, new=new, size_bytes=1)
     now = old
     for _ in range(10):
-        (found,) = stands(state(topics=at(now)), [move])
+        (found,) = move_statuses(state(topics=at(now)), [move])
         if found.phase == "done":
             break
         assert found.phase == "waiting"
@@ -133,7 +133,7 @@ def test_one_at_a_time_every_step_exchanges_one_replica_and_it_ends(old: tuple[i
 @given(moves, st.integers(1, 5))
 def test_no_broker_takes_or_gives_more_than_its_slots(found: list[PartitionMove], slots: int) -> None:
     partitions = tuple(Partition(id=n, leader=m.old[0], replicas=m.old, isr=m.old) for n, m in enumerate(found))
-    ready = startable(stands(state(topics=(Topic(name="t", partitions=partitions),)), found), slots=slots)
+    ready = startable(move_statuses(state(topics=(Topic(name="t", partitions=partitions),)), found), slots=slots)
     taking = Counter(b for s in ready for b in s.move.added)
     assert max(taking.values(), default=0) <= slots
     giving = Counter(s.leader for s in ready for _ in s.move.added)
@@ -185,12 +185,12 @@ def test_a_star_stays_and_a_default_rate_is_overridden() -> None:
 
 
 def test_the_rate_grows_by_steps_and_is_halved_when_somebody_suffers() -> None:
-    fine = throttle.Signals(answer_s=0.01, usual_answer_s=0.01)
+    fine = throttle.Signals(response_s=0.01, usual_response_s=0.01)
     assert throttle.adapt(20_000_000, fine)[0] == 30_000_000
     assert throttle.adapt(throttle.MAX_BYTES_PER_S, fine)[0] == throttle.MAX_BYTES_PER_S
     for signals, evidence in (
         (throttle.Signals(shrunk=("t-1",)), "t-1"),
-        (throttle.Signals(answer_s=0.4, usual_answer_s=0.1), "brokers answer in 400 ms"),
+        (throttle.Signals(response_s=0.4, usual_response_s=0.1), "brokers answer in 400 ms"),
         (throttle.Signals(delay_s=0.7, usual_delay_s=0.2), "records wait"),
         (throttle.Signals(delay_s=0.7), "records wait"),
     ):
@@ -198,14 +198,14 @@ def test_the_rate_grows_by_steps_and_is_halved_when_somebody_suffers() -> None:
         assert rate == 10_000_000
         assert evidence in why
         assert throttle.adapt(throttle.MIN_BYTES_PER_S, signals)[0] == throttle.MIN_BYTES_PER_S
-    assert throttle.adapt(20_000_000, throttle.Signals(answer_s=0.04, usual_answer_s=0.001))[0] == 30_000_000
+    assert throttle.adapt(20_000_000, throttle.Signals(response_s=0.04, usual_response_s=0.001))[0] == 30_000_000
     assert throttle.adapt(20_000_000, throttle.Signals(delay_s=0.5, usual_delay_s=0.2))[0] == 30_000_000
 
 
 def test_the_wait_for_in_sync_replicas_is_looked_at_where_there_are_others_and_evenly() -> None:
     many = tuple(Partition(id=n, leader=1 + n % 3, replicas=(1, 2, 3), isr=(1, 2, 3)) for n in range(900))
     alone = Partition(id=900, leader=1, replicas=(1, 2, 3), isr=(1,))
-    found = led_by(state(topics=(Topic(name="t", partitions=(*many, alone)),)), [1, 2, 1, 4])
+    found = sample_partitions(state(topics=(Topic(name="t", partitions=(*many, alone)),)), [1, 2, 1, 4])
     assert set(found) == {1, 2}
     assert all(len(set(names)) == 100 for names in found.values())
     assert "t-900" not in found[1]
@@ -271,11 +271,11 @@ def test_targets_come_in_batches_and_the_way_back_undoes_them() -> None:
             partitions=(Partition(id=0, replicas=(4, 2, 3), isr=(4,)), Partition(id=1, replicas=(1, 2), isr=(1,))),
         ),
     )
-    back = way_back(state(topics=topics), steps)
+    back = undo_moves(state(topics=topics), steps)
     assert [t.args["moves"] for t in back if "moves" in t.args] == [
         {"t-0": {"old": [4, 2, 3], "new": [1, 2, 3], "bytes": 100}}
     ]
-    assert way_back(state(topics=at((1, 2, 3))), steps) == ()
+    assert undo_moves(state(topics=at((1, 2, 3))), steps) == ()
 
 
 def directories(current: dict[str, str], future: dict[str, str]) -> tuple[LogDir, ...]:
@@ -309,7 +309,7 @@ def test_how_far_a_move_between_directories_has_come_is_told_by_what_they_hold(
     batch = step_arguments(step_of(target), DirBatch)
     assert dir_phases(found, batch) == {"t-0": phase}
     assert dir_progress(found, batch).done == (phase in ("done", "gone"))
-    back = dirs_back(found, [step_of(target)])
+    back = undo_dir_moves(found, [step_of(target)])
     assert [t.args["dirs"] for t in back] == (
         [{"t-0": {"source": "/b", "target": "/a", "bytes": 1}}] if phase == "done" else []
     )
@@ -340,8 +340,8 @@ def sized(size_bytes: int) -> tuple[LogDir, ...]:
         ({"reassignments": None}, "where the replicas are cannot be read"),
     ],
 )
-def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], words: str | None) -> None:
-    assert list(outdated_moves(state(**changes), [MOVE], {1})) == ([words] if words else [])
+def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], describe: str | None) -> None:
+    assert list(outdated_moves(state(**changes), [MOVE], {1})) == ([describe] if describe else [])
 
 
 def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
@@ -361,7 +361,7 @@ def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
 )
 def test_an_undo_drops_no_replica_that_is_needed(old: tuple[int, ...], new: tuple[int, ...], why: str | None) -> None:
     steps = [step_of(t) for t in move_targets("prod", [replace(MOVE, old=old, new=new)], MoveLimits())]
-    back = way_back(state(topics=at((3, 2, 1)), servers=(Server(name="node1", release="3.6"),)), steps)
+    back = undo_moves(state(topics=at((3, 2, 1)), servers=(Server(name="node1", release="3.6"),)), steps)
     assert any(one.acts for one in back) == (why is None)
     assert (why or "") in str(back[-1].note)
 
@@ -371,7 +371,7 @@ def test_a_resumed_move_drops_no_replica_that_somebody_has_added() -> None:
     assert "would drop it" in reason.harm
 
 
-TO_B = DirBatch(broker=1, throttle="none", slots=1, dirs={"t-0": dirs.Places(source="/a", target="/b", bytes=1)})
+TO_B = DirBatch(broker=1, throttle="none", slots=1, dirs={"t-0": dirs.StoredDirMove(source="/a", target="/b", bytes=1)})
 
 
 def test_a_replica_on_a_failed_disk_is_not_taken_for_deleted() -> None:
@@ -392,6 +392,6 @@ def test_a_long_copy_has_not_stalled_while_it_catches_up(
 
     monkeypatch.setattr(dirs, "STALLED_S", 0.0)
     readings = iter([*map(after, range(4)), directories({"t-0": "/b"}, {})])
-    cluster: Any = SimpleNamespace(read=lambda _: state(log_dirs=next(readings)), losses=Losses())
+    cluster: Any = SimpleNamespace(read=lambda _: state(log_dirs=next(readings)), losses=FailureMonitor())
     with pytest.raises(OperationFailed, match="t-0") if stalls else nullcontext():
         dirs._move(cluster, TO_B, driver.context([]))

@@ -163,7 +163,7 @@ ORDERS_AT_HOME = topic("logs", (1, 2, 3))
 
 
 def waits(found: KafkaView, number: int, before: dict[str, Any] | None = None) -> str:
-    progress = restart.whole(found, name(number), before or {})
+    progress = restart.server_recovered(found, name(number), before or {})
     assert progress.done == (not progress.waiting_for)
     return progress.waiting_for
 
@@ -209,8 +209,8 @@ def test_a_replica_that_a_reassignment_adds_is_not_waited_for() -> None:
 
 def test_leaders_are_back_when_the_broker_leads_what_it_is_preferred_for() -> None:
     off = of(4, topic("orders", partition(0, (4, 1, 2), leader=1)))
-    assert not restart.leaders_back(off, name(4)).done
-    assert restart.leaders_back(of(4, ORDERS), name(4)).done
+    assert not restart.leaders_restored(off, name(4)).done
+    assert restart.leaders_restored(of(4, ORDERS), name(4)).done
     assert not restart.leaders_moved(of(4, ORDERS), name(4)).done
 
 

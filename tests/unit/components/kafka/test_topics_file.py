@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.operations.topics import plan
-from bdops.components.kafka.operations.topics.difference import Live, diff_report, differences
-from bdops.components.kafka.operations.topics.file import Wanted, as_text, same, wanted_topics
+from bdops.components.kafka.operations.topics.difference import LiveTopic, diff_report, differences
+from bdops.components.kafka.operations.topics.file import TopicSpec, as_text, parse_topics_file, same_value
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import ConfigError, Refused, UsageError
 from bdops.user_files.yaml_data import origin_of
@@ -19,20 +19,22 @@ WEEK, DAY = "604800000", "86400000"
 DEFAULTS = {"retention.ms": WEEK, "retention.bytes": "-1", "cleanup.policy": "delete"}
 
 
-def loaded(text: str) -> dict[str, Wanted]:
+def loaded(text: str) -> dict[str, TopicSpec]:
     data = parse_yaml(text, "t.yaml", [])
-    return wanted_topics(data, lambda path: str(origin_of(data, path)))
+    return parse_topics_file(data, lambda path: str(origin_of(data, path)))
 
 
-def live(own: dict[str, str] | None = None, **more: Any) -> Live:
+def live(own: dict[str, str] | None = None, **more: Any) -> LiveTopic:
     fields = {"id": "a", "partitions": 3, "replicas": (3,), "in_sync": 3, "records": 50, "is_written": False, **more}
-    return Live(settings=own or {}, effective={**DEFAULTS, **(own or {})}, **fields)
+    return LiveTopic(settings=own or {}, effective={**DEFAULTS, **(own or {})}, **fields)
 
 
-def rules(settings: dict[str, str | None], then: Live, now: Live | None = None, partitions: int = 3) -> list[str]:
+def rules(
+    settings: dict[str, str | None], then: LiveTopic, now: LiveTopic | None = None, partitions: int = 3
+) -> list[str]:
     """What the gate says `now` of a plan that was made `then`."""
-    (target,) = plan.apply_targets({"t": Wanted(partitions=partitions, settings=settings)}, {"t": then}, ())
-    return [r.rule for r in plan.against(target.acts[-1], step_arguments(target, plan.Change), now or then)]
+    (target,) = plan.apply_targets({"t": TopicSpec(partitions=partitions, settings=settings)}, {"t": then}, ())
+    return [r.rule for r in plan.change_obstacles(target.acts[-1], step_arguments(target, plan.Change), now or then)]
 
 
 def test_what_is_written_is_read_as_the_same() -> None:
@@ -40,7 +42,7 @@ def test_what_is_written_is_read_as_the_same() -> None:
         "retention.ms": "-1", "segment.ms": "90001", "delete.retention.ms": DAY, "retention.bytes": str(3 * 2**30),
         "flush.ms": "9223372036854775807", "preallocate": "false", "message.format.version": "2.10", "x": "",
     }  # fmt: skip
-    topics = {name: Wanted(partitions=2, replicas=3, settings=settings) for name in ("007", "no", "1e3", "a.b-c")}
+    topics = {name: TopicSpec(partitions=2, replicas=3, settings=settings) for name in ("007", "no", "1e3", "a.b-c")}
     assert {name: replace(t, where="") for name, t in loaded(as_text(topics)).items()} == topics
     assert loaded(as_text({})) == {}
 
@@ -67,12 +69,14 @@ def test_a_mistake_is_named_with_its_line(body: str, said: str) -> None:
 
 
 def test_a_brokers_own_spelling_is_no_difference() -> None:
-    assert all(same(a, b) for a, b in [("1", "1.0"), ("0.0001", "1.0E-4"), ("a, b", "a,b"), ("True", "true")])
-    assert not any(same(a, b) for a, b in [("9223372036854775807", "9223372036854775806"), ("", None), ("a", "A")])
+    assert all(same_value(a, b) for a, b in [("1", "1.0"), ("0.0001", "1.0E-4"), ("a, b", "a,b"), ("True", "true")])
+    assert not any(
+        same_value(a, b) for a, b in [("9223372036854775807", "9223372036854775806"), ("", None), ("a", "A")]
+    )
 
 
 def test_what_would_take_something_away_is_told_and_left() -> None:
-    wanted, now = {"t": Wanted(partitions=2, replicas=2)}, {"t": live({"segment.ms": DAY}), "other": live()}
+    wanted, now = {"t": TopicSpec(partitions=2, replicas=2)}, {"t": live({"segment.ms": DAY}), "other": live()}
     assert [d.what for d in differences(wanted, now) if d.left] == ["partitions", "replicas", "segment.ms"]
     assert plan.apply_targets(wanted, now, ()) == ()
     with pytest.raises(UsageError, match="the file has this topic"):
@@ -125,21 +129,23 @@ def test_a_resumed_job_passes_what_it_did_itself_and_not_what_others_did() -> No
 
 def test_an_undo_leaves_what_was_changed_again_since() -> None:
     done = plan.Change(topic="t", id="a", settings={"a": "1", "b": "1"}, previous={"a": None, "b": "0"})
-    (back,) = plan.back_targets([done], {"t": live({"a": "1", "b": "2"})})
+    (back,) = plan.undo_targets([done], {"t": live({"a": "1", "b": "2"})})
     assert step_arguments(back, plan.Change).settings == {"a": None}
-    assert plan.back_targets([done], {"t": live({"a": "1"}, id="b")}) == ()
+    assert plan.undo_targets([done], {"t": live({"a": "1"}, id="b")}) == ()
 
 
 @pytest.mark.parametrize(("then", "now", "refused"), [(0, 9, True), (9, 9, False), (9, 0, False), (None, 9, False)])
 def test_no_more_records_are_deleted_than_the_plan_named(then: int | None, now: int, refused: bool) -> None:
     (target,) = plan.apply_targets({}, {"t": live(records=then)}, ["t"])
-    found = plan.against(plan.DELETE, step_arguments(target, plan.Change), live(records=now))
+    found = plan.change_obstacles(plan.DELETE, step_arguments(target, plan.Change), live(records=now))
     assert [r.rule for r in found] == ["KAFKA_TOPIC_IN_USE"] * refused
 
 
-def deletion(then: Live, now: Live) -> list[tuple[str, bool]]:
+def deletion(then: LiveTopic, now: LiveTopic) -> list[tuple[str, bool]]:
     (target,) = plan.apply_targets({}, {"t": then}, ["t"])
-    return [(r.rule, r.acceptable) for r in plan.against(plan.DELETE, step_arguments(target, plan.Change), now)]
+    return [
+        (r.rule, r.acceptable) for r in plan.change_obstacles(plan.DELETE, step_arguments(target, plan.Change), now)
+    ]
 
 
 @pytest.mark.parametrize("written", [True, None])
@@ -166,5 +172,5 @@ def test_without_an_id_a_deletion_is_sent_once() -> None:
 def test_an_undo_does_not_ask_for_more_replicas_than_are_in_sync() -> None:
     settings = {"min.insync.replicas": "1", "a": "1"}
     done = plan.Change(topic="t", id="a", settings=settings, previous=dict.fromkeys(settings, "3"))
-    left, back = plan.back_targets([done], {"t": live(settings, in_sync=2)})
+    left, back = plan.undo_targets([done], {"t": live(settings, in_sync=2)})
     assert (left.acts, step_arguments(back, plan.Change).settings) == ((), {"a": "3"})

@@ -1,1 +1,1 @@
-"""Partitions without a leader whose in-sync replicas are gone for good: led again, at a loss."""
+"""Unclean elections for offline partitions whose in-sync replicas are permanently lost."""

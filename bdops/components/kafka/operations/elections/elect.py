@@ -1,4 +1,4 @@
-"""Unclean elections on a live cluster: what is left of a partition is asked, and the election is carried out."""
+"""Inspect what remains of an offline partition, and run the unclean election."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bdops.components.kafka.facts import leaders
 from bdops.components.kafka.facts.cluster import short_name
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations.elections import plan
-from bdops.components.kafka.operations.elections.plan import ELECT_STALE, Election, Remains
+from bdops.components.kafka.operations.elections.plan import ELECT_STALE, Election, RemainingRecords
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.components.kafka.state import Partition
 from bdops.components.kafka.views import lists
@@ -32,44 +32,44 @@ if TYPE_CHECKING:
     from bdops.core.plan import Step, Target
     from bdops.plugin.driver import ActionContext
 
-ASK_S = 20.0
+TIMEOUT_S = 20.0
 ELECT_S = 60.0
 PAUSE_S = 0.5
-READINGS = frozenset({"servers", "brokers", "quorum", "topics", "reassignments"})
+ELECTION_FIELDS = frozenset({"servers", "brokers", "quorum", "topics", "reassignments"})
 
 
 def plan_stale(
     deployment: Deployment, cluster: KafkaView, names: Sequence[str], broker: str | None
 ) -> tuple[Target, ...]:
-    """Raises what `without_leader` and `stale_target` do, and Refused where the brokers are too old."""
-    lost, remains = _lost(deployment, cluster, names)
-    number = None if broker is None else plan.number_of(cluster, broker)
-    return tuple(plan.stale_target(cluster, name, p, remains[name], number) for name, p in lost.items())
+    """Plan the election of out-of-sync replicas. Raises Refused, StateUnknown or UsageError."""
+    lost, remains = _inspect(deployment, cluster, names)
+    broker_id = None if broker is None else plan.parse_broker(cluster, broker)
+    return tuple(plan.stale_target(cluster, name, p, remains[name], broker_id) for name, p in lost.items())
 
 
 def plan_empty(deployment: Deployment, cluster: KafkaView, names: Sequence[str]) -> tuple[Target, ...]:
-    """Raises what `without_leader` and `empty_targets` do, and Refused where the brokers are too old."""
-    return plan.empty_targets(cluster, *_lost(deployment, cluster, names))
+    """Plan new, empty replicas. Raises Refused or UsageError."""
+    return plan.empty_targets(cluster, *_inspect(deployment, cluster, names))
 
 
-def _lost(
+def _inspect(
     deployment: Deployment, cluster: KafkaView, names: Sequence[str]
-) -> tuple[dict[str, Partition], dict[str, Remains]]:
+) -> tuple[dict[str, Partition], dict[str, RemainingRecords]]:
     lists.require(cluster.state, "topics", "brokers")
-    lost = plan.without_leader(cluster, names)
-    with opened_brokers(deployment, ASK_S) as brokers:
-        # It came with the same release as the election of a replica that lags (KIP-455, KIP-460).
+    lost = plan.offline_partitions(cluster, names)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
+        # This request came with the same release as unclean elections (KIP-455, KIP-460).
         brokers.require(AlterPartitionReassignmentsRequest, "to elect a replica that is not in sync", since="2.4")
-        deadline = time.monotonic() + request_timeout(ASK_S)
+        deadline = time.monotonic() + request_timeout(TIMEOUT_S)
         tasks = {
-            str(number): partial(_own_logs, connection, mine, deadline)
-            for number, connection in brokers.connections.items()
-            if (mine := [name for name, p in lost.items() if number in plan.alive(cluster, p)])
+            str(broker_id): partial(_own_logs, connection, partitions, deadline)
+            for broker_id, connection in brokers.connections.items()
+            if (partitions := [name for name, p in lost.items() if broker_id in plan.live_replicas(cluster, p)])
         }
-        logs = read_all(tasks, timeout_s=request_timeout(ASK_S)).values
-        groups, unread = brokers.groups(time.monotonic() + request_timeout(ASK_S))
+        logs = read_all(tasks, timeout_s=request_timeout(TIMEOUT_S)).values
+        groups, unread = brokers.groups(time.monotonic() + request_timeout(TIMEOUT_S))
     return lost, {
-        name: Remains(
+        name: RemainingRecords(
             ends={int(b): ends[name] for b, (ends, _) in sorted(logs.items()) if name in ends},
             newest_ms={int(b): times[name] for b, (_, times) in logs.items() if name in times},
             committed={g.name: offsets[name] for g, offsets in groups.items() if name in offsets},
@@ -82,7 +82,7 @@ def _lost(
 def _own_logs(
     connection: Connection, partitions: Sequence[str], deadline: float
 ) -> tuple[Mapping[str, int], Mapping[str, int]]:
-    """Where a broker's own copies end, and the times of their newest records in ms (from Kafka 3.0 on)."""
+    """Return the log end offsets of a broker's own replicas, and their newest timestamps (ms, since Kafka 3.0)."""
     ends = queries.log_ends(connection, partitions, deadline, unreplicated=True)
     newest = {}
     with suppress(Unsupported):
@@ -92,26 +92,28 @@ def _own_logs(
 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
-    """The gate, by the cluster as it is now."""
+    """Run the gate against the current cluster."""
     cluster = _cluster(deployment)
-    return tuple(reason for step in steps for reason in plan.against(step_arguments(step, Election), cluster))
+    return tuple(
+        reason for step in steps for reason in plan.election_obstacles(step_arguments(step, Election), cluster)
+    )
 
 
 def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
-    """Put the replicas in order, elect, and wait for a leader. Raises OperationFailed (NOT_ELECTED), NotAuthorised.
+    """Reorder the replicas, elect, and wait for a leader. Raises OperationFailed (NOT_ELECTED) or NotAuthorised.
 
-    The order of a partition that keeps its replicas is borrowed: the job puts it back.
+    If the partition keeps its replicas, the job restores their order afterwards.
     """
     args = step_arguments(step, Election)
     name, deadline = args.partition, time.monotonic() + min(ELECT_S, context.timeout_s)
-    asked = False
-    with opened_brokers(deployment, ASK_S) as brokers:
+    has_elected = False
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         while True:
             cluster = _cluster(deployment)
             lists.require(cluster.state, "topics")
             p = dict(leaders.partitions(cluster)).get(name)
             if p is None or plan.is_done(args, p):
-                context.say(_outcome(cluster, p, asked=asked))
+                context.say(_outcome(cluster, p, has_elected=has_elected))
                 return
             if time.monotonic() > deadline:
                 raise OperationFailed(
@@ -120,11 +122,11 @@ def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
                     hint="bdops kafka partitions --offline --reassigning",
                     code="NOT_ELECTED",
                 )
-            until = time.monotonic() + request_timeout(ASK_S)
-            # An election is asked for only once a broker shows the order: else another replica might get it.
+            until = time.monotonic() + request_timeout(TIMEOUT_S)
+            # Elect only after a broker shows the new order, or another replica might win.
             if not p.has_leader and args.is_in_order(p):
                 brokers.controller(lambda c, d: alter.elect_unclean(c, name, d), until)
-                asked = True
+                has_elected = True
             else:
                 if ELECT_STALE in step.acts:
                     before, after = (
@@ -136,22 +138,24 @@ def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
             context.wait(PAUSE_S)
 
 
-def stands(deployment: Deployment, step: Step) -> str | None:
-    """The new replicas of a partition that was not elected. Kafka does not cancel a move while none is in sync."""
+def describe_remains(deployment: Deployment, step: Step) -> str | None:
+    """Describe the new replicas of an unfinished election. Kafka cannot cancel a move while no replica is in sync."""
     args = step_arguments(step, Election)
     p = dict(leaders.partitions(_cluster(deployment))).get(args.partition)
     if p is None or p.has_leader or set(p.replicas) <= set(args.before):
         return None
-    return f"{args.partition} keeps its new, empty replicas, and has no leader; an old one that comes back fills them"
+    return (
+        f"{args.partition} keeps its new, empty replicas and has no leader; an old replica that returns will fill them"
+    )
 
 
-def _outcome(cluster: KafkaView, p: Partition | None, *, asked: bool) -> str:
+def _outcome(cluster: KafkaView, p: Partition | None, *, has_elected: bool) -> str:
     if p is None:
-        return "it is deleted: nothing to elect"
-    who = "a broker" if p.leader is None else short_name(cluster.name(p.leader))
-    return f"it is led by {who}" + ("" if asked else " already: no election was needed")
+        return "the partition was deleted, so no election is needed"
+    leader = "a broker" if p.leader is None else short_name(cluster.name(p.leader))
+    return f"it is led by {leader}" + ("" if has_elected else " already: no election was needed")
 
 
 def _cluster(deployment: Deployment) -> KafkaView:
-    state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=READINGS)
+    state = read_state(deployment, timeout_s=request_timeout(TIMEOUT_S), readings=ELECTION_FIELDS)
     return KafkaView(state, deployment.settings.restart.max_behind_ms)

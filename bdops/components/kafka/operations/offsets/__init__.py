@@ -1,1 +1,1 @@
-"""Committed offsets of consumer groups, set on purpose."""
+"""Reset and delete the committed offsets of consumer groups."""

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 
 from bdops.components.kafka.client import groups
 from bdops.components.kafka.operations.offsets.plan import Deletion, Reset
-from bdops.components.kafka.operations.offsets.reset import ASK_S
+from bdops.components.kafka.operations.offsets.reset import TIMEOUT_S
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.core.loss import Loss, LossKind, LossQuery
 from bdops.core.model import Deployment
@@ -55,8 +55,8 @@ def replaced_offsets(
 
 def committed_offsets(deployment: Deployment, group: str) -> Mapping[str, int]:
     """Return the group's offsets by partition. Raises OperationFailed if the coordinator does not report them."""
-    deadline = time.monotonic() + request_timeout(ASK_S)
-    with opened_brokers(deployment, ASK_S) as brokers:
+    deadline = time.monotonic() + request_timeout(TIMEOUT_S)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         offsets, errors = groups.committed_offsets(brokers.coordinator(group, deadline)[1], [group], deadline)
     if group in errors:
         raise OperationFailed(f"cannot read the offsets of group {group}: {errors[group]}", where=group)

@@ -1,4 +1,4 @@
-"""A reset of a group's offsets, and its way back: what is asked of the brokers, and the plan made of it."""
+"""Plan, perform and undo a reset of a group's offsets."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.components.kafka.client import groups
 from bdops.components.kafka.facts.topic_ids import require_same_ids, topic_ids
-from bdops.components.kafka.operations.offsets.commit import commit, counts, logs
+from bdops.components.kafka.operations.offsets.commit import commit, log_bounds, partition_counts
 from bdops.components.kafka.operations.offsets.plan import (
-    Now,
-    Place,
+    GroupOffsets,
+    Position,
     Reset,
-    back_targets,
     offsets_before,
     partitions,
     reset_targets,
+    undo_targets,
 )
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
 from bdops.components.kafka.snapshots.queries import described_topics
@@ -30,59 +30,61 @@ if TYPE_CHECKING:
     from bdops.core.plan import Step, Target
     from bdops.plugin.driver import ActionContext
 
-ASK_S = 30.0
+TIMEOUT_S = 30.0
 
 
-def plan_reset(deployment: Deployment, group: str, place: Place, wanted: Sequence[str]) -> tuple[Target, ...]:
-    """Ask where the group and its logs are now, and plan. Raises what `reset_targets` does, Unreachable and more."""
-    deadline = time.monotonic() + request_timeout(ASK_S)
-    with opened_brokers(deployment, ASK_S) as brokers:
+def plan_reset(deployment: Deployment, group: str, position: Position, wanted: Sequence[str]) -> tuple[Target, ...]:
+    """Plan from the group's current offsets and logs. Raises what `reset_targets` does, or Unreachable."""
+    deadline = time.monotonic() + request_timeout(TIMEOUT_S)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         topics = brokers.any(described_topics, deadline)
-        now = group_now(brokers, group, topics, deadline)
-        if place.kind == "group":
-            now = replace(now, of_other=group_now(brokers, place.group, topics, deadline).committed)
-        chosen = partitions(now, group, wanted)
-        starts, ends = logs(brokers, topics, chosen, deadline)
+        current = fetch_group(brokers, group, topics, deadline)
+        if position.kind == "group":
+            current = replace(current, source_offsets=fetch_group(brokers, position.group, topics, deadline).committed)
+        chosen = partitions(current, group, wanted)
+        starts, ends = log_bounds(brokers, topics, chosen, deadline)
         since = {}
-        if place.kind == "time":
-            since = brokers.first_since(topics, dict.fromkeys(chosen, place.value), ends, deadline)
-    return reset_targets(group, place, chosen, replace(now, starts=starts, ends=ends, since=since))
+        if position.kind == "time":
+            since = brokers.first_since(topics, dict.fromkeys(chosen, position.value), ends, deadline)
+    return reset_targets(group, position, chosen, replace(current, starts=starts, ends=ends, since=since))
 
 
-def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Targets that give groups the offsets back that they had before these steps, as far as their records are there."""
-    found: tuple[Target, ...] = ()
+def plan_undo(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
+    """Plan the return to the offsets that groups had before these steps."""
+    targets: tuple[Target, ...] = ()
     for group, (offsets, ids) in offsets_before(steps).items():
-        deadline = time.monotonic() + request_timeout(ASK_S)
-        with opened_brokers(deployment, ASK_S) as brokers:
+        deadline = time.monotonic() + request_timeout(TIMEOUT_S)
+        with opened_brokers(deployment, TIMEOUT_S) as brokers:
             topics = brokers.any(described_topics, deadline)
-            now = group_now(brokers, group, topics, deadline)
-            starts, ends = logs(brokers, topics, offsets, deadline)
-        found += back_targets(group, offsets, ids, replace(now, starts=starts, ends=ends))
-    return found
+            current = fetch_group(brokers, group, topics, deadline)
+            starts, ends = log_bounds(brokers, topics, offsets, deadline)
+        targets += undo_targets(group, offsets, ids, replace(current, starts=starts, ends=ends))
+    return targets
 
 
-def group_now(brokers: Brokers, group: str, topics: Mapping[str, Any], deadline: float) -> Now:
-    """A group by its coordinator, without the logs that it reads."""
-    number, connection = brokers.coordinator(group, deadline)
-    known = {g.name: g for g in groups.list_groups(connection, number, deadline)}
-    found, failed = groups.committed_offsets(connection, [group], deadline)
+def fetch_group(brokers: Brokers, group: str, topics: Mapping[str, Any], deadline: float) -> GroupOffsets:
+    """Fetch a group and its offsets from its coordinator."""
+    coordinator, connection = brokers.coordinator(group, deadline)
+    known = {g.name: g for g in groups.list_groups(connection, coordinator, deadline)}
+    offsets, failed = groups.committed_offsets(connection, [group], deadline)
     if group in failed:
-        raise OperationFailed(f"the offsets of group {group}: {failed[group]}", where=group)
-    return Now(group=known.get(group), committed=found[group], topics=counts(topics), topic_ids=topic_ids(topics))
+        raise OperationFailed(f"cannot read the offsets of group {group}: {failed[group]}", where=group)
+    return GroupOffsets(
+        group=known.get(group), committed=offsets[group], topics=partition_counts(topics), topic_ids=topic_ids(topics)
+    )
 
 
 def reset(deployment: Deployment, step: Step, context: ActionContext) -> None:
-    """Commit what the step is told. Raises what `commit` does."""
+    """Commit the step's offsets."""
     args = step_arguments(step, Reset)
-    with opened_brokers(deployment, ASK_S) as brokers:
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         require_same_ids(
-            args.topic_ids, topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
+            args.topic_ids, topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(TIMEOUT_S)))
         )
         commit(
             brokers,
             args.group,
             args.offsets,
             context.say,
-            time.monotonic() + min(request_timeout(ASK_S), context.timeout_s),
+            time.monotonic() + min(request_timeout(TIMEOUT_S), context.timeout_s),
         )

@@ -1,1 +1,1 @@
-"""Carries planned reassignments out: in batches, throttled, from facts, so that it can be killed and go on."""
+"""Run planned reassignments in throttled batches. A killed job resumes from the cluster's state."""

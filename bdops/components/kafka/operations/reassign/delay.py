@@ -1,4 +1,4 @@
-"""How long records wait for the in-sync replicas: what a producer with acks=all waits for, seen without producing."""
+"""Measure the replication delay that producers with acks=all experience, without producing."""
 
 from __future__ import annotations
 
@@ -13,32 +13,31 @@ from bdops.components.kafka.client import queries
 from bdops.components.kafka.client.connection import Connection
 from bdops.components.kafka.state import KafkaState
 
-MOST_S = 2.0
-"""A longer wait is not waited for: it counts as this."""
-MOST_BROKERS, MOST_PARTITIONS = 12, 100
-"""So many are looked at, of each broker so many partitions that it leads."""
+MAX_DELAY_S = 2.0
+"""The largest delay that is measured."""
+MAX_BROKERS, MAX_PARTITIONS = 12, 100
+"""The sample size: brokers, and led partitions per broker."""
 ROUNDS = 3
 READ_S = 10.0
 
 T = TypeVar("T")
 WithConnection = Callable[..., Any]
-"""`KafkaActor._with_connection(deadline, call, only=broker)`."""
+"""The type of `KafkaDriver._with_connection`."""
 
 
-def led_by(state: KafkaState, brokers: Iterable[int]) -> dict[int, tuple[str, ...]]:
-    """What to look at: partitions that these brokers lead and others follow, spread evenly over them all."""
-    led: dict[int, list[str]] = {b: [] for b in _spread(sorted(set(brokers)), MOST_BROKERS)}
+def sample_partitions(state: KafkaState, brokers: Iterable[int]) -> dict[int, tuple[str, ...]]:
+    """Choose an evenly spread sample of the replicated partitions that these brokers lead."""
+    led: dict[int, list[str]] = {b: [] for b in _spread(sorted(set(brokers)), MAX_BROKERS)}
     for topic, p in state.partitions():
         if p.leader in led and len(p.isr) > 1:
             led[p.leader].append(f"{topic.name}-{p.id}")
-    return {b: tuple(_spread(names, MOST_PARTITIONS)) for b, names in led.items() if names}
+    return {b: tuple(_spread(names, MAX_PARTITIONS)) for b, names in led.items() if names}
 
 
 def replication_delay_s(with_connection: WithConnection, led: dict[int, tuple[str, ...]]) -> float | None:
-    """Seconds until what is at the logs' ends now is at all in-sync replicas: of the slowest partition, the median of
-    ROUNDS; None when no leader answers. At least the time of a question.
+    """Return how long the high watermark takes to reach the current log end (KIP-101), or None if no leader responds.
 
-    Until then the high watermark is before the end (KIP-101), and acks=all is not answered.
+    The result is the median over ROUNDS of the slowest partition, and at least one request's round trip.
     """
     waits = []
     for _ in range(ROUNDS):
@@ -47,20 +46,20 @@ def replication_delay_s(with_connection: WithConnection, led: dict[int, tuple[st
             str(b): partial(with_connection, deadline, partial(_wait_s, names=names, deadline=deadline), b)
             for b, names in led.items()
         }
-        answers = read_all(tasks, timeout_s=READ_S).values
-        waits += [max(answers.values())] if answers else []
+        results = read_all(tasks, timeout_s=READ_S).values
+        waits += [max(results.values())] if results else []
     return statistics.median(waits) if waits else None
 
 
 def _wait_s(connection: Connection, names: Iterable[str], deadline: float) -> float:
-    left = queries.log_ends(connection, names, deadline, unreplicated=True)
+    pending = queries.log_ends(connection, names, deadline, unreplicated=True)
     began = time.monotonic()
-    while left and time.monotonic() - began < MOST_S:
-        watermarks = queries.log_ends(connection, left, deadline)
-        # One that is not told any more has another leader.
-        left = {name: end for name, end in left.items() if watermarks.get(name, end) < end}
+    while pending and time.monotonic() - began < MAX_DELAY_S:
+        watermarks = queries.log_ends(connection, pending, deadline)
+        # A partition that is missing from the response has a new leader.
+        pending = {name: end for name, end in pending.items() if watermarks.get(name, end) < end}
     return time.monotonic() - began
 
 
-def _spread(items: list[T], most: int) -> list[T]:
-    return items if len(items) <= most else [items[i * len(items) // most] for i in range(most)]
+def _spread(items: list[T], limit: int) -> list[T]:
+    return items if len(items) <= limit else [items[i * len(items) // limit] for i in range(limit)]

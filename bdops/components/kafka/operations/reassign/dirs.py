@@ -1,7 +1,7 @@
-"""Moves between the log directories of one broker (KIP-113): begun, watched, cancelled, taken back.
+"""Moves between the log directories of one broker (KIP-113).
 
-A broker copies to a future replica beside the current one and exchanges them when it has caught up: what the
-directories hold tells all that a resume needs.
+The broker copies to a future replica and swaps the two when it has caught up. The directories' contents therefore show
+everything that a resumed job needs.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ from typing import Literal
 
 from bdops.components.kafka.client import alter
 from bdops.components.kafka.operations.reassign.execute import ALTER_TIMEOUT_S, INTERVAL_S, Reassigner
-from bdops.components.kafka.operations.reassign.losses import dir_lost
+from bdops.components.kafka.operations.reassign.losses import log_dir_error
 from bdops.components.kafka.operations.reassign.progress import STALLED_S
-from bdops.components.kafka.operations.reassign.throttle import DIRS_RATE, Setting, foreign_rate
+from bdops.components.kafka.operations.reassign.throttle import DIRS_RATE, Setting, effective_rate
 from bdops.components.kafka.state import KafkaState
 from bdops.core.plan import Step, Target
 from bdops.core.rate import Rate
@@ -26,15 +26,15 @@ from bdops.errors import OperationFailed, StateUnknown
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 
 THROTTLE_DIRS, MOVE_DIRS, UNTHROTTLE_DIRS = "throttle-dirs", "move-dirs", "unthrottle-dirs"
-ACTS = (THROTTLE_DIRS, MOVE_DIRS, UNTHROTTLE_DIRS)
-READINGS = frozenset({"servers", "brokers", "log_dirs", "broker_configs"})
+ACTIONS = (THROTTLE_DIRS, MOVE_DIRS, UNTHROTTLE_DIRS)
+DIR_FIELDS = frozenset({"servers", "brokers", "log_dirs", "broker_configs"})
 
 Phase = Literal["done", "moving", "waiting", "gone"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DirMove:
-    """A replica of a broker, from one of its directories to another."""
+    """The move of a replica between two directories of its broker."""
 
     partition: str
     broker: int
@@ -44,8 +44,8 @@ class DirMove:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Places:
-    """What a plan keeps of such a move."""
+class StoredDirMove:
+    """A directory move as a plan stores it."""
 
     source: str
     target: str
@@ -54,16 +54,16 @@ class Places:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DirBatch:
-    """What a step is told that moves replicas between the directories of a broker: where, by partition."""
+    """The arguments of a step that moves replicas between one broker's directories."""
 
     broker: int
     throttle: str
     slots: int
-    dirs: Mapping[str, Places]
+    dirs: Mapping[str, StoredDirMove]
 
 
 def dir_targets(cluster: str, moves: Iterable[DirMove], *, throttle: str, slots: int) -> tuple[Target, ...]:
-    """One target a broker, all of which may go on at the same time: they copy within themselves."""
+    """Return one target per broker. They can run concurrently, because each broker copies locally."""
     by_broker: dict[int, list[DirMove]] = {}
     for move in moves:
         by_broker.setdefault(move.broker, []).append(move)
@@ -71,59 +71,67 @@ def dir_targets(cluster: str, moves: Iterable[DirMove], *, throttle: str, slots:
     return tuple(
         Target(
             name=f"{cluster}/kafka broker {broker} directories",
-            acts=ACTS if limited else (MOVE_DIRS,),
-            rank=number,
+            acts=ACTIONS if limited else (MOVE_DIRS,),
+            rank=rank,
             role="directories",
-            note=f"{plural(len(mine), 'replica')}, {format_size(sum(m.size_bytes for m in mine))}",
+            note=f"{plural(len(own), 'replica')}, {format_size(sum(m.size_bytes for m in own))}",
             args=as_json(
                 DirBatch(
                     broker=broker,
                     throttle=throttle,
                     slots=slots,
-                    dirs={m.partition: Places(source=m.source, target=m.target, bytes=m.size_bytes) for m in mine},
+                    dirs={
+                        m.partition: StoredDirMove(source=m.source, target=m.target, bytes=m.size_bytes) for m in own
+                    },
                 )
             ),
         )
-        for number, (broker, mine) in enumerate(sorted(by_broker.items()), 1)
+        for rank, (broker, own) in enumerate(sorted(by_broker.items()), 1)
     )
 
 
 def dir_phases(state: KafkaState, batch: DirBatch) -> dict[str, Phase]:
-    """How far each move has come. Raises StateUnknown when the broker's directories are not known."""
-    mine = [d for d in state.log_dirs or () if d.broker == batch.broker]
-    if not mine:
-        why = state.unread.get("log_dirs") or next((w for k, w in state.unread.items() if "log_dirs" in k), "not read")
-        raise StateUnknown(f"the log directories of broker {batch.broker} are not known: {why}", where=state.cluster)
-    current = {p: d.path for d in mine for p in d.replicas}
-    future = {p: d.path for d in mine for p in d.moving_in}
-    found: dict[str, Phase] = {}
+    """Return the phase of each move. Raises StateUnknown if the broker's directories cannot be read."""
+    log_dirs = [d for d in state.log_dirs or () if d.broker == batch.broker]
+    if not log_dirs:
+        reason = state.unread.get("log_dirs") or next(
+            (w for k, w in state.unread.items() if "log_dirs" in k), "not read"
+        )
+        raise StateUnknown(f"the log directories of broker {batch.broker} are unknown: {reason}", where=state.cluster)
+    current = {p: d.path for d in log_dirs for p in d.replicas}
+    future = {p: d.path for d in log_dirs for p in d.moving_in}
+    phases: dict[str, Phase] = {}
     for partition, move in batch.dirs.items():
         if partition not in current:
-            found[partition] = "gone"
+            phases[partition] = "gone"
         elif partition in future:
-            found[partition] = "moving"
+            phases[partition] = "moving"
         else:
-            found[partition] = "done" if current[partition] == move.target else "waiting"
-    return found
+            phases[partition] = "done" if current[partition] == move.target else "waiting"
+    return phases
 
 
 def dir_progress(state: KafkaState, batch: DirBatch) -> Progress:
-    """Whether all moves are done. Raises OperationFailed for one whose disk has failed."""
-    left = _left(state, batch, dir_phases(state, batch))
-    return pending(f"{plural(len(left), 'replica')} to change directory: {format_list(left, 3)}") if left else DONE
+    """Return whether all moves are done. Raises OperationFailed if a disk has failed."""
+    remaining = _unfinished(state, batch, dir_phases(state, batch))
+    return (
+        pending(f"{plural(len(remaining), 'replica')} to change directory: {format_list(remaining, 3)}")
+        if remaining
+        else DONE
+    )
 
 
-def _left(state: KafkaState, batch: DirBatch, phases: Mapping[str, Phase]) -> list[str]:
-    """An offline directory lists no replicas, so they look as if they were deleted."""
+def _unfinished(state: KafkaState, batch: DirBatch, phases: Mapping[str, Phase]) -> list[str]:
+    """Return the unfinished moves. An offline directory raises, because its replicas would appear to be deleted."""
     undone = [batch.dirs[partition] for partition, phase in phases.items() if phase != "done"]
     paths = {path for move in undone for path in (move.source, move.target)}
     if lost := [d for d in state.log_dirs or () if d.error and d.broker == batch.broker and d.path in paths]:
-        raise dir_lost(state, lost, ())
+        raise log_dir_error(state, lost, ())
     return [partition for partition, phase in phases.items() if phase in ("moving", "waiting")]
 
 
-def dirs_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Targets that take back what steps have moved between directories."""
+def undo_dir_moves(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
+    """Plan the undo of these steps' directory moves."""
     back = []
     throttle, slots = "none", 5
     for step in steps:
@@ -146,13 +154,13 @@ def dirs_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
     return dir_targets(state.cluster, back, throttle=throttle, slots=slots)
 
 
-def dirs_act(reassigner: Reassigner, name: str) -> Action:
-    """One of ACTS."""
+def dir_action(reassigner: Reassigner, name: str) -> Action:
+    """Return the action with this name."""
     acts = {
         THROTTLE_DIRS: Action(lambda step, context: _throttle(reassigner, _batch(step), context)),
         MOVE_DIRS: Action(
             lambda step, context: _move(reassigner, _batch(step), context),
-            lambda state, step, baseline: dir_progress(reassigner.read(READINGS), _batch(step)),
+            lambda state, step, baseline: dir_progress(reassigner.read(DIR_FIELDS), _batch(step)),
             abandon=lambda step: _cancel(reassigner, _batch(step)),
         ),
         UNTHROTTLE_DIRS: Action(lambda step, context: _unthrottle(_batch(step), context)),
@@ -165,8 +173,8 @@ def _batch(step: Step) -> DirBatch:
 
 
 def _throttle(reassigner: Reassigner, batch: DirBatch, context: ActionContext) -> None:
-    state = reassigner.read(READINGS)
-    previous, rate = foreign_rate(state, batch.broker, DIRS_RATE), str(parse_rate(batch.throttle))
+    state = reassigner.read(DIR_FIELDS)
+    previous, rate = effective_rate(state, batch.broker, DIRS_RATE), str(parse_rate(batch.throttle))
     reassigner.override(Setting(object=f"broker {batch.broker}", key=DIRS_RATE, previous=previous, value=rate), context)
 
 
@@ -177,40 +185,40 @@ def _unthrottle(batch: DirBatch, context: ActionContext) -> None:
 
 
 def _move(reassigner: Reassigner, batch: DirBatch, context: ActionContext) -> None:
-    pace, least = Rate(STALLED_S), dict[str, int]()
+    rate, smallest_gap = Rate(STALLED_S), dict[str, int]()
     while True:
-        state = reassigner.read(READINGS)
-        reassigner.losses.look(state)
+        state = reassigner.read(DIR_FIELDS)
+        reassigner.losses.observe(state)
         phases = dir_phases(state, batch)
-        if not (left := _left(state, batch, phases)):
+        if not (remaining := _unfinished(state, batch, phases)):
             return
-        moving = [p for p in left if phases[p] == "moving"]
-        # That a copy grows is not enough: one that is slower than its producers never ends.
+        moving = [p for p in remaining if phases[p] == "moving"]
+        # Growth is not progress: a copy that is slower than its producers never finishes.
         behind = _behind_bytes(state, batch.broker, moving)
-        closer = {p: size for p, size in behind.items() if p not in least or size < least[p]}
-        least |= closer
-        if pace.is_stalled(len(left), at_work=bool(closer)):
+        closer = {p: size for p, size in behind.items() if p not in smallest_gap or size < smallest_gap[p]}
+        smallest_gap |= closer
+        if rate.is_stalled(len(remaining), at_work=bool(closer)):
             raise OperationFailed(
                 f"no move between directories has made progress for {format_duration(STALLED_S)}: "
-                f"{format_list(left, 4)}",
+                f"{format_list(remaining, 4)}",
                 hint="bdops kafka log-dirs",
                 code="MOVES_STALLED",
             )
         ready = [p for p, phase in phases.items() if phase == "waiting"][: max(0, batch.slots - len(moving))]
         if ready:
             _alter(reassigner, batch, {p: batch.dirs[p].target for p in ready})
-        context.waiting(f"{len(phases) - len(left)} of {plural(len(phases), 'replica')} have changed directory")
+        context.waiting(f"{len(remaining)} of {plural(len(phases), 'replica')} to change directory")
         context.wait(INTERVAL_S)
 
 
 def _behind_bytes(state: KafkaState, broker: int, partitions: Iterable[str]) -> dict[str, int]:
-    mine = [d for d in state.log_dirs or () if d.broker == broker]
-    return {p: sum(d.replicas.get(p, 0) - d.moving_in.get(p, 0) for d in mine) for p in partitions}
+    log_dirs = [d for d in state.log_dirs or () if d.broker == broker]
+    return {p: sum(d.replicas.get(p, 0) - d.moving_in.get(p, 0) for d in log_dirs) for p in partitions}
 
 
 def _cancel(reassigner: Reassigner, batch: DirBatch) -> None:
-    """Cancel what is in flight of it: to be where it is is what those replicas are asked for."""
-    phases = dir_phases(reassigner.read(READINGS), batch)
+    """Cancel the running moves by requesting each replica's current directory."""
+    phases = dir_phases(reassigner.read(DIR_FIELDS), batch)
     back = {p: batch.dirs[p].source for p, phase in phases.items() if phase == "moving"}
     if back:
         _alter(reassigner, batch, back)

@@ -1,4 +1,4 @@
-"""Carries out the moves of a step against the cluster: throttle, begin, watch, adapt; cancel and put back."""
+"""Execute a batch of moves: throttle, start, monitor and adapt, or cancel and restore."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.facts.cluster import down_brokers
 from bdops.components.kafka.facts.partitions import unsafe_to_cancel
 from bdops.components.kafka.operations.reassign import throttle
-from bdops.components.kafka.operations.reassign.delay import WithConnection, led_by, replication_delay_s
-from bdops.components.kafka.operations.reassign.gate import READINGS
-from bdops.components.kafka.operations.reassign.log_dir_choice import places
-from bdops.components.kafka.operations.reassign.losses import Losses
+from bdops.components.kafka.operations.reassign.delay import WithConnection, replication_delay_s, sample_partitions
+from bdops.components.kafka.operations.reassign.gate import MOVE_FIELDS
+from bdops.components.kafka.operations.reassign.log_dir_choice import choose_log_dirs
+from bdops.components.kafka.operations.reassign.losses import FailureMonitor
 from bdops.components.kafka.operations.reassign.moves import (
     Batch,
+    MoveStatus,
     PartitionMove,
-    Stand,
-    moves_of,
+    batch_moves,
+    move_statuses,
     next_replicas,
-    stands,
-    still_held,
+    why_not_empty,
 )
-from bdops.components.kafka.operations.reassign.progress import Watch
+from bdops.components.kafka.operations.reassign.progress import BatchMonitor
 from bdops.components.kafka.operations.reassign.throttle import Setting
 from bdops.components.kafka.snapshots.queries import broker_configs as dynamic_broker_configs
 from bdops.components.kafka.state import KafkaState
@@ -42,75 +42,73 @@ from bdops.plugin.driver import ActionContext, Override
 
 THROTTLE, MOVE, UNTHROTTLE = "throttle", "move", "unthrottle"
 
-WATCHED = READINGS - {"topic_configs", "broker_configs"}
-"""What is read again and again while moves go on."""
-RATE_READINGS = frozenset({"servers", "brokers", "broker_configs"})
+POLLED_FIELDS = MOVE_FIELDS - {"topic_configs", "broker_configs"}
+"""The state fields that are polled while moves run."""
+RATE_FIELDS = frozenset({"servers", "brokers", "broker_configs"})
 READ_TIMEOUT_S = 15.0
 ALTER_TIMEOUT_S = 30.0
 INTERVAL_S = 1.0
 ADAPT_S = 10.0
 FRESH_S = 2.0
-WISH = "throttle"
-"""What `bdops jobs throttle` leaves in the job's folder: a rate such as 80MB/s, `auto` or `none`."""
+THROTTLE_REQUEST = "throttle"
+"""The name of the request that `bdops jobs throttle` writes: a rate such as 80MB/s, `auto` or `none`."""
 
 _TOPIC, _BROKER = 2, 4
 
 
 @dataclass
 class Reassigner:
-    """One cluster's moves. `ours` are the partitions that this process knows to be in flight for the job."""
+    """Executes one cluster's moves. `ours` are the partitions that this job is known to be moving."""
 
     deployment: Deployment
     with_connection: WithConnection
     with_controller: Callable[[float, Callable[[Connection], Any]], Any]
-    """`KafkaActor._with_controller(deadline, call)`: for what a broker would have to be asked that is down."""
+    """`KafkaDriver._with_controller`, for changing the settings of a stopped broker."""
     ours: set[str] = field(default_factory=set)
     rate_bytes_per_s: int | None = None
-    losses: Losses = field(default_factory=Losses)
+    losses: FailureMonitor = field(default_factory=FailureMonitor)
     in_flight: tuple[float, KafkaState] | None = None
-    """When the moves of all were last read, and that state."""
+    """The time and state of the last poll of all running reassignments."""
     restored: dict[tuple[str, str], str | None] = field(default_factory=dict)
-    """The broker rates that this process has put back, by object and key. A broker may still report the job's rate."""
+    """The broker rates that this process has restored, by object and key. A broker may still report the job's rate."""
 
-    def read(self, readings: frozenset[str] = READINGS) -> KafkaState:
+    def read(self, readings: frozenset[str] = MOVE_FIELDS) -> KafkaState:
         return read_state(self.deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=readings)
 
-    # -- acts --------------------------------------------------------------------------------------------------
-
     def throttle(self, batch: Batch, context: ActionContext) -> None:
-        """Borrow what the throttle of these moves sets, and set it."""
-        wish = self._wish(batch, context)
-        if wish == "none":
+        """Set the throttle for these moves, recording the previous settings."""
+        requested = self._requested_throttle(batch, context)
+        if requested == "none":
             context.say("not throttled")
             return
         state = self.read()
         if state.topic_configs is None or state.broker_configs is None:
-            raise StateUnknown("whether throttles are set already cannot be read", where=self.deployment.name)
-        moves = [stand.move for stand in stands(state, moves_of(batch)) if stand.phase != "gone"]
-        if wish == "auto":
-            # The rate that has proved good so far.
+            raise StateUnknown("cannot read the existing throttles", where=self.deployment.name)
+        moves = [status.move for status in move_statuses(state, batch_moves(batch)) if status.phase != "gone"]
+        if requested == "auto":
+            # Continue with the last rate that worked.
             rate = min(self.rate_bytes_per_s or throttle.START_BYTES_PER_S, self._ceiling(state, moves, context))
         else:
-            rate = parse_rate(wish)
+            rate = parse_rate(requested)
         for setting in throttle.settings(state, moves, rate):
             self.override(setting, context)
-        kept = [
+        retained = [
             f"{object}: {value} B/s"
             for object, key in _throttled(moves)
             if key in throttle.RATES and not context.override(object, key) and (broker := _broker(object)) is not None
-            if (value := throttle.foreign_rate(state, broker, key)) and int(value) < rate
+            if (value := throttle.effective_rate(state, broker, key)) and int(value) < rate
         ]
-        if kept:
-            context.say(f"lower rates that stay as they are: {'; '.join(dict.fromkeys(kept))}")
+        if retained:
+            context.say(f"keeping these lower rates: {'; '.join(dict.fromkeys(retained))}")
         self.rate_bytes_per_s = rate
-        context.say(f"throttle: {throttle.words(rate)}")
+        context.say(f"throttle: {throttle.describe(rate)}")
 
     def override(self, setting: Setting, context: ActionContext) -> None:
-        """Record what a setting was, then set it."""
+        """Record a setting's previous value, then set it."""
         previous, broker = setting.previous, _broker(setting.object)
-        if loan := context.override(setting.object, setting.key):
-            # The value in force may be ours, from an attempt that was cut off.
-            previous = loan.previous
+        if override := context.override(setting.object, setting.key):
+            # The current value may come from an interrupted attempt of this job.
+            previous = override.previous
         elif (setting.object, setting.key) in self.restored:
             previous = self.restored.pop((setting.object, setting.key))
         elif broker is not None and previous is not None:
@@ -119,7 +117,10 @@ class Reassigner:
         self.set_configs(setting.object, {setting.key: setting.value})
 
     def _dynamic_value(self, broker: int, key: str) -> str | None:
-        """Return the value that is set for this broker itself. An inherited one returns when ours is deleted."""
+        """Return the value that is set for this broker itself.
+
+        An inherited one returns when the override is deleted.
+        """
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         own = self.with_connection(deadline, lambda c: dynamic_broker_configs(c, broker, deadline), broker)
         value: str | None = own["configs"].get(key)
@@ -131,107 +132,112 @@ class Reassigner:
         rates = []
         for broker, key in product({b for move in moves for b in move.brokers}, throttle.RATES):
             name = f"broker {broker}"
-            if loan := context.override(name, key):
-                rates.append(loan.previous or defaults.get(key))
+            if override := context.override(name, key):
+                rates.append(override.previous or defaults.get(key))
             elif (name, key) in self.restored:
                 rates.append(self.restored[name, key] or defaults.get(key))
             else:
-                rates.append(throttle.foreign_rate(state, broker, key))
+                rates.append(throttle.effective_rate(state, broker, key))
         return min([throttle.MAX_BYTES_PER_S, *(int(rate) for rate in rates if rate)])
 
     def move(self, batch: Batch, context: ActionContext, *, throttled: bool) -> None:
-        """Begin what waits, as the slots allow, and watch until all has come. Raises BdopsError to pause the job."""
-        moves = moves_of(batch)
+        """Start moves as slots become free, and poll until all are done. Raises BdopsError to pause the job."""
+        moves = batch_moves(batch)
         self.ours |= set(batch.moves)
         if self.rate_bytes_per_s is None:
-            self.rate_bytes_per_s = self._lent_rate(moves, context)
-        watch = Watch(moves, self.losses, batch.taken_down)
+            self.rate_bytes_per_s = self._recorded_rate(moves, context)
+        watch = BatchMonitor(moves, self.losses, batch.taken_down)
         usual: tuple[float, float | None] | None = None
         adapted_at = time.monotonic()
-        ceiling = self._ceiling(self.read(RATE_READINGS), moves, context) if throttled else throttle.MAX_BYTES_PER_S
+        ceiling = self._ceiling(self.read(RATE_FIELDS), moves, context) if throttled else throttle.MAX_BYTES_PER_S
 
         def next_rate(rate_bytes_per_s: int) -> tuple[int, str] | None:
             nonlocal adapted_at
             if usual is None or time.monotonic() - adapted_at < ADAPT_S:
                 return None
-            answer_s, delay_s = self._times_s(state, moves)
+            response_s, delay_s = self._measure_latency_s(state, moves)
             adapted_at = time.monotonic()
             signals = throttle.Signals(
                 shrunk=watch.shrunk(state),
-                answer_s=answer_s,
-                usual_answer_s=usual[0],
+                response_s=response_s,
+                usual_response_s=usual[0],
                 delay_s=delay_s,
                 usual_delay_s=usual[1],
             )
-            rate, why = throttle.adapt(rate_bytes_per_s, signals)
-            return min(rate, ceiling), why
+            rate, reason = throttle.adapt(rate_bytes_per_s, signals)
+            return min(rate, ceiling), reason
 
         while True:
             began = time.monotonic()
-            state = self.read(WATCHED)
-            found = watch.look(state)
-            if found and all(s.phase in ("done", "gone") for s in found):
+            state = self.read(POLLED_FIELDS)
+            statuses = watch.observe(state)
+            if statuses and all(s.phase in ("done", "gone") for s in statuses):
                 self.ours -= set(batch.moves)
-                if gone := [s.move.partition for s in found if s.phase == "gone"]:
-                    context.say(f"deleted meanwhile: {', '.join(gone)}")
+                if gone := [s.move.partition for s in statuses if s.phase == "gone"]:
+                    context.say(f"deleted during the move: {', '.join(gone)}")
                 return
-            if found:
-                if throttled and usual is None and self._wish(batch, context) == "auto":
-                    usual = self._times_s(state, moves)
-                self._begin(state, startable(found, slots=batch.slots), batch.one_at_a_time)
+            if statuses:
+                if throttled and usual is None and self._requested_throttle(batch, context) == "auto":
+                    usual = self._measure_latency_s(state, moves)
+                self._start(state, startable(statuses, slots=batch.slots), batch.one_at_a_time)
                 if throttled:
-                    self._steer(batch, context, next_rate, down_brokers(state))
-                context.waiting(watch.words(found, self.rate_bytes_per_s))
-            # A large cluster's log directories take a while to tell.
+                    self._adjust_throttle(batch, context, next_rate, down_brokers(state))
+                context.waiting(watch.describe(statuses, self.rate_bytes_per_s))
+            # Describing a large cluster's log directories is slow.
             context.wait(max(INTERVAL_S, 2 * (time.monotonic() - began)))
 
-    def _lent_rate(self, moves: Sequence[PartitionMove], context: ActionContext) -> int | None:
-        """The rate that a former run has set, by the ledger."""
-        loans = (context.override(object, key) for object, key in _throttled(moves))
-        return next((int(x.value) for x in loans if x and x.key in throttle.RATES and x.value), None)
+    def _recorded_rate(self, moves: Sequence[PartitionMove], context: ActionContext) -> int | None:
+        """Return the rate that an earlier run set, according to the ledger."""
+        overrides = (context.override(object, key) for object, key in _throttled(moves))
+        return next(
+            (
+                int(override.value)
+                for override in overrides
+                if override and override.key in throttle.RATES and override.value
+            ),
+            None,
+        )
 
     def unthrottle(self, batch: Batch, context: ActionContext) -> None:
-        """Give back what the throttle of these moves has set."""
+        """Release the throttle overrides of these moves."""
         self.ours -= set(batch.moves)
-        for object, key in _throttled(moves_of(batch)):
+        for object, key in _throttled(batch_moves(batch)):
             if context.override(object, key):
                 context.release_override(object, key)
 
     def await_empty(self, broker: int, context: ActionContext) -> None:
-        """Wait until a broker holds no replica. Raises OperationFailed when some stay there."""
+        """Wait until a broker holds no replica. Raises OperationFailed on a timeout."""
         deadline = time.monotonic() + context.timeout_s
         while True:
             state = self.read(frozenset({"servers", "brokers", "topics", "log_dirs"}))
-            why = still_held(state, broker)
-            if why is None:
+            reason = why_not_empty(state, broker)
+            if reason is None:
                 return
             if time.monotonic() >= deadline - 1:
                 raise OperationFailed(
-                    f"broker {broker} is not empty: {why}",
-                    hint="topics made since the drain have to be moved as well: drain it again. A partition without "
-                    "another copy comes back with the broker's disks alone; without them, delete its topic. Logs of a "
-                    "topic that was deleted while the broker was down: stop it, and delete them by hand",
+                    f"broker {broker} is not empty: {reason}",
+                    hint="Drain it again to move topics created since the drain. A partition without another "
+                    "replica needs this broker's disks, or its topic must be deleted. If a topic was "
+                    "deleted while the broker was down, stop it and delete those logs by hand.",
                     code="BROKER_NOT_EMPTY",
                 )
-            context.waiting(why)
+            context.waiting(f"broker {broker} to become empty: {reason}")
             context.wait(INTERVAL_S)
 
-    # -- outside of a step -------------------------------------------------------------------------------------
-
     def restore(self, override: Override) -> str | None:
-        """Put a throttle's setting back. Raises OperationFailed while moves go on under it.
+        """Restore a throttle setting. Return the reason if its object no longer exists.
 
-        Returns what is gone for good, and the setting with it.
+        Raises OperationFailed while running moves need the throttle.
         """
         if self.ours:
             state = self.read(frozenset({"servers", "brokers", "reassignments"}))
             if state.reassignments is None:
-                raise StateUnknown("what is in flight cannot be read", where=override.object)
-            if flying := sorted(r.partition for r in state.reassignments if r.partition in self.ours):
+                raise StateUnknown("cannot read the running reassignments", where=override.object)
+            if running := sorted(r.partition for r in state.reassignments if r.partition in self.ours):
                 raise OperationFailed(
-                    f"{plural(len(flying), 'move')} of ours go on under it: {format_list(flying, 3)}",
+                    f"this job still has {plural(len(running), 'move')} under this throttle: {format_list(running, 3)}",
                     where=override.object,
-                    hint="resume the job, or abort it, which cancels them",
+                    hint="Resume the job, or abort it to cancel them.",
                     code="MOVES_UNDER_WAY",
                 )
         broker, value = _broker(override.object), override.previous
@@ -251,108 +257,107 @@ class Reassigner:
                 raise
             if any(b.id == broker and not b.fenced for b in brokers):
                 raise
-            # Without a list of replicas the rate slows nothing down, should the broker ever come back.
-            return f"the broker is down, and the controllers do not take it either: {e.message}"
+            # If the broker ever returns, the rate is harmless without a list of throttled replicas.
+            return f"the broker is down, and the controllers reject the change: {e.message}"
         if broker is not None:
             self.restored[override.object, override.key] = value
         return None
 
     def cancel(self, batch: Batch) -> None:
-        """Cancel what is in flight of a batch: those partitions go back to the replicas that they had.
+        """Cancel a batch's running moves, which restores the old replicas.
 
-        Raises OperationFailed where none of those is in sync: such moves go on.
+        Raises OperationFailed for moves without an old replica in sync. Those keep running.
         """
         state = self.read()
         if state.topics is None or state.reassignments is None:
-            raise StateUnknown("what is in flight cannot be read", where=self.deployment.name)
-        flying = {s.move.partition for s in stands(state, moves_of(batch)) if s.phase == "moving"}
-        flying &= {r.partition for r in state.reassignments}
-        kept = flying & unsafe_to_cancel(state)
-        flying -= kept
-        if flying:
+            raise StateUnknown("cannot read the running reassignments", where=self.deployment.name)
+        running = {s.move.partition for s in move_statuses(state, batch_moves(batch)) if s.phase == "moving"}
+        running &= {r.partition for r in state.reassignments}
+        retained = running & unsafe_to_cancel(state)
+        running -= retained
+        if running:
             deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
-            self.with_connection(deadline, lambda c: alter.reassign(c, dict.fromkeys(flying), deadline))
-        self.ours -= flying
-        if kept:
+            self.with_connection(deadline, lambda c: alter.reassign(c, dict.fromkeys(running), deadline))
+        self.ours -= running
+        if retained:
             raise OperationFailed(
-                f"not cancelled: {format_list(sorted(kept), 3)}: no old replica is in sync, and only new "
-                f"ones have the data",
-                hint="start a broker with an old replica, or let the move end",
+                f"did not cancel {format_list(sorted(retained), 3)}: no old replica is in sync, and only "
+                f"the new ones have the data",
+                hint="Start a broker with an old replica, or let the move finish.",
                 code="KAFKA_MOVE_ISR",
             )
 
-    # -- parts -------------------------------------------------------------------------------------------------
-
     def _require_unused(self, broker: int, rate: str) -> None:
-        """A broker has one rate for all moves. Without it, those of somebody else would run at full speed."""
-        # A batch gives back two rates for each broker: one reading serves many.
+        """Raise if other moves depend on a broker's rate. Without it they would run at full speed."""
+        # A batch releases two rates per broker, so reuse a recent state.
         if self.in_flight is None or time.monotonic() - self.in_flight[0] > FRESH_S:
             state = self.read(frozenset({"servers", "brokers", "reassignments"}))
-            state = self.read(READINGS - {"log_dirs"}) if state.reassignments else state
+            state = self.read(MOVE_FIELDS - {"log_dirs"}) if state.reassignments else state
             self.in_flight = time.monotonic(), state
-        if flying := throttle.moves_under(self.in_flight[1], broker, rate):
+        if running := throttle.moves_under(self.in_flight[1], broker, rate):
             raise OperationFailed(
-                f"other moves need this throttle: {format_list(flying, 3)}",
+                f"other moves need this throttle: {format_list(running, 3)}",
                 where=f"broker {broker}",
-                hint="resume or abort the job when they have ended or are cancelled: "
-                "`bdops kafka partitions --reassigning`",
+                hint="Wait until `bdops kafka partitions --reassigning` is empty, then resume or abort the job.",
                 code="THROTTLE_IN_USE",
             )
 
-    def _begin(self, state: KafkaState, ready: Sequence[Stand], one_at_a_time: bool) -> None:
+    def _start(self, state: KafkaState, ready: Sequence[MoveStatus], one_at_a_time: bool) -> None:
         if ready:
             wanted = {s.move.partition: next_replicas(s, one_at_a_time=one_at_a_time) for s in ready}
             deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
-            for broker, directories in places(state, ready).items():
+            for broker, directories in choose_log_dirs(state, ready).items():
                 self.with_connection(deadline, partial(alter.alter_dirs, wanted=directories, deadline=deadline), broker)
             self.with_connection(deadline, lambda c: alter.reassign(c, wanted, deadline))
 
-    def _wish(self, batch: Batch, context: ActionContext) -> str:
-        """What the operator has asked for since, else the plan's: `auto`, `none` or a rate."""
-        return context.get_request(WISH) or batch.throttle
+    def _requested_throttle(self, batch: Batch, context: ActionContext) -> str:
+        """Return the operator's latest throttle request, or else the plan's: `auto`, `none` or a rate."""
+        return context.get_request(THROTTLE_REQUEST) or batch.throttle
 
-    def _steer(
+    def _adjust_throttle(
         self,
         batch: Batch,
         context: ActionContext,
         next_rate: Callable[[int], tuple[int, str] | None],
         down: Container[int],
     ) -> None:
-        """Bring the throttle to what is wished for; for `auto` to what `next_rate` makes of the present one.
+        """Adjust the throttle to the requested rate, or with `auto` to the result of `next_rate`.
 
-        Brokers that went `down` meanwhile are left alone.
+        Skip `down` brokers.
         """
-        wish, before = self._wish(batch, context), self.rate_bytes_per_s
+        requested, before = self._requested_throttle(batch, context), self.rate_bytes_per_s
         if before is None:
-            if wish != "none":
+            if requested != "none":
                 self.throttle(batch, context)
             return
-        # Not throttled at all any more is as good as a rate that nobody reaches: what was set is in the ledger.
-        asked = throttle.MAX_BYTES_PER_S if wish == "none" else None if wish == "auto" else parse_rate(wish)
-        found = next_rate(before) if asked is None else (asked, "asked for")
-        if found is None or found[0] == before:
+        # An unreachable rate has the same effect as no throttle, and leaves the ledger unchanged.
+        fixed = (
+            throttle.MAX_BYTES_PER_S if requested == "none" else None if requested == "auto" else parse_rate(requested)
+        )
+        change = next_rate(before) if fixed is None else (fixed, "requested")
+        if change is None or change[0] == before:
             return
-        self.rate_bytes_per_s, why = found
-        for object, key in _throttled(moves_of(batch)):
+        self.rate_bytes_per_s, reason = change
+        for object, key in _throttled(batch_moves(batch)):
             if key in throttle.RATES and context.override(object, key) and _broker(object) not in down:
                 self.set_configs(object, {key: str(self.rate_bytes_per_s)})
-        now, then = throttle.words(self.rate_bytes_per_s), throttle.words(before)
-        context.say(f"throttle: {now}, was {then}: {why}")
+        now, then = throttle.describe(self.rate_bytes_per_s), throttle.describe(before)
+        context.say(f"throttle: {now}, was {then}: {reason}")
 
-    def _times_s(self, state: KafkaState, moves: Sequence[PartitionMove]) -> tuple[float, float | None]:
-        """How long the servers take to answer a small question (the median of three), and records to be replicated."""
+    def _measure_latency_s(self, state: KafkaState, moves: Sequence[PartitionMove]) -> tuple[float, float | None]:
+        """Measure the servers' response time (the median of three) and the replication delay."""
         times = []
         for _ in range(3):
             began = time.monotonic()
             read_state(self.deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=frozenset({"servers"}))
             times.append(time.monotonic() - began)
-        led = led_by(state, (b for m in moves for b in m.brokers))
+        led = sample_partitions(state, (b for m in moves for b in m.brokers))
         return statistics.median(times), replication_delay_s(self.with_connection, led)
 
     def set_configs(self, object: str, configs: Mapping[str, str | None]) -> None:
-        """Set or (None) delete dynamic configurations.
+        """Set dynamic settings, or delete those whose value is None.
 
-        Of all brokers that one alone takes its own; where it cannot be reached the active controller does (KIP-919).
+        A broker's settings go to that broker or, if it is unreachable, to the active controller (KIP-919).
         """
         name = object.partition(" ")[2]
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
@@ -371,13 +376,13 @@ class Reassigner:
 
 
 def _broker(object: str) -> int | None:
-    """The number of `broker 3`; None for a topic."""
+    """Return 3 for `broker 3`, or None for a topic."""
     kind, _, name = object.partition(" ")
     return int(name) if kind == "broker" else None
 
 
 def _throttled(moves: Sequence[PartitionMove]) -> list[tuple[str, str]]:
-    """Every object and key that a throttle of these moves may have borrowed; the rates first."""
+    """Return every object and key that a throttle for these moves may override, rates first."""
     brokers = sorted({b for m in moves for b in m.brokers})
     topics = sorted({m.partition.rpartition("-")[0] for m in moves})
     return [

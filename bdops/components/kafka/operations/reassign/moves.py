@@ -1,7 +1,7 @@
-"""What is to move, and how far each partition has come. Pure: a state and a step's moves in, phases out.
+"""The moves of a batch, and the phase of each.
 
-What a partition's replicas are now, and what is being added and removed, tells all that a resume needs (KIP-455):
-nothing is remembered of what was asked for before.
+A partition's current, adding and removing replicas show everything that a resumed job needs (KIP-455), so no earlier
+request is remembered.
 """
 
 from __future__ import annotations
@@ -15,12 +15,12 @@ from bdops.components.kafka.state import KafkaState, Partition, Reassignment, pa
 from bdops.core.units import format_list, plural
 
 Phase = Literal["done", "moving", "waiting", "foreign", "gone"]
-"""`foreign`: its replicas are, or are becoming, neither what the plan found nor what it wants. `gone`: deleted."""
+"""`foreign` means that the replicas match neither the plan's start nor its goal. `gone` means deleted."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PartitionMove:
-    """A partition's replicas (numbers, in order of preference) before and after, and the bytes of one of them."""
+    """A partition's replicas before and after a move, in order of preference, and the size of one replica."""
 
     partition: str
     old: tuple[int, ...]
@@ -49,8 +49,8 @@ class PartitionMove:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Replicas:
-    """What a plan keeps of a move."""
+class StoredMove:
+    """A move as a plan stores it."""
 
     old: tuple[int, ...]
     new: tuple[int, ...]
@@ -59,22 +59,22 @@ class Replicas:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batch:
-    """What a step that moves partitions is told: the moves by partition, and the pace (see order.MoveLimits).
+    """The arguments of a step that moves partitions. MoveLimits explains the limits.
 
-    `taken_down` are instances that are left without a replica.
+    `taken_down` lists the instances that the job drains.
     """
 
     throttle: str
     slots: int
     one_at_a_time: bool
     watermark: float
-    moves: Mapping[str, Replicas]
+    moves: Mapping[str, StoredMove]
     taken_down: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Stand:
-    """How far one partition has come. `replicas` are those that it has when nothing is in flight any more."""
+class MoveStatus:
+    """The progress of one move. `replicas` are those that remain when the running reassignment finishes."""
 
     move: PartitionMove
     phase: Phase
@@ -83,7 +83,7 @@ class Stand:
 
     @property
     def has_more(self) -> bool:
-        """Whether somebody has added a replica. Old metadata show one too, for a moment after a move."""
+        """Whether another client has added a replica. Stale metadata shows the same for a moment after a move."""
         return len(self.replicas) > max(len(self.move.old), len(self.move.new))
 
     @property
@@ -92,58 +92,58 @@ class Stand:
 
     @property
     def givers(self) -> tuple[int, ...]:
-        """A copy comes from the leader."""
+        """The leader, once per new replica, because every copy comes from it."""
         return () if self.leader is None else (self.leader,) * len(self.move.added)
 
 
-def moves_of(batch: Batch) -> tuple[PartitionMove, ...]:
+def batch_moves(batch: Batch) -> tuple[PartitionMove, ...]:
     return tuple(PartitionMove(partition=n, old=m.old, new=m.new, size_bytes=m.bytes) for n, m in batch.moves.items())
 
 
-def stands(state: KafkaState, moves: Sequence[PartitionMove]) -> tuple[Stand, ...]:
-    """How far each move has come. Topics and reassignments must have been read."""
+def move_statuses(state: KafkaState, moves: Sequence[PartitionMove]) -> tuple[MoveStatus, ...]:
+    """Return the progress of each move. The state must have topics and reassignments."""
     wanted = {m.partition for m in moves}
-    now = {name: p for t, p in state.partitions() if (name := partition_name(t.name, p.id)) in wanted}
-    flying = {r.partition: r for r in state.reassignments or ()}
+    current = {name: p for t, p in state.partitions() if (name := partition_name(t.name, p.id)) in wanted}
+    running = {r.partition: r for r in state.reassignments or ()}
     return tuple(
-        _stand(m, now[m.partition], flying.get(m.partition)) if m.partition in now else Stand(move=m, phase="gone")
+        _move_status(m, current[m.partition], running.get(m.partition))
+        if m.partition in current
+        else MoveStatus(move=m, phase="gone")
         for m in moves
     )
 
 
-def _stand(move: PartitionMove, now: Partition, flying: Reassignment | None) -> Stand:
-    final = tuple(b for b in now.replicas if flying is None or b not in flying.removing)
+def _move_status(move: PartitionMove, current: Partition, running: Reassignment | None) -> MoveStatus:
+    final = tuple(b for b in current.replicas if running is None or b not in running.removing)
     if not set(final) <= move.brokers or len(final) < min(len(move.old), len(move.new)):
         phase: Phase = "foreign"
-    elif flying is not None:
-        phase = "moving" if flying.adding or flying.removing else "waiting"
+    elif running is not None:
+        phase = "moving" if running.adding or running.removing else "waiting"
     else:
         phase = "done" if final == move.new else "waiting"
-    return Stand(move=move, phase=phase, replicas=final, leader=now.leader)
+    return MoveStatus(move=move, phase=phase, replicas=final, leader=current.leader)
 
 
-def still_held(state: KafkaState, broker: int) -> str | None:
-    """Why a broker is not empty, or is not known to be; None when it is.
+def why_not_empty(state: KafkaState, broker: int) -> str | None:
+    """Return why a broker is not known to be empty, or None if it is.
 
-    A broker that serves tells by its log directories. Nobody can ask one that is down: it is empty when no partition
-    has a replica there.
+    A live broker's log directories show this. A stopped broker is empty if no partition has a replica there.
     """
     if state.brokers is None or broker in live_brokers(state):
-        mine = [d for d in state.log_dirs or () if d.broker == broker]
-        held = {p for d in mine for p in (*d.replicas, *d.moving_in)}
-        held -= _left_behind(state, broker, held)
-        unknown = None if mine and not any(d.error for d in mine) else "its log directories cannot be read"
+        log_dirs = [d for d in state.log_dirs or () if d.broker == broker]
+        held = {p for d in log_dirs for p in (*d.replicas, *d.moving_in)}
+        held -= _stray_logs(state, broker, held)
+        unknown = None if log_dirs and not any(d.error for d in log_dirs) else "its log directories cannot be read"
     else:
         held = {partition_name(t.name, p.id) for t, p in state.partitions() if broker in p.replicas}
-        unknown = None if state.topics is not None else "who has which replicas cannot be read"
+        unknown = None if state.topics is not None else "the replica assignments cannot be read"
     return f"it still holds {plural(len(held), 'replica')}: {format_list(sorted(held), 3)}" if held else unknown
 
 
-def _left_behind(state: KafkaState, broker: int, held: set[str]) -> set[str]:
-    """Logs on a broker that nobody needs: it was down when they were to go, and others lead and have the partition.
+def _stray_logs(state: KafkaState, broker: int, held: set[str]) -> set[str]:
+    """Return the stray logs of online partitions that were removed from a broker while it was down.
 
-    Kafka keeps them until it is restarted, or for good (KAFKA-7362). Of a topic that is not listed nothing is known: it
-    may be hidden from who asks.
+    Kafka keeps them until a restart, or forever (KAFKA-7362). Unlisted topics do not count, because they may be hidden.
     """
     topics = {split_partition(name)[0] for name in held}
     return held & {
@@ -155,15 +155,15 @@ def _left_behind(state: KafkaState, broker: int, held: set[str]) -> set[str]:
     }
 
 
-def next_replicas(stand: Stand, *, one_at_a_time: bool) -> tuple[int, ...]:
-    """What is asked for next of a partition that waits: all that is wanted, or one replica exchanged."""
-    now, new = stand.replicas, stand.move.new
-    added = [b for b in new if b not in now]
-    removed = [b for b in now if b not in new]
+def next_replicas(status: MoveStatus, *, one_at_a_time: bool) -> tuple[int, ...]:
+    """Return the next replica list to request: the final one, or with `one_at_a_time` a single exchange."""
+    current, new = status.replicas, status.move.new
+    added = [b for b in new if b not in current]
+    removed = [b for b in current if b not in new]
     if not one_at_a_time or (len(added) <= 1 and len(removed) <= 1):
         return new
     if not added:
-        return tuple(b for b in now if b != removed[0])
+        return tuple(b for b in current if b != removed[0])
     if not removed:
-        return (*now, added[0])
-    return tuple(added[0] if b == removed[0] else b for b in now)
+        return (*current, added[0])
+    return tuple(added[0] if b == removed[0] else b for b in current)

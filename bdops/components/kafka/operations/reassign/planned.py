@@ -1,4 +1,4 @@
-"""What the planner has found, as moves that a job carries out. Pure."""
+"""Convert the planner's result to the moves of a job."""
 
 from __future__ import annotations
 
@@ -12,44 +12,46 @@ from bdops.core.units import format_size, plural
 from bdops.placement.figures import PlanFigures
 
 
-def moves_of(found: PlanFigures) -> list[PartitionMove]:
-    """Every partition whose replicas change, or their order."""
+def partition_moves(plan: PlanFigures) -> list[PartitionMove]:
+    """Return a move for every partition whose replicas or replica order change."""
     return [
         PartitionMove(partition=f"{m.topic}-{m.partition}", old=m.old, new=m.new, size_bytes=m.size_bytes)
-        for m in plan_file.moves_of(found)
+        for m in plan_file.moves_of(plan)
     ]
 
 
-def consequences_of(found: PlanFigures, throttle: str) -> Iterator[str]:
-    """What clients will notice of a plan, in words."""
-    change = found.change
+def describe_consequences(plan: PlanFigures, throttle: str) -> Iterator[str]:
+    """Describe what clients will notice."""
+    change = plan.change
     if change.moved_copies:
-        pace = {"auto": "as fast as the cluster can take it", "none": "without a throttle"}
-        how = pace.get(throttle, f"at {throttle} a broker at most")
-        yield f"{format_size(change.moved_bytes)} are copied between brokers, {how}: clients may see more latency"
-        yield "partitions stay readable and writable: an old replica goes only when the new one is in sync"
+        modes = {"auto": "as fast as the cluster can take it", "none": "at an adaptive rate"}
+        rate = modes.get(throttle, f"at up to {throttle} per broker")
+        yield f"{format_size(change.moved_bytes)} are copied between brokers, {rate}: clients may see more latency"
+        yield (
+            "partitions stay readable and writable, because an old replica is removed only after the new one is in sync"
+        )
     if change.leader_changes:
         yield f"the leader of {plural(change.leader_changes, 'partition')} changes: clients find the new one and retry"
-    if found.request.factors:
-        yield f"the number of copies changes for {plural(len(found.request.factors), 'topic')}"
+    if plan.request.factors:
+        yield f"the replication factor changes for {plural(len(plan.request.factors), 'topic')}"
 
 
-def drained_by(found: PlanFigures) -> frozenset[int]:
-    """The numbers of the brokers that a plan empties."""
-    return frozenset(int(found.layout.nodes.ids[index]) for index in found.request.drain)
+def drained_brokers(plan: PlanFigures) -> frozenset[int]:
+    """Return the IDs of the brokers that a plan drains."""
+    return frozenset(int(plan.layout.nodes.ids[index]) for index in plan.request.drain)
 
 
-def dir_moves_of(found: DisksPlan) -> list[DirMove]:
-    """Every replica that goes to another log directory of its broker."""
-    layout, known = found.layout, found.layout.data_dirs
-    assert known is not None
+def dir_moves(plan: DisksPlan) -> list[DirMove]:
+    """Return the moves between log directories."""
+    layout, data_dirs = plan.layout, plan.layout.data_dirs
+    assert data_dirs is not None
     return [
         DirMove(
             partition=layout.row_name(m.row),
-            broker=int(layout.nodes.ids[known.node[m.source]]),
-            source=known.paths[m.source],
-            target=known.paths[m.target],
+            broker=int(layout.nodes.ids[data_dirs.node[m.source]]),
+            source=data_dirs.paths[m.source],
+            target=data_dirs.paths[m.target],
             size_bytes=int(layout.size_bytes[m.row]),
         )
-        for m in found.moves
+        for m in plan.moves
     ]

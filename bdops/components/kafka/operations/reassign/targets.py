@@ -1,4 +1,4 @@
-"""Moves as targets of a plan: batches one after the other, then the preferred leaders; and the way back. Pure."""
+"""Build the job targets for moves, for a decommission, and for undoing moves."""
 
 from __future__ import annotations
 
@@ -9,7 +9,13 @@ from bdops.components.kafka.facts.cluster import required_in_sync
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations import restart
 from bdops.components.kafka.operations.reassign.execute import MOVE, THROTTLE, UNTHROTTLE
-from bdops.components.kafka.operations.reassign.moves import Batch, PartitionMove, Replicas, moves_of, stands
+from bdops.components.kafka.operations.reassign.moves import (
+    Batch,
+    PartitionMove,
+    StoredMove,
+    batch_moves,
+    move_statuses,
+)
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.core.moves import batches
 from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone
@@ -21,11 +27,13 @@ from bdops.plugin.driver import DONE, Progress, pending
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoveLimits:
-    """How moves are carried out.
+    """The limits for executing moves.
 
-    `throttle` is `auto`, `none` or a rate a broker (`50MB/s`). A batch has at most so many bytes and moves: between two
-    of them a job can pause with nothing in flight. `slots`: so many replicas at a time into, and out of, a broker.
-    `one_at_a_time`: of each partition one replica is exchanged after the other. `watermark`: no disk fuller than this.
+    - `throttle` is `auto`, `none` or a rate per broker, such as `50MB/s`.
+    - `batch_bytes` and `batch_moves` limit a batch. A job can pause between batches with nothing running.
+    - `slots` is the number of concurrent copies into and out of each broker.
+    - `one_at_a_time` exchanges a partition's replicas one by one.
+    - `watermark` is the highest disk usage, between 0 and 1.
     """
 
     throttle: str = "auto"
@@ -39,28 +47,28 @@ class MoveLimits:
 def move_targets(
     cluster: str, moves: Iterable[PartitionMove], limits: MoveLimits, drained: Collection[str] = ()
 ) -> tuple[Target, ...]:
-    """One target a batch, in their order, and one for the leaders that change with them.
+    """Return one target per batch, and one that elects the new preferred leaders.
 
-    `drained` are instances that are left without a replica: should one of them die meanwhile, nothing is disturbed.
+    `drained` are the instances that lose all replicas. Their failure does not disturb the job.
     """
     changed = list(moves)
-    cut = batches(changed, max_bytes=limits.batch_bytes, max_moves=limits.batch_moves)
-    found = []
-    for number, batch in enumerate(cut, 1):
+    groups = batches(changed, max_bytes=limits.batch_bytes, max_moves=limits.batch_moves)
+    targets = []
+    for rank, batch in enumerate(groups, 1):
         size = sum(m.copied_bytes for m in batch)
         args = Batch(
             throttle=limits.throttle,
             slots=limits.slots,
             one_at_a_time=limits.one_at_a_time,
             watermark=limits.watermark,
-            moves={m.partition: Replicas(old=m.old, new=m.new, bytes=m.size_bytes) for m in batch},
+            moves={m.partition: StoredMove(old=m.old, new=m.new, bytes=m.size_bytes) for m in batch},
             taken_down=tuple(sorted(drained)),
         )
-        found.append(
+        targets.append(
             Target(
-                name=f"{cluster}/kafka batch {number}",
+                name=f"{cluster}/kafka batch {rank}",
                 acts=(GATE, THROTTLE, MOVE, UNTHROTTLE) if size else (GATE, MOVE),
-                rank=number,
+                rank=rank,
                 role="batch",
                 note=f"{plural(len(batch), 'partition')}, {format_size(size)}",
                 args=as_json(args),
@@ -68,28 +76,28 @@ def move_targets(
         )
     leaders = sorted(m.partition for m in changed if m.new[0] != m.old[0] or m.new[0] in m.added)
     if leaders:
-        found.append(
+        targets.append(
             Target(
                 name=f"{cluster}/kafka leaders",
                 acts=(restart.ELECT,),
-                rank=len(cut) + 1,
+                rank=len(groups) + 1,
                 role="leaders",
                 note=f"{plural(len(leaders), 'partition')} with another preferred leader",
                 args=as_json(restart.Election(partitions=tuple(leaders))),
             )
         )
-    return tuple(found)
+    return tuple(targets)
 
 
 FORMER_EMPTY = "require-empty"
-"""What older plans call EMPTY."""
+"""The name of EMPTY in stored plans of earlier releases."""
 UNREGISTER = "unregister"
-"""The controllers forget the broker."""
+"""The action that unregisters a broker."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decommission:
-    """What the step that takes a broker out is told: its number."""
+    """The arguments of a decommission step."""
 
     broker: int
 
@@ -97,48 +105,52 @@ class Decommission:
 def decommission_target(
     cluster: KafkaView, broker: str, *, rank: int, why_no_service: Callable[[str], str | None]
 ) -> Target:
-    """After a drain: the broker (by number or name) is empty, is stopped, is forgotten. Raises UsageError.
+    """Return the target that waits for a drained broker to empty, stops it and unregisters it. Raises UsageError.
 
-    `why_no_service` tells why the service of an instance cannot be asked about, or None. One that is down for good may
-    have lost its host, or its place in the inventory, and needs no stop then.
+    `broker` is an ID or a name. `why_no_service` returns why an instance's service is inaccessible, or None. A
+    permanently lost broker needs no stop.
     """
-    words = {n: (str(number), n, n.rpartition("/")[2]) for n, number in cluster.node_ids.items() if cluster.is_broker(n)}
-    found = {n: cluster.node_ids[n] for n in words if broker in words[n]}
-    if not found and broker.isdecimal() and cluster.is_down(int(broker)):
-        found = {cluster.name(int(broker)): int(broker)}
-    if len(found) != 1:
-        raise UsageError(f"{broker} is {len(found)} brokers of the inventory", hint="bdops kafka status")
-    ((name, number),) = found.items()
+    aliases = {
+        n: (str(broker_id), n, n.rpartition("/")[2])
+        for n, broker_id in cluster.node_ids.items()
+        if cluster.is_broker(n)
+    }
+    matches = {n: cluster.node_ids[n] for n in aliases if broker in aliases[n]}
+    if not matches and broker.isdecimal() and cluster.is_down(int(broker)):
+        matches = {cluster.name(int(broker)): int(broker)}
+    if len(matches) != 1:
+        raise UsageError(f"{broker} matches {len(matches)} brokers in the inventory", hint="bdops kafka status")
+    ((name, broker_id),) = matches.items()
     is_broker = name in cluster.servers and cluster.is_broker(name)
     if is_broker:
-        why = why_no_service(name)
+        reason = why_no_service(name)
     elif name in cluster.servers:
-        why = "it is no broker any more, and does something else"
+        reason = "it is no longer a broker, but has other roles"
     else:
-        why = "it is not in the inventory"
-    # One that recovers its logs after a crash is out as well, and comes back.
-    lost = why is not None and cluster.is_down(number) and not (is_broker and cluster.is_starting(number))
+        reason = "it is not in the inventory"
+    # A broker that is recovering after a crash also looks down, but will return.
+    lost = reason is not None and cluster.is_down(broker_id) and not (is_broker and cluster.is_starting(broker_id))
     return Target(
         name=name,
         instance=None if lost else name,
         acts=(EMPTY, UNREGISTER) if lost else (EMPTY, "stop", UNREGISTER),
         rank=rank,
         role="broker",
-        note=f"its registration alone goes, its service is left as it is: {why}"
+        note=f"only unregistered, and its service is left alone: {reason}"
         if lost
-        else f"for good: take it out of the inventory afterwards{_vote_of(cluster, number)}",
-        args=as_json(Decommission(broker=number)),
+        else f"permanent; remove it from the inventory afterwards{_lost_vote_note(cluster, broker_id)}",
+        args=as_json(Decommission(broker=broker_id)),
     )
 
 
 def emptied(cluster: KafkaView, instances: Collection[str]) -> KafkaState:
-    """The state without what a drain of these brokers mends: their partitions, their full disks, moves in flight."""
+    """Return the state without what a drain of these brokers resolves: their partitions, disks and running moves."""
     state, gone = cluster.state, {cluster.node_ids[name] for name in instances if name in cluster.node_ids}
     topics = tuple(
         replace(topic, partitions=tuple(p for p in topic.partitions if gone.isdisjoint(p.replicas)))
         for topic in state.topics or ()
     )
-    # What could not be read stays None.
+    # Fields that were not collected stay None.
     return replace(
         state,
         topics=state.topics and topics,
@@ -148,31 +160,35 @@ def emptied(cluster: KafkaView, instances: Collection[str]) -> KafkaState:
     )
 
 
-def _vote_of(cluster: KafkaView, number: int) -> str:
-    """What is lost with a broker that is a controller too: its vote counts for the majority, used or not."""
+def _lost_vote_note(cluster: KafkaView, broker_id: int) -> str:
+    """Describe the loss of a vote, if the broker is also a controller."""
     quorum = cluster.state.quorum
-    if quorum is None or number not in {v.id for v in quorum.voters}:
+    if quorum is None or broker_id not in {v.id for v in quorum.voters}:
         return ""
     return (
-        f"; it is a controller too, and its vote is missing from then on: {len(quorum.voters) - 1} of "
-        f"{len(quorum.voters)} are left. `kafka-metadata-quorum.sh remove-controller` takes it out (Kafka 3.9; not "
-        "where controller.quorum.voters is set)"
+        f"; it is also a controller, so only {len(quorum.voters) - 1} of {len(quorum.voters)} voters remain. "
+        f"Remove it with `kafka-metadata-quorum.sh remove-controller` (Kafka 3.9, unless "
+        f"controller.quorum.voters is set)"
     )
 
 
 def batch_progress(state: KafkaState, batch: Batch) -> Progress:
-    """Whether all moves of a batch are done."""
+    """Return whether all moves of a batch are done."""
     if state.topics is None or state.reassignments is None:
         return pending("the moves to be readable")
-    left = [s.move.partition for s in stands(state, moves_of(batch)) if s.phase not in ("done", "gone")]
-    return pending(f"{plural(len(left), 'partition')} to be moved: {format_list(left, 3)}") if left else DONE
+    remaining = [s.move.partition for s in move_statuses(state, batch_moves(batch)) if s.phase not in ("done", "gone")]
+    return (
+        pending(f"{plural(len(remaining), 'partition')} to be moved: {format_list(remaining, 3)}")
+        if remaining
+        else DONE
+    )
 
 
-def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Targets that take back what steps have moved, whether they were finished or not. Raises StateUnknown."""
+def undo_moves(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
+    """Plan the undo of these steps' moves, finished or not. Raises StateUnknown."""
     if state.topics is None or state.reassignments is None:
         raise StateUnknown("topics cannot be read", where=state.cluster)
-    back, changed, too_few = [], [], []
+    reverse, changed, too_few = [], [], []
     limits = MoveLimits()
     for step in steps:
         if MOVE not in step.acts:
@@ -184,20 +200,22 @@ def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
             one_at_a_time=batch.one_at_a_time,
             watermark=batch.watermark,
         )
-        for s in stands(state, moves_of(batch)):
-            name, had = s.move.partition, len(s.move.old)
+        for s in move_statuses(state, batch_moves(batch)):
+            name, old_count = s.move.partition, len(s.move.old)
             if s.phase == "foreign" or s.has_more:
                 changed.append(name)
-            elif had < len(s.replicas) and had < (required_in_sync(state, split_partition(name)[0], had) or 0):
+            elif old_count < len(s.replicas) and old_count < (
+                required_in_sync(state, split_partition(name)[0], old_count) or 0
+            ):
                 too_few.append(name)
             elif s.phase != "gone" and s.replicas != s.move.old:
-                back.append(
+                reverse.append(
                     PartitionMove(
                         partition=s.move.partition, old=s.replicas, new=s.move.old, size_bytes=s.move.size_bytes
                     )
                 )
     return (
-        *move_targets(state.cluster, back, limits),
-        *not_undone(changed, "somebody has changed the replicas since. Has a move just ended? Then undo again"),
-        *not_undone(too_few, "there would be fewer replicas than min.insync.replicas, and writes can fail then"),
+        *move_targets(state.cluster, reverse, limits),
+        *not_undone(changed, "the replicas have changed since. If a move has just finished, undo again"),
+        *not_undone(too_few, "there would be fewer replicas than min.insync.replicas, so writes could fail"),
     )

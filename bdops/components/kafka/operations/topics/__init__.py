@@ -1,1 +1,1 @@
-"""Topics and their settings as a file: written, compared, applied."""
+"""Export, compare and apply topics and their settings as a file."""

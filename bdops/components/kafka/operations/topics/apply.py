@@ -1,4 +1,4 @@
-"""A file of topics applied to a live cluster: planned, tried on the controller without effect, gated, carried out."""
+"""Apply a topics file: plan, validate on the controller, gate and perform."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from bdops.components.kafka.facts.min_isr import is_capped
 from bdops.components.kafka.facts.topic_ids import require_same_ids
 from bdops.components.kafka.operations.topics import plan
 from bdops.components.kafka.operations.topics.collect import live_topics
-from bdops.components.kafka.operations.topics.difference import Live, changed_settings, differences
-from bdops.components.kafka.operations.topics.file import Wanted, invalid
+from bdops.components.kafka.operations.topics.difference import LiveTopic, changed_settings, differences
+from bdops.components.kafka.operations.topics.file import TopicSpec, invalid
 from bdops.components.kafka.operations.topics.plan import CHANGE, CREATE, DELETE, Change
 from bdops.components.kafka.operations.topics.readers import readers_by_topic
 from bdops.components.kafka.snapshots import requests
@@ -28,24 +28,24 @@ if TYPE_CHECKING:
     from bdops.core.plan import Step, Target
     from bdops.plugin.driver import ActionContext
 
-ASK_S = 60.0
+TIMEOUT_S = 60.0
 PAUSE_S = 0.2
 _TOPIC = 2
 """The protocol's resource type."""
-_OF_THE_FILE = {f"KAFKA_{code}" for code in (17, 37, 38, 39, 40, 42, 44)}
+_VALIDATION_ERRORS = {f"KAFKA_{code}" for code in (17, 37, 38, 39, 40, 42, 44)}
 """INVALID_TOPIC, _PARTITIONS, _REPLICATION_FACTOR, _REPLICA_ASSIGNMENT, _CONFIG, _REQUEST, and POLICY_VIOLATION."""
 
 
 def plan_apply(
-    deployment: Deployment, wanted: Mapping[str, Wanted], delete: Sequence[str], say: Callable[[str], None]
+    deployment: Deployment, wanted: Mapping[str, TopicSpec], delete: Sequence[str], say: Callable[[str], None]
 ) -> tuple[Target, ...]:
-    """Plan, and let the cluster judge each change without making it. `say` is told the differences that stay.
+    """Plan the changes and let the cluster validate each. Differences that will remain go to `say`.
 
-    Raises ConfigErrors with all that the cluster would not take, NotAuthorised, Refused, UsageError.
+    Raises ConfigErrors with every change that the cluster rejects, or NotAuthorised, Refused or UsageError.
     """
     plan.require_deletable(delete, wanted)
-    with opened_brokers(deployment, ASK_S) as brokers:
-        live = live_topics(brokers, [*wanted, *delete], time.monotonic() + request_timeout(ASK_S), counted=delete)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
+        live = live_topics(brokers, [*wanted, *delete], time.monotonic() + request_timeout(TIMEOUT_S), counted=delete)
         targets = plan.apply_targets(wanted, live, delete, _now_ms())
         problems: list[ConfigError] = []
         for target in (t for t in targets if DELETE not in t.acts):
@@ -54,10 +54,10 @@ def plan_apply(
                     brokers, target.acts[-1], step_arguments(target, Change), live.get(target.name), validate_only=True
                 )
             except Unsupported as e:
-                hint = "changing a setting needs Kafka 2.3 or newer"
+                hint = "Changing a setting needs Kafka 2.3 or newer."
                 raise Refused(f"{target.name}: {e.message}", hint=hint, code="UNSUPPORTED_BY_SERVER") from None
             except OperationFailed as e:
-                if e.code not in _OF_THE_FILE:
+                if e.code not in _VALIDATION_ERRORS:
                     raise
                 problems.append(invalid(f"Kafka would refuse to {e.message}", wanted[target.name].where))
     if problems:
@@ -68,14 +68,14 @@ def plan_apply(
     return targets
 
 
-def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Targets that give topics the settings back that they had before these steps."""
+def plan_undo(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
+    """Plan the return to the topic settings from before these steps."""
     changes = [step_arguments(step, Change) for step in steps if CHANGE in step.acts]
     if not changes:
         return ()
-    with opened_brokers(deployment, ASK_S) as brokers:
-        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + request_timeout(ASK_S))
-        return plan.back_targets(changes, live, _now_ms(), capped=_caps_min_isr(brokers))
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
+        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + request_timeout(TIMEOUT_S))
+        return plan.undo_targets(changes, live, _now_ms(), capped=_caps_min_isr(brokers))
 
 
 def _caps_min_isr(brokers: Brokers) -> bool:
@@ -87,68 +87,72 @@ def _now_ms() -> int:
 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
-    """The gate, by the topics as they are now."""
+    """Run the gate against the current topics."""
     changes = [(step.acts[-1], step_arguments(step, Change)) for step in steps]
     names = [change.topic for _, change in changes]
-    deadline = time.monotonic() + request_timeout(ASK_S)
-    with opened_brokers(deployment, ASK_S) as brokers:
+    deadline = time.monotonic() + request_timeout(TIMEOUT_S)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         live = live_topics(brokers, names, deadline, counted=names)
         capped = _caps_min_isr(brokers)
-        readers, unread = readers_by_topic(brokers, deadline) if any(act == DELETE for act, _ in changes) else ({}, "")
+        readers, unread = (
+            readers_by_topic(brokers, deadline) if any(action == DELETE for action, _ in changes) else ({}, "")
+        )
     return tuple(
         reason
-        for act, change in changes
-        for reason in plan.against(
-            act, change, live.get(change.topic), readers.get(change.topic) or unread, capped=capped
+        for action, change in changes
+        for reason in plan.change_obstacles(
+            action, change, live.get(change.topic), readers.get(change.topic) or unread, capped=capped
         )
     )
 
 
 def apply(deployment: Deployment, step: Step, context: ActionContext) -> None:
-    """Do what is left of a step, and wait until a broker tells it so. Raises OperationFailed, NotAuthorised."""
-    act, change = step.acts[-1], step_arguments(step, Change)
-    deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
-    with opened_brokers(deployment, ASK_S) as brokers:
+    """Perform what remains of a step, and wait until a broker shows it. Raises OperationFailed or NotAuthorised."""
+    action, change = step.acts[-1], step_arguments(step, Change)
+    deadline = time.monotonic() + min(request_timeout(TIMEOUT_S), context.timeout_s)
+    with opened_brokers(deployment, TIMEOUT_S) as brokers:
         sent = False
         while True:
-            now = live_topics(brokers, [change.topic], time.monotonic() + request_timeout(ASK_S)).get(change.topic)
-            if plan.is_done(act, change, now):
-                if now is None and act == CHANGE:
-                    context.say(f"{change.topic} was deleted meanwhile. Apply the file again to create it")
+            current = live_topics(brokers, [change.topic], time.monotonic() + request_timeout(TIMEOUT_S)).get(
+                change.topic
+            )
+            if plan.is_done(action, change, current):
+                if current is None and action == CHANGE:
+                    context.say(f"{change.topic} was deleted after planning. Apply the file again to create it")
                 return
             if time.monotonic() > deadline:
                 raise OperationFailed(
-                    f"Kafka has taken the change of {change.topic}, and still does not show it",
-                    hint="`bdops kafka topics diff FILE` shows what differs",
+                    f"Kafka accepted the change to {change.topic}, but does not show it yet",
+                    hint="Show the differences with `bdops kafka topics diff FILE`.",
                     code="ACT_TIMEOUT",
                 )
             if sent:
                 context.wait(PAUSE_S)
             else:
-                require_same_ids({change.topic: change.id}, {change.topic: now.id} if now else {})
-                if act == DELETE:
+                require_same_ids({change.topic: change.id}, {change.topic: current.id} if current else {})
+                if action == DELETE:
                     plan.require_same_topics({change.topic: change.id}, attempt=context.attempt)
-                _send(brokers, act, change, now, validate_only=False)
+                _send(brokers, action, change, current, validate_only=False)
                 sent = True
 
 
-def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, validate_only: bool) -> None:
-    """The requests of a step. `trial`: the controller only says whether it would take them."""
+def _send(brokers: Brokers, action: str, change: Change, current: LiveTopic | None, *, validate_only: bool) -> None:
+    """Send a step's requests."""
     name = change.topic
 
     def send(connection: Connection, deadline: float) -> None:
-        if act == DELETE:
+        if action == DELETE:
             requests.delete_topics(connection, {name: change.id}, deadline)
-        elif act == CREATE:
+        elif action == CREATE:
             body = {"assignment": [[]] * (change.partitions or 1), "factor": change.replicas or -1}
             requests.create_topics(
                 connection, {name: {**body, "configs": change.settings}}, deadline, validate_only=validate_only
             )
-        elif now is not None:
-            if settings := changed_settings(change.settings, now):
+        elif current is not None:
+            if settings := changed_settings(change.settings, current):
                 alter.set_configs(connection, _TOPIC, name, settings, deadline, validate_only=validate_only)
-            if change.partitions and change.partitions > now.partitions:
-                more = {name: {"to": change.partitions, "assignment": None}}
-                requests.add_partitions(connection, more, deadline, validate_only=validate_only)
+            if change.partitions and change.partitions > current.partitions:
+                additions = {name: {"to": change.partitions, "assignment": None}}
+                requests.add_partitions(connection, additions, deadline, validate_only=validate_only)
 
-    brokers.controller(send, time.monotonic() + request_timeout(ASK_S))
+    brokers.controller(send, time.monotonic() + request_timeout(TIMEOUT_S))

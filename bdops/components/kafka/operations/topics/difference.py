@@ -1,4 +1,4 @@
-"""How a cluster's topics differ from a file. Pure."""
+"""Compare a cluster's topics with a file."""
 
 from __future__ import annotations
 
@@ -6,21 +6,21 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bdops.components.kafka.facts.tool_commands import set_replication
-from bdops.components.kafka.operations.topics.file import DEFAULT, Wanted, same, written
+from bdops.components.kafka.operations.topics.file import DEFAULT, TopicSpec, format_value, same_value
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_list, plural
 
 WRITTEN_WITHIN_S = 3600
-"""A topic with a record that is so young has a producer: brokers do not tell who is connected."""
+"""A topic with a record this recent has a producer. Brokers do not report their clients."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Live:
-    """A topic as it is. `id` is None where the brokers have none (before Kafka 2.8).
+class LiveTopic:
+    """An existing topic. `id` is None before Kafka 2.8.
 
-    `replicas`: the numbers of replicas that its partitions have, the most common first. `in_sync`: the fewest of any
-    partition. `settings` are its own, `effective` those of the brokers too. `records` is None where it was not counted.
-    So are `end`, the sum of the offsets at which its logs end, and `is_written`: it has a record of the last hour.
+    - `replicas` lists the replication factors of its partitions, most common first. `in_sync` is the smallest ISR.
+    - `settings` are its own, and `effective` includes the broker defaults.
+    - `records`, `end` (the sum of the log end offsets) and `is_written` are None unless they were counted.
     """
 
     id: str | None = None
@@ -33,13 +33,16 @@ class Live:
     end: int | None = None
     is_written: bool | None = None
 
-    def as_wanted(self) -> Wanted:
-        return Wanted(partitions=self.partitions, replicas=self.replicas[0], settings=self.settings)
+    def as_wanted(self) -> TopicSpec:
+        return TopicSpec(partitions=self.partitions, replicas=self.replicas[0], settings=self.settings)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """`what` is `topic`, `partitions`, `replicas` or a setting. `left`: why `apply` leaves it; "" if it does not."""
+    """One difference.
+
+    `what` is `topic`, `partitions`, `replicas` or a setting. `left` says why `apply` skips it, if so.
+    """
 
     topic: str
     what: str
@@ -48,56 +51,62 @@ class Difference:
     left: str = ""
 
 
-def changed_settings(wanted: Mapping[str, str | None], live: Live) -> dict[str, str | None]:
-    """Those that the topic does not have as its own yet. One that only equals the brokers' would change with theirs."""
-    return {key: value for key, value in wanted.items() if not same(value, live.settings.get(key))}
+def changed_settings(wanted: Mapping[str, str | None], live: LiveTopic) -> dict[str, str | None]:
+    """Return the wanted settings that the topic lacks as its own.
+
+    One that only equals the default would change with it.
+    """
+    return {key: value for key, value in wanted.items() if not same_value(value, live.settings.get(key))}
 
 
-def value_now(key: str, live: Live) -> str:
-    """`3d`, or `default (7d)`."""
+def format_current(key: str, live: LiveTopic) -> str:
+    """Format a current value as `3d` or `default (7d)`."""
     if key in live.settings:
-        return written(key, live.settings[key])
-    return f"{DEFAULT} ({written(key, live.effective[key])})" if live.effective.get(key) else DEFAULT
+        return format_value(key, live.settings[key])
+    return f"{DEFAULT} ({format_value(key, live.effective[key])})" if live.effective.get(key) else DEFAULT
 
 
-def value_wanted(key: str, value: str | None) -> str:
-    return DEFAULT if value is None else written(key, value)
+def format_wanted(key: str, value: str | None) -> str:
+    return DEFAULT if value is None else format_value(key, value)
 
 
-def differences(wanted: Mapping[str, Wanted], live: Mapping[str, Live]) -> Iterator[Difference]:
-    """Of the topics that the file has."""
+def differences(wanted: Mapping[str, TopicSpec], live: Mapping[str, LiveTopic]) -> Iterator[Difference]:
+    """Yield the differences for the topics in the file."""
     for name, topic in sorted(wanted.items()):
-        now = live.get(name)
-        if now is None:
+        current = live.get(name)
+        if current is None:
             yield Difference(topic=name, what="topic", cluster=None, file=plural(topic.partitions, "partition"))
             continue
-        if topic.partitions != now.partitions:
-            left = "Kafka cannot take partitions away" if topic.partitions < now.partitions else ""
+        if topic.partitions != current.partitions:
+            reason = "Kafka cannot remove partitions" if topic.partitions < current.partitions else ""
             yield Difference(
-                topic=name, what="partitions", cluster=str(now.partitions), file=str(topic.partitions), left=left
+                topic=name, what="partitions", cluster=str(current.partitions), file=str(topic.partitions), left=reason
             )
-        if topic.replicas is not None and now.replicas != (topic.replicas,):
-            left = f"use `{set_replication(topic.replicas, name)}`"
-            has = " or ".join(map(str, now.replicas))
-            yield Difference(topic=name, what="replicas", cluster=has, file=str(topic.replicas), left=left)
-        for key, value in sorted(changed_settings(topic.settings, now).items()):
-            yield Difference(topic=name, what=key, cluster=value_now(key, now), file=value_wanted(key, value))
-        for key in sorted(now.settings.keys() - topic.settings.keys()):
-            left = f"add it to the file; as `{DEFAULT}` to remove it"
-            yield Difference(topic=name, what=key, cluster=value_now(key, now), file=None, left=left)
+        if topic.replicas is not None and current.replicas != (topic.replicas,):
+            reason = f"use `{set_replication(topic.replicas, name)}`"
+            factors = " or ".join(map(str, current.replicas))
+            yield Difference(topic=name, what="replicas", cluster=factors, file=str(topic.replicas), left=reason)
+        for key, value in sorted(changed_settings(topic.settings, current).items()):
+            yield Difference(topic=name, what=key, cluster=format_current(key, current), file=format_wanted(key, value))
+        for key in sorted(current.settings.keys() - topic.settings.keys()):
+            reason = f"add it to the file, with the value `{DEFAULT}` to remove it"
+            yield Difference(topic=name, what=key, cluster=format_current(key, current), file=None, left=reason)
 
 
 def diff_report(
-    wanted: Mapping[str, Wanted], live: Mapping[str, Live], others: Sequence[str] | None, *, whole: bool
+    wanted: Mapping[str, TopicSpec], live: Mapping[str, LiveTopic], others: Sequence[str] | None, *, whole: bool
 ) -> Report:
-    """One row a difference. `others`: the cluster's topics that the file lacks; None where some may be hidden.
+    """Return one row per difference.
 
-    `whole`: the file is meant to have all topics, so that each of the others is a difference.
+    `others` are the cluster's topics that the file lacks, or None if some may be hidden. With `whole`, each of them is
+    a difference.
     """
-    found = list(differences(wanted, live))
+    entries = list(differences(wanted, live))
     if whole:
-        left = "`--delete NAME` deletes it"
-        found += [Difference(topic=name, what="topic", cluster="there", file=None, left=left) for name in others or ()]
+        reason = "`--delete NAME` deletes it"
+        entries += [
+            Difference(topic=name, what="topic", cluster="there", file=None, left=reason) for name in others or ()
+        ]
     rows = [
         {
             "topic": d.topic,
@@ -106,19 +115,19 @@ def diff_report(
             "file": d.file,
             "apply": f"leaves it: {d.left}" if d.left else "creates it" if d.what == "topic" else "changes it",
         }
-        for d in found
+        for d in entries
     ]
     columns = tuple(Column(key) for key in ("topic", "what", "cluster", "file", "apply"))
-    if found:
-        summary = f"{plural(len(found), 'difference')} in {plural(len({d.topic for d in found}), 'topic')}"
+    if entries:
+        summary = f"{plural(len(entries), 'difference')} in {plural(len({d.topic for d in entries}), 'topic')}"
     else:
         summary = f"no difference in {plural(len(wanted), 'topic')}"
     if others is None:
-        summary += "; whether the cluster has other topics is not known: the user lacks Describe on all topics"
+        summary += "; other topics are unknown, because the user lacks Describe on all topics"
     elif others and not whole:
         summary += f"; not in the file: {format_list(others, 3)}"
     return Report(
-        status="unknown" if whole and others is None else "warning" if found else "ok",
+        status="unknown" if whole and others is None else "warning" if entries else "ok",
         summary=summary,
         facts={"_not_in_file": others},
         tables=(Table(name="differences", columns=columns, rows=rows, empty=""),),

@@ -8,7 +8,7 @@ from typing import Any
 
 from bdops.components.kafka.facts import retention
 from bdops.components.kafka.facts.topic_ids import Ids
-from bdops.components.kafka.operations.offsets.commit import logs
+from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.operations.topics.collect import live_topics
 from bdops.components.kafka.operations.topics.difference import changed_settings
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
@@ -81,7 +81,7 @@ def _count_older(brokers: Brokers, topic: str, count: int, cutoff_ms: int, deadl
     """Count the offsets before the first record that is not older than the cutoff. None if a leader is missing."""
     topics = brokers.any(lambda c, d: described_topics(c, d, [topic]), deadline)
     partitions = [partition_name(topic, number) for number in range(count)]
-    starts, ends = logs(brokers, topics, partitions, deadline)
+    starts, ends = log_bounds(brokers, topics, partitions, deadline)
     kept_from = brokers.first_since(topics, dict.fromkeys(partitions, cutoff_ms), ends, deadline)
     if any(p not in starts or p not in kept_from for p in partitions):
         return None

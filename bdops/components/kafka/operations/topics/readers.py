@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from bdops.collect.parallel import read_all
-from bdops.components.kafka.client import groups as group_questions
+from bdops.components.kafka.client import groups as group_queries
 from bdops.components.kafka.client.connection import Connection, raise_for
 from bdops.components.kafka.client.messages import ShareGroupDescribeRequest, StreamsGroupDescribeRequest
 from bdops.components.kafka.snapshots.collect import Brokers
@@ -29,17 +29,17 @@ def readers_by_topic(brokers: Brokers, deadline: float) -> tuple[dict[str, list[
         f"broker {number}": partial(_subscriptions, connection, number, deadline)
         for number, connection in brokers.connections.items()
     }
-    answers = read_all(tasks, timeout_s=max(0.1, deadline - time.monotonic()))
+    results = read_all(tasks, timeout_s=max(0.1, deadline - time.monotonic()))
     pairs = {(split_partition(p)[0], g.name) for g, offsets in committed.items() if g.has_members for p in offsets}
     readers = defaultdict(list)
-    for topic, group in sorted(pairs.union(*answers.values.values())):
+    for topic, group in sorted(pairs.union(*results.values.values())):
         readers[topic].append(group)
-    return dict(readers), error or format_list((f"{broker}: {why}" for broker, why in answers.unread.items()), 2)
+    return dict(readers), error or format_list((f"{broker}: {reason}" for broker, reason in results.unread.items()), 2)
 
 
 def _subscriptions(connection: Connection, broker: int, deadline: float) -> set[tuple[str, str]]:
     """Return the pairs of topic and group for the active groups that this broker coordinates."""
-    groups = group_questions.list_groups(connection, broker, deadline, with_share=True)
+    groups = group_queries.list_groups(connection, broker, deadline, with_share=True)
     return {(topic, g.name) for g in groups if g.has_members for topic in _subscribed_topics(connection, g, deadline)}
 
 
@@ -51,7 +51,7 @@ def _subscribed_topics(connection: Connection, group: Group, deadline: float) ->
         for described in _describe(connection, StreamsGroupDescribeRequest(group_ids=[group.name]), deadline):
             yield from _topology_topics(described.topology)
     else:
-        for member in group_questions.fetch_members(connection, group, deadline) or ():
+        for member in group_queries.fetch_members(connection, group, deadline) or ():
             yield from member.topics or ()
             yield from (split_partition(partition)[0] for partition in member.partitions or ())
 

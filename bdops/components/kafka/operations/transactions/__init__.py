@@ -1,1 +1,1 @@
-"""Transactions that hold consumers back: found, and aborted where they hang (KIP-664)."""
+"""Find the transactions that block consumers, and abort those that hang (KIP-664)."""

@@ -1,4 +1,4 @@
-"""Which transactions hold consumers back, and which of them hang: asked of leaders, then of all coordinators."""
+"""Find open transactions on the partition leaders, and check with all coordinators which of them hang."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ from bdops.components.kafka.state import TRANSACTIONS_TOPIC, OpenTransaction, To
 from bdops.core.units import format_list
 
 
-def of_leaders(
+def query_leaders(
     connections_by_id: Mapping[int, Connection],
     topics: Iterable[Topic],
-    question: Callable[..., Any],
+    request: Callable[..., Any],
     partitions: Iterable[str],
     deadline: float,
 ) -> Collected:
-    """Ask the leader of each partition about all that it leads, in one request."""
+    """Send each leader one request about all the given partitions that it leads."""
     tasks = {
-        str(leader): partial(question, connections_by_id[leader], names, deadline)
+        str(leader): partial(request, connections_by_id[leader], names, deadline)
         for leader, names in names_by_leader(topics, set(partitions)).items()
         if leader in connections_by_id
     }
@@ -43,7 +43,7 @@ def of_leaders(
 
 @dataclass(frozen=True, slots=True)
 class Search:
-    """One look at a cluster's transactions. `unread` fills with what was not told, under the keys of a state's."""
+    """One search for open transactions. Errors go to `unread`, under the same keys as in a state."""
 
     connections_by_id: Mapping[int, Connection]
     topics: Sequence[Topic]
@@ -51,82 +51,95 @@ class Search:
     unread: dict[str, str] = field(default_factory=dict)
 
     def among(self, partitions: Collection[str]) -> tuple[OpenTransaction, ...]:
-        """The open transactions on these partitions, whether a group reads them or not."""
+        """Return the open transactions on these partitions, whether or not a group reads them."""
         ends, stable = (
-            {name: offset for part in self._ask(question, partitions).values.values() for name, offset in part.items()}
-            for question in (queries.log_ends, queries.stable_offsets)
+            {
+                name: offset
+                for part in self._query_leaders(request, partitions).values.values()
+                for name, offset in part.items()
+            }
+            for request in (queries.log_ends, queries.stable_offsets)
         )
-        if silent := sorted(name for name in partitions if name not in ends or name not in stable):
-            self.unread["transactions/leaders"] = f"no leader answers for {format_list(silent, 3)}"
-        return self.holding({name: ends[name] - at for name, at in stable.items() if at < ends.get(name, 0)})
+        if missing := sorted(name for name in partitions if name not in ends or name not in stable):
+            self.unread["transactions/leaders"] = f"no leader responds for {format_list(missing, 3)}"
+        return self.blocking({name: ends[name] - at for name, at in stable.items() if at < ends.get(name, 0)})
 
-    def holding(self, held: Mapping[str, int]) -> tuple[OpenTransaction, ...]:
-        """Who holds `read_committed` consumers back, by how many records of each partition."""
+    def blocking(self, held: Mapping[str, int]) -> tuple[OpenTransaction, ...]:
+        """Return the transactions that block consumers. `held` is the number of blocked records by partition."""
         if not held:
             return ()
-        if not all(
-            c.supports(DescribeProducersRequest) and c.supports(ListTransactionsRequest)
-            for c in self.connections_by_id.values()
-        ):
-            self.unread["transactions"] = "brokers before Kafka 3.0 do not tell whose transactions are open"
+        requests = (DescribeProducersRequest, ListTransactionsRequest)
+        if not all(c.supports(request) for c in self.connections_by_id.values() for request in requests):
+            self.unread["transactions"] = "brokers before Kafka 3.0 do not report open transactions"
             return ()
         producers = self.producers(held)
-        wanted = {p.producer for p in producers.values()}
-        tasks = {
-            str(n): partial(known_transactions, connection, wanted, self.deadline)
-            for n, connection in self.connections_by_id.items()
-            if wanted
-        }
-        answers = read_all(tasks, timeout_s=max(0.0, self.deadline - time.monotonic()))
-        self._note(answers)
-        known: dict[int, KnownTransaction] = {k: v for part in answers.values.values() for k, v in part.items()}
-        strange = {key for key, p in producers.items() if not _is_of(known.get(p.producer), p)}
-        # One that has ended meanwhile is no longer there when it is looked for again.
-        still = strange & self.producers({at for at, _, _ in strange}).keys() if strange else set()
-        # Whose coordinator did not answer, or was not asked, may be known there: to abort it would tear it apart.
-        unasked = unasked_coordinators(self.topics, self.connections_by_id) if still else {}
-        self.unread.update({f"transactions/{who}": why for who, why in unasked.items()})
-        hanging = set() if answers.unread or unasked else still
+        known, is_complete = self._known_transactions({p.producer for p in producers.values()})
+        unknown = {key for key, p in producers.items() if not _matches(known.get(p.producer), p)}
+        confirmed = self._confirm_hanging(unknown)
+        hanging = confirmed if is_complete else set()
         return tuple(
-            _described(p, held[p.partition], None if key in hanging else known[p.producer])
+            _open_transaction(p, held[p.partition], None if key in hanging else known[p.producer])
             for key, p in sorted(producers.items())
-            if key in hanging or key not in strange
+            if key in hanging or key not in unknown
         )
 
+    def _known_transactions(self, producers: set[int]) -> tuple[dict[int, KnownTransaction], bool]:
+        """Return the coordinators' open transactions by producer, and whether all of them responded."""
+        tasks = {
+            str(n): partial(known_transactions, connection, producers, self.deadline)
+            for n, connection in self.connections_by_id.items()
+            if producers
+        }
+        results = read_all(tasks, timeout_s=max(0.0, self.deadline - time.monotonic()))
+        self._note(results)
+        return {k: v for part in results.values.values() for k, v in part.items()}, not results.unread
+
+    def _confirm_hanging(self, unknown: set[tuple[str, int, int]]) -> set[tuple[str, int, int]]:
+        """Return those transactions that are still open, provided that every coordinator could be queried."""
+        # A transaction that has just ended is gone on the second look.
+        still_open = unknown & self.producers({at for at, _, _ in unknown}).keys() if unknown else set()
+        # An unreachable coordinator may know the transaction, and an abort would then break its atomicity.
+        unreachable = unreachable_coordinators(self.topics, self.connections_by_id) if still_open else {}
+        self.unread.update({f"transactions/{name}": reason for name, reason in unreachable.items()})
+        return set() if unreachable else still_open
+
     def producers(self, partitions: Iterable[str]) -> dict[tuple[str, int, int], OpenProducer]:
-        """Who has a transaction open on these partitions, by partition, producer and start."""
-        answers = self._ask(open_producers, partitions)
-        return {(p.partition, p.producer, p.start): p for part in answers.values.values() for p in part}
+        """Return the producers with an open transaction, by partition, producer ID and start offset."""
+        results = self._query_leaders(open_producers, partitions)
+        return {(p.partition, p.producer, p.start): p for part in results.values.values() for p in part}
 
     @property
-    def untold(self) -> str:
-        """What was not told, in words; "" when all was."""
-        told = (f"{who}: {why}" if (who := key.partition("/")[2]) else why for key, why in self.unread.items())
-        return "; ".join(told).replace("leaders: ", "")
+    def error_text(self) -> str:
+        """All errors as one text, which is empty if the search was complete."""
+        sources = {key: key.partition("/")[2] for key in self.unread}
+        return "; ".join(
+            error if sources[key] in ("", "leaders") else f"{sources[key]}: {error}"
+            for key, error in self.unread.items()
+        )
 
-    def _ask(self, question: Callable[..., Any], partitions: Iterable[str]) -> Collected:
-        answers = of_leaders(self.connections_by_id, self.topics, question, partitions, self.deadline)
-        self._note(answers)
-        return answers
+    def _query_leaders(self, request: Callable[..., Any], partitions: Iterable[str]) -> Collected:
+        results = query_leaders(self.connections_by_id, self.topics, request, partitions, self.deadline)
+        self._note(results)
+        return results
 
-    def _note(self, answers: Collected) -> None:
-        self.unread.update({f"transactions/broker {n}": why for n, why in answers.unread.items()})
-
-
-def unasked_coordinators(topics: Iterable[Topic], asked: Container[int]) -> dict[str, str]:
-    """Who else may know of open transactions: brokers that were not asked, and partitions that nobody leads."""
-    partitions = (p for t in topics if t.name == TRANSACTIONS_TOPIC for p in t.partitions if p.leader not in asked)
-    who = (f"broker {p.leader}" if p.leader is not None else f"{TRANSACTIONS_TOPIC}-{p.id}" for p in partitions)
-    return dict.fromkeys(who, "it may know of open transactions, and cannot be asked")
+    def _note(self, results: Collected) -> None:
+        self.unread.update({f"transactions/broker {n}": error for n, error in results.unread.items()})
 
 
-def _is_of(known: KnownTransaction | None, producer: OpenProducer) -> bool:
-    """Whether a coordinator's transaction is the one that is open on the partition, and not a later one."""
+def unreachable_coordinators(topics: Iterable[Topic], connected: Container[int]) -> dict[str, str]:
+    """Return the coordinators that could not be queried: brokers without a connection, and offline partitions."""
+    partitions = (p for t in topics if t.name == TRANSACTIONS_TOPIC for p in t.partitions if p.leader not in connected)
+    names = (f"broker {p.leader}" if p.leader is not None else f"{TRANSACTIONS_TOPIC}-{p.id}" for p in partitions)
+    return dict.fromkeys(names, "it may know open transactions, but cannot be queried")
+
+
+def _matches(known: KnownTransaction | None, producer: OpenProducer) -> bool:
+    """Return whether a coordinator's transaction is the one that is open on the partition, and not a later one."""
     return known is not None and producer.partition in known.partitions
 
 
-def _described(producer: OpenProducer, held: int, known: KnownTransaction | None) -> OpenTransaction:
-    """A transaction as the state has it; it hangs when it is not `known`."""
+def _open_transaction(producer: OpenProducer, held: int, known: KnownTransaction | None) -> OpenTransaction:
+    """Build the state object for a transaction. It is hanging unless it is `known`."""
     return OpenTransaction(
         partition=producer.partition,
         producer=producer.producer,

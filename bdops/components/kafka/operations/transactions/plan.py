@@ -1,4 +1,4 @@
-"""Open transactions as a list, and the abort of those that hang: its plan and its gate. Pure."""
+"""The list of open transactions, and the plan and gate for aborting those that hang."""
 
 from __future__ import annotations
 
@@ -19,29 +19,33 @@ from bdops.core.units import format_duration, plural
 from bdops.errors import StateUnknown, UsageError
 
 ABORT = "abort-transaction"
-LONGEST_S = 900
-"""No transaction lasts longer, unless transaction.max.timeout.ms was raised. Kafka's own tool waits as long."""
+MAX_TRANSACTION_S = 900
+"""The default transaction.max.timeout.ms. Kafka's own tool waits equally long."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Abort:
-    """What a step is told: the transaction of this producer that begins at this offset, and no later one."""
+    """The arguments of an abort step. The start offset distinguishes it from the producer's later transactions."""
 
     partition: str
     producer: int
     start: int
 
-    def among(self, found: Sequence[OpenTransaction]) -> OpenTransaction | None:
-        mine = (self.partition, self.producer, self.start)
-        return next((t for t in found if (t.partition, t.producer, t.start) == mine), None)
+    def among(self, transactions: Sequence[OpenTransaction]) -> OpenTransaction | None:
+        key = (self.partition, self.producer, self.start)
+        return next((t for t in transactions if (t.partition, t.producer, t.start) == key), None)
 
 
 def transactions_report(
-    found: Sequence[OpenTransaction], looked_at: int, untold: str, now: datetime, override: CheckOverride | None = None
+    transactions: Sequence[OpenTransaction],
+    partition_count: int,
+    error_text: str,
+    now: datetime,
+    override: CheckOverride | None = None,
 ) -> Report:
-    """One row a transaction and partition; those that hang first, then the oldest. `looked_at` counts partitions.
+    """Return one row per transaction and partition, hanging ones first and then the oldest.
 
-    It warns of an open one from the same age as KAFKA_TRANSACTION_OPEN, of which the inventory says `override`.
+    The report warns at the same age as KAFKA_TRANSACTION_OPEN, including the inventory's `override`.
     """
     columns = (
         Column("partition"),
@@ -62,58 +66,57 @@ def transactions_report(
             "start": t.start,
             "held": t.held,
         }
-        for t in sorted(found, key=lambda t: (not t.hanging, t.since))
+        for t in sorted(transactions, key=lambda t: (not t.hanging, t.since))
     ]
-    hanging = sum(t.hanging for t in found)
-    summary = f"{len(found) - hanging} open and {hanging} hanging on {plural(looked_at, 'partition')}"
-    if untold:
-        summary += f"; there may be more: {untold}"
+    hanging = sum(t.hanging for t in transactions)
+    summary = f"{len(transactions) - hanging} open and {hanging} hanging on {plural(partition_count, 'partition')}"
+    if error_text:
+        summary += f"; there may be more: {error_text}"
     limit = effective_thresholds(TRANSACTION_OPEN, override)["open"]
-    ages = ((t.name, (now - t.since).total_seconds()) for t in found if not t.hanging)
-    late = [(name, age_s) for name, age_s in ages if limit.severity(age_s) is not Severity.OK]
-    if late:
-        name, age_s = max(late, key=lambda one: one[1])
+    ages = ((t.name, (now - t.since).total_seconds()) for t in transactions if not t.hanging)
+    overdue = [(name, age_s) for name, age_s in ages if limit.severity(age_s) is not Severity.OK]
+    if overdue:
+        name, age_s = max(overdue, key=lambda entry: entry[1])
         summary += (
-            f"; {name} has been open for {format_duration(age_s)}, and read_committed consumers wait for it: look at "
-            "its producer. It ends when that commits or starts again, or after its transaction.timeout.ms"
+            f"; {name} has been open for {format_duration(age_s)} and blocks read_committed consumers: check "
+            f"its producer. It ends when the producer commits or restarts, or after transaction.timeout.ms"
         )
     if hanging:
         summary += f"; next: {command('bdops kafka transactions abort', rows[0]['partition'], '--dry-run')}"
     return Report(
-        status="unknown" if untold else "warning" if hanging or late else "ok",
+        status="unknown" if error_text else "warning" if hanging or overdue else "ok",
         summary=summary,
         tables=(Table(name="transactions", columns=columns, rows=rows, empty=""),),
     )
 
 
 def abort_targets(
-    partitions: Sequence[str], producer: int | None, found: Sequence[OpenTransaction], untold: str
+    partitions: Sequence[str], producer: int | None, transactions: Sequence[OpenTransaction], error_text: str
 ) -> tuple[Target, ...]:
-    """One target for each hanging transaction on these partitions, or for those of one producer.
+    """Return a target for each hanging transaction on these partitions, optionally of one producer.
 
-    Where none hangs the open ones are planned, for the gate to say why not. Raises StateUnknown, and UsageError for a
-    producer that has none there.
+    If none hangs, the open ones are planned so that the gate explains the refusal. Raises StateUnknown or UsageError.
     """
-    if untold:
-        raise StateUnknown(f"whether a transaction hangs is not known: {untold}", hint="bdops kafka status")
+    if error_text:
+        raise StateUnknown(f"unknown whether a transaction is hanging: {error_text}", hint="bdops kafka status")
     targets = []
     for partition in partitions:
-        here = [t for t in found if t.partition == partition and producer in (None, t.producer)]
-        if producer is not None and not here:
+        matching = [t for t in transactions if t.partition == partition and producer in (None, t.producer)]
+        if producer is not None and not matching:
             raise UsageError(
                 f"--producer {producer}: it has no open transaction on {partition}", hint="bdops kafka transactions"
             )
-        targets += [_target(t) for t in [t for t in here if t.hanging] or here]
+        targets += [_target(t) for t in [t for t in matching if t.hanging] or matching]
     return tuple(targets)
 
 
 def _target(t: OpenTransaction) -> Target:
     if split_partition(t.partition)[0] == OFFSETS_TOPIC:
-        loss = "The offsets that it has committed here are dropped: those groups read some records again"
+        loss = "The offsets that it committed here are dropped, so those groups reread some records"
     else:
         loss = (
-            f"read_committed consumers never get what it wrote here from offset {t.start} on, even if it was committed "
-            f"on other partitions. It holds {plural(t.held, 'record')} back, its own among them"
+            f"read_committed consumers will never see what it wrote here from offset {t.start} on, even if it "
+            f"was committed on other partitions. It blocks {plural(t.held, 'record')}, including its own"
         )
     return Target(
         name=f"{t.partition} producer {t.producer}",
@@ -124,17 +127,19 @@ def _target(t: OpenTransaction) -> Target:
     )
 
 
-def against_abort(abort: Abort, found: Sequence[OpenTransaction], untold: str, now: datetime) -> Iterator[Reason]:
-    """Why it must not be aborted now. Nothing speaks against one that has ended."""
-    what = (f"{abort.partition} producer {abort.producer}",)
-    t = abort.among(found)
-    if untold:
-        yield Reason(rule="KAFKA_TRANSACTION_ALIVE", verdict=Permission.UNKNOWN, objects=what, harm=untold)
+def abort_obstacles(
+    abort: Abort, transactions: Sequence[OpenTransaction], error_text: str, now: datetime
+) -> Iterator[Reason]:
+    """Yield the reasons against an abort. There are none if the transaction has ended."""
+    objects = (f"{abort.partition} producer {abort.producer}",)
+    t = abort.among(transactions)
+    if error_text:
+        yield Reason(rule="KAFKA_TRANSACTION_ALIVE", verdict=Permission.UNKNOWN, objects=objects, harm=error_text)
     elif t is not None and not t.hanging:
-        harm = f"it does not hang: its coordinator knows it as {t.name}, and ends it after transaction.timeout.ms"
-        yield Reason(rule="KAFKA_TRANSACTION_ALIVE", verdict=Permission.REFUSE, objects=what, harm=harm)
-    elif t is not None and (age_s := (now - t.since).total_seconds()) < LONGEST_S:
+        harm = f"it is not hanging: its coordinator knows it as {t.name}, and ends it after transaction.timeout.ms"
+        yield Reason(rule="KAFKA_TRANSACTION_ALIVE", verdict=Permission.REFUSE, objects=objects, harm=harm)
+    elif t is not None and (age_s := (now - t.since).total_seconds()) < MAX_TRANSACTION_S:
         harm = f"its last record is only {format_duration(max(0, age_s))} old: its producer may still run"
         yield Reason(
-            rule="KAFKA_TRANSACTION_YOUNG", verdict=Permission.REFUSE, objects=what, harm=harm, acceptable=True
+            rule="KAFKA_TRANSACTION_YOUNG", verdict=Permission.REFUSE, objects=objects, harm=harm, acceptable=True
         )
