@@ -24,7 +24,7 @@ from bdops.components.kafka.facts.cluster import short_name
 from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
 from bdops.components.kafka.facts.volumes import pending_replicas, state_volumes
 from bdops.components.kafka.operations import restart as kafka_order
-from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.operations.planner.files import layout_from_state
 from bdops.components.kafka.views import lists as kafka_lists
 from bdops.components.zk.operations import restart as zk_order
 from bdops.core.gate import Budget
@@ -223,7 +223,7 @@ def test_hdfs_status_check_and_gate_agree_on_which_journalnodes_take_edits(path:
 def test_check_and_plan_agree_on_free_disk_space(path: Path) -> None:
     state, checks = checked_state("kafka", path)
     used = figures(checks["KAFKA_DISK_USE"])
-    planned = layout_of(state).layout.data_dirs
+    planned = layout_from_state(state).layout.data_dirs
     filling = {copy.broker for copy in pending_replicas(state)}
     rooms = room_under(0.85, planned.total_bytes, planned.usable_bytes)
     of_moves = [(v.total_bytes, v.room_bytes(0.85)) for v in state_volumes(state) for _ in v.dirs]

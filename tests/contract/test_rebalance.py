@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 import typer
 
-from bdops.components.kafka.commands.options import OPTIONS, takes
-from bdops.components.kafka.operations.planner.request import Asked
+from bdops.components.kafka.commands.options import OPTIONS, with_options
+from bdops.components.kafka.operations.planner.request import PlanOptions
 from tests.support.cli import bdops
 
 STATE = {
@@ -177,18 +177,18 @@ def test_disks_move_within_a_broker(tmp_path: Path) -> None:
 
 
 def test_every_option_maps_to_a_field_with_a_default() -> None:
-    assert {f.name for f in fields(Asked)} >= OPTIONS.keys()
-    taken: list[Asked] = []
+    assert {f.name for f in fields(PlanOptions)} >= OPTIONS.keys()
+    taken: list[PlanOptions] = []
 
-    @takes(frozenset({"balance", "frontier", "slots", "watermark", "max_move"}))
-    def plan(asked: Asked) -> None:
+    @with_options(frozenset({"balance", "frontier", "slots", "watermark", "max_move"}))
+    def plan(asked: PlanOptions) -> None:
         taken.append(asked)
 
     app = typer.Typer()
     app.command()(plan)
     app([], standalone_mode=False)
     app(["--balance", "bytes", "--slots", "2", "--max-move", "1GB"], standalone_mode=False)
-    assert taken == [Asked(), Asked(balance=["bytes"], slots=2, max_move=10**9)]
+    assert taken == [PlanOptions(), PlanOptions(balance=["bytes"], slots=2, max_move=10**9)]
 
 
 def test_the_time_estimate_uses_the_throttle(state: str, tmp_path: Path) -> None:

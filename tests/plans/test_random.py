@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 
 from bdops.components.kafka.operations.planner.compact import write_compact
 from bdops.components.kafka.operations.planner.plan_file import write_plan
-from bdops.components.kafka.operations.planner.propose import possible, propose
+from bdops.components.kafka.operations.planner.propose import propose, validate_request
 from bdops.errors import UsageError
 from bdops.placement.figures import plan_figures
 from bdops.placement.model import Layout, Request, Solution
@@ -43,7 +43,7 @@ def requests(draw: st.DrawFn, found: Layout) -> Request:
 def checked(found: Layout, request: Request, plan: Solution, folder: Path) -> list[str]:
     out = io.BytesIO()
     write_compact(found, out)
-    write_plan(plan_figures(found, possible(found, request)[0], plan), folder / "plan.json", command="")
+    write_plan(plan_figures(found, validate_request(found, request)[0], plan), folder / "plan.json", command="")
     return problems(json.loads(out.getvalue()), json.loads((folder / "plan.json").read_bytes()))
 
 

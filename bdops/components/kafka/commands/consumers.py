@@ -1,4 +1,4 @@
-"""`bdops kafka members` and `lag`: what consumers do right now."""
+"""The commands `bdops kafka members` and `bdops kafka lag`."""
 
 from __future__ import annotations
 
@@ -15,39 +15,45 @@ if TYPE_CHECKING:
     from bdops.cli.application import App
 
 OVER_S = 15.0
-"""Long enough to see two or three commits of a consumer that makes one every 5 s, as most do."""
+"""The default measurement period, which covers two or three commits at the usual interval of 5 s."""
 
 
 def register(app: App) -> None:
-    """Give `bdops kafka` the commands that look at consumers."""
 
     @app.command(reads=True)
     def members(
         ctx: typer.Context, group: Annotated[str, typer.Argument(metavar="GROUP", help="The consumer group.")]
     ) -> None:
-        """The members of a consumer group: client, host, the partitions that each consumes, and its lag on them.
+        """List a consumer group's members and their lag.
 
         Example: bdops kafka members billing
         """
-        from bdops.components.kafka.views.members import members as found
+        from bdops.components.kafka.views.members import members as describe_members
 
         session = get_session(ctx)
-        session.show(found(session.deployment("kafka", None), group, session.timeout_s))
+        session.show(describe_members(session.deployment("kafka", None), group, session.timeout_s))
 
     @app.command(reads=True)
     def lag(
         ctx: typer.Context,
         selector: SelectorArgument = None,
-        group: Annotated[str | None, typer.Option("--group", metavar="PATTERN", help="Only groups like this.")] = None,
+        group: Annotated[
+            str | None, typer.Option("--group", metavar="PATTERN", help="Show only groups that match.")
+        ] = None,
         each_partition: Annotated[bool, typer.Option("--partitions", help="Show one row for each partition.")] = False,
         over_s: Annotated[
             float | None,
             typer.Option(
-                "--over", metavar="TIME", parser=parse_time, help="How long rates are measured; 0: none (default: 15s)."
+                "--over",
+                metavar="TIME",
+                parser=parse_time,
+                help="How long to measure rates; 0 skips them (default: 15s).",
             ),
         ] = None,
     ) -> None:
-        """How far consumer groups are behind in time, how fast they read, and when they will have caught up.
+        """Measure consumer lag in time, and consumption rates.
+
+        Also estimates when each group will catch up.
 
         Example: bdops kafka lag --group billing --over 1m
         """
@@ -55,7 +61,7 @@ def register(app: App) -> None:
         from bdops.components.kafka.views import lists
 
         session = get_session(ctx)
-        session.selections("kafka", None)  # an inventory without Kafka, or a wrong -c, has its own error
+        session.selections("kafka", None)  # report a missing Kafka cluster or a wrong -c first
         try:
             session.selections("kafka", selector)
         except UsageError as e:

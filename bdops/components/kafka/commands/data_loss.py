@@ -1,4 +1,4 @@
-"""What the commands share that may lose records: the loss is named, and a name is typed."""
+"""Shared code of the commands that lose records. They state the loss and ask the user to type a name."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ if TYPE_CHECKING:
 Partitions = Annotated[list[str], typer.Argument(metavar="PARTITION...", help="Topic and number: orders-3.")]
 
 
-def topics_of(partitions: Collection[str]) -> set[str]:
+def partition_topics(partitions: Collection[str]) -> set[str]:
     return {name.rpartition("-")[0] for name in partitions}
 
 
-def carry_out_at_a_loss(
+def run_with_loss(
     session: Session,
     plan: Callable[[Deployment, Any], Sequence[Target]],
     *,
@@ -30,9 +30,9 @@ def carry_out_at_a_loss(
     risks: Collection[str] | None,
     detailed_exitcode: bool = False,
 ) -> None:
-    """Carry out what `plan` makes of the deployment and of the cluster as it is now (a KafkaView).
+    """Plan and run a job that loses records of `topics`. `plan` receives the deployment and a KafkaView.
 
-    `topics` are those that lose records. The name of the one is typed, of several the cluster's, of none only `y`.
+    The user confirms by typing the topic's name, or the cluster's if there are several. Without topics, `y` is enough.
     """
     from bdops.cli.job_runner import confirm_by_name
 
@@ -42,7 +42,7 @@ def carry_out_at_a_loss(
     def targets(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
         return plan(deployment, driver.cluster(state))
 
-    def ask() -> None:
+    def confirm() -> None:
         kind, name = ("topic", *topics) if len(topics) == 1 else ("cluster", deployment.cluster)
         confirm_by_name(session, f"{loss}\nThis cannot be undone.", kind, name)
 
@@ -54,5 +54,5 @@ def carry_out_at_a_loss(
         command=session.command,
         options=options,
         detailed_exitcode=detailed_exitcode,
-        ask=ask if topics else None,
+        ask=confirm if topics else None,
     )

@@ -1,4 +1,4 @@
-"""`bdops kafka decommission`: moves, and what comes after them."""
+"""The command `bdops kafka decommission`."""
 
 from __future__ import annotations
 
@@ -9,28 +9,29 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.session import get_session
-from bdops.components.kafka.commands.options import CARRIED_OUT, takes
-from bdops.components.kafka.commands.rebalance import plan
+from bdops.components.kafka.commands.options import EXECUTION, with_options
+from bdops.components.kafka.commands.rebalance import plan_and_move
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.components.kafka.facts.servers import KafkaView
-    from bdops.components.kafka.operations.planner.request import Asked
+    from bdops.components.kafka.operations.planner.request import PlanOptions
     from bdops.core.plan import Target
     from bdops.jobs.launch import Site
 
 
 def register(app: App) -> None:
-    """Give `bdops kafka` the command that takes a broker out for good."""
 
     @app.command()
-    @takes(CARRIED_OUT)
+    @with_options(EXECUTION)
     def decommission(
         ctx: typer.Context,
-        broker: Annotated[str, typer.Argument(metavar="BROKER", help="Which broker: node4, 4.")],
-        asked: Asked,
+        broker: Annotated[str, typer.Argument(metavar="BROKER", help="The broker's name or ID: node4, 4.")],
+        options: PlanOptions,
     ) -> None:
-        """Take a broker out for good: drain it, see that its log directories are empty, stop it, unregister it.
+        """Drain, stop and unregister a broker permanently.
+
+        The broker is stopped only after its log directories are empty.
 
         Example: bdops kafka decommission node4 --throttle 50MB/s --reason 'lease is over'
         """
@@ -44,4 +45,4 @@ def register(app: App) -> None:
 
             return (decommission_target(cluster, broker, rank=len(first) + 1, why_no_service=why),)
 
-        plan(get_session(ctx), replace(asked, drain=(broker,)), last)
+        plan_and_move(get_session(ctx), replace(options, drain=(broker,)), last)

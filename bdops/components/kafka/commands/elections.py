@@ -1,4 +1,4 @@
-"""`bdops kafka leaders elect-stale` and `elect-empty`: a leader for a partition that has lost its in-sync replicas."""
+"""The commands `bdops kafka leaders elect-stale` and `elect-empty`."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import typer
 
 from bdops.cli.rolling import AcceptRisk
 from bdops.cli.session import get_session
-from bdops.components.kafka.commands.data_loss import Partitions, carry_out_at_a_loss, topics_of
+from bdops.components.kafka.commands.data_loss import Partitions, partition_topics, run_with_loss
 from bdops.core.units import format_list
 
 if TYPE_CHECKING:
@@ -16,7 +16,6 @@ if TYPE_CHECKING:
 
 
 def register(leaders: App) -> None:
-    """Give `bdops kafka leaders` the elections that lose records."""
 
     @leaders.command("elect-stale")
     def elect_stale(
@@ -24,36 +23,41 @@ def register(leaders: App) -> None:
         partitions: Partitions,
         broker: Annotated[
             str | None,
-            typer.Option("--broker", metavar="BROKER", help="Who is to lead: node3, 3 (default: the longest log)."),
+            typer.Option("--broker", metavar="BROKER", help="The new leader: node3, 3 (default: the longest log)."),
         ] = None,
         accept_risk: AcceptRisk = None,
     ) -> None:
-        """Let a replica that lags lead a partition without a leader. What it had not copied is lost for good.
+        """Elect an out-of-sync replica, losing records.
+
+        Use this for an offline partition whose in-sync replicas are permanently lost. The records that the new leader
+        had not copied are lost.
 
         Example: bdops kafka leaders elect-stale orders-3 --dry-run
         """
         from bdops.components.kafka.operations.elections.elect import plan_stale
 
-        carry_out_at_a_loss(
+        run_with_loss(
             get_session(ctx),
             lambda deployment, cluster: plan_stale(deployment, cluster, partitions, broker),
-            topics=topics_of(partitions),
-            loss=f"The newest records of {format_list(partitions)} will be lost, as the plan says.",
+            topics=partition_topics(partitions),
+            loss=f"The newest records of {format_list(partitions)} will be lost, as the plan shows.",
             risks=accept_risk,
         )
 
     @leaders.command("elect-empty")
     def elect_empty(ctx: typer.Context, partitions: Partitions, accept_risk: AcceptRisk = None) -> None:
-        """Give up a partition that has no replica left: it begins again, empty, on other brokers. Its records are lost.
+        """Restart a lost partition empty, losing all records.
+
+        Use this for an offline partition that has no replica left. It gets new replicas on other brokers.
 
         Example: bdops kafka leaders elect-empty orders-3 --dry-run
         """
         from bdops.components.kafka.operations.elections.elect import plan_empty
 
-        carry_out_at_a_loss(
+        run_with_loss(
             get_session(ctx),
             lambda deployment, cluster: plan_empty(deployment, cluster, partitions),
-            topics=topics_of(partitions),
+            topics=partition_topics(partitions),
             loss=f"All records of {format_list(partitions)} will be lost.",
             risks=accept_risk,
         )

@@ -1,4 +1,4 @@
-"""bdops kafka: what there is to see of a Kafka cluster."""
+"""The `bdops kafka` command group, with its status, list and leader commands."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.component import component_app
+from bdops.cli.help import Task
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 from bdops.components.kafka.commands import (
@@ -46,10 +47,10 @@ OPERATIONS = {
     "members": "reads",
     "log-dirs": "reads",
 }
-"""What playbooks may call, besides the verbs of all components, and whether it changes something."""
+"""The Kafka-specific commands that playbooks may call, and whether each changes the cluster."""
 COMPLETIONS = {"WHERE": "earliest|latest", "--balance": "count|bytes|leaders|bytes-in"}
-"""What a shell offers for the metavars and options that mean something of their own here."""
-leaders_app = App(help="Who leads partitions: give leadership back, move it away, or elect one at a loss.")
+"""The shell completions of Kafka-specific metavars and options."""
+leaders_app = App(help="Elect, balance or move partition leaders.", task=Task.MOVE)
 app.add_typer(leaders_app, name="leaders")
 rebalance.register(app, leaders_app)
 decommission.register(app)
@@ -63,7 +64,7 @@ app.add_typer(transactions.app, name="transactions")
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Brokers and controllers: who is up, who leads, leaders, replicas, bytes, and what is not in sync.
+    """Show brokers, controllers and partition counts.
 
     Example: bdops kafka status prod/kafka
     """
@@ -80,23 +81,29 @@ def partitions(
     state: StateOption = None,
     topic: TopicOption = None,
     under_replicated: UnderReplicated = False,
-    offline: Annotated[bool, typer.Option("--offline", help="Only partitions without a leader.")] = False,
-    under_min_isr: Annotated[bool, typer.Option("--under-min-isr", help="Only partitions that refuse writes.")] = False,
+    offline: Annotated[bool, typer.Option("--offline", help="Show only partitions without a leader.")] = False,
+    under_min_isr: Annotated[
+        bool, typer.Option("--under-min-isr", help="Show only partitions that reject writes.")
+    ] = False,
     at_min_isr: Annotated[
-        bool, typer.Option("--at-min-isr", help="Only partitions that refuse writes when one more replica is lost.")
+        bool, typer.Option("--at-min-isr", help="Show only partitions where one more failure stops writes.")
     ] = False,
     off_preferred: Annotated[
-        bool, typer.Option("--off-preferred", help="Only partitions that are not led by their first replica.")
+        bool, typer.Option("--off-preferred", help="Show only partitions that are not led by their first replica.")
     ] = False,
-    reassigning: Annotated[bool, typer.Option("--reassigning", help="Only partitions that are being moved.")] = False,
+    reassigning: Annotated[
+        bool, typer.Option("--reassigning", help="Show only partitions that are being moved.")
+    ] = False,
 ) -> None:
-    """Every partition with leader, replicas and in-sync replicas; several conditions list what meets any of them.
+    """List partitions with their leader, replicas and ISR.
+
+    Several filters list the partitions that meet any of them.
 
     Example: bdops kafka partitions --under-replicated --offline
     """
     from bdops.components.kafka.views import lists
 
-    asked = {
+    filters = {
         "under_replicated": under_replicated,
         "offline": offline,
         "under_min_isr": under_min_isr,
@@ -105,8 +112,8 @@ def partitions(
         "reassigning": reassigning,
     }
     session = get_session(ctx)
-    found = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
-    session.show(lists.partitions(found, wanted=[name for name, on in asked.items() if on], topic=topic))
+    collected = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
+    session.show(lists.partitions(collected, wanted=[name for name, on in filters.items() if on], topic=topic))
 
 
 @app.command(reads=True)
@@ -114,19 +121,23 @@ def groups(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     state: StateOption = None,
-    group: Annotated[str | None, typer.Option("--group", metavar="PATTERN", help="Only groups like this.")] = None,
-    lagging: Annotated[bool, typer.Option("--lagging", help="Only groups that are behind.")] = False,
+    group: Annotated[
+        str | None, typer.Option("--group", metavar="PATTERN", help="Show only groups that match.")
+    ] = None,
+    lagging: Annotated[bool, typer.Option("--lagging", help="Show only groups that have lag.")] = False,
     each_partition: Annotated[bool, typer.Option("--partitions", help="Show one row for each partition.")] = False,
 ) -> None:
-    """Every consumer group with its lag and its condition: ok, lagging, rewound, stalled, stopped.
+    """List consumer groups with their lag and condition.
+
+    The main conditions are ok, lagging, rewound, stalled and stopped.
 
     Example: bdops kafka groups --lagging --partitions
     """
     from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
-    found = session.state("kafka", selector, state, lists.GROUP_FIELDS)
-    session.show(lists.groups(found, lagging=lagging, group=group, each_partition=each_partition))
+    collected = session.state("kafka", selector, state, lists.GROUP_FIELDS)
+    session.show(lists.groups(collected, lagging=lagging, group=group, each_partition=each_partition))
 
 
 @app.command("log-dirs", reads=True)
@@ -134,11 +145,9 @@ def log_dirs(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     state: StateOption = None,
-    offline: Annotated[
-        bool, typer.Option("--offline", help="Only log directories that the broker took offline.")
-    ] = False,
+    offline: Annotated[bool, typer.Option("--offline", help="Show only offline log directories.")] = False,
 ) -> None:
-    """Every log directory with its replicas, bytes, and how full its volume is.
+    """List log directories and their disk usage.
 
     Example: bdops kafka log-dirs prod/kafka
     """
@@ -150,7 +159,9 @@ def log_dirs(
 
 @leaders_app.command()
 def elect(ctx: typer.Context, selector: SelectorArgument = None, topic: TopicOption = None) -> None:
-    """Let the preferred replicas lead again, where they are in sync; of these brokers and topics, or of all.
+    """Elect the preferred leaders that are in sync.
+
+    A selector or --topic limits the election to some brokers or topics.
 
     Example: bdops kafka leaders elect prod/kafka --topic 'orders*' --dry-run
     """
@@ -165,12 +176,14 @@ def elect(ctx: typer.Context, selector: SelectorArgument = None, topic: TopicOpt
 @leaders_app.command("move-away")
 def move_away(
     ctx: typer.Context,
-    broker: Annotated[str, typer.Argument(metavar="BROKER", help="Which: node3, prod/kafka/node3.")],
+    broker: Annotated[str, typer.Argument(metavar="BROKER", help="The broker: node3, prod/kafka/node3.")],
 ) -> None:
-    """Move all leaderships of a broker to other in-sync replicas, which are the preferred ones from then on.
+    """Move all leadership away from a broker permanently.
 
-    A restart does so by itself, and takes it back. The order of replicas until now goes to the job's journal
-    (`bdops jobs show`). Example: bdops kafka leaders move-away node3 --reason 'its disk is slow'
+    The new leaders become the preferred ones. `bdops jobs show` displays the previous replica order. A rolling restart
+    does not need this, because it moves leadership away and back itself.
+
+    Example: bdops kafka leaders move-away node3 --reason 'its disk is slow'
     """
     from bdops.components.kafka.operations.restart import move_away_targets
 
@@ -183,13 +196,13 @@ def _change(
     selector: str | None,
     targets: Callable[[KafkaView, Collection[str]], tuple[Target, ...]],
 ) -> None:
-    """Carry out what `targets` makes of the cluster as it is now."""
+    """Plan and run the targets that `targets` builds from the current cluster."""
     from bdops.cli.rolling import plan_and_run
 
-    def of_state(driver: Driver[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
+    def plan_targets(driver: Driver[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
         from bdops.components.kafka.operations.driver import KafkaDriver
 
         assert isinstance(driver, KafkaDriver)
         return targets(driver.cluster(state), names)
 
-    plan_and_run(get_session(ctx), "kafka", selector, of_state, command=command)
+    plan_and_run(get_session(ctx), "kafka", selector, plan_targets, command=command)

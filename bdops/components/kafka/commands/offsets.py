@@ -1,4 +1,4 @@
-"""`bdops kafka reset-offsets` and `delete-offsets`: from where a consumer group goes on."""
+"""The commands `bdops kafka reset-offsets` and `delete-offsets`."""
 
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 
 
 def register(app: App) -> None:
-    """Give `bdops kafka` the commands that set and delete offsets."""
 
     @app.command("reset-offsets")
     def reset_offsets(
@@ -37,13 +36,15 @@ def register(app: App) -> None:
             typer.Option(
                 "--topic",
                 metavar="TOPIC[:N,N]",
-                help="Only this topic, or these partitions of it. May be repeated (default: all that it has read).",
+                help="Reset only this topic, or these partitions. May be repeated (default: all that have offsets).",
             ),
         ] = None,
         accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
-        """Have a consumer group read again, or skip, from a time or an offset on. `bdops jobs undo` takes it back.
+        """Reset a consumer group's offsets.
+
+        The group then rereads or skips records. `bdops jobs undo` restores the previous offsets.
 
         Example: bdops kafka reset-offsets billing --to 2026-12-24T08:00 --topic orders --dry-run
         """
@@ -76,13 +77,16 @@ def register(app: App) -> None:
             typer.Option(
                 "--topic",
                 metavar="TOPIC[:N,N]",
-                help="Only of this topic, which its members must not read. May be repeated (default: the whole group).",
+                help="Delete only this topic's offsets; no member may consume it. May be repeated (default: the "
+                "whole group).",
             ),
         ] = None,
         accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
-        """Delete a stopped consumer group, or a group's offsets of some topics. `bdops jobs undo` brings them back.
+        """Delete a stopped consumer group, or some offsets.
+
+        `bdops jobs undo` restores the offsets.
 
         Example: bdops kafka delete-offsets billing --topic old-orders --dry-run
         """

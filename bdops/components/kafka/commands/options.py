@@ -1,4 +1,4 @@
-"""The options of the commands that plan moves, each written once, and how a command takes those that it has."""
+"""The shared options of the commands that plan moves."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bdops.core.units import parse_percent, parse_rate, parse_size
 
 
 def _option(parse: Callable[[str], float]) -> Callable[[str], float]:
-    """What parses an option's value, its words of refusal as Typer shows them."""
+    """Wrap a parser so that Typer reports its ValueError as a usage error."""
 
     def parsed(text: str) -> float:
         try:
@@ -37,14 +37,14 @@ OPTIONS: dict[str, Any] = {
         typer.Option(
             "--state",
             metavar="FILE",
-            help="Plan from a file, without the cluster: a state, a compact layout, the JSON of "
-            "kafka-reassign-partitions, or the text of `kafka-topics --describe`.",
+            help="Plan from a file instead of the cluster: a state, a compact layout, kafka-reassign-partitions "
+            "JSON, or `kafka-topics --describe` output.",
         ),
     ],
     "balance": Annotated[
         list[str] | None,
         typer.Option(
-            "--balance", metavar="WHAT", help="What to make even: count, bytes, leaders, bytes-in. May be repeated."
+            "--balance", metavar="WHAT", help="What to balance: count, bytes, leaders, bytes-in. May be repeated."
         ),
     ],
     "tolerance": Annotated[
@@ -52,36 +52,36 @@ OPTIONS: dict[str, Any] = {
         typer.Option(
             "--tolerance",
             metavar="PERCENT",
-            help="How even: 5%, or bytes=5%,count=10%. For counts, 0% means a difference of 1 at most.",
+            help="The allowed imbalance: 5%, or bytes=5%,count=10%. For counts, 0% allows a difference of 1.",
         ),
     ],
     "max_move": Annotated[
         int | None,
         typer.Option(
-            "--max-move", metavar="SIZE", parser=_option(parse_size), help="How much to copy, at most: 500GB."
+            "--max-move", metavar="SIZE", parser=_option(parse_size), help="The maximum amount to copy: 500GB."
         ),
     ],
-    "max_moves": Annotated[int | None, typer.Option("--max-moves", min=0, help="How many replicas to copy, at most.")],
+    "max_moves": Annotated[
+        int | None, typer.Option("--max-moves", min=0, help="The maximum number of replicas to copy.")
+    ],
     "frontier": Annotated[
-        bool, typer.Option("--frontier", help="Also show the curve of bytes moved against imbalance.")
+        bool, typer.Option("--frontier", help="Also show the trade-off between bytes moved and imbalance.")
     ],
     "topic": Annotated[
         list[str] | None,
-        typer.Option("--topic", metavar="PATTERN", help="Only change topics like this. May be repeated."),
+        typer.Option("--topic", metavar="PATTERN", help="Change only topics that match. May be repeated."),
     ],
     "exclude_topic": Annotated[
         list[str] | None,
-        typer.Option("--exclude-topic", metavar="PATTERN", help="Do not change topics like this. May be repeated."),
+        typer.Option("--exclude-topic", metavar="PATTERN", help="Do not change topics that match. May be repeated."),
     ],
     "exclude_broker": Annotated[
         list[str] | None,
-        typer.Option(
-            "--exclude-broker", metavar="BROKER", help="These brokers get nothing new, and keep what they have: 3, 7-9."
-        ),
+        typer.Option("--exclude-broker", metavar="BROKER", help="Move no replicas to or from these brokers: 3, 7-9."),
     ],
-    "topic_spread": Annotated[bool, typer.Option("--topic-spread", help="Also make the replicas of each topic even.")],
+    "topic_spread": Annotated[bool, typer.Option("--topic-spread", help="Also balance the replicas of each topic.")],
     "survive_loss": Annotated[
-        bool, typer.Option("--survive-loss", help="Keep leaders even after the loss of any one broker.")
+        bool, typer.Option("--survive-loss", help="Keep leaders balanced after any one broker fails.")
     ],
     "watermark": Annotated[
         float | None,
@@ -89,31 +89,33 @@ OPTIONS: dict[str, Any] = {
             "--watermark",
             metavar="PERCENT",
             parser=_option(_fraction),
-            help="How full a disk may get during the move (default: 85%).",
+            help="The maximum disk usage during the move (default: 85%).",
         ),
     ],
     "brokers": Annotated[
         list[str] | None,
         typer.Option(
-            "--brokers", metavar="BROKER", help="Brokers that the file does not have: 21-25. May be repeated."
+            "--brokers", metavar="BROKER", help="Add brokers that the file does not have: 21-25. May be repeated."
         ),
     ],
     "racks": Annotated[
         Path | None,
-        typer.Option("--racks", metavar="FILE", help="Racks of brokers (YAML or JSON): broker -> rack, or an object."),
+        typer.Option("--racks", metavar="FILE", help="A YAML or JSON file that maps broker IDs to racks."),
     ],
     "repair_racks": Annotated[
         bool,
-        typer.Option("--repair-racks", help="Also spread partitions that have more copies in one rack than needed."),
+        typer.Option("--repair-racks", help="Also spread partitions that have too many replicas in one rack."),
     ],
     "ignore_racks": Annotated[bool, typer.Option("--ignore-racks", help="Plan as if no broker had a rack.")],
     "to": Annotated[
         list[str] | None,
-        typer.Option("--to", metavar="BROKER", help="Only these brokers get new copies: 3, 7-9. May be repeated."),
+        typer.Option("--to", metavar="BROKER", help="Move replicas only to these brokers: 3, 7-9. May be repeated."),
     ],
     "rates_since": Annotated[
         Path | None,
-        typer.Option("--rates-since", metavar="FILE", help="An earlier state: what grew since then gives the rates."),
+        typer.Option(
+            "--rates-since", metavar="FILE", help="An earlier state. The growth since then gives the write rates."
+        ),
     ],
     "rate": Annotated[
         int | None,
@@ -121,13 +123,13 @@ OPTIONS: dict[str, Any] = {
             "--rate",
             metavar="RATE",
             parser=_option(parse_rate),
-            help="How fast a broker copies, to estimate the time (default: that of --throttle, or 50MB/s).",
+            help="The copy rate per broker for the time estimate (default: --throttle, or 50MB/s).",
         ),
     ],
     "plan_out": Annotated[
         Path | None,
         typer.Option(
-            "--plan-out", metavar="FILE", help="Write the plan: for `explain`; of a dry run for `jobs start`."
+            "--plan-out", metavar="FILE", help="Write the plan for `explain` and, in a dry run, for `jobs start`."
         ),
     ],
     "reassignment_json": Annotated[
@@ -135,12 +137,12 @@ OPTIONS: dict[str, Any] = {
         typer.Option(
             "--reassignment-json",
             metavar="FILE",
-            help="Write the plan for kafka-reassign-partitions, and the way back beside it (FILE-rollback).",
+            help="Write the plan for kafka-reassign-partitions, and its rollback as FILE-rollback.",
         ),
     ],
     "layout_out": Annotated[
         Path | None,
-        typer.Option("--layout-out", metavar="FILE", help="Write the layout that was planned from, in compact form."),
+        typer.Option("--layout-out", metavar="FILE", help="Write the input layout in the compact format."),
     ],
     "only_if_worse_than": Annotated[
         float | None,
@@ -148,7 +150,7 @@ OPTIONS: dict[str, Any] = {
             "--only-if-worse-than",
             metavar="PERCENT",
             parser=_option(_fraction),
-            help="Do nothing while the imbalance is smaller than this: 10%.",
+            help="Do nothing unless the imbalance exceeds this: 10%.",
         ),
     ],
     "throttle": Annotated[
@@ -157,12 +159,12 @@ OPTIONS: dict[str, Any] = {
             "--throttle",
             callback=parse_throttle,
             metavar="RATE",
-            help="How fast a broker may copy: 50MB/s, none, or auto, which finds out what the cluster "
-            "can take (default: auto).",
+            help="The copy rate per broker: 50MB/s, none, or auto to adapt to the load (default: auto).",
         ),
     ],
     "slots": Annotated[
-        int | None, typer.Option("--slots", min=1, help="Replicas at a time into, and out of, a broker (default: 5).")
+        int | None,
+        typer.Option("--slots", min=1, help="The concurrent copies into and out of each broker (default: 5)."),
     ],
     "one_at_a_time": Annotated[
         bool, typer.Option("--one-at-a-time", help="Move one replica of a partition at a time.")
@@ -170,14 +172,14 @@ OPTIONS: dict[str, Any] = {
     "accept_risk": AcceptRisk,
     "detailed_exitcode": DetailedExitcode,
 }
-"""By the fields of `Asked`, in the order in which help shows them."""
+"""The options by field of `PlanOptions`, in the order of the help text."""
 
-CARRIED_OUT = frozenset({"throttle", "slots", "one_at_a_time", "accept_risk"})
-MOVES = CARRIED_OUT | {
+EXECUTION = frozenset({"throttle", "slots", "one_at_a_time", "accept_risk"})
+MOVES = EXECUTION | {
     "state", "max_move", "max_moves", "exclude_topic", "exclude_broker", "watermark", "racks", "repair_racks",
     "ignore_racks", "rates_since", "rate", "plan_out", "reassignment_json", "detailed_exitcode",
 }  # fmt: skip
-EVEN = frozenset({"balance", "tolerance", "frontier", "topic"})
+BALANCE = frozenset({"balance", "tolerance", "frontier", "topic"})
 LEADERS = frozenset({
     "state", "tolerance", "topic", "exclude_topic", "exclude_broker", "survive_loss", "rates_since", "plan_out",
     "reassignment_json", "detailed_exitcode",
@@ -188,24 +190,24 @@ DISKS = frozenset({
 })  # fmt: skip
 
 
-def takes(names: frozenset[str]) -> Callable[[Callable[..., None]], Callable[..., None]]:
-    """Give a command these of OPTIONS; its function gets them all as `asked`, an `Asked`.
+def with_options(names: frozenset[str]) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """Add these OPTIONS to a command, whose function receives them as one `options` argument.
 
-    Typer reads the options of a command from the signature of its function, so the signature is written here. What is
-    not given is left to the defaults of `Asked`.
+    Typer reads a command's options from its signature, so this builds the signature. Omitted options get the defaults
+    of `PlanOptions`.
     """
 
     def decorate(function: Callable[..., None]) -> Callable[..., None]:
         @wraps(function)
         def command(**given: Any) -> None:
-            from bdops.components.kafka.operations.planner.request import Asked
+            from bdops.components.kafka.operations.planner.request import PlanOptions
 
-            asked = {name: given.pop(name) for name in names}
-            if asked.get("rate") is None and asked.get("throttle") not in (None, "auto", "none"):
-                asked["rate"] = parse_rate(asked["throttle"])
-            function(**given, asked=Asked(**{k: v for k, v in asked.items() if v is not None}))
+            options = {name: given.pop(name) for name in names}
+            if options.get("rate") is None and options.get("throttle") not in (None, "auto", "none"):
+                options["rate"] = parse_rate(options["throttle"])
+            function(**given, options=PlanOptions(**{k: v for k, v in options.items() if v is not None}))
 
-        own = [p for p in inspect.signature(function).parameters.values() if p.name != "asked"]
+        own = [p for p in inspect.signature(function).parameters.values() if p.name != "options"]
         parameters = [*own, *(_parameter(name) for name in OPTIONS if name in names)]
         command.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]
         command.__annotations__ = {p.name: p.annotation for p in parameters}
@@ -214,8 +216,27 @@ def takes(names: frozenset[str]) -> Callable[[Callable[..., None]], Callable[...
     return decorate
 
 
+_PANELS = {
+    "Goal": {
+        "balance",
+        "tolerance",
+        "topic_spread",
+        "survive_loss",
+        "repair_racks",
+        "ignore_racks",
+        "only_if_worse_than",
+    },
+    "Limits": {"max_move", "max_moves", "topic", "exclude_topic", "exclude_broker", "to", "watermark"},
+    "Planner input": {"brokers", "racks", "rates_since", "rate"},
+    "Planner output": {"frontier", "reassignment_json", "layout_out"},
+}
+"""The help section of each option that bdops.cli.help does not place by name."""
+
+
 def _parameter(name: str) -> inspect.Parameter:
-    is_flag = get_args(OPTIONS[name])[0] is bool
+    kind, option = get_args(OPTIONS[name])
+    if panel := next((title for title, names in _PANELS.items() if name in names), None):
+        option.rich_help_panel = panel
     return inspect.Parameter(
-        name, inspect.Parameter.KEYWORD_ONLY, default=False if is_flag else None, annotation=OPTIONS[name]
+        name, inspect.Parameter.KEYWORD_ONLY, default=False if kind is bool else None, annotation=OPTIONS[name]
     )

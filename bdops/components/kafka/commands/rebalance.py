@@ -1,6 +1,6 @@
-"""bdops kafka rebalance, drain, add, set-replication, leaders balance, disks, explain: plans of reassignments.
+"""The planning commands: rebalance, drain, add, set-replication, leaders balance, disks and explain.
 
-Each command is what was asked for, a plan, a report, and, of a live cluster, a job that carries it out.
+Each builds a plan and reports it. For a live cluster it then runs the plan as a job.
 """
 
 from __future__ import annotations
@@ -13,170 +13,175 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.application import App
+from bdops.cli.help import Task
 from bdops.cli.rolling import accepted_risks
 from bdops.cli.session import Session, get_session
-from bdops.components.kafka.commands.moves import Last, carry_out_disks, carry_out_moves
-from bdops.components.kafka.commands.options import DISKS, EVEN, LEADERS, MOVES, takes
+from bdops.components.kafka.commands.moves import FinalTargets, run_dir_moves, run_moves
+from bdops.components.kafka.commands.options import BALANCE, DISKS, LEADERS, MOVES, with_options
 
 if TYPE_CHECKING:
-    from bdops.components.kafka.operations.planner.files import Loaded
-    from bdops.components.kafka.operations.planner.request import Asked
+    from bdops.components.kafka.operations.planner.files import LoadedLayout
+    from bdops.components.kafka.operations.planner.request import PlanOptions
 
 BrokersArgument = Annotated[
-    list[str], typer.Argument(metavar="BROKER...", help="Numbers, ranges or names: 7, 3-5, node2, 1,4.")
+    list[str], typer.Argument(metavar="BROKER...", help="IDs, ranges or names: 7, 3-5, node2, 1,4.")
 ]
 
 
 def register(app: App, leaders_app: App) -> None:
-    """Give `bdops kafka` the planning commands."""
 
-    @app.command()
-    @takes(MOVES | EVEN | {"topic_spread", "survive_loss", "brokers", "layout_out", "only_if_worse_than"})
-    def rebalance(ctx: typer.Context, asked: Asked) -> None:
-        """Even out the brokers with the fewest bytes moved: prints the moves, the proven lower bound and the gap.
+    @app.command(task=Task.MOVE)
+    @with_options(MOVES | BALANCE | {"topic_spread", "survive_loss", "brokers", "layout_out", "only_if_worse_than"})
+    def rebalance(ctx: typer.Context, options: PlanOptions) -> None:
+        """Balance the brokers, moving the fewest bytes.
 
-        Evens out bytes, or counts where there are hardly any, unless `--balance` says otherwise.
+        By default this balances bytes, or replica counts if there is little data. The plan shows a lower bound on what
+        must move. Add -v for every move and the solver's details.
 
         Example: bdops kafka rebalance --balance bytes --tolerance 5% --max-move 500GB --plan-out plan.json --dry-run
         """
-        plan(get_session(ctx), asked)
+        plan_and_move(get_session(ctx), options)
 
-    @app.command()
-    @takes(MOVES | EVEN | {"to"})
-    def drain(ctx: typer.Context, broker: BrokersArgument, asked: Asked) -> None:
-        """Empty brokers, with the fewest bytes moved; with `--balance` the others are evened out as well.
+    @app.command(task=Task.MOVE)
+    @with_options(MOVES | BALANCE | {"to"})
+    def drain(ctx: typer.Context, broker: BrokersArgument, options: PlanOptions) -> None:
+        """Move all replicas off some brokers.
+
+        This moves the fewest bytes. With `--balance` it also balances the other brokers.
 
         Example: bdops kafka drain 7 --state now.json --plan-out plan.json
         """
-        plan(get_session(ctx), replace(asked, drain=broker))
+        plan_and_move(get_session(ctx), replace(options, drain=broker))
 
-    @app.command()
-    @takes(MOVES | EVEN)
-    def add(ctx: typer.Context, broker: BrokersArgument, asked: Asked) -> None:
+    @app.command(task=Task.MOVE)
+    @with_options(MOVES | BALANCE)
+    def add(ctx: typer.Context, broker: BrokersArgument, options: PlanOptions) -> None:
         """Give new brokers their share of replicas and leaders.
 
-        Those named must be registered, or be new to the file that is planned from.
+        The brokers must be registered, unless you plan from a file.
 
         Example: bdops kafka add 21-25 --state now.json --racks racks.yaml
         """
-        plan(get_session(ctx), replace(asked, add=broker))
+        plan_and_move(get_session(ctx), replace(options, add=broker))
 
-    @app.command("set-replication")
-    @takes(MOVES | {"to"})
+    @app.command("set-replication", task=Task.MOVE)
+    @with_options(MOVES | {"to"})
     def set_replication(
         ctx: typer.Context,
-        factor: Annotated[int, typer.Argument(metavar="N", min=1, help="Copies of each partition.")],
+        factor: Annotated[int, typer.Argument(metavar="N", min=1, help="The new replication factor.")],
         topic: Annotated[
-            list[str], typer.Option("--topic", metavar="PATTERN", help="Topics like this. May be repeated.")
+            list[str], typer.Option("--topic", metavar="PATTERN", help="The topics to change. May be repeated.")
         ],
-        asked: Asked,
+        options: PlanOptions,
     ) -> None:
-        """Change the replication factor of topics; the other topics stay as they are.
+        """Change the replication factor of topics.
 
         Example: bdops kafka set-replication 3 --topic 'orders*' --state now.json
         """
-        plan(get_session(ctx), replace(asked, factor=factor, topic=topic))
+        plan_and_move(get_session(ctx), replace(options, factor=factor, topic=topic))
 
     @leaders_app.command("balance")
-    @takes(LEADERS)
-    def balance_leaders(ctx: typer.Context, asked: Asked) -> None:
-        """Even out who leads, with the fewest leader changes; no replica moves.
+    @with_options(LEADERS)
+    def balance_leaders(ctx: typer.Context, options: PlanOptions) -> None:
+        """Balance the leaders without moving any data.
 
         Example: bdops kafka leaders balance --tolerance 10% --state now.json
         """
-        plan(get_session(ctx), replace(asked, balance=("leaders",), leaders_only=True))
+        plan_and_move(get_session(ctx), replace(options, balance=("leaders",), leaders_only=True))
 
-    @app.command()
-    @takes(DISKS)
-    def disks(ctx: typer.Context, asked: Asked) -> None:
-        """Even out the log directories of each broker (JBOD), with the fewest bytes moved; no broker gets anything new.
+    @app.command(task=Task.MOVE)
+    @with_options(DISKS)
+    def disks(ctx: typer.Context, options: PlanOptions) -> None:
+        """Balance the log directories within each broker.
 
-        It cannot empty a directory. To take a disk out: `bdops kafka drain BROKER`, stop the broker, change
-        `log.dirs`, start it, then `bdops kafka add BROKER`.
+        This cannot empty a directory. To remove a disk, run `bdops kafka drain BROKER`, stop the broker, change
+        `log.dirs`, start it, and run `bdops kafka add BROKER`.
 
         Example: bdops kafka disks --tolerance 5% --state now.json
         """
         from bdops.cli.review import present_plan
         from bdops.components.kafka.operations.planner.disks import propose_disks
         from bdops.components.kafka.operations.planner.report import disks_report
-        from bdops.components.kafka.operations.planner.request import request_of
+        from bdops.components.kafka.operations.planner.request import build_request
 
         session = get_session(ctx)
-        asked = replace(asked, balance=("bytes",))
-        loaded = layout(session, asked)
-        found = propose_disks(loaded.layout, request_of(loaded, asked), loaded.cordoned_dirs)
+        options = replace(options, balance=("bytes",))
+        loaded = load_input(session, options)
+        proposal = propose_disks(loaded.layout, build_request(loaded, options), loaded.cordoned_dirs)
         present_plan(
             session,
-            disks_report(found, rate_bytes_per_s=asked.rate, warnings=loaded.warnings),
-            partial(carry_out_disks, session, found, asked) if found.moves and not asked.state else None,
+            disks_report(
+                proposal, rate_bytes_per_s=options.rate, warnings=loaded.warnings, verbose=session.verbose > 0
+            ),
+            partial(run_dir_moves, session, proposal, options) if proposal.moves and not options.state else None,
             consequences=["each broker copies between its own disks: clients may see more latency meanwhile"],
-            pending=bool(found.moves) and asked.detailed_exitcode,
+            pending=bool(proposal.moves) and options.detailed_exitcode,
         )
 
-    @app.command(reads=True)
+    @app.command(reads=True, task=Task.MOVE)
     def explain(
         ctx: typer.Context,
         file: Annotated[Path, typer.Argument(metavar="PLAN", help="A file that --plan-out wrote.")],
-        partition: Annotated[str, typer.Argument(metavar="TOPIC-PARTITION", help="Which: orders-3.")],
+        partition: Annotated[str, typer.Argument(metavar="TOPIC-PARTITION", help="The partition: orders-3.")],
     ) -> None:
-        """Why a plan moves a partition's replicas or its leader: what is wrong where it is, why it goes where it goes.
+        """Explain why a plan moves a partition.
 
         Example: bdops kafka explain plan.json orders-3
         """
-        from bdops.components.kafka.operations.planner.explain import explain as explained
+        from bdops.components.kafka.operations.planner.explain import explain as explain_move
         from bdops.components.kafka.operations.planner.plan_file import read_plan
 
-        get_session(ctx).show(explained(read_plan(file), partition))
+        get_session(ctx).show(explain_move(read_plan(file), partition))
 
 
-def layout(session: Session, asked: Asked) -> Loaded:
-    """What is planned from: a file, or the cluster as it is now."""
-    from bdops.components.kafka.operations.planner.from_state import PLANNER_READINGS
-    from bdops.components.kafka.operations.planner.request import layout_asked_for
+def load_input(session: Session, options: PlanOptions) -> LoadedLayout:
+    """Load the layout from the file or the cluster."""
+    from bdops.components.kafka.operations.planner.from_state import PLANNER_FIELDS
+    from bdops.components.kafka.operations.planner.request import load_layout
 
-    return layout_asked_for(asked, lambda: session.state("kafka", None, None, PLANNER_READINGS))
+    return load_layout(options, lambda: session.state("kafka", None, None, PLANNER_FIELDS))
 
 
-def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
-    """Plan, write the files asked for, show the report; then carry it out, if it is of a live cluster.
+def plan_and_move(session: Session, options: PlanOptions, last: FinalTargets | None = None) -> None:
+    """Plan, write the requested files and show the report. For a live cluster, run the plan.
 
-    `last` makes targets that come after the moves, and are carried out where nothing has to move as well.
+    `last` builds targets that follow the moves, and that run even if nothing has to move.
     """
     from bdops.cli.review import present_plan
     from bdops.components.kafka.operations.planner.plan_file import write_files
-    from bdops.components.kafka.operations.planner.report import even_enough_report, plan_report
-    from bdops.components.kafka.operations.planner.request import imbalance_of, planned
+    from bdops.components.kafka.operations.planner.report import plan_report, within_limit_report
+    from bdops.components.kafka.operations.planner.request import current_imbalance, make_plan
     from bdops.components.kafka.operations.reassign.planned import describe_consequences
 
-    accepted = accepted_risks(["kafka"], asked.accept_risk)
-    loaded = layout(session, asked)
-    limit = asked.only_if_worse_than
-    if limit is not None and (now := imbalance_of(loaded, asked)) <= limit:
-        session.show(even_enough_report(now, limit))
+    accepted = accepted_risks(["kafka"], options.accept_risk)
+    loaded = load_input(session, options)
+    limit = options.only_if_worse_than
+    if limit is not None and (imbalance := current_imbalance(loaded, options)) <= limit:
+        session.show(within_limit_report(imbalance, limit))
         return
-    found, curve = planned(loaded, asked)
-    for told in write_files(found, asked, command=session.command, cordoned_dirs=loaded.cordoned_dirs):
-        session.say(told)
-    if session.dry_run and not asked.state:
+    proposal, curve = make_plan(loaded, options)
+    for message in write_files(proposal, options, command=session.command, cordoned_dirs=loaded.cordoned_dirs):
+        session.say(message)
+    if session.dry_run and not options.state:
         from bdops.cli.job_runner import paused_jobs
 
-        if asked.plan_out:
+        if options.plan_out:
             # One file serves `explain` and `jobs start`.
-            session.plan_path, session.plan_beside = asked.plan_out, asked.plan_out.read_bytes()
-        for words in paused_jobs(found.layout.cluster):
-            session.say(f"paused job {words}")
-    to_do = len(found.change.rows) > 0 or last is not None
+            session.plan_path, session.plan_beside = options.plan_out, options.plan_out.read_bytes()
+        for job in paused_jobs(proposal.layout.cluster):
+            session.say(f"paused job {job}")
+    has_work = len(proposal.change.rows) > 0 or last is not None
     present_plan(
         session,
         plan_report(
-            found,
-            rate_bytes_per_s=asked.rate,
+            proposal,
+            rate_bytes_per_s=options.rate,
             warnings=loaded.warnings,
-            moves=session.verbose > 0,
+            verbose=session.verbose > 0,
             curve=curve,
         ),
-        partial(carry_out_moves, session, found, asked, accepted, last) if to_do and not asked.state else None,
-        consequences=describe_consequences(found, asked.throttle),
-        pending=to_do and asked.detailed_exitcode,
+        partial(run_moves, session, proposal, options, accepted, last) if has_work and not options.state else None,
+        consequences=describe_consequences(proposal, options.throttle),
+        pending=has_work and options.detailed_exitcode,
         whole=last is not None,
     )

@@ -1,4 +1,4 @@
-"""`bdops kafka snapshot`: how snapshots of Kafka's metadata are made, compared, restored, verified and proved."""
+"""The `bdops kafka snapshot` commands."""
 
 from __future__ import annotations
 
@@ -24,49 +24,53 @@ from bdops.cli.snapshots import (
 
 Part = Annotated[
     list[str] | None,
-    typer.Option("--part", metavar="PART", help="Only these: topics, brokers, acls, quotas, groups, resources, ..."),
+    typer.Option(
+        "--part", metavar="PART", help="Include only these parts: topics, brokers, acls, quotas, groups, resources, ..."
+    ),
 ]
-Topic = Annotated[str | None, typer.Option("--topic", metavar="PATTERN", help="Only topics like this.")]
+Topic = Annotated[str | None, typer.Option("--topic", metavar="PATTERN", help="Include only topics that match.")]
 
 
 def register(app: App) -> None:
-    """Give `bdops kafka` its snapshots."""
-    verbs = snapshots_app(app, "kafka", "Kafka's metadata")
+    commands = snapshots_app(app, "kafka", "Kafka's metadata")
 
-    @verbs.command()
+    @commands.command()
     def create(
         ctx: typer.Context,
         selector: SelectorArgument = None,
         name: Name = None,
         allow_partial: Annotated[
-            bool, typer.Option("--allow-partial", help="Accept a snapshot that lacks what cannot be read.")
+            bool, typer.Option("--allow-partial", help="Keep the snapshot even if some parts cannot be read.")
         ] = False,
         no_timestamps: Annotated[
-            bool, typer.Option("--no-timestamps", help="Leave out the times of committed offsets.")
+            bool, typer.Option("--no-timestamps", help="Omit the timestamps of committed offsets.")
         ] = False,
         destination: Destination = None,
     ) -> None:
-        """Write topics, configs, ACLs, quotas, SCRAM user names, features and committed offsets to one file.
+        """Save the cluster's metadata to a file.
 
-        No secret is in it. Example: bdops kafka snapshot create --destination /backup/kafka
+        A snapshot has topics, settings, ACLs, quotas, SCRAM user names, features and committed offsets. It has no
+        records and no secrets.
+
+        Example: bdops kafka snapshot create --destination /backup/kafka
         """
         from bdops.components.kafka.snapshots import planning
         from bdops.snapshots.directory import validate_name
 
         session = get_session(ctx)
         snapshots = Snapshots(session, "kafka", selector, destination)
-        deployment, asked = snapshots.deployment, snapshots.occasion()
+        deployment, occasion = snapshots.deployment, snapshots.occasion()
         if not destination and not deployment.settings.snapshot_dir:
-            session.say("note: it goes to a folder of this machine alone; `snapshot_dir` may name a shared one")
-        id = validate_name(name or asked.dated(deployment.cluster))
+            session.say("note: the snapshot stays on this machine; set `snapshot_dir` to use shared storage")
+        id = validate_name(name or occasion.dated(deployment.cluster))
         snapshots.change(
             "create",
-            lambda vault: planning.create(
-                vault, id, asked, partial_allowed=allow_partial, timestamps=not no_timestamps
+            lambda repository: planning.create(
+                repository, id, occasion, partial_allowed=allow_partial, timestamps=not no_timestamps
             ),
         )
 
-    @verbs.command(reads=True)
+    @commands.command(reads=True)
     def diff(
         ctx: typer.Context,
         before: Annotated[
@@ -74,16 +78,17 @@ def register(app: App) -> None:
             typer.Argument(metavar="[SNAPSHOT]", help="A snapshot or its file (default: the newest good one)."),
         ] = None,
         after: Annotated[
-            str | None, typer.Argument(metavar="[SNAPSHOT]", help="Another one (default: the live cluster).")
+            str | None, typer.Argument(metavar="[SNAPSHOT]", help="Another snapshot (default: the live cluster).")
         ] = None,
         part: Part = None,
         topic: Topic = None,
         detailed_exitcode: ExitOnDifference = False,
         destination: Destination = None,
     ) -> None:
-        """What has changed since a snapshot, or between two: a check for drift.
+        """Compare a snapshot with the cluster or another one.
 
-        Leaders are left out, and committed offsets unless --part groups asks for them.
+        Leaders are ignored. Committed offsets are compared only with --part groups.
+
         Example: bdops kafka snapshot diff nightly-1 --detailed-exitcode
         """
         from bdops.components.kafka.snapshots.difference import DRIFT_PARTS, report
@@ -92,11 +97,11 @@ def register(app: App) -> None:
 
         parts = select_parts(part, (*DRIFT_PARTS, "groups"), DRIFT_PARTS)
         session = get_session(ctx)
-        with Snapshots(session, "kafka", None, destination).opened() as vault:
-            old, new = pair(vault, before, after)
+        with Snapshots(session, "kafka", None, destination).opened() as repository:
+            old, new = pair(repository, before, after)
         show_difference(session, report(old, new, parts, topic), detailed_exitcode=detailed_exitcode)
 
-    @verbs.command()
+    @commands.command()
     def restore(
         ctx: typer.Context,
         snapshot: Annotated[
@@ -126,23 +131,25 @@ def register(app: App) -> None:
         accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
-        """Bring back what a snapshot has: topics, partitions, configs, quotas, ACLs, offsets of stopped groups.
+        """Restore metadata from a snapshot.
 
-        Nothing is deleted that is not named.
+        This restores topics, partitions, settings, quotas, ACLs and the offsets of stopped groups. It deletes only what
+        --delete names.
+
         Example: bdops kafka snapshot restore nightly-1 --topic 'orders*' --dry-run
         """
         from bdops.components.kafka.snapshots import planning
 
-        wish = planning.wish_of(part, topic, offsets, delete or ())
+        selection = planning.wish_of(part, topic, offsets, delete or ())
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         snapshots.change(
             "restore",
-            lambda vault: planning.restore(vault, snapshot, wish, snapshots.occasion()),
+            lambda repository: planning.restore(repository, snapshot, selection, snapshots.occasion()),
             detailed_exitcode=detailed_exitcode,
             accepted=accepted_risks(["kafka"], accept_risk),
         )
 
-    @verbs.command()
+    @commands.command()
     def drill(
         ctx: typer.Context,
         snapshot: NewestByDefault = None,
@@ -150,7 +157,9 @@ def register(app: App) -> None:
         topic: Topic = None,
         destination: Destination = None,
     ) -> None:
-        """Prove a snapshot: restore it to a throw-away broker on this machine, compare, note the proof, remove it.
+        """Test a snapshot on a temporary local broker.
+
+        This restores the snapshot, compares the result, records the test and removes the broker.
 
         Example: bdops kafka snapshot drill
         """
@@ -159,19 +168,23 @@ def register(app: App) -> None:
 
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         server, now = temp_server_factory("kafka", snapshots.deployment.settings.kafka_home), datetime.now(UTC)
-        snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, topic, now, server))
+        snapshots.change("drill", lambda repository: planning.drill(repository, snapshot, topic, now, server))
 
-    @verbs.command(reads=True)
+    @commands.command(reads=True)
     def verify(
         ctx: typer.Context,
         snapshot: AllByDefault = None,
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Read snapshots to their end: digests, and whether they can be understood. Exits 1 when one cannot.
+        """Verify the checksums and format of snapshots.
+
+        Exits with 1 if a snapshot is damaged.
 
         Example: bdops kafka snapshot verify
         """
         from bdops.components.kafka.snapshots.planning import verified
 
-        Snapshots(get_session(ctx), "kafka", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "kafka", selector, destination).show(
+            lambda repository: verified(repository, snapshot)
+        )

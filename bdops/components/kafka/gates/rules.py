@@ -15,7 +15,8 @@ RULES: Mapping[str, str] = {
     "KAFKA_TRANSACTION_ALIVE": "a coordinator knows the transaction and will end it, or not all coordinators respond",
     "KAFKA_TRANSACTION_YOUNG": "the transaction had writes in the last 15 minutes, so its producer may still be "
     "running",
-    "KAFKA_EMPTY_DISK": "a server that may become leader has no logs in `data_dirs` or `metadata_dir`, so the others would "
+    "KAFKA_EMPTY_DISK": "a server that may become leader has no logs in `data_dirs` or `metadata_dir`, so the others "
+    "would "
     "discard theirs",
     "KAFKA_ELECTION_UNREAD": "the partitions or the controller cannot be read before an unclean election",
     "KAFKA_ELECTION_RETURNS": "a broker with a missing replica is starting, which may avoid the loss",

@@ -1,8 +1,5 @@
-"""Plans reassignments: which replica goes where, with the fewest bytes moved, and how far that is from the best.
+"""Plan reassignments that move the fewest bytes, with a lower bound on what must move.
 
-The search is that of `bdops/placement`, which knows no Kafka: a broker is a node there, a partition a row, a replica a
-copy, a topic a group, a rack a zone. What it needs of Kafka, and what it found, is translated here.
-
-Pure: arrays in, arrays out. Nothing here speaks to a cluster, and nothing but `model` is imported before a plan is
-asked for.
+The solver is `bdops.placement`, which knows nothing of Kafka. This package translates to and from its terms: a broker
+is a node, a partition a row, a replica a copy, a topic a group and a rack a zone. Nothing here talks to a cluster.
 """

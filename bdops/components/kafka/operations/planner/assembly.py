@@ -1,7 +1,7 @@
-"""Puts a Layout together from columns in broker numbers, whatever file they come from, and refuses what is not one.
+"""Validate the columns from any input format and assemble them into a Layout.
 
-Readers of files know their own grammar; what makes a layout valid (known brokers, distinct replicas, no negative
-sizes, ...) is checked here, once, and told with the topic, the partition and the file.
+Each reader handles its own syntax. The rules for a valid layout (known brokers, distinct replicas, no negative sizes)
+are checked here, and errors name the file, topic and partition.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from bdops.placement.rows import any_in, count_in
 
 NONE = -1
 MAX_BROKERS = 2**15 - 1
-"""An index of a broker is an int16."""
+"""Broker indexes are int16."""
 MAX_WIDTH = 2**10
 MAX_TOTAL_BYTES = 2**62
 """Sums of sizes are int64."""
-WORDS = Terms(
+TERMS = Terms(
     node="broker",
     nodes="brokers",
     copies="replicas",
@@ -38,13 +38,13 @@ WORDS = Terms(
 
 
 def invalid(message: str, where: str, hint: str | None = None) -> ConfigError:
-    """The error of a file that is not what it should be."""
+    """Return the error for an invalid input file."""
     return ConfigError(message, where=where, hint=hint, code="STATE_INVALID")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BrokerRow:
-    """What a file says of one broker; bytes are 0 when unknown."""
+    """A broker in the input. Sizes are 0 if unknown."""
 
     id: int
     rack: str | None = None
@@ -56,7 +56,7 @@ class BrokerRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogDirRow:
-    """What a file says of one log directory of a broker (its number). Those of one `volume` share a disk."""
+    """A log directory in the input. Directories with the same `volume` share a disk."""
 
     broker: int
     path: str
@@ -64,13 +64,13 @@ class LogDirRow:
     usable_bytes: int = 0
     offline: bool = False
     volume: int | None = None
-    """A disk of its own when not given."""
+    """None means a separate disk."""
     cordoned: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TopicColumns:
-    """The partitions of a topic. `replicas` [partitions, width] and `leaders` in broker numbers, -1 for none."""
+    """A topic's partitions. `replicas` [partitions, width] and `leaders` hold broker IDs, with -1 for none."""
 
     name: str
     numbers: NDArray[np.int64]
@@ -83,12 +83,12 @@ class TopicColumns:
     late: NDArray[np.int64] | None = None
     """[partitions, width]: 0 for a replica in sync, 1 for one that is not, 2 for one that is offline."""
     min_in_sync: int = 0
-    """The topic's min.insync.replicas; 0 when not known."""
+    """The topic's min.insync.replicas, or 0 if unknown."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """Everything that a file says, before it is known to be a layout."""
+    """The unvalidated content of an input."""
 
     where: str
     brokers: Sequence[BrokerRow]
@@ -98,10 +98,10 @@ class Source:
     warnings: tuple[str, ...] = ()
 
 
-def late_of(
+def late_column(
     replicas: Sequence[Sequence[int]], in_sync: Sequence[Sequence[int]], offline: Sequence[Sequence[int]]
 ) -> NDArray[np.int64] | None:
-    """The column `late` of a topic, of lists of brokers for each partition; None when every replica is in sync."""
+    """Build a topic's `late` column, or return None if every replica is in sync."""
     late: NDArray[np.int64] | None = None
     for n, (row, isr, lost) in enumerate(zip(replicas, in_sync, offline, strict=True)):
         if lost or len(isr) < len(row):
@@ -112,19 +112,19 @@ def late_of(
 
 
 def assemble(source: Source) -> Layout:
-    """The layout. Raises ConfigError (STATE_INVALID) naming file, topic and partition of what is wrong."""
+    """Build the layout. Raises ConfigError (STATE_INVALID)."""
     where = source.where
     brokers = _brokers(source.brokers, where)
     topics = sorted((t for t in source.topics if len(t.numbers)), key=lambda t: t.name)
     for before, after in pairwise(topics):
         if before.name == after.name:
-            raise invalid(f"topic {after.name} is there twice", where)
+            raise invalid(f"topic {after.name} is listed twice", where)
     width = max([1, *(t.replicas.shape[1] for t in topics)])
     if width > MAX_WIDTH:
         raise invalid(f"a partition has {width} replicas; at most {MAX_WIDTH} can be planned", where)
     first = np.zeros(len(topics) + 1, dtype=np.int64)
     np.cumsum([len(t.numbers) for t in topics], out=first[1:])
-    ordered = _all_in_order(topics, first, where)
+    ordered = _sort_topics(topics, first, where)
     names = [t.name for t in topics]
 
     def column(name: str, dtype: Any) -> NDArray[Any]:
@@ -146,14 +146,14 @@ def assemble(source: Source) -> Layout:
     _check_rows(numbers, where, partition)
     replicas = _indexes(numbers, brokers.ids, "replica", where, partition)
     leader = _indexes(column("leaders", np.int64)[:, None], brokers.ids, "leader", where, partition)[:, 0]
-    astray = (leader != NONE) & ~any_in(replicas == leader[:, None])
-    if astray.any():
-        row = int(astray.argmax())
-        raise invalid(f"{partition(row)}: its leader {brokers.ids[leader[row]]} is none of its replicas", where)
+    foreign_leader = (leader != NONE) & ~any_in(replicas == leader[:, None])
+    if foreign_leader.any():
+        row = int(foreign_leader.argmax())
+        raise invalid(f"{partition(row)}: its leader {brokers.ids[leader[row]]} is not one of its replicas", where)
     sizes = column("size_bytes", np.int64)
     if (sizes < 0).any():
         row = int((sizes < 0).argmax())
-        raise invalid(f"{partition(row)}: its size is {sizes[row]}, less than nothing", where)
+        raise invalid(f"{partition(row)}: its size is negative ({sizes[row]})", where)
     if float((sizes.astype(np.float64) * count_in(replicas != NONE)).sum()) >= MAX_TOTAL_BYTES:
         raise invalid("the sizes add up to more than 4 EiB", where)
     log_dirs = _log_dirs(source.log_dirs, brokers, where)
@@ -172,7 +172,7 @@ def assemble(source: Source) -> Layout:
         late=_late(ordered, replicas),
         min_in_sync=np.array([t.min_in_sync for t in ordered], dtype=np.int64),
         cluster=source.cluster,
-        words=WORDS,
+        words=TERMS,
     )
 
 
@@ -182,10 +182,10 @@ def _brokers(rows: Sequence[BrokerRow], where: str) -> NodeColumns:
         raise invalid(f"{len(rows)} brokers; at most {MAX_BROKERS} can be planned", where)
     for before, after in pairwise(rows):
         if before.id == after.id:
-            raise invalid(f"broker {after.id} is there twice", where)
+            raise invalid(f"broker {after.id} is listed twice", where)
     for row in rows:
         if not 0 <= row.id < 2**31:
-            raise invalid(f"broker {row.id}: its number is not one that Kafka gives", where)
+            raise invalid(f"broker {row.id}: invalid broker ID", where)
         if row.total_bytes < 0 or row.usable_bytes < 0 or row.total_bytes >= MAX_TOTAL_BYTES:
             raise invalid(f"broker {row.id}: its disk has {row.total_bytes} bytes, {row.usable_bytes} usable", where)
     racks = sorted({b.rack for b in rows if b.rack is not None})
@@ -227,26 +227,25 @@ def _log_dirs(rows: Sequence[LogDirRow], brokers: NodeColumns, where: str) -> Da
 
 
 def _volumes(rows: Sequence[LogDirRow]) -> NDArray[np.int32]:
-    """The volumes by numbers from 0; -1 for directories that are offline, or of a size that is not known."""
+    """Number the volumes from 0. Directories that are offline or of unknown size get -1."""
     keys = [(row.broker, -1 - n if row.volume is None else row.volume) for n, row in enumerate(rows)]
     number = {key: n for n, key in enumerate(dict.fromkeys(keys))}
     known = [row.total_bytes > 0 and not row.offline for row in rows]
     return np.array([number[key] if k else NONE for key, k in zip(keys, known, strict=True)], dtype=np.int32)
 
 
-def _all_in_order(topics: Sequence[TopicColumns], first: NDArray[np.int64], where: str) -> list[TopicColumns]:
-    """The topics with their partitions sorted. Nearly all are numbered 0, 1, 2, ...: that is seen for all at once."""
+def _sort_topics(topics: Sequence[TopicColumns], first: NDArray[np.int64], where: str) -> list[TopicColumns]:
+    """Sort each topic's partitions. One vectorized test skips the topics that are already numbered 0, 1, 2, ..."""
     ordered = list(topics)
     if topics:
         topic = np.repeat(np.arange(len(topics)), np.diff(first))
-        odd = np.concatenate([t.numbers for t in topics]) != np.arange(len(topic)) - first[topic]
-        for n in np.unique(topic[odd]).tolist():
-            ordered[n] = _in_order(topics[n], where)
+        misplaced = np.concatenate([t.numbers for t in topics]) != np.arange(len(topic)) - first[topic]
+        for n in np.unique(topic[misplaced]).tolist():
+            ordered[n] = _sort_partitions(topics[n], where)
     return ordered
 
 
-def _in_order(topic: TopicColumns, where: str) -> TopicColumns:
-    """The topic with its partitions sorted by number."""
+def _sort_partitions(topic: TopicColumns, where: str) -> TopicColumns:
     numbers = topic.numbers
     if (numbers < 0).any() or (numbers >= 2**31).any():
         raise invalid(f"topic {topic.name}: a partition's number is negative or too large", where)
@@ -255,7 +254,7 @@ def _in_order(topic: TopicColumns, where: str) -> TopicColumns:
     order = np.argsort(numbers, kind="stable")
     twice = np.flatnonzero(np.diff(numbers[order]) == 0)
     if len(twice):
-        raise invalid(f"{topic.name}-{numbers[order][twice[0]]} is there twice", where)
+        raise invalid(f"{topic.name}-{numbers[order][twice[0]]} is listed twice", where)
 
     def sorted_(column: NDArray[Any] | None) -> NDArray[Any] | None:
         return None if column is None else column[order]
@@ -274,7 +273,7 @@ def _in_order(topic: TopicColumns, where: str) -> TopicColumns:
 
 
 def _check_rows(replicas: NDArray[np.int64], where: str, partition: Any) -> None:
-    """Each row begins with a replica, has no gaps, and no broker twice. Raises ConfigError."""
+    """Raise ConfigError unless each row has replicas, without gaps or duplicates."""
     present = replicas != NONE
     empty = ~present[:, :1].all(axis=1)
     if empty.any():
@@ -287,28 +286,28 @@ def _check_rows(replicas: NDArray[np.int64], where: str, partition: Any) -> None
     if twice.any():
         row = int(twice.argmax())
         listed = ",".join(str(b) for b in replicas[row] if b != NONE)
-        raise invalid(f"{partition(row)}: a broker is there twice among its replicas: {listed}", where)
+        raise invalid(f"{partition(row)}: a broker is listed twice among its replicas: {listed}", where)
 
 
 def _indexes(
-    numbers: NDArray[np.int64], ids: NDArray[np.int32], what: str, where: str, partition: Any
+    numbers: NDArray[np.int64], ids: NDArray[np.int32], role: str, where: str, partition: Any
 ) -> NDArray[np.int16]:
-    """Broker numbers as indexes; -1 stays."""
+    """Convert broker IDs to indexes, keeping -1."""
     if not len(ids):
         if numbers.size:
             raise invalid(f"{partition(0)}: the file has no brokers", where)
         return numbers.astype(np.int16)
-    found = np.searchsorted(ids, numbers).clip(max=len(ids) - 1)
-    unknown = (numbers != NONE) & (ids[found] != numbers)
+    indexes = np.searchsorted(ids, numbers).clip(max=len(ids) - 1)
+    unknown = (numbers != NONE) & (ids[indexes] != numbers)
     if unknown.any():
         row, place = np.argwhere(unknown)[0]
-        raise invalid(f"{partition(int(row))}: there is no broker {numbers[row, place]}, its {what}", where)
-    found[numbers == NONE] = NONE
-    return found.astype(np.int16)
+        raise invalid(f"{partition(int(row))}: there is no broker {numbers[row, place]}, its {role}", where)
+    indexes[numbers == NONE] = NONE
+    return indexes.astype(np.int16)
 
 
 def _optional(topics: Sequence[TopicColumns], name: str, dtype: Any) -> NDArray[Any] | None:
-    """A column that some topics may lack, zero there; None when all do."""
+    """Concatenate an optional column, with zeros for topics that lack it. Return None if all do."""
     if all(getattr(t, name) is None for t in topics):
         return None
     parts = [getattr(t, name) for t in topics]
@@ -323,7 +322,7 @@ def _rates(
     rates: NDArray[np.float64] | None = _optional(topics, "bytes_in", np.float64)
     if rates is not None and (bad := ~(np.isfinite(rates) & (rates >= 0) & (rates < MAX_TOTAL_BYTES))).any():
         row = int(bad.argmax())
-        raise invalid(f"{partition(row)}: its rate is {rates[row]} bytes a second", where)
+        raise invalid(f"{partition(row)}: its rate is {rates[row]} bytes per second", where)
     return rates
 
 
@@ -350,7 +349,7 @@ def _dirs(
         return None
     if any(t.dirs is None for t in topics):
         missing = next(t.name for t in topics if t.dirs is None)
-        raise invalid(f"topic {missing} has no log directories, and others have", where)
+        raise invalid(f"topic {missing} has no log directories, but other topics do", where)
     dirs = wide("dirs")
     out = (dirs < NONE) | (dirs >= len(log_dirs)) | ((dirs != NONE) & (replicas == NONE))
     if out.any():
@@ -359,5 +358,5 @@ def _dirs(
     foreign = (dirs != NONE) & (log_dirs.node[dirs.clip(min=0)] != replicas)
     if foreign.any():
         row, place = np.argwhere(foreign)[0]
-        raise invalid(f"{partition(int(row))}: log directory {dirs[row, place]} is of another broker", where)
+        raise invalid(f"{partition(int(row))}: log directory {dirs[row, place]} belongs to another broker", where)
     return dirs.astype(np.int32)

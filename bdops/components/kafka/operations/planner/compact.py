@@ -1,7 +1,7 @@
-"""The compact layout file: columns per topic, for millions of replicas.
+"""The compact layout file, which stores columns per topic and scales to millions of replicas.
 
-A state file has an object for every replica; here a topic is a handful of flat lists, which orjson reads and numpy
-takes over without a Python object per partition. docs/moves.md describes the format.
+A topic is a few flat lists that orjson and numpy read without a Python object per partition. The manual describes the
+format.
 """
 
 from __future__ import annotations
@@ -45,23 +45,25 @@ _TOPIC = {
 
 
 def read_compact(content: Mapping[str, Any], where: str) -> Source:
-    """What a parsed compact file says. Raises ConfigError (STATE_INVALID) naming the file and the path in it."""
-    at = _At(where)
+    """Read a parsed compact file. Raises ConfigError (STATE_INVALID) with the path of the invalid value."""
+    reader = _Reader(where)
     reject_newer_version(content.get("version"), VERSION, "the layout", where, code="STATE_INVALID")
-    at.keys(content, _TOP, "")
+    reader.keys(content, _TOP, "")
     if content.get("version") != VERSION:
-        raise at.wrong("version", f"expected {VERSION}, found {content.get('version')!r}")
+        raise reader.error("version", f"expected {VERSION}, found {content.get('version')!r}")
     return Source(
         where=where,
-        cluster=at.text(content.get("cluster", ""), "cluster"),
-        brokers=[_broker(b, f"brokers[{n}]", at) for n, b in enumerate(at.rows(content, "brokers"))],
-        log_dirs=[_log_dir(d, f"log_dirs[{n}]", at) for n, d in enumerate(at.rows(content, "log_dirs", optional=True))],
-        topics=[_topic(t, f"topics[{n}]", at) for n, t in enumerate(at.rows(content, "topics"))],
+        cluster=reader.text(content.get("cluster", ""), "cluster"),
+        brokers=[_broker(b, f"brokers[{n}]", reader) for n, b in enumerate(reader.rows(content, "brokers"))],
+        log_dirs=[
+            _log_dir(d, f"log_dirs[{n}]", reader) for n, d in enumerate(reader.rows(content, "log_dirs", optional=True))
+        ],
+        topics=[_topic(t, f"topics[{n}]", reader) for n, t in enumerate(reader.rows(content, "topics"))],
     )
 
 
 def write_compact(layout: Layout, file: BinaryIO, cordoned_dirs: Collection[int] = ()) -> None:
-    """Write a layout, one topic a line; never the whole of it in memory. `cordoned_dirs` index `layout.data_dirs`."""
+    """Stream a layout to a file, one topic per line. `cordoned_dirs` are indexes into `layout.data_dirs`."""
     brokers, dirs = layout.nodes, layout.data_dirs
     head = {
         "component": COMPONENT,
@@ -89,7 +91,7 @@ def write_compact(layout: Layout, file: BinaryIO, cordoned_dirs: Collection[int]
 
 
 def broker_row(layout: Layout, index: int) -> dict[str, Any]:
-    """One broker as files have it; what is unknown is left out."""
+    """Return a broker's entry for a file, without unknown values."""
     b = layout.nodes
     row: dict[str, Any] = {"id": int(b.ids[index])}
     if b.zone[index] >= 0:
@@ -128,62 +130,62 @@ def _topics(layout: Layout) -> Iterator[dict[str, Any]]:
         yield topic
 
 
-class _At:
-    """Errors with the file and the path in it."""
+class _Reader:
+    """Validates JSON values, and raises errors with the file and path."""
 
     def __init__(self, where: str) -> None:
         self.where = where
 
-    def wrong(self, path: str, what: str) -> Exception:
-        return invalid(f"at {path or 'the top'}: {what}", self.where, hint="the format is in docs/moves.md")
+    def error(self, path: str, problem: str) -> Exception:
+        return invalid(f"at {path or 'the top'}: {problem}", self.where, hint="the format is in docs/moves.md")
 
     def keys(self, value: Any, known: set[str], path: str) -> None:
         if not isinstance(value, dict):
-            raise self.wrong(path, f"expected an object, found {_kind(value)}")
+            raise self.error(path, f"expected an object, found {_kind(value)}")
         if unknown := sorted(set(value) - known):
-            raise self.wrong(path, f"unknown key {unknown[0]!r}; known are {', '.join(sorted(known))}")
+            raise self.error(path, f"unknown key {unknown[0]!r}; known are {', '.join(sorted(known))}")
 
     def rows(self, content: Mapping[str, Any], key: str, *, optional: bool = False) -> list[Any]:
         value = content.get(key)
         if value is None and optional:
             return []
         if not isinstance(value, list):
-            raise self.wrong(key, f"expected a list, found {_kind(value)}")
+            raise self.error(key, f"expected a list, found {_kind(value)}")
         return value
 
     def text(self, value: Any, path: str) -> str:
         if not isinstance(value, str):
-            raise self.wrong(path, f"expected text, found {_kind(value)}")
+            raise self.error(path, f"expected text, found {_kind(value)}")
         return value
 
-    def whole(self, value: Any, path: str, most: int = 2**62) -> int:
-        if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= most:
-            raise self.wrong(path, f"expected a whole number from 0 to {most}, found {str(value)[:40]}")
+    def integer(self, value: Any, path: str, limit: int = 2**62) -> int:
+        if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= limit:
+            raise self.error(path, f"expected a whole number from 0 to {limit}, found {str(value)[:40]}")
         return value
 
     def flag(self, value: Any, path: str) -> bool:
         if not isinstance(value, bool):
-            raise self.wrong(path, f"expected true or false, found {_kind(value)}")
+            raise self.error(path, f"expected true or false, found {_kind(value)}")
         return value
 
     def column(self, value: Any, path: str, dtype: Any, length: int | None = None) -> NDArray[Any]:
-        """A flat list of numbers. Whole ones must be so in the file."""
+        """Validate a flat list of numbers. An integer column must not contain floats."""
         if not isinstance(value, list):
-            raise self.wrong(path, f"expected a list of numbers, found {_kind(value)}")
+            raise self.error(path, f"expected a list of numbers, found {_kind(value)}")
         if length is not None and len(value) != length:
-            raise self.wrong(path, f"expected {length} values, found {len(value)}")
+            raise self.error(path, f"expected {length} values, found {len(value)}")
         if not value:
             return np.zeros(0, dtype)
         try:
-            found = np.array(value)
+            array = np.array(value)
         except (ValueError, OverflowError, TypeError):
-            found = np.array(value, dtype=object)
+            array = np.array(value, dtype=object)
         kinds = "if" if dtype is np.float64 else "i"
-        if found.ndim != 1 or found.dtype.kind not in kinds:
+        if array.ndim != 1 or array.dtype.kind not in kinds:
             n, bad = next(((n, v) for n, v in enumerate(value) if not _fits(v, dtype)), (0, value[0]))
             wanted = "a number" if dtype is np.float64 else "a whole number of 64 bits"
-            raise self.wrong(f"{path}[{n}]", f"expected {wanted}, found {str(bad)[:40]}")
-        return found.astype(dtype, copy=False)
+            raise self.error(f"{path}[{n}]", f"expected {wanted}, found {str(bad)[:40]}")
+        return array.astype(dtype, copy=False)
 
 
 def _fits(value: Any, dtype: Any) -> bool:
@@ -199,68 +201,68 @@ def _kind(value: Any) -> str:
     return names.get(type(value), "a number")
 
 
-def _broker(value: Any, path: str, at: _At) -> BrokerRow:
-    at.keys(value, {"id", "rack", "update_domain", "live", "total_bytes", "usable_bytes"}, path)
+def _broker(value: Any, path: str, reader: _Reader) -> BrokerRow:
+    reader.keys(value, {"id", "rack", "update_domain", "live", "total_bytes", "usable_bytes"}, path)
     return BrokerRow(
-        id=at.whole(value.get("id"), f"{path}.id", 2**31 - 1),
-        rack=None if value.get("rack") is None else at.text(value["rack"], f"{path}.rack"),
+        id=reader.integer(value.get("id"), f"{path}.id", 2**31 - 1),
+        rack=None if value.get("rack") is None else reader.text(value["rack"], f"{path}.rack"),
         update_domain=(
-            None if value.get("update_domain") is None else at.text(value["update_domain"], f"{path}.update_domain")
+            None if value.get("update_domain") is None else reader.text(value["update_domain"], f"{path}.update_domain")
         ),
-        live=at.flag(value.get("live", True), f"{path}.live"),
-        total_bytes=at.whole(value.get("total_bytes", 0), f"{path}.total_bytes"),
-        usable_bytes=at.whole(value.get("usable_bytes", 0), f"{path}.usable_bytes"),
+        live=reader.flag(value.get("live", True), f"{path}.live"),
+        total_bytes=reader.integer(value.get("total_bytes", 0), f"{path}.total_bytes"),
+        usable_bytes=reader.integer(value.get("usable_bytes", 0), f"{path}.usable_bytes"),
     )
 
 
-def _log_dir(value: Any, path: str, at: _At) -> LogDirRow:
-    at.keys(value, {"broker", "path", "total_bytes", "usable_bytes", "offline", "volume", "cordoned"}, path)
+def _log_dir(value: Any, path: str, reader: _Reader) -> LogDirRow:
+    reader.keys(value, {"broker", "path", "total_bytes", "usable_bytes", "offline", "volume", "cordoned"}, path)
     return LogDirRow(
-        broker=at.whole(value.get("broker"), f"{path}.broker", 2**31 - 1),
-        path=at.text(value.get("path"), f"{path}.path"),
-        total_bytes=at.whole(value.get("total_bytes", 0), f"{path}.total_bytes"),
-        usable_bytes=at.whole(value.get("usable_bytes", 0), f"{path}.usable_bytes"),
-        offline=at.flag(value.get("offline", False), f"{path}.offline"),
-        volume=None if value.get("volume") is None else at.whole(value["volume"], f"{path}.volume"),
-        cordoned=at.flag(value.get("cordoned", False), f"{path}.cordoned"),
+        broker=reader.integer(value.get("broker"), f"{path}.broker", 2**31 - 1),
+        path=reader.text(value.get("path"), f"{path}.path"),
+        total_bytes=reader.integer(value.get("total_bytes", 0), f"{path}.total_bytes"),
+        usable_bytes=reader.integer(value.get("usable_bytes", 0), f"{path}.usable_bytes"),
+        offline=reader.flag(value.get("offline", False), f"{path}.offline"),
+        volume=None if value.get("volume") is None else reader.integer(value["volume"], f"{path}.volume"),
+        cordoned=reader.flag(value.get("cordoned", False), f"{path}.cordoned"),
     )
 
 
-def _topic(value: Any, path: str, at: _At) -> TopicColumns:
-    at.keys(value, _TOPIC, path)
-    name = at.text(value.get("name"), f"{path}.name")
+def _topic(value: Any, path: str, reader: _Reader) -> TopicColumns:
+    reader.keys(value, _TOPIC, path)
+    name = reader.text(value.get("name"), f"{path}.name")
     here = f"{path} ({name})"
-    width = at.whole(value.get("width"), f"{here}.width", MAX_WIDTH)
+    width = reader.integer(value.get("width"), f"{here}.width", MAX_WIDTH)
     if not width:
-        raise at.wrong(f"{here}.width", "a partition has at least one replica")
-    sizes = at.column(value.get("size_bytes"), f"{here}.size_bytes", np.int64)
+        raise reader.error(f"{here}.width", "a partition has at least one replica")
+    sizes = reader.column(value.get("size_bytes"), f"{here}.size_bytes", np.int64)
     rows = len(sizes)
     numbers = np.arange(rows, dtype=np.int64)
     if value.get("numbers") is not None:
-        numbers = at.column(value["numbers"], f"{here}.numbers", np.int64, rows)
+        numbers = reader.column(value["numbers"], f"{here}.numbers", np.int64, rows)
     rates = dirs = busy = late = None
     if value.get("bytes_in") is not None:
-        rates = at.column(value["bytes_in"], f"{here}.bytes_in", np.float64, rows)
+        rates = reader.column(value["bytes_in"], f"{here}.bytes_in", np.float64, rows)
     if value.get("dirs") is not None:
-        dirs = at.column(value["dirs"], f"{here}.dirs", np.int64, rows * width).reshape(rows, width)
+        dirs = reader.column(value["dirs"], f"{here}.dirs", np.int64, rows * width).reshape(rows, width)
     if value.get("busy") is not None:
-        moving = at.column(value["busy"], f"{here}.busy", np.int64)
-        if len(strange := np.setdiff1d(moving, numbers)):
-            raise at.wrong(f"{here}.busy", f"there is no partition {strange[0]}")
+        moving = reader.column(value["busy"], f"{here}.busy", np.int64)
+        if len(unknown := np.setdiff1d(moving, numbers)):
+            raise reader.error(f"{here}.busy", f"there is no partition {unknown[0]}")
         busy = np.isin(numbers, moving)
     if value.get("late") is not None:
-        late = at.column(value["late"], f"{here}.late", np.int64, rows * width).reshape(rows, width)
+        late = reader.column(value["late"], f"{here}.late", np.int64, rows * width).reshape(rows, width)
         if not np.isin(late, (0, 1, 2)).all():
-            raise at.wrong(f"{here}.late", "a replica is in sync (0), not in sync (1) or offline (2)")
+            raise reader.error(f"{here}.late", "a replica is in sync (0), not in sync (1) or offline (2)")
     return TopicColumns(
         name=name,
         numbers=numbers,
-        replicas=at.column(value.get("replicas"), f"{here}.replicas", np.int64, rows * width).reshape(rows, width),
-        leaders=at.column(value.get("leaders"), f"{here}.leaders", np.int64, rows),
+        replicas=reader.column(value.get("replicas"), f"{here}.replicas", np.int64, rows * width).reshape(rows, width),
+        leaders=reader.column(value.get("leaders"), f"{here}.leaders", np.int64, rows),
         size_bytes=sizes,
         bytes_in=rates,
         dirs=dirs,
         busy=busy,
         late=late,
-        min_in_sync=at.whole(value.get("min_in_sync", 0), f"{here}.min_in_sync", 2**31 - 1),
+        min_in_sync=reader.integer(value.get("min_in_sync", 0), f"{here}.min_in_sync", 2**31 - 1),
     )

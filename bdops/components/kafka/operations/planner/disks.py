@@ -1,8 +1,8 @@
-"""Evens out the log directories of each broker (JBOD): moves within a broker, with the fewest bytes moved.
+"""Balance the log directories of each broker (JBOD), moving the fewest bytes.
 
-Splitting sizes over directories is number partitioning, so only small brokers are solved to the optimum; on larger
-ones subsets of replicas are fitted to what has to move, which comes close as there are many of them. The bound is
-what the directories have beyond their bands, or lack below them.
+This is number partitioning, so only small brokers are solved optimally. For larger ones, subsets of replicas are fitted
+to the required amounts, which comes close because there are many replicas. The lower bound is the directories' total
+excess or deficit against their bands.
 """
 
 from __future__ import annotations
@@ -22,15 +22,15 @@ from bdops.placement.model import Layout, Request
 
 DEFAULT_TOLERANCE = 0.05
 
-MOST_EXACT = 120
-"""Replicas times directories of a broker up to which the optimum is searched for."""
+MAX_EXACT_SIZE = 120
+"""The largest product of replicas and directories for which a broker is solved optimally."""
 EXACT_EFFORT = 2.0
-"""The solver's deterministic time for one broker: the same on every machine."""
+"""The solver's deterministic time per broker, which is the same on every machine."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DiskMove:
-    """A replica of a row goes from one log directory to another (indexes into `layout.log_dirs`)."""
+    """The move of a row's replica between two log directories (indexes into `layout.data_dirs`)."""
 
     row: int
     source: int
@@ -39,7 +39,7 @@ class DiskMove:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DisksPlan:
-    """Moves within brokers. `before` and `after` are the bytes in each directory, `share` what it ought to have."""
+    """A plan of moves within brokers. `before`, `after` and the target `share` are bytes per directory."""
 
     layout: Layout
     moves: tuple[DiskMove, ...]
@@ -56,27 +56,26 @@ class DisksPlan:
 
     @property
     def gap(self) -> float | None:
-        """How much more is moved than the bound, as a fraction of it; None when the bound is nothing."""
+        """The excess over the lower bound as a fraction of it, or None if the bound is 0."""
         return gap(self.moved_bytes, self.bound_bytes)
 
     def imbalance(self, *, after: bool) -> float:
-        """How far the worst directory is from its share, as a fraction of it."""
+        """Return the largest relative deviation of a directory from its share."""
         return imbalance((self.after if after else self.before).astype(np.float64), self.share)
 
 
 def propose_disks(layout: Layout, request: Request, cordoned: Collection[int] = ()) -> DisksPlan:
-    """Moves between log directories so that each has its share of its broker's bytes, within the tolerance for bytes.
+    """Plan the moves that give each log directory its share of its broker's bytes, within the tolerance.
 
-    Shares follow the volumes' sizes where all of a broker's are known, else they are even. Offline and `cordoned`
-    directories neither give nor take; pinned and busy partitions stay; a directory takes no more than the watermark
-    allows. Raises StateUnknown when the layout does not say which directory a replica is in, UsageError for a bad
-    tolerance.
+    Shares are proportional to the volume sizes if all are known, and otherwise equal. Offline and `cordoned`
+    directories are excluded, pinned and busy partitions stay, and the watermark is respected. Raises StateUnknown if
+    the layout has no directories, and UsageError for an invalid tolerance.
     """
     dirs = layout.data_dirs
     if dirs is None or layout.dirs is None:
         raise StateUnknown(
-            "the layout does not say which log directory a replica is in",
-            hint="a state has it when log_dirs was read: bdops kafka state save FILE",
+            "the layout does not show each replica's log directory",
+            hint="Save a complete state with `bdops kafka state save FILE`.",
         )
     tolerance = request.tolerance.get("bytes", DEFAULT_TOLERANCE)
     if not 0 <= tolerance < 1e6 or not 0 < request.watermark <= 1:
@@ -94,20 +93,20 @@ def propose_disks(layout: Layout, request: Request, cordoned: Collection[int] = 
     residual: list[str] = []
     bound, optimal = 0, True
     for members in _brokers(layout, request, cordoned):
-        mine = np.concatenate([order[starts[d] : starts[d + 1]] for d in members])
+        own = np.concatenate([order[starts[d] : starts[d + 1]] for d in members])
         loads = before[members]
         share[members] = _shares(dirs.total_bytes[members], int(loads.sum()))
         low = np.floor((1 - tolerance) * share[members]).clip(min=0).astype(np.int64)
         high = np.ceil((1 + tolerance) * share[members]).astype(np.int64)
-        mine = mine[movable[mine] & (sizes[mine] > 0)]
-        problem = _Broker(
-            row=row_of[mine],
-            at=np.searchsorted(members, dir_of[mine]),
-            size=sizes[mine],
+        own = own[movable[own] & (sizes[own] > 0)]
+        problem = _BrokerProblem(
+            row=row_of[own],
+            at=np.searchsorted(members, dir_of[own]),
+            size=sizes[own],
             load=loads,
             low=low,
             high=high,
-            room=_room(layout, members, request.watermark),
+            room=_capacity(layout, members, request.watermark),
         )
         target, floor, proved = _solve(problem)
         bound += floor
@@ -116,13 +115,15 @@ def propose_disks(layout: Layout, request: Request, cordoned: Collection[int] = 
             moves.append(
                 DiskMove(row=int(problem.row[n]), source=int(members[problem.at[n]]), target=int(members[target[n]]))
             )
-        residual += _left_over(layout, members, problem, target)
+        residual += _residual_notes(layout, members, problem, target)
     after = before.copy()
     for move in moves:
         after[move.source] -= layout.size_bytes[move.row]
         after[move.target] += layout.size_bytes[move.row]
     if dirs.offline.any():
-        residual.append(f"{plural(int(dirs.offline.sum()), 'log directory', 'log directories')} offline, left as it is")
+        residual.append(
+            f"skipped {plural(int(dirs.offline.sum()), 'offline log directory', 'offline log directories')}"
+        )
     return DisksPlan(
         layout=layout,
         moves=tuple(moves),
@@ -136,8 +137,8 @@ def propose_disks(layout: Layout, request: Request, cordoned: Collection[int] = 
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Broker:
-    """One broker: its replicas that may move (row, directory, size), its directories' loads, bands and room."""
+class _BrokerProblem:
+    """One broker's problem: its movable replicas (row, directory, size) and its directories (load, band, capacity)."""
 
     row: NDArray[np.int64]
     at: NDArray[np.int64]
@@ -149,7 +150,7 @@ class _Broker:
 
 
 def _brokers(layout: Layout, request: Request, cordoned: Collection[int]) -> Iterator[NDArray[np.int64]]:
-    """The online directories of every live broker that has at least two, as indexes in ascending order."""
+    """Yield the sorted indexes of the usable directories of each live broker that has at least two."""
     dirs = layout.data_dirs
     assert dirs is not None
     for broker in range(len(layout.nodes)):
@@ -164,50 +165,50 @@ def _shares(total: NDArray[np.int64], load: int) -> NDArray[np.float64]:
     return load * weights / weights.sum()
 
 
-def _room(layout: Layout, members: NDArray[np.int64], watermark: float) -> NDArray[np.int64]:
-    """Bytes that may be added to each directory."""
+def _capacity(layout: Layout, members: NDArray[np.int64], watermark: float) -> NDArray[np.int64]:
+    """Return the bytes that each directory can take."""
     assert layout.data_dirs is not None
     return room_under(watermark, layout.data_dirs.total_bytes[members], layout.data_dirs.usable_bytes[members])
 
 
-def _floor(problem: _Broker) -> int:
-    """What has to move at the least: all that is over the bands, or all that is missing below them."""
+def _lower_bound(problem: _BrokerProblem) -> int:
+    """Return the lower bound: the total excess over the bands or the total deficit, whichever is larger."""
     over = np.maximum(problem.load - problem.high, 0).sum()
     under = np.maximum(problem.low - problem.load, 0).sum()
     return int(max(over, under))
 
 
-def _solve(problem: _Broker) -> tuple[NDArray[np.int64], int, bool]:
-    """The directory of every replica, the bound in bytes, and whether the plan is proved to move the least."""
-    floor = _floor(problem)
+def _solve(problem: _BrokerProblem) -> tuple[NDArray[np.int64], int, bool]:
+    """Return each replica's new directory, the lower bound in bytes, and whether the plan is optimal."""
+    floor = _lower_bound(problem)
     if not floor:
         return problem.at, 0, True
     target = _fitted(problem)
     moved = int(problem.size[target != problem.at].sum())
-    if moved == floor and _is_even(problem, target):
+    if moved == floor and _is_balanced(problem, target):
         return target, floor, True
-    if len(problem.size) * len(problem.load) <= MOST_EXACT:
+    if len(problem.size) * len(problem.load) <= MAX_EXACT_SIZE:
         exact = _exact(problem)
         if exact is not None:
             return exact
     return target, floor, False
 
 
-def _loads(problem: _Broker, target: NDArray[np.int64]) -> NDArray[np.int64]:
+def _loads(problem: _BrokerProblem, target: NDArray[np.int64]) -> NDArray[np.int64]:
     load = problem.load.copy()
-    gone = target != problem.at
-    np.subtract.at(load, problem.at[gone], problem.size[gone])
-    np.add.at(load, target[gone], problem.size[gone])
+    moved_away = target != problem.at
+    np.subtract.at(load, problem.at[moved_away], problem.size[moved_away])
+    np.add.at(load, target[moved_away], problem.size[moved_away])
     return load
 
 
-def _is_even(problem: _Broker, target: NDArray[np.int64]) -> bool:
+def _is_balanced(problem: _BrokerProblem, target: NDArray[np.int64]) -> bool:
     load = _loads(problem, target)
     return bool(((load >= problem.low) & (load <= problem.high)).all())
 
 
-def _exact(problem: _Broker) -> tuple[NDArray[np.int64], int, bool] | None:
-    """The least bytes that bring all directories into their bands; None when that cannot be, or was not found."""
+def _exact(problem: _BrokerProblem) -> tuple[NDArray[np.int64], int, bool] | None:
+    """Solve with CP-SAT. Return None if there is no solution, or none is found in time."""
     from ortools.sat.python import cp_model
 
     model = cp_model.CpModel()
@@ -236,20 +237,20 @@ def _exact(problem: _Broker) -> tuple[NDArray[np.int64], int, bool] | None:
     if status not in (cp_model.OPTIMAL, cp_model.FEASIBLE):
         return None
     target = np.array([next(d for d in range(width) if solver.boolean_value(at[n][d])) for n in range(count)])
-    return target, max(int(solver.best_objective_bound), _floor(problem)), status == cp_model.OPTIMAL
+    return target, max(int(solver.best_objective_bound), _lower_bound(problem)), status == cp_model.OPTIMAL
 
 
-def _fitted(problem: _Broker) -> NDArray[np.int64]:
-    """Between pairs of directories, subsets of replicas whose sum fits what has to go from one to the other."""
+def _fitted(problem: _BrokerProblem) -> NDArray[np.int64]:
+    """Fit subsets of replicas to the amounts that must move between pairs of directories."""
     target = problem.at.copy()
     room = problem.room.copy()
     load = problem.load.copy()
-    for _ in range(4):  # what did not fit a pair may fit another
+    for _ in range(4):  # a replica that does not fit one pair may fit another
         progress = False
         for source, sink, amount in _transfers(load, problem.low, problem.high):
-            mine = np.flatnonzero((target == source) & (problem.at == source))
+            own = np.flatnonzero((target == source) & (problem.at == source))
             most = int(min(problem.high[sink] - load[sink], load[source] - problem.low[source], room[sink]))
-            chosen = mine[subset(problem.size[mine], amount, most)]
+            chosen = own[subset(problem.size[own], amount, most)]
             moved = int(problem.size[chosen].sum())
             target[chosen] = sink
             load[source] -= moved
@@ -262,7 +263,7 @@ def _fitted(problem: _Broker) -> NDArray[np.int64]:
 
 
 def _transfers(load: NDArray[np.int64], low: NDArray[np.int64], high: NDArray[np.int64]) -> list[tuple[int, int, int]]:
-    """(from, to, bytes): as little as brings every directory into its band, the largest need first."""
+    """Return the smallest transfers (from, to, bytes) that bring all directories into their bands, largest first."""
     out, into = np.maximum(load - high, 0), np.maximum(low - load, 0)
     missing = int(out.sum() - into.sum())
     give, take = load - low - out, high - load - into
@@ -276,21 +277,21 @@ def _transfers(load: NDArray[np.int64], low: NDArray[np.int64], high: NDArray[np
             more = min(-missing, int(give[n]))
             out[n] += more
             missing += more
-    found = []
+    transfers = []
     while out.any() and into.any():
         source, sink = int(out.argmax()), int(into.argmax())
         amount = int(min(out[source], into[sink]))
-        found.append((source, sink, amount))
+        transfers.append((source, sink, amount))
         out[source] -= amount
         into[sink] -= amount
-    return found
+    return transfers
 
 
 def subset(sizes: NDArray[np.int64], least: int, most: int) -> NDArray[np.int64]:
-    """Which of these sizes to take so that their sum is at least `least`, at most `most`, and as small as is found.
+    """Choose sizes with a small sum between `least` and `most`.
 
-    The largest that fit first, then the one that is missing: a further one, or a chosen one given for a larger one.
-    When nothing reaches `least` without passing `most`, the largest sum below it is returned.
+    This takes the largest that fit, then closes the gap by adding one or swapping one for a larger one. If that fails,
+    it returns the largest sum below `least`.
     """
     if not len(sizes) or most <= 0:
         return np.zeros(0, dtype=np.int64)
@@ -314,10 +315,10 @@ def subset(sizes: NDArray[np.int64], least: int, most: int) -> NDArray[np.int64]
 def _completion(
     sizes: NDArray[np.int64], chosen: list[int], rest: list[int], least: int, most: int
 ) -> tuple[int, int] | None:
-    """(one to give back or -1, one to take) that adds the least between `least` and `most`; None when there is none."""
-    waiting = np.array(rest)
-    waiting = waiting[np.argsort(sizes[waiting], kind="stable")]
-    ordered = sizes[waiting]
+    """Return the cheapest swap (index to drop or -1, index to add) that gains between `least` and `most`, or None."""
+    candidates = np.array(rest)
+    candidates = candidates[np.argsort(sizes[candidates], kind="stable")]
+    ordered = sizes[candidates]
     best: tuple[int, int, int] | None = None
     for given in (-1, *chosen):
         base = 0 if given < 0 else int(sizes[given])
@@ -325,14 +326,14 @@ def _completion(
         if at < len(ordered):
             gain = int(ordered[at]) - base
             if gain <= most and (best is None or gain < best[0]):
-                best = (gain, given, int(waiting[at]))
+                best = (gain, given, int(candidates[at]))
     return None if best is None else best[1:]
 
 
-def _left_over(
-    layout: Layout, members: NDArray[np.int64], problem: _Broker, target: NDArray[np.int64]
+def _residual_notes(
+    layout: Layout, members: NDArray[np.int64], problem: _BrokerProblem, target: NDArray[np.int64]
 ) -> Iterator[str]:
-    """The directories that stay out of their bands."""
+    """Describe the directories that stay outside their bands."""
     assert layout.data_dirs is not None
     load = _loads(problem, target)
     for n, member in enumerate(members):

@@ -1,4 +1,4 @@
-"""Why a replica moves, told from plan.json alone: what was wrong where it was, and why it goes where it goes."""
+"""Explain from plan.json why a replica leaves one broker and goes to another."""
 
 from __future__ import annotations
 
@@ -15,27 +15,26 @@ from bdops.core.units import format_size, plural
 from bdops.errors import UsageError
 from bdops.placement.domains import domain_cap
 
-_NOUNS = {"count": "replicas", "bytes": "bytes", "leaders": "leaders", "bytes-in": "bytes a second"}
+_NOUNS = {"count": "replicas", "bytes": "bytes", "leaders": "leaders", "bytes-in": "bytes per second"}
 
 
 def explain(plan: PlanFile, partition: str) -> Report:
-    """One row for every replica that leaves, comes, or begins to lead. Raises UsageError for what is no partition."""
+    """Return one row for each replica that leaves, arrives or becomes leader. Raises UsageError for an invalid name."""
     try:
         topic, number = split_partition(partition)
     except ValueError:
-        raise UsageError(
-            f"{partition!r} is not a partition", hint="expected TOPIC-PARTITION, such as orders-3"
-        ) from None
+        raise UsageError(f"{partition!r} is not a partition", hint="Use TOPIC-PARTITION, such as orders-3.") from None
     move = next((m for m in plan.moves if m.partition == number and m.topic == topic), None)
     if move is None:
         return Report(
-            summary=f"{partition} is not in the plan: its replicas and its preferred leader stay as they are",
+            summary=f"{partition} is not in the plan: its replicas and preferred leader do not change",
             facts={"partition": partition, "_changes": False},
         )
     rows = list(_rows(plan, move))
+    size = "unknown" if all(m.size_bytes == 1 for m in plan.moves) else format_size(move.size_bytes)
     facts = {
         "partition": partition,
-        "size": format_size(move.size_bytes),
+        "size": size,
         "_size_bytes": move.size_bytes,
         "_changes": True,
         "before": list(move.old),
@@ -43,37 +42,37 @@ def explain(plan: PlanFile, partition: str) -> Report:
     }
     columns = (Column("change"), Column("why"))
     return Report(
-        summary=f"{partition}: {plural(len(move.added), 'replica')} to copy, {format_size(move.size_bytes)} each",
+        summary=f"{partition}: {plural(len(move.added), 'replica')} to copy; size of each: {size}",
         facts=facts,
         tables=(Table(name="reasons", columns=columns, rows=rows),),
     )
 
 
 def _rows(plan: PlanFile, move: PartitionChange) -> Iterator[dict[str, Any]]:
-    """What happens to the row, replica by replica: each added one takes the place of a removed one."""
+    """Yield the changes of a partition, pairing each added replica with a removed one."""
     removed, added = list(move.removed), list(move.added)
     for source, target in zip(removed, added, strict=False):
         yield {
             "change": f"broker {source} -> broker {target}",
-            "why": f"{_why_from(plan, move, source)}; {_why_to(plan, move, target)}",
+            "why": f"{_source_reason(plan, move, source)}; {_target_reason(plan, move, target)}",
             "from": source,
             "to": target,
         }
     for target in added[len(removed) :]:
         yield {
             "change": f"-> broker {target}",
-            "why": f"{_factor(move)}; {_why_to(plan, move, target)}",
+            "why": f"{_factor(move)}; {_target_reason(plan, move, target)}",
             "from": None,
             "to": target,
         }
     for source in removed[len(added) :]:
-        reason = _fault(plan, move, source) or _load_from(plan, source)
+        reason = _forced_reason(plan, move, source) or _source_load(plan, source)
         yield {"change": f"broker {source} ->", "why": f"{_factor(move)}; {reason}", "from": source, "to": None}
     leader = move.leader if move.leader >= 0 else move.old[0]
     if move.new[0] != leader:
         yield {
             "change": f"leader {leader} -> {move.new[0]}",
-            "why": _why_leader(plan, move, leader),
+            "why": _leader_reason(plan, move, leader),
             "from": leader,
             "to": move.new[0],
         }
@@ -90,12 +89,12 @@ def _factor(move: PartitionChange) -> str:
     return f"the replication factor goes from {len(move.old)} to {len(move.new)}"
 
 
-def _why_from(plan: PlanFile, move: PartitionChange, broker: int) -> str:
-    return _fault(plan, move, broker) or _load_from(plan, broker)
+def _source_reason(plan: PlanFile, move: PartitionChange, broker: int) -> str:
+    return _forced_reason(plan, move, broker) or _source_load(plan, broker)
 
 
-def _fault(plan: PlanFile, move: PartitionChange, broker: int) -> str | None:
-    """What makes a replica leave whatever the loads are: its broker is drained or down, or its rack has too many."""
+def _forced_reason(plan: PlanFile, move: PartitionChange, broker: int) -> str | None:
+    """Return the reason that forces a replica to leave: a drained or dead broker, or too many replicas in a rack."""
     row = plan.brokers[broker]
     if row.get("draining"):
         return f"broker {broker} is being drained"
@@ -105,15 +104,15 @@ def _fault(plan: PlanFile, move: PartitionChange, broker: int) -> str | None:
         domain = row.get(level)
         if domain is None:
             continue
-        there = sum(plan.brokers[b].get(level) == domain for b in move.old)
+        in_domain = sum(plan.brokers[b].get(level) == domain for b in move.old)
         cap = _cap(plan, level, len(move.new))
-        if there > cap:
-            return f"{there} of its replicas are in {noun} {domain}, where {cap} may be"
+        if in_domain > cap:
+            return f"{in_domain} of its replicas are in {noun} {domain}, and the limit is {cap}"
     return None
 
 
 def _cap(plan: PlanFile, level: str, factor: int) -> int:
-    """The most replicas that one domain must hold, from the brokers that may receive some."""
+    """Return the replica limit per domain, given the brokers that may receive replicas."""
     receiving = [b for b in plan.brokers.values() if b.get("live", True) and not (b["draining"] or b["excluded"])]
     sizes = Counter(b[level] if b.get(level) is not None else f"broker {b['id']}" for b in receiving)
     return domain_cap(factor, np.array(list(sizes.values()), dtype=np.int64))
@@ -123,57 +122,55 @@ def _measures(plan: PlanFile) -> Sequence[str]:
     return [m for m in plan.request.get("balance", []) if m != "leaders"]
 
 
-def _load_from(plan: PlanFile, broker: int) -> str:
-    """What the loads of the broker that it leaves have to do with it."""
+def _source_load(plan: PlanFile, broker: int) -> str:
+    """Describe the load of the source broker."""
     for measure in _measures(plan):
         load = plan.brokers[broker]["loads"][measure]
         if load["before"] > load["high"]:
-            over, most = _amount(measure, load["before"] - load["high"]), _amount(measure, load["high"])
+            over, limit = _amount(measure, load["before"] - load["high"]), _amount(measure, load["high"])
             return (
-                f"broker {broker} has {_amount(measure, load['before'])}, {over} over its band (at most {most},"
+                f"broker {broker} has {_amount(measure, load['before'])}, {over} over its band (at most {limit},"
                 f" its share is {_amount(measure, load['share'])})"
             )
     for measure in _measures(plan) or ["count"]:
         load = plan.brokers[broker]["loads"][measure]
         if load["before"] > load["share"]:
             return (
-                f"broker {broker} has {_amount(measure, load['before'])}, more than its share of"
-                f" {_amount(measure, load['share'])}, and others lack some"
+                f"broker {broker} has {_amount(measure, load['before'])}, more than its share of "
+                f"{_amount(measure, load['share'])}, while others have less"
             )
-    return f"broker {broker} gives it in exchange for another one that had no other place"
+    return f"broker {broker} exchanges it for a replica that fits nowhere else"
 
 
-def _why_to(plan: PlanFile, move: PartitionChange, broker: int) -> str:
-    """What speaks for the broker that gets it: what it lacks, its rack, its disk."""
+def _target_reason(plan: PlanFile, move: PartitionChange, broker: int) -> str:
+    """Describe the load, rack and disk of the target broker."""
     row = plan.brokers[broker]
-    said = []
+    reasons = []
     for measure in _measures(plan) or ["count"]:
         load = row["loads"][measure]
-        has = f"broker {broker} has {_amount(measure, load['before'])}"
+        current = f"broker {broker} has {_amount(measure, load['before'])}"
         if "low" in load and load["before"] < load["low"]:
-            said.append(f"{has}, {_amount(measure, load['low'] - load['before'])} below its band")
+            reasons.append(f"{current}, {_amount(measure, load['low'] - load['before'])} below its band")
             break
         if load["before"] < load["share"]:
-            said.append(f"{has}, less than its share of {_amount(measure, load['share'])}")
+            reasons.append(f"{current}, less than its share of {_amount(measure, load['share'])}")
             break
-    if not said:
+    if not reasons:
         measure = (*_measures(plan), "count")[0]
-        said.append(f"broker {broker} has room: it ends with {_amount(measure, row['loads'][measure]['after'])}")
+        reasons.append(f"broker {broker} has capacity: it ends with {_amount(measure, row['loads'][measure]['after'])}")
     rack = row.get("rack")
     if rack is not None:
         others = sum(plan.brokers[b].get("rack") == rack for b in move.new if b != broker)
-        said.append(
-            f"its rack {rack} has {'no other copy' if not others else plural(others, 'other copy', 'other copies')}"
-        )
+        reasons.append(f"its rack {rack} has {plural(others, 'other replica') if others else 'no other replica'}")
     if row.get("total_bytes"):
         peak, watermark = row["peak_bytes"] / row["total_bytes"], plan.request.get("watermark", 1.0)
-        said.append(f"its disks are {peak:.0%} full at the peak (watermark {watermark:.0%})")
-    return ", ".join(said)
+        reasons.append(f"its disks are {peak:.0%} full at the peak (watermark {watermark:.0%})")
+    return ", ".join(reasons)
 
 
-def _why_leader(plan: PlanFile, move: PartitionChange, leader: int) -> str:
+def _leader_reason(plan: PlanFile, move: PartitionChange, leader: int) -> str:
     if leader not in move.new:
-        return f"broker {leader} has no copy any more"
+        return f"broker {leader} no longer has a replica"
     row = plan.brokers[leader]
     if not row.get("live", True):
         return f"broker {leader} is dead"
@@ -182,8 +179,8 @@ def _why_leader(plan: PlanFile, move: PartitionChange, leader: int) -> str:
 
 
 def _load(plan: PlanFile, broker: int) -> Mapping[str, Any]:
-    found: Mapping[str, Any] = plan.brokers[broker]["loads"]["leaders"]
-    return found
+    load: Mapping[str, Any] = plan.brokers[broker]["loads"]["leaders"]
+    return load
 
 
 def _leaders(load: Mapping[str, Any]) -> str:

@@ -1,7 +1,7 @@
-"""A layout out of a state: one that was saved, or one that was read from the cluster just now.
+"""Build a layout from a live or saved state.
 
-The partitions of a saved state are taken from the parsed JSON as columns; a million of them as objects would take
-longer than the plan. All else of the file is validated as everywhere in bdops.
+A saved state's partitions are read from the JSON as columns, because building a million objects would take longer than
+planning. The rest of the file is validated as usual.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ from bdops.components.kafka.operations.planner.assembly import (
     Source,
     TopicColumns,
     invalid,
-    late_of,
+    late_column,
 )
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment, Topic, partition_name
 from bdops.components.kafka.views.lists import missing_field_hint
 from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
-PLANNER_READINGS = frozenset({"servers", "brokers", "topics", "topic_configs", "reassignments", "log_dirs"})
-"""What a plan needs to be read of a cluster."""
+PLANNER_FIELDS = frozenset({"servers", "brokers", "topics", "topic_configs", "reassignments", "log_dirs"})
+"""The state fields that the planner needs."""
 
 _TOPIC = {field.name for field in fields(Topic)}
 _PARTITION = {field.name for field in fields(Partition)}
@@ -44,7 +44,7 @@ _NEEDED = {"id", "replicas", "isr"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Rows:
-    """The partitions of one topic as lists, in the order of the state."""
+    """One topic's partitions as lists, in the state's order."""
 
     name: str
     numbers: Sequence[int]
@@ -53,24 +53,24 @@ class _Rows:
     in_sync: Sequence[Sequence[int]]
     offline: Sequence[Sequence[int]]
     where: str
-    """Of the topic, in the file."""
+    """The topic's location in the file."""
 
 
-def source_of(state: KafkaState) -> Source:
-    """What a state says of brokers, log directories and partitions, ready for `assembly.assemble`.
+def source_from_state(state: KafkaState) -> Source:
+    """Convert a state to the input of `assembly.assemble`.
 
-    Sizes are those of the leaders' logs, else of the largest copy that is known. Brokers that hold replicas and are
-    not registered are taken as dead. Raises StateUnknown when brokers or topics were not read.
+    A partition's size is that of its leader's log, or else of its largest replica. Unregistered brokers with replicas
+    count as dead. Raises StateUnknown without brokers or topics.
     """
-    topics = None if state.topics is None else [_rows_of(t) for t in state.topics if t.partitions]
+    topics = None if state.topics is None else [_topic_rows(t) for t in state.topics if t.partitions]
     held = [d.replicas for d in state.log_dirs or ()]
     return _source(state, topics, held, f"{state.cluster}/kafka")
 
 
-def source_of_file(content: dict[str, Any], path: Path) -> tuple[Source, KafkaState]:
-    """The same of a parsed state file, and all of the state but its partitions.
+def source_from_file(content: dict[str, Any], path: Path) -> tuple[Source, KafkaState]:
+    """Convert a parsed state file, and also return the state without its partitions.
 
-    Raises ConfigError (STATE_INVALID) naming the file and the path in it, StateUnknown like `source_of`.
+    Raises ConfigError or StateUnknown.
     """
     from bdops.collect.state_file import parse_state
 
@@ -84,17 +84,17 @@ def source_of_file(content: dict[str, Any], path: Path) -> tuple[Source, KafkaSt
     if isinstance(dirs, list):
         rest["log_dirs"] = [{**d, "replicas": {}} if isinstance(d, dict) else d for d in dirs]
     state: KafkaState = parse_state(rest, path, {"kafka": KafkaState})
-    for n, found in enumerate(dirs or ()):
-        held.append(_sizes(found.get("replicas", {}), f"log_dirs[{n}].replicas", where))
+    for n, log_dir in enumerate(dirs or ()):
+        held.append(_sizes(log_dir.get("replicas", {}), f"log_dirs[{n}].replicas", where))
     rows = None
     if topics is not None:
         if not isinstance(topics, list):
             raise invalid("at topics: expected a list", where)
-        rows = [r for n, t in enumerate(topics) if (r := _rows_of_json(t, f"topics[{n}]", where)) is not None]
+        rows = [r for n, t in enumerate(topics) if (r := _topic_rows_from_json(t, f"topics[{n}]", where)) is not None]
     return _source(state, rows, held, where), state
 
 
-def _rows_of(topic: Topic) -> _Rows:
+def _topic_rows(topic: Topic) -> _Rows:
     return _Rows(
         name=topic.name,
         numbers=[p.id for p in topic.partitions],
@@ -106,21 +106,21 @@ def _rows_of(topic: Topic) -> _Rows:
     )
 
 
-def _rows_of_json(topic: Any, path: str, where: str) -> _Rows | None:
+def _topic_rows_from_json(topic: Any, path: str, where: str) -> _Rows | None:
     if not isinstance(topic, dict) or not isinstance(topic.get("name"), str) or not topic.keys() <= _TOPIC:
-        raise invalid(f"at {path}: expected an object with name, partitions and internal alone", where)
+        raise invalid(f"at {path}: expected an object with only name, partitions and internal", where)
     partitions = topic.get("partitions")
     if not isinstance(partitions, list):
         raise invalid(f"at {path}.partitions: expected a list", where)
-    for n, found in enumerate(partitions):
-        if not isinstance(found, dict) or not _NEEDED <= found.keys() <= _PARTITION:
+    for n, partition in enumerate(partitions):
+        if not isinstance(partition, dict) or not _NEEDED <= partition.keys() <= _PARTITION:
             raise invalid(
-                f"at {path}.partitions[{n}]: expected an object with {', '.join(sorted(_PARTITION))} alone", where
+                f"at {path}.partitions[{n}]: expected an object with only {', '.join(sorted(_PARTITION))}", where
             )
-        if not isinstance(found["replicas"], list) or not found["replicas"]:
+        if not isinstance(partition["replicas"], list) or not partition["replicas"]:
             raise invalid(f"at {path}.partitions[{n}].replicas: expected a list of brokers", where)
         for key in ("isr", "offline"):
-            if not isinstance(found.get(key, []), list):
+            if not isinstance(partition.get(key, []), list):
                 raise invalid(f"at {path}.partitions[{n}].{key}: expected a list of brokers", where)
     if not partitions:
         return None
@@ -161,7 +161,7 @@ def _source(state: KafkaState, topics: Sequence[_Rows] | None, held: Sequence[Ma
         columns = _with_sizes(columns, dirs, held, missing)
     if busy:
         columns = [_with_busy(t, busy) for t in columns]
-    disks = volumes(dirs, held, _copies(topics, columns, state.reassignments or ()))
+    disks = volumes(dirs, held, _pending_replicas(topics, columns, state.reassignments or ()))
     disk_of = {place: number for number, disk in enumerate(disks) for place in disk.dirs}
     return Source(
         where=where,
@@ -184,11 +184,11 @@ def _source(state: KafkaState, topics: Sequence[_Rows] | None, held: Sequence[Ma
     )
 
 
-def _copies(
-    topics: Sequence[_Rows], columns: Sequence[TopicColumns], flying: Iterable[Reassignment]
+def _pending_replicas(
+    topics: Sequence[_Rows], columns: Sequence[TopicColumns], running: Iterable[Reassignment]
 ) -> Iterator[PendingReplica]:
-    """Replicas that are not in sync or are being added, with the size that they will have."""
-    adding = {r.partition: r.adding for r in flying}
+    """Yield the replicas that are out of sync or being added, with their final sizes."""
+    adding = {r.partition: r.adding for r in running}
     for rows, topic in zip(topics, columns, strict=True):
         for n, (replicas, in_sync) in enumerate(zip(rows.replicas, rows.in_sync, strict=True)):
             if len(in_sync) < len(replicas) or adding:
@@ -198,7 +198,7 @@ def _copies(
 
 
 def _columns(rows: _Rows, where: str) -> TopicColumns:
-    """A topic's columns, every size 1."""
+    """Build a topic's columns, with every size set to 1."""
     count = len(rows.numbers)
     width = max(map(len, rows.replicas))
     if width > MAX_WIDTH:
@@ -209,28 +209,28 @@ def _columns(rows: _Rows, where: str) -> TopicColumns:
     leaders = [NONE if leader is None else leader for leader in rows.leaders]
     return TopicColumns(
         name=rows.name,
-        numbers=_whole(rows.numbers, rows, "id", where),
-        replicas=_whole(replicas, rows, "replicas", where).reshape(count, width),
-        leaders=_whole(leaders, rows, "leader", where),
+        numbers=_integers(rows.numbers, rows, "id", where),
+        replicas=_integers(replicas, rows, "replicas", where).reshape(count, width),
+        leaders=_integers(leaders, rows, "leader", where),
         size_bytes=np.ones(count, dtype=np.int64),
-        late=late_of(rows.replicas, rows.in_sync, rows.offline),
+        late=late_column(rows.replicas, rows.in_sync, rows.offline),
     )
 
 
-def _whole(values: Sequence[Any], rows: _Rows, key: str, where: str) -> NDArray[np.int64]:
+def _integers(values: Sequence[Any], rows: _Rows, key: str, where: str) -> NDArray[np.int64]:
     try:
-        found = np.array(values)
+        array = np.array(values)
     except (ValueError, OverflowError, TypeError):
-        found = np.array(None)
-    if found.dtype.kind != "i":
-        raise invalid(f"at {rows.where} ({rows.name}): every {key} must be a broker's or partition's number", where)
-    return found.astype(np.int64)
+        array = np.array(None)
+    if array.dtype.kind != "i":
+        raise invalid(f"at {rows.where} ({rows.name}): every {key} must be an integer", where)
+    return array.astype(np.int64)
 
 
 def _with_sizes(
     topics: Sequence[TopicColumns], dirs: Sequence[LogDir], held: Sequence[Mapping[str, int]], missing: list[str]
 ) -> list[TopicColumns]:
-    """The topics with sizes and directories of their replicas; `missing` gets those of which no copy is known."""
+    """Add the replicas' sizes and directories. Partitions without any known replica are appended to `missing`."""
     names = [partition_name(t.name, n) for t in topics for n in t.numbers.tolist()]
     row_of = {name: row for row, name in enumerate(names)}
     width = max((t.replicas.shape[1] for t in topics), default=1)
@@ -242,17 +242,17 @@ def _with_sizes(
     at = np.full(replicas.shape, NONE, dtype=np.int64)
     leading = np.full(len(names), -1, dtype=np.int64)
     largest = np.full(len(names), -1, dtype=np.int64)
-    for index, (found, content) in enumerate(zip(dirs, held, strict=True)):
+    for index, (log_dir, content) in enumerate(zip(dirs, held, strict=True)):
         rows = np.fromiter(map(row_of.get, content, repeat(-1)), dtype=np.int64, count=len(content))
         sizes = np.fromiter(content.values(), dtype=np.int64, count=len(content))
         known = rows >= 0
         rows, sizes = rows[known], sizes[known]
-        row, column = np.nonzero(replicas[rows] == found.broker)
+        row, column = np.nonzero(replicas[rows] == log_dir.broker)
         rows, sizes = rows[row], sizes[row]
         at[rows, column] = index
         np.maximum.at(largest, rows, sizes)
-        mine = leaders[rows] == found.broker
-        leading[rows[mine]] = sizes[mine]
+        own = leaders[rows] == log_dir.broker
+        leading[rows[own]] = sizes[own]
     missing += [names[row] for row in np.flatnonzero(largest < 0)]
     sizes = np.where(leading >= 0, leading, np.maximum(largest, 0))
     return [
@@ -273,13 +273,13 @@ def _brokers(state: KafkaState, topics: Iterable[TopicColumns], disks: Sequence[
     racks = {e.node_id: e.rack for e in state.expected or () if e.node_id is not None}
     rows = {}
     for broker in state.brokers or ():
-        mine = [d for d in disks if d.broker == broker.id]
+        own = [d for d in disks if d.broker == broker.id]
         rows[broker.id] = BrokerRow(
             id=broker.id,
             rack=broker.rack or racks.get(broker.id),
             live=not broker.fenced,
-            total_bytes=sum(d.total_bytes for d in mine),
-            usable_bytes=sum(max(0, d.usable_bytes) for d in mine),
+            total_bytes=sum(d.total_bytes for d in own),
+            usable_bytes=sum(max(0, d.usable_bytes) for d in own),
         )
     held = {d.broker for d in state.log_dirs or ()}
     for topic in topics:
@@ -290,45 +290,43 @@ def _brokers(state: KafkaState, topics: Iterable[TopicColumns], disks: Sequence[
 
 
 def _warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]) -> tuple[str, ...]:
-    warnings = []
-    if guessed := dict.fromkeys(str(d.broker) for d in disks if d.guessed):
-        warnings.append(
-            f"empty log directories of equal size are taken for disks of their own: broker {format_list(guessed, 5)}"
-        )
+    return (*_size_warnings(state, missing, disks), *_placement_warnings(state), *_reassignment_warnings(state))
+
+
+def _size_warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]) -> Iterator[str]:
     if state.log_dirs is None:
-        why = state.unread.get("log_dirs", "absent from the state")
-        warnings.append(f"sizes are not known (log_dirs: {why}): every replica counts as 1 byte")
-    elif missing:
-        warnings.append(
-            f"the sizes of {plural(len(missing), 'partition')} are not known and count as 0: {format_list(missing, 3)}"
-        )
-    rackless = {b.id for b in state.brokers or () if not b.rack and not b.unlisted}
-    if len(rackless) < len(state.brokers or ()) and (
-        assumed := [f"{e.node_id} ({e.rack})" for e in state.expected or () if e.rack and e.node_id in rackless]
-    ):
-        warnings.append(
-            f"no rack is configured on broker {format_list(assumed, 5)}: the plan uses the inventory's rack"
-        )
+        reason = state.unread.get("log_dirs", "absent from the state")
+        yield f"sizes are unknown (log_dirs: {reason}), so all replicas count as equal"
+        return
+    if guessed := dict.fromkeys(str(d.broker) for d in disks if d.guessed):
+        yield f"empty log directories of equal size count as separate disks: broker {format_list(guessed, 5)}"
+    if missing:
+        yield f"the sizes of {plural(len(missing), 'partition')} are unknown and count as 0: {format_list(missing, 3)}"
     sized = {d.broker for d in disks if d.total_bytes}
-    unsized = [str(b.id) for b in state.brokers or () if not b.fenced and b.id not in sized]
-    if state.log_dirs is not None and unsized:
-        warnings.append(
-            f"free space is not checked on broker {format_list(unsized, 5)}: they do not tell the size of "
-            f"their disks (Kafka"
-            " does from 3.3 on). Check `df` there"
+    if unsized := [str(b.id) for b in state.brokers or () if not b.fenced and b.id not in sized]:
+        yield (
+            f"free space is not checked on broker {format_list(unsized, 5)}: Kafka reports disk sizes only "
+            f"since 3.3. Run `df` there"
         )
-    if placed := [name for name, values in (state.topic_configs or {}).items() if values.get(CONSTRAINTS)]:
-        warnings.append(
-            f"{format_list(placed, 3)}: Confluent Server places their replicas by rules that this plan does not "
-            "know, and refuses moves against them. Leave these topics to its own rebalancer"
+
+
+def _placement_warnings(state: KafkaState) -> Iterator[str]:
+    rackless = {b.id for b in state.brokers or () if not b.rack and not b.unlisted}
+    assumed = [f"{e.node_id} ({e.rack})" for e in state.expected or () if e.rack and e.node_id in rackless]
+    if assumed and len(rackless) < len(state.brokers or ()):
+        yield f"no rack is configured on broker {format_list(assumed, 5)}: the plan uses the inventory's rack"
+    if constrained := [name for name, values in (state.topic_configs or {}).items() if values.get(CONSTRAINTS)]:
+        yield (
+            f"{format_list(constrained, 3)}: Confluent Server rejects moves that violate their placement constraints, "
+            "which this plan ignores. Leave these topics to its own rebalancer"
         )
+
+
+def _reassignment_warnings(state: KafkaState) -> Iterator[str]:
     if state.reassignments is None:
-        why = state.unread.get("reassignments", "absent from the state")
-        warnings.append(f"reassignments under way are not known ({why})")
+        yield f"running reassignments are unknown ({state.unread.get('reassignments', 'absent from the state')})"
     elif moving := [r.partition for r in state.reassignments]:
-        warnings.append(
-            f"{plural(len(moving), 'partition is', 'partitions are')} being moved now "
-            f"({format_list(moving, 3)}): old and "
-            "new replicas both count until that is over, and the plan leaves them alone"
+        yield (
+            f"{plural(len(moving), 'partition is', 'partitions are')} being moved now ({format_list(moving, 3)}): "
+            "the plan counts both old and new replicas, and does not change them"
         )
-    return tuple(warnings)

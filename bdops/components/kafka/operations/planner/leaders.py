@@ -1,8 +1,8 @@
-"""Which replica of each row comes first: leaders made even with the fewest leader changes.
+"""Choose each row's first replica, balancing leaders with the fewest leader changes.
 
-Sets of replicas do not change. Rows that may be led by the same brokers and are led by the same one now are alike, so
-they are one node of a flow: class of rows -> broker -> sink. Being outside the band has a price instead of a limit,
-since even leaders may be impossible; what is left is told. Rates per leader are no flow: a local search evens them out.
+The replica sets do not change. Rows with the same candidates and the same current leader form one class, and the flow
+runs class -> broker -> sink. Leaving the band has a price instead of being forbidden, because a perfect balance may be
+impossible. Write rates cannot be modeled as a flow, so `rates` balances them by local search.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.components.kafka.operations.planner.rates import even_rates
-from bdops.components.kafka.operations.planner.second_replicas import order_seconds
+from bdops.components.kafka.operations.planner.rates import balance_rates
+from bdops.components.kafka.operations.planner.second_replicas import order_second_replicas
 from bdops.placement import domains as rules
 from bdops.placement.cycle_canceling import has_negative_cycle
 from bdops.placement.flow import Flow, arcs_of, cheapest_flow
@@ -24,24 +24,25 @@ from bdops.placement.placement import LIMIT, Slots
 from bdops.placement.rows import any_in, count_in, pad_to_width
 
 GRADES = 40
-"""Steps of distance from the band that have a price each: 1, 1, ... near it, then 1, 2, 4, ... replicas."""
+"""The number of priced steps away from the band: 1, 1, ... near it, then 1, 2, 4, ... replicas."""
 
-MOST_CLASSES = 40_000
-"""Classes of rows up to which each is a node of the flow. With more, the flow is over brokers alone."""
+MAX_FLOW_CLASSES = 40_000
+"""Up to this many classes, each is a node of the flow. Beyond it, the flow has only brokers."""
 
 _ROUNDS = 12
-"""So many flows over brokers are tried. Two or three are enough where brokers share many partitions."""
+"""The number of broker-level flows to try. Two or three suffice when brokers share many partitions."""
 
-_MOST_CLASSES_AT_ALL = 500_000
-"""Up to here the flow of all classes is the last resort. Beyond, it takes minutes, and the result stays unproved."""
+_MAX_FALLBACK_CLASSES = 500_000
+"""The limit for falling back to the full flow. Beyond it that takes minutes, so the result stays unproven."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeaderPlacement:
-    """Rows with their leaders first. `changes` counts leaders that differ from those now (`layout.leader`).
+    """Rows with their leaders first.
 
-    `least_changes` is a proved floor of the changes for leaders as even as these. `optimal`: no placement is
-    more even, and none as even changes fewer leaders. `residual`: what is not even, one sentence each.
+    `changes` counts the leaders that differ from `layout.leader`, and `least_changes` is a lower bound for this
+    balance. `optimal` means that no placement is more balanced, or equally balanced with fewer changes. `residual`
+    describes what remains unbalanced.
     """
 
     replicas: NDArray[np.int16]
@@ -52,48 +53,50 @@ class LeaderPlacement:
 
 
 def place_leaders(layout: Layout, replicas: NDArray[np.int16], request: Request) -> LeaderPlacement:
-    """The rows of a plan ([rows, width], sets as they shall be) in the order that puts their leaders first.
+    """Order the replicas of each planned row [rows, width] so that its leader comes first.
 
-    With "leaders" in `request.balance` their number is made even over the receivers, within its tolerance; with
-    "bytes-in" the rate of the rows that each leads. With neither only rows that the plan changes, or whose first must
-    not lead, are ordered: the leader stays where it can. Draining, dead and excluded brokers lead where no other can.
+    With "leaders" in `request.balance`, this balances the leader counts, and with "bytes-in" the leaders' write rates.
+    Otherwise it orders only the rows that change or whose first replica must not lead, and keeps the leader if
+    possible. Draining, dead and excluded brokers lead only if no other can.
     """
-    where = rules.domains(layout, request)
+    domains = rules.domains(layout, request)
     free = rules.free_rows(layout, request)
     current = rules.current_leaders(layout)
-    able = _able(layout, replicas, where, free)
+    eligible = _eligible(layout, replicas, domains, free)
     even = "leaders" in request.balance
     if even or "bytes-in" in request.balance:
         rows = np.flatnonzero(free)
     else:
         width = max(layout.copies.shape[1], replicas.shape[1])
         same = (pad_to_width(layout.copies, width) == pad_to_width(replicas, width)).all(axis=1)
-        rows = np.flatnonzero(free & ~(same & able[:, 0]))
+        rows = np.flatnonzero(free & ~(same & eligible[:, 0]))
     first = np.zeros(len(replicas), dtype=np.int64)
     residual: list[str] = []
     loads = np.bincount(
         replicas[np.setdiff1d(np.arange(len(replicas)), rows, assume_unique=True), 0], minlength=len(layout.nodes)
     )
-    low, high = _band(len(replicas), where.receivers, request.tolerance.get("leaders", 0.0))
+    low, high = _band(len(replicas), domains.receivers, request.tolerance.get("leaders", 0.0))
     proved = True
     if len(rows):
-        first[rows], proved = _chosen(
-            replicas[rows], able[rows], current[rows], loads, where.receivers, low, high, even
+        first[rows], proved = _choose_leaders(
+            replicas[rows], eligible[rows], current[rows], loads, domains.receivers, low, high, even
         )
     placed = _to_front(replicas, first)
     if "bytes-in" in request.balance and layout.bytes_in is not None:
-        placed, told = even_rates(layout, placed, _able_sorted(placed, replicas, able), current, request, where, free)
-        residual += told
+        placed, notes = balance_rates(
+            layout, placed, _permute_eligible(placed, replicas, eligible), current, request, domains, free
+        )
+        residual += notes
         proved = False
     if even:
-        residual += _uneven(layout, placed, where.receivers, low, high)
+        residual += _imbalance_notes(layout, placed, domains.receivers, low, high)
         if request.pinned is not None:
-            residual += _led_by_one(layout, placed[:, 0], current)
+            residual += _single_leader_notes(layout, placed[:, 0], current)
     if request.survive_loss:
-        placed, told = order_seconds(layout, placed, where, free)
-        residual += told
+        placed, notes = order_second_replicas(layout, placed, domains, free)
+        residual += notes
     changes = int((placed[:, 0] != current).sum())
-    forced = int((~any_in(able & (replicas == current[:, None])) & free).sum())
+    forced = int((~any_in(eligible & (replicas == current[:, None])) & free).sum())
     return LeaderPlacement(
         replicas=placed,
         changes=changes,
@@ -103,49 +106,51 @@ def place_leaders(layout: Layout, replicas: NDArray[np.int16], request: Request)
     )
 
 
-def _led_by_one(layout: Layout, leader: NDArray[np.int16], current: NDArray[np.int16]) -> list[str]:
-    """Topics that one broker is to lead whole, where several do now.
+def _single_leader_notes(layout: Layout, leader: NDArray[np.int16], current: NDArray[np.int16]) -> list[str]:
+    """Warn of topics that would be led entirely by one broker.
 
-    Where few topics may change, a broker that leads too little gets all that these have, and their traffic with it.
+    When few topics may change, an underloaded broker gets all their partitions, and all their traffic.
     """
     topics = np.flatnonzero(np.diff(layout.first))
     first = layout.first[topics]
     if not len(topics):
         return []
-    one = np.minimum.reduceat(leader, first) == np.maximum.reduceat(leader, first)
+    single = np.minimum.reduceat(leader, first) == np.maximum.reduceat(leader, first)
     several = np.minimum.reduceat(current, first) < np.maximum.reduceat(current, first)
-    found = topics[one & several & (np.diff(layout.first)[topics] > 3)]
+    affected = topics[single & several & (np.diff(layout.first)[topics] > 3)]
     return [
-        f"broker {layout.nodes.ids[leader[layout.first[n]]]} will lead all partitions of {layout.groups[n]}, and get"
-        " all that is written to it: more topics to choose from (--topic) spread that"
-        for n in found[:3].tolist()
+        f"broker {layout.nodes.ids[leader[layout.first[n]]]} will lead all partitions of "
+        f"{layout.groups[n]} and receive all its writes: select more topics with --topic to spread them"
+        for n in affected[:3].tolist()
     ]
 
 
-def _able_sorted(placed: NDArray[np.int16], replicas: NDArray[np.int16], able: NDArray[np.bool_]) -> NDArray[np.bool_]:
-    """`able` of the columns of `replicas`, for the same rows in another order."""
-    out = np.zeros_like(able)
+def _permute_eligible(
+    placed: NDArray[np.int16], replicas: NDArray[np.int16], eligible: NDArray[np.bool_]
+) -> NDArray[np.bool_]:
+    """Permute the mask `eligible` from the column order of `replicas` to that of `placed`."""
+    out = np.zeros_like(eligible)
     for column in range(replicas.shape[1]):
-        out |= (placed == replicas[:, column, None]) & able[:, column, None]
+        out |= (placed == replicas[:, column, None]) & eligible[:, column, None]
     return out & (placed >= 0)
 
 
-def _able(
-    layout: Layout, replicas: NDArray[np.int16], where: rules.Domains, free: NDArray[np.bool_]
+def _eligible(
+    layout: Layout, replicas: NDArray[np.int16], domains: rules.Domains, free: NDArray[np.bool_]
 ) -> NDArray[np.bool_]:
-    """Which replicas of each row may lead: receivers, else live ones, else any; of rows not free the first alone."""
-    there = replicas >= 0
-    able = there & where.may_lead[replicas]
+    """Mark the replicas that may lead: receivers, else live ones, else any. In a fixed row only the first may."""
+    present = replicas >= 0
+    eligible = present & domains.may_lead[replicas]
     for fallback in (
-        there & layout.nodes.live[replicas] & ~where.leaving[replicas],
-        there & layout.nodes.live[replicas],
-        there,
+        present & layout.nodes.live[replicas] & ~domains.leaving[replicas],
+        present & layout.nodes.live[replicas],
+        present,
     ):
-        none = ~any_in(able)
-        able[none] = fallback[none]
-    able[~free] = False
-    able[~free, 0] = True
-    return able
+        none = ~any_in(eligible)
+        eligible[none] = fallback[none]
+    eligible[~free] = False
+    eligible[~free, 0] = True
+    return eligible
 
 
 def _band(rows: int, receivers: NDArray[np.bool_], tolerance: float) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
@@ -153,9 +158,9 @@ def _band(rows: int, receivers: NDArray[np.bool_], tolerance: float) -> tuple[ND
     return rules.band(share, receivers, tolerance)
 
 
-def _chosen(
+def _choose_leaders(
     replicas: NDArray[np.int16],
-    able: NDArray[np.bool_],
+    eligible: NDArray[np.bool_],
     current: NDArray[np.int16],
     loads: NDArray[np.int64],
     receivers: NDArray[np.bool_],
@@ -163,21 +168,21 @@ def _chosen(
     high: NDArray[np.int64],
     even: bool,
 ) -> tuple[NDArray[np.int64], bool]:
-    """The column of the leader of each row, and whether no choice is better."""
+    """Return each row's leader column, and whether the choice is optimal."""
     brokers = len(loads)
-    candidates = np.sort(np.where(able, replicas, np.int16(brokers)), axis=1)
-    stays = any_in(able & (replicas == current[:, None]))
+    candidates = np.sort(np.where(eligible, replicas, np.int16(brokers)), axis=1)
+    stays = any_in(eligible & (replicas == current[:, None]))
     leader = np.where(stays, current, np.int16(brokers))
     sets = np.concatenate([candidates, leader[:, None]], axis=1)
     first_of, members = _classes(sets, brokers + 1)
     classes = _Classes(candidates=candidates[first_of], leader=leader[first_of], size=np.bincount(members))
     out = priced(low, high, loads, most=len(replicas), units=GRADES // 2, grades=GRADES // 2)
-    # Others lead only what no receiver can lead, so there is nothing to make even among them.
+    # Other brokers lead only what no receiver can, so they need no balancing.
     price = np.where(receivers[:, None], out.price, 0)
-    # A cycle of exchanges passes each broker once and saves at most that many changes, or that many prices.
+    # An exchange cycle visits each broker once, so it saves at most that many changes or prices.
     worth, each = (brokers + 2, 1) if even else (1, 2 * int(np.abs(price).max(initial=1)) + 1)
-    led, proved = _led(classes, replace(out, price=price * worth), each)
-    # Within a class the rows are handed out in their order, those that change nothing first.
+    led, proved = _assign_classes(classes, replace(out, price=price * worth), each)
+    # Within a class, assign the leaders that need no change first.
     change = classes.candidates != classes.leader[:, None]
     order = np.argsort(change, axis=1, kind="stable")
     leaders = np.repeat(
@@ -191,26 +196,30 @@ def _chosen(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Classes:
-    """Alike rows: who may lead them (padded with the number of brokers), who does (padding: must change), how many."""
+    """Classes of equivalent rows: their candidates, current leader and size.
+
+    The broker count pads, and means "none".
+    """
 
     candidates: NDArray[np.int16]
     leader: NDArray[np.int16]
     size: NDArray[np.int64]
 
 
-def _led(classes: _Classes, out: Slots, each: int) -> tuple[NDArray[np.int64], bool]:
-    """How many rows of each class each candidate leads [classes, width], a change costing `each`; and is it proved.
+def _assign_classes(classes: _Classes, out: Slots, each: int) -> tuple[NDArray[np.int64], bool]:
+    """Return how many rows of each class each candidate leads [classes, width], and whether that is optimal.
 
-    Of very many classes leaders are handed over from broker to broker until no cycle of exchanges makes it cheaper.
+    A leader change costs `each`. With very many classes, leaders are handed from broker to broker until no exchange
+    cycle lowers the cost.
     """
-    if len(classes.size) > MOST_CLASSES:
+    if len(classes.size) > MAX_FLOW_CLASSES:
         led = np.zeros(classes.candidates.shape, dtype=np.int64)
         led[np.arange(len(led)), (classes.candidates == classes.leader[:, None]).argmax(axis=1)] = classes.size
         for turn in range(_ROUNDS):
             _hand_over(classes, out, each, led, turn)
             if not _can_improve(classes, out, each, led):
                 return led, True
-        if len(classes.size) > _MOST_CLASSES_AT_ALL:
+        if len(classes.size) > _MAX_FALLBACK_CLASSES:
             return led, False
     brokers = len(out.least)
     of_class, column = np.nonzero(classes.candidates < brokers)
@@ -224,32 +233,36 @@ def _led(classes: _Classes, out: Slots, each: int) -> tuple[NDArray[np.int64], b
 
 
 def _hand_over(classes: _Classes, out: Slots, each: int, led: NDArray[np.int64], turn: int) -> None:
-    """Make `led` as cheap as it gets when each row is offered to one other of its candidates.
+    """Improve `led` by offering each row to one other candidate.
 
-    With one offer a row, all that go from one broker to another at one cost are one arc, and any flow can be carried
-    out. The first turn offers rows to who leads least, later ones to whom chance picks, with a fixed seed.
+    With one offer per row, all rows that move between two brokers at one cost form a single arc, and any flow is
+    realizable. The first turn offers rows to the least loaded candidate, and later turns to a seeded random one.
     """
     brokers = len(out.least)
-    load, able = _load(classes, led, brokers), count_in(classes.candidates < brokers)
-    of_class, column = np.nonzero((led > 0) & (able > 1)[:, None])
+    load, eligible = _load(classes, led, brokers), count_in(classes.candidates < brokers)
+    of_class, column = np.nonzero((led > 0) & (eligible > 1)[:, None])
     if turn:
-        step = np.random.default_rng(turn).integers(1, able[of_class])
-        other = (column + step) % able[of_class]
+        step = np.random.default_rng(turn).integers(1, eligible[of_class])
+        other = (column + step) % eligible[of_class]
     else:
         leads = np.append(load, LIMIT)[classes.candidates[of_class]]
         leads[np.arange(len(column)), column] = LIMIT
         other = leads.argmin(axis=1)
     giver, taker = classes.candidates[of_class, column], classes.candidates[of_class, other]
-    # 0: one change fewer, 1: as many, 2: one more.
+    # 0: one change fewer, 1: the same number, 2: one more.
     kind = 1 + (giver == classes.leader[of_class]).astype(np.int8) - (taker == classes.leader[of_class])
     key = (giver.astype(np.int64) * brokers + taker) * 3 + kind
     order = np.argsort(key, kind="stable")
     rows = led[of_class, column][order]
     first = np.flatnonzero(np.diff(key[order], prepend=-1))
-    one, ends = order[first], np.concatenate([[0], np.cumsum(rows)])
+    representative, ends = order[first], np.concatenate([[0], np.cumsum(rows)])
     capacity = np.diff(ends[first], append=ends[-1])
-    flow = _cheapest(out, load, (giver[one], taker[one], capacity, (kind[one].astype(np.int64) - 1) * each))
-    # What flows on an arc are its first rows.
+    flow = _cheapest(
+        out,
+        load,
+        (giver[representative], taker[representative], capacity, (kind[representative].astype(np.int64) - 1) * each),
+    )
+    # The flow on an arc takes its first rows.
     until = np.repeat(ends[first] + flow.amount[: len(first)], np.diff(first, append=len(rows)))
     handed = np.clip(until - ends[:-1], 0, rows)
     some, handed = order[handed > 0], handed[handed > 0]
@@ -258,7 +271,7 @@ def _hand_over(classes: _Classes, out: Slots, each: int, led: NDArray[np.int64],
 
 
 def _cheapest(out: Slots, supply: NDArray[np.int64], arcs: tuple[Any, Any, Any, Any]) -> Flow:
-    """The cheapest flow of leaders over these arcs, and on through the brokers' slots. Brokers are the first nodes."""
+    """Solve the minimum-cost flow over these arcs and the brokers' slots. The brokers are the first nodes."""
     brokers, sink = len(out.least), len(supply)
     slots = [
         (np.arange(brokers), np.full(brokers, sink), out.size[:, slot], out.price[:, slot])
@@ -275,7 +288,7 @@ def _load(classes: _Classes, led: NDArray[np.int64], brokers: int) -> NDArray[np
 
 
 def _can_improve(classes: _Classes, out: Slots, each: int, led: NDArray[np.int64]) -> bool:
-    """Whether some cycle of exchanges of leaders, of any class, makes this cheaper."""
+    """Return whether any exchange cycle lowers the cost."""
     brokers = len(out.least)
     weight = np.full((brokers + 1, brokers + 1), LIMIT, dtype=np.int64)
     change = (classes.candidates != classes.leader[:, None]).astype(np.int8)
@@ -295,7 +308,7 @@ def _can_improve(classes: _Classes, out: Slots, each: int, led: NDArray[np.int64
 
 
 def _classes(sets: NDArray[np.int16], base: int) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
-    """A row of each class of equal rows, and the class of each row. Entries are below `base`."""
+    """Return a representative of each class of equal rows, and each row's class. Entries must be below `base`."""
     if sets.shape[1] * base.bit_length() < 63:
         key = np.zeros(len(sets), dtype=np.int64)
         for column in range(sets.shape[1]):
@@ -307,7 +320,7 @@ def _classes(sets: NDArray[np.int16], base: int) -> tuple[NDArray[np.int64], NDA
 
 
 def _to_front(replicas: NDArray[np.int16], first: NDArray[np.int64]) -> NDArray[np.int16]:
-    """Rows with the replica in the column `first` moved to the front, the others in their order."""
+    """Move the replica in column `first` of each row to the front."""
     out = replicas.copy()
     rows = np.flatnonzero(first > 0)
     columns = np.arange(replicas.shape[1])[None, :]
@@ -316,7 +329,7 @@ def _to_front(replicas: NDArray[np.int16], first: NDArray[np.int64]) -> NDArray[
     return out
 
 
-def _uneven(
+def _imbalance_notes(
     layout: Layout,
     placed: NDArray[np.int16],
     receivers: NDArray[np.bool_],
@@ -326,7 +339,7 @@ def _uneven(
     load = np.bincount(placed[:, 0], minlength=len(receivers))
     off = np.flatnonzero(receivers & ((load < low) | (load > high)))
     return [
-        f"broker {layout.nodes.ids[broker]} leads {load[broker]} partitions, outside of {low[broker]} to"
-        f" {high[broker]}: its replicas permit no better"
+        f"broker {layout.nodes.ids[broker]} leads {load[broker]} partitions, outside of {low[broker]} to "
+        f"{high[broker]}: its replicas allow no better balance"
         for broker in off
     ]

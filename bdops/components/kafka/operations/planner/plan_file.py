@@ -1,7 +1,7 @@
-"""plan.json: a plan with all that it takes to argue about it, carry it out and take it back, without the layout.
+"""Read and write plan.json, which has everything needed to review, run and undo a plan without the layout.
 
-It holds the request, the figures, the bound, every broker's loads before and after, and each changed partition's old
-and new replicas; the old ones are the way back. `layout_digest` tells whether a cluster is still as it was planned for.
+It holds the request, the figures, the lower bound, each broker's loads, and the old and new replicas of each changed
+partition. `layout_digest` shows whether the cluster still matches the plan.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from numpy.typing import NDArray
 
 from bdops.components.kafka.operations.planner.assembly import invalid
 from bdops.components.kafka.operations.planner.compact import broker_row, write_compact
-from bdops.components.kafka.operations.planner.request import Asked
+from bdops.components.kafka.operations.planner.request import PlanOptions
 from bdops.components.kafka.operations.planner.tool_formats import reassignment_json
 from bdops.placement.capacity import new_dirs
 from bdops.placement.figures import PlanFigures, peak_bytes
@@ -32,7 +32,7 @@ VERSION = 1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PartitionChange:
-    """A partition whose list of replicas changes. Brokers are numbers; `leader` leads now, -1 for nobody."""
+    """A partition whose replica list changes. `leader` is the current leader's ID, or -1."""
 
     topic: str
     partition: int
@@ -52,7 +52,7 @@ class PartitionChange:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlanFile:
-    """A plan as it was read. `brokers`: a broker's number -> its row in the file; `content`: all but the moves."""
+    """A parsed plan. `brokers` has each broker's entry by ID, and `content` everything except the moves."""
 
     where: str
     content: Mapping[str, Any]
@@ -61,17 +61,17 @@ class PlanFile:
 
     @property
     def request(self) -> Mapping[str, Any]:
-        found: Mapping[str, Any] = self.content["request"]
-        return found
+        section: Mapping[str, Any] = self.content["request"]
+        return section
 
     @property
     def figures(self) -> Mapping[str, Any]:
-        found: Mapping[str, Any] = self.content["figures"]
-        return found
+        section: Mapping[str, Any] = self.content["figures"]
+        return section
 
 
 def layout_digest(layout: Layout) -> str:
-    """A digest of which replicas are where: brokers with their racks, partitions with their replicas; not of sizes."""
+    """Return a digest of the brokers, racks and replica assignments. Sizes are not included."""
     digest = hashlib.sha256()
     brokers = layout.nodes
     names = [brokers.zones[r] if r >= 0 else None for r in brokers.zone]
@@ -83,26 +83,26 @@ def layout_digest(layout: Layout) -> str:
     return f"sha256:{digest.hexdigest()}"
 
 
-def figures_of(found: PlanFigures) -> dict[str, Any]:
-    """The figures of a plan, named as everywhere in bdops. Gaps and imbalances are fractions."""
-    bound = found.solution.bound
+def figures_to_json(plan: PlanFigures) -> dict[str, Any]:
+    """Return a plan's figures under their JSON keys. Gaps and imbalances are fractions."""
+    bound = plan.solution.bound
     return {
-        "moved_replicas": found.change.moved_copies,
-        "moved_bytes": found.change.moved_bytes,
-        "leader_changes": found.change.leader_changes,
+        "moved_replicas": plan.change.moved_copies,
+        "moved_bytes": plan.change.moved_bytes,
+        "leader_changes": plan.change.leader_changes,
         "lower_bound": bound.moved_bytes,
         "lower_bound_replicas": bound.moved_copies,
         "bound_why": bound.why,
-        "gap": _rounded(found.gap),
-        "gap_replicas": _rounded(found.gap_copies),
-        "optimal": found.solution.optimal,
-        "method": found.solution.method,
-        "imbalance_of": found.measure,
-        "imbalance_before": round(found.imbalance(after=False), 6),
-        "imbalance_after": round(found.imbalance(after=True), 6),
-        "imbalances": {m: [round(found.imbalance(after=a, measure=m), 6) for a in (False, True)] for m in found.before},
-        "busiest_in_bytes": int(found.change.in_bytes.max(initial=0)),
-        "busiest_out_bytes": int(found.change.out_bytes.max(initial=0)),
+        "gap": _rounded(plan.gap),
+        "gap_replicas": _rounded(plan.gap_copies),
+        "optimal": plan.solution.optimal,
+        "method": plan.solution.method,
+        "imbalance_of": plan.measure,
+        "imbalance_before": round(plan.imbalance(after=False), 6),
+        "imbalance_after": round(plan.imbalance(after=True), 6),
+        "imbalances": {m: [round(plan.imbalance(after=a, measure=m), 6) for a in (False, True)] for m in plan.before},
+        "busiest_in_bytes": int(plan.change.in_bytes.max(initial=0)),
+        "busiest_out_bytes": int(plan.change.out_bytes.max(initial=0)),
     }
 
 
@@ -110,9 +110,9 @@ def _rounded(value: float | None) -> float | None:
     return None if value is None else round(value, 6)
 
 
-def request_of(found: PlanFigures) -> dict[str, Any]:
-    """The request as files have it: with numbers and names, not indexes."""
-    request, layout = found.request, found.layout
+def request_to_json(plan: PlanFigures) -> dict[str, Any]:
+    """Return the request with IDs and names instead of indexes."""
+    request, layout = plan.request, plan.layout
     return {
         "balance": list(request.balance),
         "tolerance": {m: request.tolerance[m] for m in request.balance},
@@ -130,17 +130,17 @@ def request_of(found: PlanFigures) -> dict[str, Any]:
     }
 
 
-def moves_of(found: PlanFigures) -> Iterator[PartitionChange]:
-    """Every partition that changes, in the layout's order."""
-    for topic, number, size, leader, old, new in _changes(found):
+def partition_changes(plan: PlanFigures) -> Iterator[PartitionChange]:
+    """Yield every changed partition, in the layout's order."""
+    for topic, number, size, leader, old, new in _changes(plan):
         yield PartitionChange(
             topic=topic, partition=number, size_bytes=size, leader=leader, old=tuple(old), new=tuple(new)
         )
 
 
-def _changes(found: PlanFigures) -> Iterator[tuple[str, int, int, int, list[int], list[int]]]:
-    """The same as plan.json has it. A part at a time: a million of them at once take half a gigabyte."""
-    layout, changed = found.layout, found.change.rows
+def _changes(plan: PlanFigures) -> Iterator[tuple[str, int, int, int, list[int], list[int]]]:
+    """Yield the changes as plan.json stores them, in chunks: a million at once would take half a gigabyte."""
+    layout, changed = plan.layout, plan.change.rows
     ids = np.append(layout.nodes.ids, np.int32(-1))
 
     def brokers(replicas: NDArray[np.int16]) -> list[list[int]]:
@@ -154,70 +154,70 @@ def _changes(found: PlanFigures) -> Iterator[tuple[str, int, int, int, list[int]
             layout.size_bytes[rows].tolist(),
             ids[layout.leader[rows]].tolist(),
             brokers(layout.copies[rows]),
-            brokers(found.solution.copies[rows]),
+            brokers(plan.solution.copies[rows]),
             strict=True,
         )
 
 
-def write_files(found: PlanFigures, asked: Asked, *, command: str, cordoned_dirs: Collection[int]) -> list[str]:
-    """Write the files that were asked for; where they are, in words. Raises OperationFailed."""
-    told = []
-    if asked.layout_out:
-        with write_output_file(asked.layout_out, "the layout") as file:
-            write_compact(found.layout, file, cordoned_dirs)
-    if asked.plan_out:
-        write_plan(found, asked.plan_out, command=command)
-        told.append(f"plan: {asked.plan_out}")
-    if asked.reassignment_json:
-        rollback = write_reassignment(found, asked.reassignment_json)
-        told.append(f"reassignment: {asked.reassignment_json}; the way back: {rollback}")
-    return told
+def write_files(plan: PlanFigures, options: PlanOptions, *, command: str, cordoned_dirs: Collection[int]) -> list[str]:
+    """Write the requested files, and return a message for each. Raises OperationFailed."""
+    messages = []
+    if options.layout_out:
+        with write_output_file(options.layout_out, "the layout") as file:
+            write_compact(plan.layout, file, cordoned_dirs)
+    if options.plan_out:
+        write_plan(plan, options.plan_out, command=command)
+        messages.append(f"plan: {options.plan_out}")
+    if options.reassignment_json:
+        rollback = write_reassignment(plan, options.reassignment_json)
+        messages.append(f"reassignment: {options.reassignment_json}; rollback: {rollback}")
+    return messages
 
 
-def write_plan(found: PlanFigures, path: Path, *, command: str) -> None:
-    """Write plan.json, one move a line. The same outcome gives the same bytes. Raises OperationFailed."""
+def write_plan(plan: PlanFigures, path: Path, *, command: str) -> None:
+    """Write plan.json deterministically, one move per line. Raises OperationFailed."""
     head = {
         "component": COMPONENT,
         "version": VERSION,
         "command": command,
-        "cluster": found.layout.cluster,
-        "layout_digest": layout_digest(found.layout),
-        "request": request_of(found),
-        "figures": figures_of(found),
-        "residual": list(found.solution.residual),
-        "brokers": [_broker(found, n) for n in range(len(found.layout.nodes))],
+        "cluster": plan.layout.cluster,
+        "layout_digest": layout_digest(plan.layout),
+        "request": request_to_json(plan),
+        "figures": figures_to_json(plan),
+        "residual": list(plan.solution.residual),
+        "brokers": [_broker(plan, n) for n in range(len(plan.layout.nodes))],
     }
     with write_output_file(path, "the plan") as file:
         file.write(orjson.dumps(head, option=orjson.OPT_INDENT_2).rstrip()[:-1].rstrip() + b',\n  "moves": [')
-        for n, row in enumerate(_changes(found)):
+        for n, row in enumerate(_changes(plan)):
             file.write((b",\n" if n else b"\n") + orjson.dumps(row))
         file.write(b"\n  ]\n}\n")
 
 
-def write_reassignment(found: PlanFigures, path: Path) -> Path:
-    """Write the plan as kafka-reassign-partitions takes it, and beside it the way back. Returns the latter's path.
+def write_reassignment(plan: PlanFigures, path: Path) -> Path:
+    """Write the plan and its rollback for kafka-reassign-partitions.
 
-    Raises OperationFailed.
+    Return the rollback's path. Raises OperationFailed.
     """
     rollback = path.with_name(f"{path.stem}-rollback{path.suffix or '.json'}")
-    moves = list(moves_of(found))
-    with write_output_file(rollback, "the way back") as back, write_output_file(path, "the reassignment") as file:
+    moves = list(partition_changes(plan))
+    with write_output_file(rollback, "the rollback") as back, write_output_file(path, "the reassignment") as file:
         back.write(reassignment_json((m.topic, m.partition, m.old) for m in moves))
-        file.write(reassignment_json(((m.topic, m.partition, m.new) for m in moves), _directories(found)))
+        file.write(reassignment_json(((m.topic, m.partition, m.new) for m in moves), _directories(plan)))
     return rollback
 
 
-def _directories(found: PlanFigures) -> Iterator[list[str]]:
-    """Of every partition that changes, each replica's log directory: `any` but for new ones among several disks."""
-    known, change = found.layout.data_dirs, found.change
-    chosen = new_dirs(found.layout, found.request, found.solution.copies)[change.rows]
-    for replicas, dirs in zip(found.solution.copies[change.rows].tolist(), chosen.tolist(), strict=True):
-        there = [d for b, d in zip(replicas, dirs, strict=False) if b >= 0]
-        yield ["any" if d < 0 or known is None else known.paths[d] for d in there]
+def _directories(plan: PlanFigures) -> Iterator[list[str]]:
+    """Yield the log directories of each changed partition. They are `any`, except for new replicas on JBOD brokers."""
+    data_dirs, change = plan.layout.data_dirs, plan.change
+    chosen = new_dirs(plan.layout, plan.request, plan.solution.copies)[change.rows]
+    for replicas, dirs in zip(plan.solution.copies[change.rows].tolist(), chosen.tolist(), strict=True):
+        present = [d for b, d in zip(replicas, dirs, strict=False) if b >= 0]
+        yield ["any" if d < 0 or data_dirs is None else data_dirs.paths[d] for d in present]
 
 
 def read_plan(path: Path) -> PlanFile:
-    """Read plan.json. Raises ConfigError (STATE_INVALID) naming the file and what is wrong with it."""
+    """Read plan.json. Raises ConfigError (STATE_INVALID)."""
     where = str(path)
     try:
         content = parse_json(read_file(path, "the plan"), where, code="STATE_INVALID")
@@ -227,7 +227,9 @@ def read_plan(path: Path) -> PlanFile:
         reject_newer_version(content.get("version"), VERSION, "the plan", where, code="STATE_INVALID")
     if not isinstance(content, dict) or content.get("component") != COMPONENT or content.get("version") != VERSION:
         raise invalid(
-            "this is no plan of bdops", where, hint="bdops kafka rebalance --state FILE --plan-out plan.json makes one"
+            "this is not a bdops plan",
+            where,
+            hint="Create one with `bdops kafka rebalance --dry-run --plan-out plan.json`.",
         )
     for key, kind in (("request", dict), ("figures", dict), ("brokers", list), ("moves", list)):
         if not isinstance(content.get(key), kind):
@@ -245,7 +247,7 @@ def _move(row: Any, n: int, brokers: Mapping[int, Any], where: str) -> Partition
     def numbers(value: Any) -> bool:
         return isinstance(value, list) and all(isinstance(b, int) and b in brokers for b in value)
 
-    good = (
+    is_valid = (
         isinstance(row, list)
         and len(row) == 6
         and isinstance(row[0], str)
@@ -253,7 +255,7 @@ def _move(row: Any, n: int, brokers: Mapping[int, Any], where: str) -> Partition
         and numbers(row[4])
         and numbers(row[5])
     )
-    if not good:
+    if not is_valid:
         raise invalid(
             f"at moves[{n}]: expected [topic, partition, bytes, leader, [old], [new]] of known brokers", where
         )
@@ -263,23 +265,23 @@ def _move(row: Any, n: int, brokers: Mapping[int, Any], where: str) -> Partition
     )
 
 
-def _broker(found: PlanFigures, n: int) -> dict[str, Any]:
-    brokers = found.layout.nodes
-    row = broker_row(found.layout, n)
-    row |= {"draining": n in found.request.drain, "excluded": found.request.gives_nothing_to(n)}
+def _broker(plan: PlanFigures, n: int) -> dict[str, Any]:
+    brokers = plan.layout.nodes
+    row = broker_row(plan.layout, n)
+    row |= {"draining": n in plan.request.drain, "excluded": plan.request.gives_nothing_to(n)}
     if brokers.total_bytes[n]:
-        row["peak_bytes"] = int(peak_bytes(found.layout, found.change)[n])
-    row["loads"] = {m: _load(found, m, n) for m in found.before}
+        row["peak_bytes"] = int(peak_bytes(plan.layout, plan.change)[n])
+    row["loads"] = {m: _load(plan, m, n) for m in plan.before}
     return row
 
 
-def _load(found: PlanFigures, measure: Any, n: int) -> dict[str, float]:
+def _load(plan: PlanFigures, measure: Any, n: int) -> dict[str, float]:
     load = {
-        "before": round(float(found.before[measure][n]), 3),
-        "after": round(float(found.after[measure][n]), 3),
-        "share": round(float(found.shares[measure][n]), 3),
+        "before": round(float(plan.before[measure][n]), 3),
+        "after": round(float(plan.after[measure][n]), 3),
+        "share": round(float(plan.shares[measure][n]), 3),
     }
-    if measure in found.bands:
-        low, high = found.bands[measure]
+    if measure in plan.bands:
+        low, high = plan.bands[measure]
         load |= {"low": int(low[n]), "high": int(high[n])}
     return load

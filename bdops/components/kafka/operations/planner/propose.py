@@ -1,4 +1,4 @@
-"""From a request to a proposal: is it possible at all, which planner makes it, and what fits a budget."""
+"""Validate a request, choose the solver, and fit the result to the budget."""
 
 from __future__ import annotations
 
@@ -30,24 +30,27 @@ from bdops.placement.rows import any_in, count_in, pad_to_width
 from bdops.placement.workspace import name_nodes
 
 EXACT_PAIRS = 7_000_000
-EXACT_PAIRS_APART = 15_000_000
-"""Partitions in question times receivers up to which the exact flow is built: with counts to be evened out, where it
-takes minutes and gigabytes beyond; and where partitions do not compete, so that a part of the arcs is enough."""
+EXACT_PAIRS_INDEPENDENT = 15_000_000
+"""The largest product of partitions and receivers for the exact flow.
+
+The first applies when counts are balanced; beyond it the flow takes minutes and gigabytes. The second applies when
+partitions do not compete, so that a subset of the arcs is enough.
+"""
 
 SEARCH_STEPS = 8
-"""Halvings of the tolerance in search of the best plan within a budget: to 1/256 of the present imbalance."""
+"""The bisection steps in the search for the best plan within a budget, which resolve 1/256 of the imbalance."""
 
 SETTLING_ROUNDS = 4
-"""How often at most a plan that falls short is gone on with. One that does not fall short costs no further round."""
+"""The maximum number of times that a plan is continued from where it fell short."""
 
-_MORE_ROOM = "free some space, or add brokers; --watermark 95% lets disks be fuller; bdops kafka log-dirs shows them"
+_NO_SPACE_HINT = "Free some space, add brokers, or allow fuller disks with --watermark 95%. See `bdops kafka log-dirs`."
 
 DEFAULT_TOLERANCE: dict[Measure, float] = {"count": 0.0, "leaders": 0.0, "bytes": 0.05, "bytes-in": 0.05}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FrontierPoint:
-    """One plan of the curve: how even it makes the first measure asked for, and what it moves for that."""
+    """One point of the trade-off between the imbalance of the first measure and the amount moved."""
 
     tolerance: float
     imbalance: float
@@ -56,54 +59,55 @@ class FrontierPoint:
 
 
 def propose(layout: Layout, request: Request) -> Solution:
-    """The plan for a request, within its budget.
+    """Return the plan for a request, within its budget. What it cannot achieve is listed in `residual`.
 
-    Raises UsageError when the request cannot be: brokers that are not there, more replicas than brokers, nobody left
-    to receive, rates that are not known; Refused when the disks have no room for what has to move. What can be done
-    in part is done, and told in `residual`.
+    Raises UsageError for an impossible request, and Refused if the disks cannot take what must move.
     """
-    request, notes = possible(layout, request)
+    request, notes = validate_request(layout, request)
     unbounded = replace(request, max_moves=None, max_move_bytes=None)
     if request.max_moves is None and request.max_move_bytes is None:
-        _require_room(layout, request)
-    plan = _planned(layout, unbounded)
+        _require_space(layout, request)
+    plan = _solve(layout, unbounded)
     if _fits(layout, plan, request):
         plan = _with_all_that_must_move(layout, request, plan)
     else:
         plan = _within_budget(layout, unbounded, request)
-    told = (*_racks_told(layout, request, plan), *_idle_told(layout, request, plan))
-    told += (*_replacement_told(layout, request, plan), *_writes_paused_by_moves(layout, plan))
-    return replace(plan, residual=(*notes, *told, *plan.residual))
+    messages = (*_rack_notes(layout, request, plan), *_idle_broker_notes(layout, request, plan))
+    messages += (*_replacement_notes(layout, request, plan), *_writes_paused_by_moves(layout, plan))
+    return replace(plan, residual=(*notes, *messages, *plan.residual))
 
 
-def _racks_told(layout: Layout, request: Request, plan: Solution) -> list[str]:
-    """What the plan does about partitions that have too many copies in a rack, or leaves."""
+def _rack_notes(layout: Layout, request: Request, plan: Solution) -> list[str]:
+    """Describe what the plan does about partitions with too many replicas in one rack."""
     where, factors = domains(layout, request), wanted_factors(layout, request)
     if not (layout.nodes.zone >= 0).any():
         return []
     caps = spread_caps(layout.copies, factors, where, where.zone, where.zone_sizes)
     free = free_rows(layout, request)
-    if told := _crowding_told(layout, request, where, plan):
-        return [told]
+    if messages := _crowding_note(layout, request, where, plan):
+        return [messages]
     after = free & (violations(plan.copies, where.zone, caps) > 0)
     if not request.repair_zones:
-        left = int(after.sum())
-        many = f"{plural(left, 'partition')} {'has' if left == 1 else 'have'} more copies in one rack than needed"
-        return [f"{many}, and the plan leaves that: --repair-racks spreads them"] if left else []
+        remaining = int(after.sum())
+        subject = (
+            f"{plural(remaining, 'partition')} {'has' if remaining == 1 else 'have'} more replicas in one rack "
+            f"than needed"
+        )
+        return [f"{subject}, which the plan does not change: add --repair-racks"] if remaining else []
     change = changes(layout, plan.copies)
-    alone = free & ~_demanded(layout, request, layout.copies) & (violations(layout.copies, where.zone, caps) > 0)
-    mended = (alone & ~after)[change.rows]
-    copies = change.added.sum(axis=1)[mended]
+    alone = free & ~_must_change(layout, request, layout.copies) & (violations(layout.copies, where.zone, caps) > 0)
+    repaired = (alone & ~after)[change.rows]
+    copies = change.added.sum(axis=1)[repaired]
     if not copies.sum():
         return []
-    size = format_size(int(copies @ layout.size_bytes[change.rows[mended]]))
-    return [f"of what moves, {plural(int(copies.sum()), 'replica')} ({size}) only spread partitions over racks"]
+    size = format_size(int(copies @ layout.size_bytes[change.rows[repaired]]))
+    return [f"{plural(int(copies.sum()), 'moved replica')} ({size}) only spread partitions over racks"]
 
 
-def _crowding_told(layout: Layout, request: Request, where: Domains, plan: Solution) -> str | None:
-    """Whether the plan takes copies out of a rack of their own, as no broker of that rack may have them."""
-    there = layout.nodes.live & ~where.leaving
-    caps = row_caps(wanted_factors(layout, request), np.bincount(where.zone[there], minlength=len(where.zone_sizes)))
+def _crowding_note(layout: Layout, request: Request, where: Domains, plan: Solution) -> str | None:
+    """Warn if the plan concentrates replicas in a rack because no broker of their own rack may take them."""
+    present = layout.nodes.live & ~where.leaving
+    caps = row_caps(wanted_factors(layout, request), np.bincount(where.zone[present], minlength=len(where.zone_sizes)))
     excess = violations(plan.copies, where.zone, caps) > violations(layout.copies, where.zone, caps)
     rows = np.flatnonzero(excess & free_rows(layout, request))
     if not len(rows):
@@ -111,71 +115,72 @@ def _crowding_told(layout: Layout, request: Request, where: Domains, plan: Solut
     before = layout.copies[rows]
     lost = np.unique(layout.nodes.zone[before[(before >= 0) & where.leaving[before]]])
     racks = format_list((layout.nodes.zones[zone] for zone in lost if zone >= 0), 3)
-    told = f"{plural(len(rows), 'partition')} will have more copies in one rack than now, and lose them together"
+    messages = (
+        f"{plural(len(rows), 'partition')} will have more replicas in one rack than now, and can lose them together"
+    )
     if not racks:
-        return told
-    ways = "name one with --to" if request.to else "exclude fewer"
-    return f"{told}: no broker of rack {racks} may take one. Is there another? Then {ways}"
+        return messages
+    advice = "name one with --to" if request.to else "exclude fewer"
+    return f"{messages}: no broker of rack {racks} may take one. If there is another broker there, {advice}"
 
 
-def _idle_told(layout: Layout, request: Request, plan: Solution) -> list[str]:
-    """Brokers that get replicas, and lead none of what they hold, as new ones and replacements do."""
+def _idle_broker_notes(layout: Layout, request: Request, plan: Solution) -> list[str]:
+    """Warn of brokers that receive replicas but lead none, such as new and replacement brokers."""
     if "leaders" in request.balance:
         return []
-    came = changes(layout, plan.copies).in_bytes > 0
+    receives = changes(layout, plan.copies).in_bytes > 0
     leads = np.bincount(plan.copies[:, 0], minlength=len(layout.nodes))
     fair = len(layout) >= int(domains(layout, request).receivers.sum())
-    idle = np.flatnonzero(came & (leads == 0)) if fair else ()
+    idle = np.flatnonzero(receives & (leads == 0)) if fair else ()
     if not len(idle):
         return []
-    return [f"broker {name_nodes(layout, idle)} will lead nothing: bdops kafka leaders balance evens that out"]
+    return [f"broker {name_nodes(layout, idle)} will lead nothing: run `bdops kafka leaders balance` afterwards"]
 
 
-def _replacement_told(layout: Layout, request: Request, plan: Solution) -> list[str]:
-    """A plain drain goes by counts, so it may fill old brokers though an empty one is there to take over."""
+def _replacement_notes(layout: Layout, request: Request, plan: Solution) -> list[str]:
+    """Warn if a drain fills old brokers although an empty one could take over, because it balances counts."""
     if not request.drain or request.to or request.balance:
         return []
-    came = changes(layout, plan.copies).in_bytes > 0
+    receives = changes(layout, plan.copies).in_bytes > 0
     empty = np.bincount(layout.copies[layout.copies >= 0], minlength=len(layout.nodes)) == 0
-    if not (came & empty).any() or not (came & ~empty).any():
+    if not (receives & empty).any() or not (receives & ~empty).any():
         return []
-    new = ",".join(map(str, layout.nodes.ids[came & empty]))
-    old = name_nodes(layout, np.flatnonzero(came & ~empty))
-    return [f"replicas also go to broker {old}, by their number and not their size. To replace a broker: --to {new}"]
+    new = ",".join(map(str, layout.nodes.ids[receives & empty]))
+    old = name_nodes(layout, np.flatnonzero(receives & ~empty))
+    return [f"replicas also go to broker {old}, by count and not by size. To replace a broker, use --to {new}"]
 
 
 def propose_leaders(layout: Layout, request: Request) -> Solution:
-    """The plan that changes leaders alone: no replica moves. Raises UsageError like `propose`."""
+    """Return a plan that changes only leaders. Raises UsageError."""
     from bdops.components.kafka.operations.planner.leaders import place_leaders
 
-    request, notes = possible(layout, replace(request, balance=request.balance or ("leaders",)))
+    request, notes = validate_request(layout, replace(request, balance=request.balance or ("leaders",)))
     placed = place_leaders(layout, layout.copies, request)
     return Solution(
         copies=placed.replicas,
         bound=Bound(moved_copies=0, moved_bytes=0, why="no replica moves"),
         optimal=placed.optimal,
-        method=f"flow of leaders: {placed.changes} change, no fewer than {placed.least_changes} can",
+        method=f"flow of leaders: {placed.changes} changes, lower bound {placed.least_changes}",
         residual=(*notes, *placed.residual),
     )
 
 
 def frontier(layout: Layout, request: Request, points: int = 8) -> list[FrontierPoint]:
-    """The curve of bytes moved against imbalance, from what is asked for to what is forced, best first.
+    """Return the trade-off between bytes moved and the imbalance of the first measure, most balanced first.
 
-    The imbalance is that of the first measure of `request.balance`. Points that another one beats in both are left
-    out. Budgets are not looked at. Raises UsageError like `propose`, and when nothing is to be evened out.
+    Dominated points are omitted, and budgets are ignored. Raises UsageError.
     """
-    request, _ = possible(layout, replace(request, max_moves=None, max_move_bytes=None))
+    request, _ = validate_request(layout, replace(request, max_moves=None, max_move_bytes=None))
     if not request.balance:
-        raise UsageError("a frontier is of something that is made even", hint="--balance bytes")
+        raise UsageError("--frontier needs a measure to balance", hint="--balance bytes")
     measure = request.balance[0]
     shares = shares_of(layout, request, measure)
-    found = []
+    candidates = []
     for step in range(points):
         widened = _widened(layout, request, step / max(points - 1, 1))
-        replicas = _planned(layout, widened).copies
+        replicas = _solve(layout, widened).copies
         change = changes(layout, replicas)
-        found.append(
+        candidates.append(
             FrontierPoint(
                 tolerance=widened.tolerance[measure],
                 imbalance=imbalance(loads_after(layout, replicas)[measure], shares),
@@ -184,89 +189,87 @@ def frontier(layout: Layout, request: Request, points: int = 8) -> list[Frontier
             )
         )
     best: list[FrontierPoint] = []
-    for point in sorted(found, key=lambda p: (p.imbalance, p.moved_bytes, p.tolerance)):
+    for point in sorted(candidates, key=lambda p: (p.imbalance, p.moved_bytes, p.tolerance)):
         if not best or point.moved_bytes < best[-1].moved_bytes:
             best.append(point)
     return best
 
 
-def possible(layout: Layout, request: Request) -> tuple[Request, tuple[str, ...]]:
-    """The request with its defaults filled in, and what of it has to be left out, one sentence each.
+def validate_request(layout: Layout, request: Request) -> tuple[Request, tuple[str, ...]]:
+    """Validate a request and fill in its defaults. Also return notes on what must be left out. Raises UsageError.
 
-    Rows of which no copy is on a live broker are pinned: there is nothing to copy them from. Raises UsageError when
-    the request as a whole cannot be.
+    Rows without a replica on a live broker are pinned, because there is no source to copy from.
     """
-    _check_words(layout, request)
+    _check_values(layout, request)
     orphans = ~layout.nodes.live[layout.copies] & (layout.copies >= 0)
     dead = count_in(orphans) == layout.factors
     notes = []
     if dead.any():
         names = format_list((layout.row_name(int(row)) for row in np.flatnonzero(dead)), 3)
-        many = f"{plural(int(dead.sum()), 'partition')} {'has' if dead.sum() == 1 else 'have'}"
-        notes.append(f"{many} no copy on a live broker and {'stays' if dead.sum() == 1 else 'stay'}: {names}")
+        subject = f"{plural(int(dead.sum()), 'partition')} {'has' if dead.sum() == 1 else 'have'}"
+        notes.append(f"{subject} no replica on a live broker and {'stays' if dead.sum() == 1 else 'stay'}: {names}")
         request = replace(request, pinned=dead if request.pinned is None else request.pinned | dead)
-    notes += _left_on_dead(layout, request)
-    notes += _moving_told(layout, request)
+    notes += _dead_broker_notes(layout, request)
+    notes += _busy_notes(layout, request)
     notes += _writes_at_risk(layout, request)
     tolerance = {m: request.tolerance.get(m, DEFAULT_TOLERANCE[m]) for m in request.balance}
     request = replace(request, tolerance=tolerance)
     where = domains(layout, request)
     if not where.receivers.any() and (request.balance or request.drain or request.factors):
-        _refuse("no broker is left to receive replicas: all are dead, draining or excluded", "drain fewer brokers")
-    _check_room(layout, request, where)
+        _refuse("no broker is left to receive replicas: all are dead, draining or excluded", "Drain fewer brokers.")
+    _check_broker_count(layout, request, where)
     return request, tuple(notes)
 
 
-def _left_on_dead(layout: Layout, request: Request) -> list[str]:
-    """Brokers that are down and keep their copies: to even out the others does not replace those."""
+def _dead_broker_notes(layout: Layout, request: Request) -> list[str]:
+    """Warn of dead brokers that keep their replicas, because balancing the others does not replace them."""
     held = np.bincount(layout.copies[layout.copies >= 0], minlength=len(layout.nodes))
     down = np.flatnonzero(~layout.nodes.live & (held > 0))
-    left = [int(n) for n in down if n not in request.drain]
-    if not left or not {"bytes", "count"}.intersection(request.balance):
+    remaining = [int(n) for n in down if n not in request.drain]
+    if not remaining or not {"bytes", "count"}.intersection(request.balance):
         return []
-    names = name_nodes(layout, left, len(left))
-    many = plural(int(held[left].sum()), "replica")
+    names = name_nodes(layout, remaining, len(remaining))
+    subject = plural(int(held[remaining].sum()), "replica")
     drain = f"`{command('bdops kafka drain', names.replace(' ', ''))}`"
-    return [f"down, and left with {many}: broker {names}. Is it gone for good? Then {drain} gives them to others"]
+    return [f"broker {names} is down and keeps {subject}. If it is permanently gone, run {drain}"]
 
 
-def _moving_told(layout: Layout, request: Request) -> list[str]:
-    """Partitions that the request is about, and that are left alone, as they are being moved already."""
+def _busy_notes(layout: Layout, request: Request) -> list[str]:
+    """Name the requested partitions that are skipped because they are already being moved."""
     if layout.busy is None:
         return []
     settled = replace(layout, busy=None)
-    asked = (wanted_factors(settled, request) != layout.factors) | (
+    requested = (wanted_factors(settled, request) != layout.factors) | (
         domains(layout, request).leaving[layout.copies] & (layout.copies >= 0)
     ).any(axis=1)
-    left = np.flatnonzero(asked & layout.busy & free_rows(settled, request))
-    if not len(left):
+    remaining = np.flatnonzero(requested & layout.busy & free_rows(settled, request))
+    if not len(remaining):
         return []
-    names = format_list((layout.row_name(int(row)) for row in left), 3)
-    told = f"being moved already, and left as they are: {names}; plan again when those moves have ended"
-    held = layout.copies[left]
+    names = format_list((layout.row_name(int(row)) for row in remaining), 3)
+    messages = f"skipped, because they are already being moved: {names}; plan again when those moves have ended"
+    held = layout.copies[remaining]
     if (~layout.nodes.live[held] & (held >= 0)).any():
-        told += ". A move to a broker that is down never ends: `bdops kafka check` names it; cancel it first"
-    return [told]
+        messages += ". A move to a dead broker never ends: find it with `bdops kafka check`, and cancel it first"
+    return [messages]
 
 
 def _writes_at_risk(layout: Layout, request: Request) -> list[str]:
-    """Topics that are to have no more copies than min.insync.replicas demands, one sentence for each way."""
+    """Warn of topics whose new replication factor does not exceed min.insync.replicas."""
     if layout.min_in_sync is None:
         return []
     changed = np.flatnonzero(layout.factors != wanted_factors(layout, request))
-    found: dict[tuple[int, bool], list[str]] = {}
+    by_minimum: dict[tuple[int, bool], list[str]] = {}
     for topic in np.unique(layout.group_of()[changed]).tolist():
-        factor, least = request.factors[topic], int(layout.min_in_sync[topic])
-        if factor <= least:
-            found.setdefault((least, factor < least), []).append(layout.groups[topic])
+        factor, minimum = request.factors[topic], int(layout.min_in_sync[topic])
+        if factor <= minimum:
+            by_minimum.setdefault((minimum, factor < minimum), []).append(layout.groups[topic])
     return [
-        f"{format_list(topics, 3)}: fewer copies than min.insync.replicas ({least}): writes with acks=all will fail"
-        " when any broker with one stops, and always before Kafka 3.7"
+        f"{format_list(topics, 3)}: fewer replicas than min.insync.replicas ({minimum}): writes with "
+        f"acks=all will fail when any of their brokers stops, and always before Kafka 3.7"
         if fewer
-        else f"{format_list(topics, 3)}: as many copies as min.insync.replicas ({least}): when any broker with "
-        f"one stops,"
-        " writes with acks=all fail"
-        for (least, fewer), topics in found.items()
+        else f"{format_list(topics, 3)}: as many replicas as min.insync.replicas ({minimum}): writes with "
+        f"acks=all will fail when any of their brokers stops"
+        for (minimum, fewer), topics in by_minimum.items()
     ]
 
 
@@ -284,7 +287,7 @@ def _writes_paused_by_moves(layout: Layout, plan: Solution) -> list[str]:
     return [f"{cause}, so writes with acks=all fail while a partition is copied. Lower it first"]
 
 
-def _check_words(layout: Layout, request: Request) -> None:
+def _check_values(layout: Layout, request: Request) -> None:
     count = len(layout.nodes)
     for broker in sorted(request.drain | request.exclude | request.to):
         if not 0 <= broker < count:
@@ -293,23 +296,23 @@ def _check_words(layout: Layout, request: Request) -> None:
         if not 0 <= topic < len(layout.groups):
             _refuse(f"there is no topic with index {topic}", f"there are {len(layout.groups)}")
         if factor < 1:
-            _refuse(f"{layout.groups[topic]}: a replication factor of {factor}", "it is at least 1")
+            _refuse(f"{layout.groups[topic]}: a replication factor of {factor}", "It must be at least 1.")
     if not 0 < request.watermark <= 1:
-        _refuse(f"a watermark of {request.watermark:.0%}", "it is between 1% and 100%")
+        _refuse(f"a watermark of {request.watermark:.0%}", "It must be between 1% and 100%.")
     for measure, tolerance in request.tolerance.items():
         if not 0 <= tolerance < 1e6:
-            _refuse(f"a tolerance of {tolerance} for {measure}", "it is a fraction, such as 5%")
+            _refuse(f"a tolerance of {tolerance} for {measure}", "Use a percentage, such as 5%.")
     if "bytes-in" in request.balance and layout.bytes_in is None:
         _refuse(
-            "rates are not known, so they cannot be made even", "give a layout with bytes_in, or --rates-since FILE"
+            "write rates are unknown, so they cannot be balanced", "Use --rates-since FILE, or a layout with bytes_in."
         )
-    for what, budget in (("replicas", request.max_moves), ("bytes", request.max_move_bytes)):
+    for unit, budget in (("replicas", request.max_moves), ("bytes", request.max_move_bytes)):
         if budget is not None and budget < 0:
-            _refuse(f"a budget of {budget} {what}", "it is not negative")
+            _refuse(f"a budget of {budget} {unit}", "It must not be negative.")
 
 
-def _check_room(layout: Layout, request: Request, where: Domains) -> None:
-    """No row may need more brokers than it can have."""
+def _check_broker_count(layout: Layout, request: Request, where: Domains) -> None:
+    """Raise UsageError if a row needs more brokers than are available."""
     factors = wanted_factors(layout, request)
     present = layout.copies >= 0
     kept = count_in(where.holding[layout.copies] & present)
@@ -322,9 +325,9 @@ def _check_room(layout: Layout, request: Request, where: Domains) -> None:
             f"{layout.row_name(row)} is to have {plural(int(factors[row]), 'replica')}, and only"
             f" {plural(int(where.receivers.sum()) + int(kept[row]), 'broker')} can hold one"
             f" ({plural(int(short.sum()), 'partition')} in all)",
-            "name more brokers with --to"
+            "Name more brokers with --to."
             if request.to
-            else "drain or exclude fewer brokers, or lower the replication factor first",
+            else "Drain or exclude fewer brokers, or lower the replication factor first.",
         )
 
 
@@ -332,17 +335,17 @@ def _refuse(message: str, hint: str) -> NoReturn:
     raise UsageError(message, hint=hint)
 
 
-def _planned(layout: Layout, request: Request) -> Solution:
-    """The plan without a budget, leaders placed."""
+def _solve(layout: Layout, request: Request) -> Solution:
+    """Return the plan without a budget, with its leaders placed."""
     from bdops.components.kafka.operations.planner.leaders import place_leaders
 
-    if _by_flow(layout, request):
+    if _suits_exact_solver(layout, request):
         from bdops.placement.exact import propose_exact
 
         plan = propose_exact(first_gone(layout, request), request)
     else:
-        plan = _settled(first_gone(layout, request), request)
-    plan = _with_room(layout, request, plan)
+        plan = _solve_until_stable(first_gone(layout, request), request)
+    plan = _revert_without_space(layout, request, plan)
     placed = place_leaders(layout, plan.copies, request)
     return replace(
         plan,
@@ -352,110 +355,110 @@ def _planned(layout: Layout, request: Request) -> Solution:
     )
 
 
-def _with_room(layout: Layout, request: Request, plan: Solution) -> Solution:
-    """The plan without what no disk has room for: those partitions stay as they are."""
-    left, full = without_room(layout, request, plan.copies, _demanded(layout, request, layout.copies))
-    if not len(left):
+def _revert_without_space(layout: Layout, request: Request, plan: Solution) -> Solution:
+    """Revert the moves for which no disk has space."""
+    remaining, full = without_room(layout, request, plan.copies, _must_change(layout, request, layout.copies))
+    if not len(remaining):
         return plan
     width = max(layout.copies.shape[1], plan.copies.shape[1])
     replicas = pad_to_width(plan.copies, width).copy()
-    replicas[left] = pad_to_width(layout.copies[left], width)
-    told = (
-        f"{plural(len(left), 'partition')} stay as they are: under the watermark of {request.watermark:.0%} the disks"
-        f" have no room of broker {name_nodes(layout, full.tolist())}"
+    replicas[remaining] = pad_to_width(layout.copies[remaining], width)
+    messages = (
+        f"{plural(len(remaining), 'partition')} will not move: broker {name_nodes(layout, full.tolist())} has "
+        f"no space below the watermark of {request.watermark:.0%}"
     )
-    return replace(plan, copies=replicas, optimal=False, residual=(*plan.residual, told))
+    return replace(plan, copies=replicas, optimal=False, residual=(*plan.residual, messages))
 
 
-def _demanded(layout: Layout, request: Request, replicas: NDArray[np.int16]) -> NDArray[np.bool_]:
-    """[rows]: those with a replica on a broker that is to be empty, or not as many as are asked for."""
+def _must_change(layout: Layout, request: Request, replicas: NDArray[np.int16]) -> NDArray[np.bool_]:
+    """Mark the rows that must change, because of a drain or a new replication factor."""
     leaving = any_in(np.append(domains(layout, request).leaving, False)[replicas])
     resized = count_in(replicas >= 0) != wanted_factors(layout, request)
     return free_rows(layout, request) & (leaving | resized)
 
 
 def _with_all_that_must_move(layout: Layout, request: Request, plan: Solution) -> Solution:
-    """The plan; where disks had no room for something that was asked for, one that does this alone.
-
-    Raises Refused when there is none.
-    """
+    """Return the plan or, if required moves did not fit, one with only those. Raises Refused if there is none."""
     from bdops.components.kafka.operations.planner.leaders import place_leaders
     from bdops.placement.full_disks import squeezed
 
-    undone = np.flatnonzero(_demanded(layout, request, plan.copies))
+    undone = np.flatnonzero(_must_change(layout, request, plan.copies))
     if not len(undone):
         return plan
-    replicas = squeezed(layout, request, _demanded(layout, request, layout.copies))
+    replicas = squeezed(layout, request, _must_change(layout, request, layout.copies))
     if replicas is not None and _fits(layout, replace(plan, copies=replicas), request):
         placed = place_leaders(layout, replicas, request)
-        told = ("the disks are so full that nothing is evened out",) if request.balance else ()
-        method = "trying which copies fit which disks"
-        return replace(plan, copies=placed.replicas, method=method, optimal=False, residual=(*told, *placed.residual))
-    _refuse_without_room(layout, request, plan, undone)
+        messages = ("the disks are too full for any balancing",) if request.balance else ()
+        method = "a search for replicas that fit the disks"
+        return replace(
+            plan, copies=placed.replicas, method=method, optimal=False, residual=(*messages, *placed.residual)
+        )
+    _refuse_without_space(layout, request, plan, undone)
     return plan
 
 
-def _require_room(layout: Layout, request: Request) -> None:
-    """Raise Refused when what must move is more than all disks together can take: no plan need be tried."""
+def _require_space(layout: Layout, request: Request) -> None:
+    """Raise Refused early if the required moves exceed the free space of all disks together."""
     where = domains(layout, request)
     staying = count_in((layout.copies >= 0) & ~where.leaving[layout.copies])
     new = np.where(free_rows(layout, request), np.maximum(wanted_factors(layout, request) - staying, 0), 0)
-    needed, room = int(new @ layout.size_bytes), sum(disk_room(layout, request)[where.receivers].tolist())
-    if needed > room:
+    needed, space = int(new @ layout.size_bytes), sum(disk_room(layout, request)[where.receivers].tolist())
+    if needed > space:
+        receivers = name_nodes(layout, np.flatnonzero(where.receivers).tolist())
         raise Refused(
-            f"the disks have no room for {plural(int((new > 0).sum()), 'partition')} that must move:"
-            f" {format_size(needed)} must be copied, and under the watermark of {request.watermark:.0%} there is room"
-            f" for {format_size(room)} on broker {name_nodes(layout, np.flatnonzero(where.receivers).tolist())}",
-            hint=_MORE_ROOM,
+            f"the disks have no space for {plural(int((new > 0).sum()), 'partition')} that must move: "
+            f"{format_size(needed)} must be copied, and broker {receivers} can take {format_size(space)} below the "
+            f"watermark of {request.watermark:.0%}",
+            hint=_NO_SPACE_HINT,
             code="KAFKA_MOVE_DISK",
         )
 
 
-def _refuse_without_room(layout: Layout, request: Request, plan: Solution, undone: NDArray[np.int64]) -> None:
-    """Raise Refused with the broker that lacks the least, if it is room that rows lack."""
+def _refuse_without_space(layout: Layout, request: Request, plan: Solution, undone: NDArray[np.int64]) -> None:
+    """Raise Refused if a lack of space blocks the rows, naming the broker that comes closest."""
     row = int(undone[np.argmax(layout.size_bytes[undone])])
-    room = disk_room(layout, request) - changes(layout, plan.copies).in_bytes
+    space = disk_room(layout, request) - changes(layout, plan.copies).in_bytes
     may = domains(layout, request).receivers.copy()
     may[plan.copies[row][plan.copies[row] >= 0]] = False
-    full = np.flatnonzero(may & (room < layout.size_bytes[row]))
+    full = np.flatnonzero(may & (space < layout.size_bytes[row]))
     if not len(full):
         return
-    broker = full[np.argmax(room[full])]
+    broker = full[np.argmax(space[full])]
     raise Refused(
-        f"the disks have no room for {plural(len(undone), 'partition')} that must move: broker"
-        f" {layout.nodes.ids[broker]} can take {format_size(max(0, int(room[broker])))} more under the watermark of"
-        f" {request.watermark:.0%}, and {layout.row_name(row)} has {format_size(int(layout.size_bytes[row]))}",
-        hint=_MORE_ROOM,
+        f"the disks have no space for {plural(len(undone), 'partition')} that must move: broker "
+        f"{layout.nodes.ids[broker]} can take {format_size(max(0, int(space[broker])))} more below the watermark of "
+        f"{request.watermark:.0%}, and {layout.row_name(row)} has {format_size(int(layout.size_bytes[row]))}",
+        hint=_NO_SPACE_HINT,
         code="KAFKA_MOVE_DISK",
     )
 
 
-def _by_flow(layout: Layout, request: Request) -> bool:
-    """Whether the exact planner can do what is asked, and the partitions in question are not too many for it."""
+def _suits_exact_solver(layout: Layout, request: Request) -> bool:
+    """Return whether the exact solver supports the request and its size."""
     from bdops.placement.task import task_of
 
     if {"bytes", "bytes-in"} & set(request.balance):
         return False
-    most = EXACT_PAIRS if "count" in request.balance else EXACT_PAIRS_APART
+    most = EXACT_PAIRS if "count" in request.balance else EXACT_PAIRS_INDEPENDENT
     where = domains(layout, request)
     receivers = int(where.receivers.sum())
     return len(layout) * receivers <= most or len(task_of(layout, request, where).rows) * receivers <= most
 
 
-def _settled(layout: Layout, request: Request) -> Solution:
-    """The plan of the planner of bytes, where it leads anywhere.
+def _solve_until_stable(layout: Layout, request: Request) -> Solution:
+    """Run the approximate solver until it converges.
 
-    What cannot be brought into its band must not be moved about with every further plan: a plan that is no better
-    than the layout is left, and one that falls short is gone on with from where it ends until nothing gets better.
+    A load that cannot reach its band must not be shuffled by every further plan. So a plan that is no better than the
+    layout is discarded, and one that falls short is continued until it stops improving.
     """
     from bdops.placement.approximate import propose_bytes
 
     width = max(layout.copies.shape[1], *request.factors.values(), 1)
     best = propose_bytes(layout, request)
-    if _faults(layout, request, best.copies) >= _faults(layout, request, layout.copies):
+    if _violations(layout, request, best.copies) >= _violations(layout, request, layout.copies):
         return replace(best, copies=pad_to_width(layout.copies, width))
     for _ in range(SETTLING_ROUNDS):
-        # Judged from where the plan ends: even shares differ once brokers that hold theirs have lost copies.
+        # Evaluate from the plan's end state, because shares change once brokers have lost replicas.
         after = replace(
             layout,
             copies=best.copies,
@@ -464,25 +467,25 @@ def _settled(layout: Layout, request: Request) -> Solution:
             late=None,
             promised=changes(layout, best.copies).in_bytes,
         )
-        reached = _faults(after, request, after.copies)
+        reached = _violations(after, request, after.copies)
         if not any(reached):
             break
         further = propose_bytes(after, request)
-        if _faults(after, request, further.copies) >= reached:
+        if _violations(after, request, further.copies) >= reached:
             break
         best = replace(best, copies=further.copies, optimal=False, residual=further.residual)
     return best
 
 
-def _faults(layout: Layout, request: Request, replicas: NDArray[np.int16]) -> tuple[float, ...]:
-    """How far a plan is from what is asked, the worst kind of fault first; all 0 when nothing is left to do."""
+def _violations(layout: Layout, request: Request, replicas: NDArray[np.int16]) -> tuple[float, ...]:
+    """Return a plan's distance from the request, the most serious violation first. All values are 0 if it is met."""
     where = domains(layout, request)
     free, factors = free_rows(layout, request), wanted_factors(layout, request)
-    rows, there = replicas[free], replicas[free] >= 0
+    rows, present = replicas[free], replicas[free] >= 0
     wanted = factors[free]
     faults = [
-        float((where.leaving[rows] & there).sum()),
-        float(np.abs(count_in(there) - wanted).sum()),
+        float((where.leaving[rows] & present).sum()),
+        float(np.abs(count_in(present) - wanted).sum()),
         float(
             violations(
                 rows, where.zone, lasting_caps(layout.copies[free], wanted, where, where.zone, where.zone_sizes)
@@ -506,46 +509,45 @@ def _fits(layout: Layout, plan: Solution, request: Request) -> bool:
 
 
 def _widened(layout: Layout, request: Request, part: float) -> Request:
-    """The request with every tolerance moved by a part of the way from what was asked to what is there now."""
+    """Relax every tolerance by a fraction of the distance to the current imbalance."""
     before = loads_before(layout)
     tolerance = {}
     for measure in request.balance:
-        asked = request.tolerance[measure]
-        now = max(imbalance(before[measure], shares_of(layout, request, measure)), asked)
-        tolerance[measure] = asked + part * (now - asked)
+        requested = request.tolerance[measure]
+        now = max(imbalance(before[measure], shares_of(layout, request, measure)), requested)
+        tolerance[measure] = requested + part * (now - requested)
     return replace(request, tolerance=tolerance)
 
 
 def _within_budget(layout: Layout, request: Request, budget: Request) -> Solution:
-    """The most even plan that keeps to a budget that the whole plan does not fit.
+    """Return the most balanced plan within a budget that the full plan exceeds.
 
-    The tolerance is halved towards what was asked for as long as the plan fits: a larger budget can only end at a
-    smaller tolerance, so that more budget never gives a worse plan.
+    This bisects the tolerance, so a larger budget never gives a worse plan.
     """
-    forced = _planned(layout, replace(request, balance=(), tolerance={}))
+    forced = _solve(layout, replace(request, balance=(), tolerance={}))
     if not _fits(layout, forced, budget):
-        return _part_of(layout, request, forced, budget)
+        return _truncate_to_budget(layout, request, forced, budget)
     best, reached = forced, 1.0
     low, high = 0.0, 1.0
     for _ in range(SEARCH_STEPS):
         middle = (low + high) / 2
-        plan = _planned(layout, _widened(layout, request, middle))
+        plan = _solve(layout, _widened(layout, request, middle))
         if _fits(layout, plan, budget):
             best, reached, high = plan, middle, middle
         else:
             low = middle
     widened = _widened(layout, request, reached).tolerance
-    told = ", ".join(f"{m} to {widened[m]:.1%}, not {request.tolerance[m]:.1%}" for m in request.balance)
+    messages = ", ".join(f"{m} to {widened[m]:.1%}, not {request.tolerance[m]:.1%}" for m in request.balance)
     return replace(
         best,
         optimal=False,
         method=f"{best.method}; the smallest tolerance whose plan fits the budget",
-        residual=(*best.residual, f"within {_words(budget)}: {told}"),
+        residual=(*best.residual, f"within {_describe_budget(budget)}: {messages}"),
     )
 
 
-def _part_of(layout: Layout, request: Request, forced: Solution, budget: Request) -> Solution:
-    """The changes of the forced plan that a budget affords: what was asked for, then repairs; small ones first."""
+def _truncate_to_budget(layout: Layout, request: Request, forced: Solution, budget: Request) -> Solution:
+    """Keep the required changes that fit the budget: requested ones before repairs, and small ones first."""
     change = changes(layout, forced.copies)
     copies = change.added.sum(axis=1)
     cost = copies * layout.size_bytes[change.rows]
@@ -557,23 +559,23 @@ def _part_of(layout: Layout, request: Request, forced: Solution, budget: Request
     most_moves = np.inf if budget.max_moves is None else budget.max_moves
     most_bytes = np.inf if budget.max_move_bytes is None else budget.max_move_bytes
     fits = (np.cumsum(copies[order]) <= most_moves) & (np.cumsum(cost[order]) <= most_bytes)
-    left = change.rows[order[~fits]]
-    done = f"{int(fits.sum())} of the {plural(len(order), 'partition')} that have to change do"
-    told = f"within {_words(budget)} {done}; nothing is evened out"
+    remaining = change.rows[order[~fits]]
+    done = f"{int(fits.sum())} of the {plural(len(order), 'partition')} that must change do so"
+    messages = f"within {_describe_budget(budget)}, {done}; nothing is balanced"
     width = max(layout.copies.shape[1], forced.copies.shape[1])
     replicas = pad_to_width(forced.copies, width).copy()
-    replicas[left] = pad_to_width(layout.copies[left], width)
+    replicas[remaining] = pad_to_width(layout.copies[remaining], width)
     return replace(
         forced,
         copies=replicas,
         bound=Bound(moved_copies=0, moved_bytes=0, why="none for a part of a plan"),
         optimal=False,
-        method=f"{forced.method}; what the budget affords of it",
-        residual=(*forced.residual, told),
+        method=f"{forced.method}; the part that fits the budget",
+        residual=(*forced.residual, messages),
     )
 
 
-def _words(budget: Request) -> str:
+def _describe_budget(budget: Request) -> str:
     parts = []
     if budget.max_moves is not None:
         parts.append(plural(budget.max_moves, "replica"))

@@ -1,7 +1,7 @@
-"""Evens out the rate of the rows that each broker leads: a local search, as sums of unequal weights are no flow.
+"""Balance the write rates of the rows that each broker leads, by local search.
 
-Each step hands one row from the broker furthest from its band, or to it, whatever lowers the distance of both brokers
-from the band the most. The search ends in the band or where no single step helps: rows are not swapped.
+Each step moves one leadership from or to the broker that is furthest from its band, choosing the move that helps both
+brokers most. The search ends in the band, or when no single move helps. It does not try swaps.
 """
 
 from __future__ import annotations
@@ -12,21 +12,21 @@ from numpy.typing import NDArray
 from bdops.placement.domains import Domains, band
 from bdops.placement.model import Layout, Request
 
-MOST_STEPS = 20_000
+MAX_STEPS = 20_000
 
 
-def even_rates(
+def balance_rates(
     layout: Layout,
     replicas: NDArray[np.int16],
-    able: NDArray[np.bool_],
+    eligible: NDArray[np.bool_],
     current: NDArray[np.int16],
     request: Request,
     where: Domains,
     free: NDArray[np.bool_],
 ) -> tuple[NDArray[np.int16], list[str]]:
-    """Rows whose leaders' rates are within the tolerance of "bytes-in" where the search gets there, and what is not.
+    """Return the rows with leaders balanced by "bytes-in", and notes on the brokers that stay outside the band.
 
-    With "leaders" also asked for, their number stays within its own band or comes no further out of it.
+    If "leaders" is also requested, no move worsens the leader counts beyond their own band.
     """
     assert layout.bytes_in is not None
     rate = layout.bytes_in
@@ -38,16 +38,18 @@ def even_rates(
     low, high = (1 - tolerance) * share, (1 + tolerance) * share
     load = np.bincount(placed[:, 0], weights=rate, minlength=brokers).astype(np.float64)
     leads = np.bincount(placed[:, 0], minlength=brokers)
-    least, most = _leads(len(replicas), count, request)
+    least, most = _leader_range(len(replicas), count, request)
     led: list[set[int]] = [set() for _ in range(brokers)]
-    for movable in np.flatnonzero(free & (able.sum(axis=1) > 1)).tolist():
+    for movable in np.flatnonzero(free & (eligible.sum(axis=1) > 1)).tolist():
         led[placed[movable, 0]].add(movable)
     held: list[NDArray[np.int64]] = [
-        np.flatnonzero(((placed == broker) & able).any(axis=1) & free) if where.receivers[broker] else np.zeros(0, int)
+        np.flatnonzero(((placed == broker) & eligible).any(axis=1) & free)
+        if where.receivers[broker]
+        else np.zeros(0, int)
         for broker in range(brokers)
     ]
     stuck: set[int] = set()
-    for _ in range(MOST_STEPS):
+    for _ in range(MAX_STEPS):
         off = np.where(where.receivers, np.maximum(load - high, low - load), -1.0)
         off[sorted(stuck)] = -1.0
         broker = int(off.argmax())
@@ -57,7 +59,9 @@ def even_rates(
         rows = np.array(sorted(led[broker]), dtype=np.int64) if giving else held[broker]
         if not giving:
             rows = rows[placed[rows, 0] != broker]
-        choice = _step(placed, able, rate, load, leads, rows, broker, giving, (low, high, least, most), current, where)
+        choice = _best_step(
+            placed, eligible, rate, load, leads, rows, broker, giving, (low, high, least, most), current, where
+        )
         if choice is None:
             stuck.add(broker)
             continue
@@ -65,7 +69,7 @@ def even_rates(
         row, column = choice
         source, target = int(placed[row, 0]), int(placed[row, column])
         placed[row, [0, column]] = placed[row, [column, 0]]
-        able[row, [0, column]] = able[row, [column, 0]]
+        eligible[row, [0, column]] = eligible[row, [column, 0]]
         load[source] -= rate[row]
         load[target] += rate[row]
         leads[source] -= 1
@@ -73,24 +77,24 @@ def even_rates(
         led[source].discard(row)
         led[target].add(row)
     out = np.flatnonzero(where.receivers & ((load > high * (1 + 1e-9)) | (load < low * (1 - 1e-9))))
-    told = [
+    notes = [
         f"broker {layout.nodes.ids[broker]} leads {load[broker]:.0f} bytes/s, outside of {low:.0f} to {high:.0f}"
         for broker in out
     ]
-    return placed, told
+    return placed, notes
 
 
-def _leads(rows: int, receivers: int, request: Request) -> tuple[float, float]:
-    """The fewest and most leaders that a broker may end with: the band of "leaders" where that is asked for too."""
+def _leader_range(rows: int, receivers: int, request: Request) -> tuple[float, float]:
+    """Return the allowed range of leaders per broker."""
     if "leaders" not in request.balance:
         return 0.0, float("inf")
     low, high = band(np.array([rows / receivers]), np.array([True]), request.tolerance.get("leaders", 0.0))
     return float(low[0]), float(high[0])
 
 
-def _step(
+def _best_step(
     placed: NDArray[np.int16],
-    able: NDArray[np.bool_],
+    eligible: NDArray[np.bool_],
     rate: NDArray[np.float64],
     load: NDArray[np.float64],
     leads: NDArray[np.int64],
@@ -101,12 +105,12 @@ def _step(
     current: NDArray[np.int16],
     where: Domains,
 ) -> tuple[int, int] | None:
-    """The row and column whose lead lowers the distance of two brokers from the band the most; None when none does."""
+    """Return the row and column of the best leader change, or None if none helps."""
     low, high, least, most = limits
     if not len(rows):
         return None
     target = placed[rows]
-    may = able[rows] & where.receivers[target]
+    may = eligible[rows] & where.receivers[target]
     may[:, 0] = False
     if not giving:
         may &= target == broker
@@ -120,7 +124,7 @@ def _step(
     before = distance(load[source])[:, None] + distance(load[target])
     after = distance(load[source][:, None] - amount) + distance(load[target] + amount)
     gain = np.where(may, before - after, -1.0)
-    # Of equal gains the one that gives a leader back to where it is now, then the lowest row.
+    # Among equal gains, prefer restoring the current leader, then the lowest row.
     best = float(gain.max(initial=-1.0))
     if best <= 1e-9 * max(high, 1.0):
         return None

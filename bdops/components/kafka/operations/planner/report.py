@@ -1,75 +1,132 @@
-"""A plan for people and for JSON: the figures, every broker and rack before and after, the topics that move most."""
+"""The report of a plan: what changes, what is at risk and how long it takes, then the loads before and after."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from bdops.components.kafka.operations.planner.disks import DisksPlan
-from bdops.components.kafka.operations.planner.plan_file import figures_of, moves_of
+from bdops.components.kafka.operations.planner.plan_file import figures_to_json, partition_changes
 from bdops.components.kafka.operations.planner.propose import FrontierPoint
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_size, plural
 from bdops.placement.capacity import fullest
 from bdops.placement.figures import PlanFigures, format_gap, zones_of
-from bdops.placement.model import Measure
+from bdops.placement.model import Layout, Measure
 from bdops.placement.workspace import name_nodes
 
-MOST_TOPICS = 10
+MAX_TOPICS = 10
 
 _TITLES: dict[Measure, str] = {"count": "replicas", "bytes": "bytes", "leaders": "leaders", "bytes-in": "bytes_in"}
 
 
+def has_sizes(layout: Layout) -> bool:
+    """Return whether the layout has real sizes. Readers set every size to 1 if the input has none."""
+    return not len(layout) or not (layout.size_bytes == 1).all()
+
+
 def plan_report(
-    found: PlanFigures,
+    plan: PlanFigures,
     *,
     rate_bytes_per_s: float | None = None,
     warnings: Sequence[str] = (),
-    moves: bool = False,
+    verbose: bool = False,
     curve: Sequence[FrontierPoint] = (),
 ) -> Report:
-    """What a plan does and costs. `rate_bytes_per_s` is what each broker may fetch and serve; `moves` lists them."""
-    change, bound = found.change, found.solution.bound
-    peaks = fullest(found.layout, found.request, found.solution.copies)
-    warnings = (*warnings, *_full_already(found, peaks))
-    facts: dict[str, Any] = {f"_{name}": value for name, value in figures_of(found).items()}
-    facts["_cluster"] = found.layout.cluster
-    facts["_residual"] = list(found.solution.residual)
-    facts["_warnings"] = list(warnings)
-    if rate_bytes_per_s:
-        facts["_rate_bytes_per_s"] = rate_bytes_per_s
-        facts["_expected_s"] = round(change.duration_s(rate_bytes_per_s), 1)
-    facts["to move"] = f"{plural(change.moved_copies, 'replica')}, {format_size(change.moved_bytes)}"
-    at_least = f"; at least {plural(bound.moved_copies, 'replica')}" if bound.moved_copies else ""
-    facts["proven bound"] = f"{format_size(bound.moved_bytes)} ({bound.why}){at_least}"
-    facts["above the bound"] = format_gap(found.gap, optimal=found.solution.optimal)
-    facts["leaders to change"] = change.leader_changes
-    for measure in found.request.balance or ("count",):
-        before, after = (found.imbalance(after=a, measure=measure) for a in (False, True))
-        facts[f"unevenness of {_TITLES[measure].replace('_', ' ')}"] = f"{before:.1%} -> {after:.1%}"
-    if rate_bytes_per_s:
-        took = format_duration(change.duration_s(rate_bytes_per_s))
-        facts["time"] = f"{took} at {format_size(rate_bytes_per_s)}/s in and out of each broker"
-    facts["planned by"] = found.solution.method
-    tables = [_brokers(found, peaks), _racks(found), _topics(found)]
-    if moves:
-        tables.append(_moves(found))
+    """Report a plan. `rate_bytes_per_s` is each broker's copy rate, and `verbose` adds the moves and solver details."""
+    peaks = fullest(plan.layout, plan.request, plan.solution.copies)
+    warnings = (*warnings, *_already_full_notes(plan, peaks))
+    facts = {
+        **{f"_{name}": value for name, value in figures_to_json(plan).items()},
+        "_cluster": plan.layout.cluster,
+        "_residual": list(plan.solution.residual),
+        "_warnings": list(warnings),
+        "to move": _amount(plan, plan.change.moved_copies, plan.change.moved_bytes),
+        "leaders to change": plan.change.leader_changes,
+        "at risk": _risks(plan, peaks, len(warnings) + len(plan.solution.residual)),
+        **(_time_facts(plan, rate_bytes_per_s) if rate_bytes_per_s else {}),
+        **_imbalance_facts(plan),
+        **_solver_facts(plan, verbose=verbose),
+    }
+    tables = [_brokers(plan, peaks), _racks(plan), _topics(plan)]
+    if verbose:
+        tables.append(_moves(plan))
     if curve:
-        tables.append(_curve(curve, found.measure))
-    tables.append(_notes(found, warnings))
+        tables.append(_curve(curve, plan.measure))
+    tables.append(_notes(plan, warnings))
+    if not has_sizes(plan.layout):
+        tables = [_without_sizes(table) for table in tables]
     return Report(
-        status="warning" if found.solution.residual else "ok",
-        summary=_summary(found),
+        status="warning" if plan.solution.residual else "ok",
+        summary=_summary(plan),
         facts=facts,
         tables=tuple(t for t in tables if t.rows),
     )
 
 
-def even_enough_report(imbalance: float, limit: float) -> Report:
-    """That nothing is planned: brokers are not worse than the limit, both as fractions of a share."""
+def _amount(plan: PlanFigures, replicas: int, size_bytes: int) -> str:
+    size = format_size(size_bytes) if has_sizes(plan.layout) or not replicas else "size unknown"
+    return f"{plural(replicas, 'replica')}, {size}"
+
+
+def _risks(plan: PlanFigures, peaks: Sequence[float | None], notes: int) -> str:
+    rows = plan.change.rows
+    dropped = int((plan.layout.factors[rows] - (plan.solution.copies[rows] >= 0).sum(axis=1)).clip(min=0).sum())
+    risks = [f"{plural(dropped, 'replica')} will be deleted without replacement" if dropped else "no data"]
+    if plan.change.moved_copies:
+        risks.append("copying can slow clients")
+        known = [peak for peak in peaks if peak is not None]
+        risks.append(f"the fullest disk peaks at {max(known):.0%}" if known else "free disk space is unknown")
+    if notes:
+        risks.append(f"see {plural(notes, 'note')} below")
+    return "; ".join(risks)
+
+
+def _time_facts(plan: PlanFigures, rate_bytes_per_s: float) -> dict[str, Any]:
+    seconds = plan.change.duration_s(rate_bytes_per_s)
+    is_known = has_sizes(plan.layout) or not plan.change.moved_copies
+    estimate = f"{format_duration(seconds)} at {format_size(rate_bytes_per_s)}/s in and out of each broker"
+    return {
+        "_rate_bytes_per_s": rate_bytes_per_s,
+        "_expected_s": round(seconds, 1) if is_known else None,
+        "time": estimate if is_known else "unknown",
+    }
+
+
+def _imbalance_facts(plan: PlanFigures) -> dict[str, str]:
+    facts = {}
+    for measure in plan.request.balance or ("count",):
+        before, after = (plan.imbalance(after=a, measure=measure) for a in (False, True))
+        title = _TITLES[measure].replace("_", " ")
+        # The second name is the JSON key.
+        facts[f"imbalance of {title}"] = facts[f"_unevenness of {title}"] = f"{before:.1%} -> {after:.1%}"
+    return facts
+
+
+def _solver_facts(plan: PlanFigures, *, verbose: bool) -> dict[str, str]:
+    """Return the lower bound, and the details that a table shows only with -v."""
+    bound, hidden = plan.solution.bound, "" if verbose else "_"
+    amounts = [format_size(bound.moved_bytes)] if has_sizes(plan.layout) else []
+    if bound.moved_copies or not amounts:
+        amounts.append(f"at least {plural(bound.moved_copies, 'replica')}")
+    return {
+        "proven bound": "; ".join(amounts) + (f" ({bound.why})" if verbose else ""),
+        f"{hidden}above the bound": format_gap(plan.gap, optimal=plan.solution.optimal),
+        f"{hidden}planned by": plan.solution.method,
+    }
+
+
+def _without_sizes(table: Table) -> Table:
+    """Hide the columns of bytes, whose values are placeholders if the sizes are unknown."""
+    return replace(table, columns=tuple(column for column in table.columns if column.unit != "bytes"))
+
+
+def within_limit_report(imbalance: float, limit: float) -> Report:
+    """Report that nothing is planned, because the imbalance is within the limit. Both are fractions."""
     facts = {"_moved_replicas": 0, "_moved_bytes": 0, "_leader_changes": 0, "_imbalance_before": round(imbalance, 6)}
     return Report(
         summary=f"nothing to do: the imbalance is {imbalance:.1%}, not worse than {limit:.1%}",
@@ -77,52 +134,57 @@ def even_enough_report(imbalance: float, limit: float) -> Report:
     )
 
 
-def _summary(found: PlanFigures) -> str:
-    change = found.change
+def _summary(plan: PlanFigures) -> str:
+    change = plan.change
     if not len(change.rows):
-        left = found.solution.residual
-        return "nothing to do now; see the notes" if left else "nothing to do: the layout is as asked for"
+        return (
+            "nothing to do now; see the notes"
+            if plan.solution.residual
+            else "nothing to do: the request is already met"
+        )
+    moved = _amount(plan, change.moved_copies, change.moved_bytes)
     return (
-        f"{plural(len(change.rows), 'partition')} change: {plural(change.moved_copies, 'replica')}"
-        f" and {format_size(change.moved_bytes)} move, {plural(change.leader_changes, 'leader')} change"
+        f"{plural(len(change.rows), 'partition')} to change: {moved} to move, "
+        f"{plural(change.leader_changes, 'leader')} to change"
     )
 
 
-def _full_already(found: PlanFigures, peaks: Sequence[float | None]) -> list[str]:
-    """A note on peaks over the watermark that are not the plan's doing."""
-    layout, watermark = found.layout, found.request.watermark
+def _already_full_notes(plan: PlanFigures, peaks: Sequence[float | None]) -> list[str]:
+    """Note the disks that were above the watermark before the plan."""
+    layout, watermark = plan.layout, plan.request.watermark
     over = {n: peak for n, peak in enumerate(peaks) if peak is not None and peak > watermark}
-    before = fullest(layout, found.request, layout.copies) if over else []
+    before = fullest(layout, plan.request, layout.copies) if over else []
     untouched = {n: peak for n, peak in over.items() if peak == before[n]}
     if not untouched:
         return []
     most = f"{'up to ' if len(untouched) > 1 else ''}{max(untouched.values()):.0%}"
     disk = f"a disk of broker {name_nodes(layout, untouched)}"
-    return [f"{disk} is over the watermark of {watermark:.0%} already ({most}): the plan adds nothing to it"]
+    return [f"{disk} is already over the watermark of {watermark:.0%} ({most}): the plan adds nothing to it"]
 
 
-def _brokers(found: PlanFigures, peaks: Sequence[float | None]) -> Table:
-    layout = found.layout
+def _brokers(plan: PlanFigures, peaks: Sequence[float | None]) -> Table:
+    layout = plan.layout
     brokers = layout.nodes
-    scale = max(float(found.before[found.measure].max()), float(found.after[found.measure].max()), 1.0)
+    charted = _TITLES[plan.measure if has_sizes(layout) else "count"]
+    scale = max(float(plan.before[plan.measure].max()), float(plan.after[plan.measure].max()), 1.0)
     rows = []
     for n, number in enumerate(brokers.ids.tolist()):
         rows.append(
             {
                 "broker": number,
                 "rack": brokers.zones[brokers.zone[n]] if brokers.zone[n] >= 0 else None,
-                "state": _state(found, n),
-                **_loads(found, np.array([n])),
-                "before": round(float(found.before[found.measure][n]) / scale, 4),
-                "after": round(float(found.after[found.measure][n]) / scale, 4),
-                "in_bytes": int(found.change.in_bytes[n]),
-                "out_bytes": int(found.change.out_bytes[n]),
+                "state": _state(plan, n),
+                **_loads(plan, np.array([n])),
+                "before": round(float(plan.before[plan.measure][n]) / scale, 4),
+                "after": round(float(plan.after[plan.measure][n]) / scale, 4),
+                "in_bytes": int(plan.change.in_bytes[n]),
+                "out_bytes": int(plan.change.out_bytes[n]),
                 "peak_used": None if (peak := peaks[n]) is None else round(100 * peak, 1),
             }
         )
     columns = (
-        Column("broker"), Column("rack", minor=True), Column("state", wide=True), *_load_columns(found),
-        Column("before", f"{_TITLES[found.measure]} before", "bar", minor=True),
+        Column("broker"), Column("rack", minor=True), Column("state", wide=True), *_load_columns(plan),
+        Column("before", f"{charted} before", "bar", minor=True),
         Column("after", "after", "bar", minor=True),
         Column("in_bytes", "in", "bytes"), Column("out_bytes", "out", "bytes", wide=True),
         Column("peak_used", "disk at peak", "%"),
@@ -130,51 +192,51 @@ def _brokers(found: PlanFigures, peaks: Sequence[float | None]) -> Table:
     return Table(name="brokers", columns=columns, rows=rows)
 
 
-def _racks(found: PlanFigures) -> Table:
+def _racks(plan: PlanFigures) -> Table:
     rows = []
-    for name, members in zones_of(found.layout):
-        receivers = int(found.where.receivers[members].sum())
-        rows.append({"rack": name, "brokers": len(members), "receiving": receivers, **_loads(found, members)})
-    columns = (Column("rack"), Column("brokers"), Column("receiving"), *_load_columns(found))
-    return Table(name="racks", columns=columns, rows=rows if found.layout.nodes.zones else [])
+    for name, members in zones_of(plan.layout):
+        receivers = int(plan.where.receivers[members].sum())
+        rows.append({"rack": name, "brokers": len(members), "receiving": receivers, **_loads(plan, members)})
+    columns = (Column("rack"), Column("brokers"), Column("receiving"), *_load_columns(plan))
+    return Table(name="racks", columns=columns, rows=rows if plan.layout.nodes.zones else [])
 
 
-def _loads(found: PlanFigures, members: NDArray[np.int64]) -> dict[str, float]:
-    """The loads of some brokers together, before and after, of each measure that is known."""
+def _loads(plan: PlanFigures, members: NDArray[np.int64]) -> dict[str, float]:
+    """Return the total loads of some brokers before and after, for each known measure."""
     row: dict[str, float] = {}
-    for measure in found.before:
-        for when, load in (("before", found.before), ("after", found.after)):
+    for measure in plan.before:
+        for when, load in (("before", plan.before), ("after", plan.after)):
             value = float(load[measure][members].sum())
             row[f"{_TITLES[measure]}_{when}"] = round(value, 1) if measure == "bytes-in" else int(value)
     return row
 
 
-def _load_columns(found: PlanFigures) -> Iterator[Column]:
-    for measure in found.before:
+def _load_columns(plan: PlanFigures) -> Iterator[Column]:
+    for measure in plan.before:
         name = _TITLES[measure]
-        wide = measure not in ("count", "leaders", *found.request.balance)
+        wide = measure not in ("count", "leaders", *plan.request.balance)
         unit: Any = "bytes" if measure in ("bytes", "bytes-in") else ""
         yield Column(f"{name}_before", name.replace("_", " "), unit, wide=wide)
         yield Column(f"{name}_after", "after", unit, wide=wide)
 
 
-def _state(found: PlanFigures, n: int) -> str:
-    if n in found.request.drain:
+def _state(plan: PlanFigures, n: int) -> str:
+    if n in plan.request.drain:
         return "draining"
-    if not found.layout.nodes.live[n]:
+    if not plan.layout.nodes.live[n]:
         return "dead"
-    return "excluded" if n in found.request.exclude else "live"
+    return "excluded" if n in plan.request.exclude else "live"
 
 
-def _topics(found: PlanFigures) -> Table:
-    layout, change = found.layout, found.change
+def _topics(plan: PlanFigures) -> Table:
+    layout, change = plan.layout, plan.change
     topic = np.searchsorted(layout.first, change.rows, side="right") - 1
     copies = change.added.sum(axis=1)
     count = len(layout.groups)
     moved = np.bincount(topic, weights=copies, minlength=count).astype(np.int64)
     size = np.zeros(count, dtype=np.int64)
     np.add.at(size, topic, copies * layout.size_bytes[change.rows])
-    most = [t for t in np.lexsort((np.arange(count), -moved, -size))[:MOST_TOPICS] if moved[t]]
+    most = [t for t in np.lexsort((np.arange(count), -moved, -size))[:MAX_TOPICS] if moved[t]]
     rows = [
         {
             "topic": layout.groups[t],
@@ -189,7 +251,7 @@ def _topics(found: PlanFigures) -> Table:
     return Table(name="topics", columns=columns, rows=rows)
 
 
-def _moves(found: PlanFigures) -> Table:
+def _moves(plan: PlanFigures) -> Table:
     rows = (
         {
             "partition": f"{m.topic}-{m.partition}",
@@ -198,20 +260,20 @@ def _moves(found: PlanFigures) -> Table:
             "new": list(m.new),
             "added": list(m.added),
         }
-        for m in moves_of(found)
+        for m in partition_changes(plan)
     )
     columns = (Column("partition"), Column("size_bytes", "size", "bytes"), Column("old"), Column("new"),
                Column("added"))  # fmt: skip
     return Table(name="moves", columns=columns, rows=rows)
 
 
-def _notes(found: PlanFigures, warnings: Sequence[str]) -> Table:
-    rows = [{"note": text} for text in (*warnings, *found.solution.residual)]
+def _notes(plan: PlanFigures, warnings: Sequence[str]) -> Table:
+    rows = [{"note": text} for text in (*warnings, *plan.solution.residual)]
     return Table(name="notes", columns=(Column("note"),), rows=rows)
 
 
 def _curve(curve: Sequence[FrontierPoint], measure: Measure) -> Table:
-    """The curve of bytes moved against imbalance."""
+    """Tabulate the bytes moved against the imbalance."""
     rows = [
         {
             "imbalance": round(p.imbalance * 100, 3),
@@ -228,8 +290,10 @@ def _curve(curve: Sequence[FrontierPoint], measure: Measure) -> Table:
     return Table(name="frontier", columns=columns, rows=rows)
 
 
-def disks_report(plan: DisksPlan, *, rate_bytes_per_s: float | None = None, warnings: Sequence[str] = ()) -> Report:
-    """What a plan of moves between the log directories of brokers does and costs."""
+def disks_report(
+    plan: DisksPlan, *, rate_bytes_per_s: float | None = None, warnings: Sequence[str] = (), verbose: bool = False
+) -> Report:
+    """Report a plan of moves between log directories."""
     layout = plan.layout
     assert layout.data_dirs is not None
     dirs = layout.data_dirs
@@ -244,14 +308,15 @@ def disks_report(plan: DisksPlan, *, rate_bytes_per_s: float | None = None, warn
         "_residual": list(plan.residual),
         "_warnings": list(warnings),
         "to move": f"{plural(len(plan.moves), 'replica')}, {format_size(plan.moved_bytes)}",
-        "proven bound": format_size(plan.bound_bytes),
-        "above the bound": format_gap(plan.gap, optimal=plan.optimal),
-        "unevenness": f"{plan.imbalance(after=False):.1%} -> {plan.imbalance(after=True):.1%}",
+        "at risk": "no data; copying can slow clients" if plan.moves else "no data",
     }
     if rate_bytes_per_s:
         seconds = plan.moved_bytes / rate_bytes_per_s
         facts["_expected_s"] = round(seconds, 1)
         facts["time"] = f"{format_duration(seconds)} at {format_size(rate_bytes_per_s)}/s, one broker at a time"
+    facts["imbalance"] = facts["_unevenness"] = f"{plan.imbalance(after=False):.1%} -> {plan.imbalance(after=True):.1%}"
+    facts["proven bound"] = format_size(plan.bound_bytes)
+    facts["above the bound" if verbose else "_above the bound"] = format_gap(plan.gap, optimal=plan.optimal)
     scale = max(float(plan.before.max(initial=0)), float(plan.after.max(initial=0)), 1.0)
     rows = [
         {
@@ -290,7 +355,8 @@ def disks_report(plan: DisksPlan, *, rate_bytes_per_s: float | None = None, warn
     )
     return Report(
         status="warning" if plan.residual else "ok",
-        summary=f"{plural(len(plan.moves), 'replica')} and {format_size(plan.moved_bytes)} change their directory",
+        summary=f"{plural(len(plan.moves), 'replica')}, {format_size(plan.moved_bytes)} to move between log "
+        f"directories",
         facts=facts,
         tables=tuple(t for t in tables if t.rows),
     )

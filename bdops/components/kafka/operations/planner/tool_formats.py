@@ -1,6 +1,6 @@
-"""The formats of Kafka's own tools: the JSON of kafka-reassign-partitions, the text of `kafka-topics --describe`.
+"""The formats of Kafka's own tools: kafka-reassign-partitions JSON and `kafka-topics --describe` output.
 
-Neither has sizes or racks: every replica counts as 1, and the brokers are those that occur.
+Neither has sizes or racks. Every replica gets the size 1, and the brokers are those that occur.
 """
 
 from __future__ import annotations
@@ -22,36 +22,36 @@ from bdops.components.kafka.operations.planner.assembly import (
     Source,
     TopicColumns,
     invalid,
-    late_of,
+    late_column,
 )
 
-NO_SIZES = "this file has no sizes: every replica counts as 1 byte"
-NO_RACKS = "this file has no racks: give them with --racks FILE, else none are taken into account"
+NO_SIZES = "this file has no sizes, so all replicas count as equal"
+NO_RACKS = "this file has no racks, so they are ignored unless you add --racks FILE"
 
 _CURRENT = "Current partition replica assignment"
 
 
 def read_describe(text: str, where: str) -> Source:
-    """The partitions of `kafka-topics --describe`. Raises ConfigError naming the line."""
-    found = parse_describe_output(text, where)
-    if found.partial:
-        raise invalid(found.partial, where, hint=WHOLE_OUTPUT)
-    source = _source(found.topics, where)
-    down = found.down()
+    """Read the output of `kafka-topics --describe`. Raises ConfigError."""
+    output = parse_describe_output(text, where)
+    if output.partial:
+        raise invalid(output.partial, where, hint=WHOLE_OUTPUT)
+    source = _source(output.topics, where)
+    down = output.down()
     names = ", ".join(map(str, sorted(down)))
     return replace(
         source,
         warnings=(
             *source.warnings,
-            *([f"treated as down, as they lead nothing and are in sync nowhere: broker {names}"] if down else []),
+            *([f"treated as down, because they are in no ISR: broker {names}"] if down else []),
         ),
         brokers=[replace(b, live=b.id not in down) for b in source.brokers],
-        topics=[replace(t, min_in_sync=found.min_in_sync.get(t.name, 0)) for t in source.topics],
+        topics=[replace(t, min_in_sync=output.min_in_sync.get(t.name, 0)) for t in source.topics],
     )
 
 
 def generated_json(text: str) -> str | None:
-    """The current assignment in what `kafka-reassign-partitions --generate` prints, None when it is not that."""
+    """Extract the current assignment from the output of `kafka-reassign-partitions --generate`, or return None."""
     lines = iter(text.splitlines())
     for line in lines:
         if line.strip().startswith(_CURRENT):
@@ -60,12 +60,12 @@ def generated_json(text: str) -> str | None:
 
 
 def read_reassignment(content: Mapping[str, Any], where: str) -> Source:
-    """The partitions of a parsed reassignment file. Raises ConfigError naming the path in it."""
+    """Read a parsed reassignment file. Raises ConfigError."""
 
-    def wrong(path: str, what: str) -> Exception:
-        return invalid(f"at {path}: {what}", where, hint="the format is that of kafka-reassign-partitions")
+    def wrong(path: str, problem: str) -> Exception:
+        return invalid(f"at {path}: {problem}", where, hint="the format is that of kafka-reassign-partitions")
 
-    # Kafka's own tool takes 1 where there is none.
+    # Kafka's own tool defaults to version 1.
     if content.get("version", 1) != 1:
         raise wrong("version", f"expected 1, found {str(content.get('version'))[:40]}")
     rows = content.get("partitions")
@@ -84,13 +84,13 @@ def read_reassignment(content: Mapping[str, Any], where: str) -> Source:
         if not _is_number(number):
             raise wrong(f"{path}.partition", f"expected a number, found {str(number)[:40]}")
         if not isinstance(replicas, list) or not replicas or not all(map(_is_number, replicas)):
-            raise wrong(f"{path}.replicas", f"expected a list of broker numbers, found {str(replicas)[:40]}")
+            raise wrong(f"{path}.replicas", f"expected a list of broker IDs, found {str(replicas)[:40]}")
         if len(set(replicas)) < len(replicas):
-            raise wrong(f"{path}.replicas", f"a broker is there twice, which is one copy: {str(replicas)[:40]}")
+            raise wrong(f"{path}.replicas", f"a broker is listed twice: {str(replicas)[:40]}")
         log_dirs = row.get("log_dirs")
         if log_dirs is not None and (not isinstance(log_dirs, list) or len(log_dirs) != len(replicas)):
             raise wrong(f"{path}.log_dirs", f"expected one for each of the {len(replicas)} replicas")
-        # The file tells no leaders: the preferred one is taken to lead.
+        # The file has no leaders, so assume the preferred ones.
         topics[topic].append(Row(number=number, leader=replicas[0], replicas=replicas))  # type: ignore[arg-type]
     return _source(topics, where)
 
@@ -98,9 +98,9 @@ def read_reassignment(content: Mapping[str, Any], where: str) -> Source:
 def reassignment_json(
     rows: Iterable[tuple[str, int, Sequence[int]]], log_dirs: Iterable[Sequence[str]] = repeat(())
 ) -> bytes:
-    """The file that `kafka-reassign-partitions --execute` takes, of (topic, partition, broker numbers).
+    """Encode (topic, partition, broker IDs) rows for `kafka-reassign-partitions --execute`.
 
-    `log_dirs` has a directory for each replica of a row; without them the brokers choose.
+    `log_dirs` has a directory for each replica of each row. Without it the brokers choose.
     """
     parts = [
         orjson.dumps(
@@ -146,5 +146,5 @@ def _columns(name: str, rows: Sequence[Row], where: str) -> TopicColumns:
         leaders=np.array([row.leader for row in rows], dtype=np.int64),
         size_bytes=np.ones(len(rows), dtype=np.int64),
         busy=moving if moving.any() else None,
-        late=late_of([row.replicas for row in rows], in_sync, [row.offline for row in rows]),
+        late=late_column([row.replicas for row in rows], in_sync, [row.offline for row in rows]),
     )

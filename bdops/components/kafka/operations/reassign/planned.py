@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from bdops.components.kafka.operations.planner import plan_file
 from bdops.components.kafka.operations.planner.disks import DisksPlan
+from bdops.components.kafka.operations.planner.report import has_sizes
 from bdops.components.kafka.operations.reassign.dirs import DirMove
 from bdops.components.kafka.operations.reassign.moves import PartitionMove
 from bdops.core.units import format_size, plural
@@ -16,7 +17,7 @@ def partition_moves(plan: PlanFigures) -> list[PartitionMove]:
     """Return a move for every partition whose replicas or replica order change."""
     return [
         PartitionMove(partition=f"{m.topic}-{m.partition}", old=m.old, new=m.new, size_bytes=m.size_bytes)
-        for m in plan_file.moves_of(plan)
+        for m in plan_file.partition_changes(plan)
     ]
 
 
@@ -26,7 +27,8 @@ def describe_consequences(plan: PlanFigures, throttle: str) -> Iterator[str]:
     if change.moved_copies:
         modes = {"auto": "as fast as the cluster can take it", "none": "at an adaptive rate"}
         rate = modes.get(throttle, f"at up to {throttle} per broker")
-        yield f"{format_size(change.moved_bytes)} are copied between brokers, {rate}: clients may see more latency"
+        amount = format_size(change.moved_bytes) if has_sizes(plan.layout) else plural(change.moved_copies, "replica")
+        yield f"{amount} will be copied between brokers, {rate}: clients may see more latency"
         yield (
             "partitions stay readable and writable, because an old replica is removed only after the new one is in sync"
         )

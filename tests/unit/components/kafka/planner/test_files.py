@@ -16,7 +16,13 @@ from hypothesis import strategies as st
 from bdops.collect.state_file import save_state
 from bdops.components.kafka.operations.planner.assembly import BrokerRow, LogDirRow
 from bdops.components.kafka.operations.planner.compact import write_compact
-from bdops.components.kafka.operations.planner.files import Loaded, layout_of, read_brokers, read_layout, with_rates
+from bdops.components.kafka.operations.planner.files import (
+    LoadedLayout,
+    layout_from_state,
+    read_brokers,
+    read_layout,
+    with_rates,
+)
 from bdops.components.kafka.operations.planner.tool_formats import reassignment_json
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment
 from bdops.errors import ConfigError, StateUnknown
@@ -64,7 +70,7 @@ def write(path: Path, content: Any) -> Path:
     return path
 
 
-def read(tmp_path: Path, content: Any) -> Loaded:
+def read(tmp_path: Path, content: Any) -> LoadedLayout:
     return read_layout(write(tmp_path / "file", content))
 
 
@@ -183,7 +189,7 @@ def test_a_state_gives_sizes_of_leaders_racks_directories_and_what_is_being_move
         ),
     )
     save_state(state, tmp_path / "state.json")
-    for found in (layout_of(state), read_layout(tmp_path / "state.json")):
+    for found in (layout_from_state(state), read_layout(tmp_path / "state.json")):
         lay = found.layout
         assert lay.nodes.ids.tolist() == [1, 2, 3, 9]
         assert lay.nodes.live.tolist() == [True, True, False, False]
@@ -209,8 +215,8 @@ def test_rates_are_what_grew_between_two_states(tmp_path: Path) -> None:
         )
         return cluster(2, *topics, log_dirs=dirs, taken_at=datetime(2026, 1, 1, 0, minute, tzinfo=UTC))
 
-    then = layout_of(state(0, {"b-0": 600, "b-1": 900}, "b"))
-    now = layout_of(state(1, {"a-0": 60, "a-1": 0, "b-0": 1200, "b-1": 300}, "a", "b"))
+    then = layout_from_state(state(0, {"b-0": 600, "b-1": 900}, "b"))
+    now = layout_from_state(state(1, {"a-0": 60, "a-1": 0, "b-0": 1200, "b-1": 300}, "a", "b"))
     rates = with_rates(now, then).layout.bytes_in
     assert rates is not None
     assert rates.tolist() == [1.0, 0.0, 10.0, 0.0]
@@ -222,11 +228,11 @@ def test_rates_are_what_grew_between_two_states(tmp_path: Path) -> None:
 
 def test_a_state_without_sizes_says_so_and_one_without_topics_is_refused(tmp_path: Path) -> None:
     state = cluster(3, topic("t", [1, 2]), unread={"log_dirs": "timed out"})
-    found = layout_of(state)
+    found = layout_from_state(state)
     assert found.layout.size_bytes.tolist() == [1]
     assert "timed out" in found.warnings[0]
     with pytest.raises(StateUnknown, match="topics"):
-        layout_of(cluster(3, topics=None))
+        layout_from_state(cluster(3, topics=None))
     save_state(cluster(3, topics=None), tmp_path / "state.json")
     with pytest.raises(StateUnknown, match="topics") as caught:
         read_layout(tmp_path / "state.json")
@@ -300,7 +306,7 @@ def test_racks_come_from_a_file_and_brokers_from_options(tmp_path: Path) -> None
 def test_a_file_of_racks_brings_no_broker_to_life(tmp_path: Path) -> None:
     state = cluster(2, topic("t", [1, 2], [2, 9]), racks={1: "a"})
     rows = read_brokers(write(tmp_path / "racks.yaml", "2: b\n7: b\n9: c\n"))
-    brokers = layout_of(state, brokers=rows).layout.nodes
+    brokers = layout_from_state(state, brokers=rows).layout.nodes
     assert brokers.ids.tolist() == [1, 2, 7, 9]
     assert [brokers.zones[r] for r in brokers.zone] == ["a", "b", "b", "c"]
     assert brokers.live.tolist() == [True, True, False, False], "7 is not registered"

@@ -201,7 +201,7 @@ def test_a_part_of_the_classes_ends_in_the_same_optimum(monkeypatch: pytest.Monk
         layout = replace(layout, copies=mixed, leader=mixed[:, 0].copy())
         request = Request(balance=("leaders",), tolerance={"leaders": float(rng.choice([0.0, 0.1]))})
         whole = place_leaders(layout, mixed, request)
-        monkeypatch.setattr(leaders, "MOST_CLASSES", 8)
+        monkeypatch.setattr(leaders, "MAX_FLOW_CLASSES", 8)
         part = place_leaders(layout, mixed, request)
         monkeypatch.undo()
         assert part.optimal

@@ -17,14 +17,14 @@ from bdops.components.kafka.operations.planner.explain import explain
 from bdops.components.kafka.operations.planner.files import read_layout
 from bdops.components.kafka.operations.planner.plan_file import (
     PlanFile,
-    figures_of,
+    figures_to_json,
     layout_digest,
-    moves_of,
+    partition_changes,
     read_plan,
     write_plan,
     write_reassignment,
 )
-from bdops.components.kafka.operations.planner.propose import frontier, possible, propose, propose_leaders
+from bdops.components.kafka.operations.planner.propose import frontier, propose, propose_leaders, validate_request
 from bdops.components.kafka.operations.planner.report import plan_report
 from bdops.errors import ConfigError, UsageError
 from bdops.placement.domains import band, row_caps, violations
@@ -38,7 +38,7 @@ COUNT = Request(balance=("count",))
 
 
 def planned(found: Layout, request: Request) -> Any:
-    return plan_figures(found, possible(found, request)[0], propose(found, request))
+    return plan_figures(found, validate_request(found, request)[0], propose(found, request))
 
 
 @pytest.mark.parametrize(
@@ -64,11 +64,11 @@ def test_what_cannot_be_is_refused_with_what_stands_against_it(request_: Request
 
 def test_few_partitions_in_question_are_planned_exactly_however_many_there_are(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS", 12)
-    monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_APART", 12)
+    monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_INDEPENDENT", 12)
     found = layout({"a": [[1, 2], [2, 3], [3, 4], [4, 1]] * 5, "b": [[1, 2]] * 3}, brokers=[5])
     three_times_five = Request(factors={1: 3})
     assert "flow" not in propose(found, three_times_five).method
-    monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_APART", 15)
+    monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_INDEPENDENT", 15)
     assert "flow" in propose(found, three_times_five).method
     assert propose(found, three_times_five).optimal
     assert "flow" not in propose(found, replace(COUNT, factors={1: 3})).method, "all are in question"
@@ -233,7 +233,7 @@ def test_the_way_back_leads_back(tmp_path: Path) -> None:
     rollback = write_reassignment(found, tmp_path / "moves.json")
     assert rollback == tmp_path / "moves-rollback.json"
     there, back = (read_layout(p).layout for p in (tmp_path / "moves.json", rollback))
-    moves = list(moves_of(found))
+    moves = list(partition_changes(found))
     assert replicas_of(there) == [list(m.new) for m in moves]
     assert replicas_of(back) == [list(m.old) for m in moves]
     assert moves
@@ -294,9 +294,9 @@ def test_what_is_not_in_a_plan_says_so_and_what_is_no_partition_is_refused(plan:
 
 def test_a_report_has_the_figures_before_and_after_of_brokers_and_racks() -> None:
     found = planned(EXAMPLE, replace(COUNT, drain=frozenset({0})))
-    report = plan_report(found, rate_bytes_per_s=100, warnings=["sizes are guessed"], moves=True)
+    report = plan_report(found, rate_bytes_per_s=100, warnings=["sizes are guessed"], verbose=True)
     tables = {t.name: [dict(row) for row in t.rows] for t in report.tables}
-    assert report.facts["_moved_bytes"] == 1050 == figures_of(found)["lower_bound"]
+    assert report.facts["_moved_bytes"] == 1050 == figures_to_json(found)["lower_bound"]
     one, four = tables["brokers"][0], tables["brokers"][3]
     assert (one["state"], one["replicas_before"], one["replicas_after"], one["out_bytes"]) == ("draining", 5, 0, 1000)
     assert four["in_bytes"] == four["bytes_after"]
