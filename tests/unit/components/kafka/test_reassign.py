@@ -325,7 +325,7 @@ def sized(size_bytes: int) -> tuple[LogDir, ...]:
 
 
 @pytest.mark.parametrize(
-    ("changes", "words"),
+    ("changes", "expected"),
     [
         ({}, None),
         ({"log_dirs": sized(10**6)}, None),
@@ -340,8 +340,8 @@ def sized(size_bytes: int) -> tuple[LogDir, ...]:
         ({"reassignments": None}, "where the replicas are cannot be read"),
     ],
 )
-def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], describe: str | None) -> None:
-    assert list(outdated_moves(state(**changes), [MOVE], {1})) == ([describe] if describe else [])
+def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], expected: str | None) -> None:
+    assert list(outdated_moves(state(**changes), [MOVE], {1})) == ([expected] if expected else [])
 
 
 def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
