@@ -1,13 +1,16 @@
-"""The planner of moves: which copies go where, with the fewest bytes, a proved floor and the gap to it.
+"""Plan which copies to move where, with few bytes moved and a proven lower bound on that amount.
 
-It knows no system. Whoever has something to place translates into its words, and back:
+The planner is independent of any system. Callers translate to and from its terms:
 
-- node: what holds copies and can be drained (a broker, a DataNode)
-- row: what is copied and moves as one (a partition, a shard); a row has as many copies as its *factor* says
-- copy: one of a row, on one node; the *leader* is the copy that others copy from
-- group: what rows belong to (a topic, an index)
-- domain: nodes that fail or stop together, of two kinds: a *zone* (a rack, an availability zone) and an *update domain*
+- node: holds copies and can be drained (a broker, a data node)
+- row: the unit that is replicated and moved (a partition, a shard). Its *factor* is its number of copies
+- copy: one replica of a row on one node. The other copies replicate from the *leader*
+- group: a set of rows (a topic, an index)
+- domain: nodes that fail or stop together, either a *zone* (a rack) or an *update domain*
+- receiver: a node that may be given copies
+- share: a receiver's load in a perfectly even cluster. Shares of bytes are proportional to disk size
+- band: the range of load around the share that the request tolerates
 
-A node's even share of bytes goes by its capacity, the size of its disks. The words in sentences are those of
-`Layout.words`.
+`exact.propose_exact` balances counts optimally. `approximate.propose_bytes` balances bytes and rates heuristically.
+Messages for users use the terms in `Layout.words`.
 """

@@ -1,7 +1,4 @@
-"""What the disks of each node can take during the move, when old and new copies coexist, and what of a plan fits.
-
-Which data directories share a disk, and what is free on it, the layout knows.
-"""
+"""Disk capacity during a move, when old and new copies coexist, and which parts of a plan fit."""
 
 from __future__ import annotations
 
@@ -20,18 +17,15 @@ _UNKNOWN = np.int64(2**62)
 
 
 def room_under(watermark: float, total_bytes: NDArray[np.int64], usable_bytes: NDArray[np.int64]) -> NDArray[np.int64]:
-    """Bytes that may be added to each volume until `watermark` of it is used; a very large number if it is unknown.
-
-    Used now is total less usable. Never negative.
-    """
+    """Return the bytes that each volume can take before reaching `watermark`. Unknown sizes count as unlimited."""
     room = np.maximum(np.floor(total_bytes * watermark).astype(np.int64) - (total_bytes - usable_bytes), 0)
     return np.where(total_bytes > 0, room, _UNKNOWN)
 
 
 def bytes_until(layout: Layout, part: float) -> NDArray[np.int64]:
-    """[nodes]: the bytes of copies with which each node's disks are so full (0.8); very many if their size is unknown.
+    """Return [nodes] the bytes of copies at which each node's disks reach the usage `part`, such as 0.8.
 
-    What else is on the disks stays there, and counts. This is what `Request.most_bytes` takes.
+    Other data on the disks counts towards the usage. The result is meant for `Request.most_bytes`.
     """
     nodes = layout.nodes
     other = np.maximum(nodes.total_bytes - nodes.usable_bytes - loads_before(layout)["bytes"].astype(np.int64), 0)
@@ -39,9 +33,9 @@ def bytes_until(layout: Layout, part: float) -> NDArray[np.int64]:
 
 
 def disk_rooms(layout: Layout, request: Request) -> list[NDArray[np.int64]]:
-    """Of each node, the bytes that may be added to each of its disks (in the order of `_disks`).
+    """Return the bytes that may be added to each disk of each node, in the order of `_disks`.
 
-    A node has one disk where directories are not known, or where its size is not theirs: somebody has said otherwise.
+    A node counts as one disk if its directories are unknown or its size was overridden.
     """
     nodes, dirs = layout.nodes, layout.data_dirs
     rooms = list(room_under(request.watermark, nodes.total_bytes, nodes.usable_bytes)[:, None])
@@ -53,7 +47,7 @@ def disk_rooms(layout: Layout, request: Request) -> list[NDArray[np.int64]]:
 
 
 def _disks(layout: Layout) -> dict[int, NDArray[np.int64]]:
-    """One data directory of each disk, the one with the fewest copies, of the nodes whose disks are known."""
+    """Return, for each node with known disks, the data directory with the fewest copies on each disk."""
     nodes, dirs = layout.nodes, layout.data_dirs
     if dirs is None:
         return {}
@@ -70,14 +64,14 @@ def _disks(layout: Layout) -> dict[int, NDArray[np.int64]]:
 
 
 def disk_room(layout: Layout, request: Request) -> NDArray[np.int64]:
-    """Bytes that may be added to each node, on all of its disks together."""
+    """Return the bytes that may be added to each node, over all its disks."""
     room = np.array([disks.sum() for disks in disk_rooms(layout, request)], dtype=np.int64)
     return room if layout.promised is None else np.maximum(room - layout.promised, 0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Arrival:
-    """What a node gets: the new copies by row and column, their sizes, and the disk of each, -1 for none."""
+    """The new copies of one node: row, column, size and assigned disk (-1 if none has room)."""
 
     node: int
     row: NDArray[np.int64]
@@ -89,7 +83,7 @@ class _Arrival:
 def _arrivals(
     layout: Layout, request: Request, copies: NDArray[np.int16], first: NDArray[np.bool_] | None = None
 ) -> Iterator[_Arrival]:
-    """The new copies of a plan on the disks of each node: each where the most room is left, large ones first."""
+    """Assign each node's new copies to its disks, largest first, each to the disk with the most room."""
     width = max(layout.copies.shape[1], copies.shape[1])
     new = pad_to_width(copies, width)
     row, column = np.nonzero(added(pad_to_width(layout.copies, width), new))
@@ -99,23 +93,23 @@ def _arrivals(
     row, column, at, size = row[order], column[order], at[order], size[order]
     starts = np.searchsorted(at, np.arange(len(layout.nodes) + 1))
     for node, room in enumerate(disk_rooms(layout, request)):
-        mine = slice(int(starts[node]), int(starts[node + 1]))
-        coming = size[mine]
-        if not len(coming):
+        span = slice(int(starts[node]), int(starts[node + 1]))
+        sizes = size[span]
+        if not len(sizes):
             continue
-        if len(room) == 1 and coming.sum() <= room[0]:
-            disk = np.zeros(len(coming), dtype=np.int64)
+        if len(room) == 1 and sizes.sum() <= room[0]:
+            disk = np.zeros(len(sizes), dtype=np.int64)
         else:
-            disk = np.array(packed(room.tolist(), coming.tolist()), dtype=np.int64)
-        yield _Arrival(node=node, row=row[mine], column=column[mine], size=coming, disk=disk)
+            disk = np.array(packed(room.tolist(), sizes.tolist()), dtype=np.int64)
+        yield _Arrival(node=node, row=row[span], column=column[span], size=sizes, disk=disk)
 
 
 def without_room(
     layout: Layout, request: Request, copies: NDArray[np.int16], first: NDArray[np.bool_]
 ) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
-    """The rows of a plan with a copy that no disk of its node has room for, and those nodes.
+    """Return the rows with a new copy that fits no disk of its node, and those nodes.
 
-    Rows marked in `first` are given room before others, and large ones before small ones.
+    Rows marked in `first` get room before the others, and large rows before small ones.
     """
     short = [(a.node, a.row[a.disk < 0]) for a in _arrivals(layout, request, copies, first) if (a.disk < 0).any()]
     rows = np.concatenate([np.zeros(0, dtype=np.int64), *(rows for _, rows in short)])
@@ -123,7 +117,7 @@ def without_room(
 
 
 def new_dirs(layout: Layout, request: Request, copies: NDArray[np.int16]) -> NDArray[np.int32]:
-    """[rows, width]: the data directory for each new copy where its node has several disks, else -1."""
+    """Return [rows, width] the data directory for each new copy on a node with several disks, else -1."""
     out = np.full((len(copies), max(layout.copies.shape[1], copies.shape[1])), -1, dtype=np.int32)
     disks = _disks(layout)
     for found in _arrivals(layout, request, copies):
@@ -132,8 +126,8 @@ def new_dirs(layout: Layout, request: Request, copies: NDArray[np.int16]) -> NDA
     return out
 
 
-def fullest(layout: Layout, request: Request, copies: NDArray[np.int16]) -> list[float | None]:
-    """How full each node's fullest disk is at the worst moment of a plan, old copies still there; None: unknown."""
+def peak_disk_usage(layout: Layout, request: Request, copies: NDArray[np.int16]) -> list[float | None]:
+    """Return the peak usage of each node's fullest disk during a plan, or None where it is unknown."""
     nodes, dirs, disks = layout.nodes, layout.data_dirs, _disks(layout)
     total, usable = list(nodes.total_bytes[:, None]), list(nodes.usable_bytes[:, None])
     if dirs is not None:

@@ -1,11 +1,10 @@
-"""Proves that a placement is the cheapest, or makes it cheaper until it is: the graph of the receivers.
+"""Prove that a placement is the cheapest, or improve it until it is, by canceling negative cycles.
 
-Whatever a cheaper placement differs in is a set of cycles: a copy of some row goes from u to v, another one from v to
-w, and so on, or the loads of two receivers change. So the residual network of a placement, with its hundreds of
-thousands of vertices, folds into one of the receivers alone: the edge u -> v costs what the cheapest row does that may
-shift a copy from u to v, and one more vertex stands for the loads. No negative cycle there: no cheaper placement (the
-optimality criterion of minimum-cost flows, Klein 1967). All arithmetic is in integers, over all rows and receivers,
-whichever arcs the solver was given.
+A cheaper placement differs from the current one by a set of cycles: a copy moves from u to v, another from v to w, and
+so on, or the loads of two receivers change. So the residual network, with its hundreds of thousands of vertices, folds
+into a graph of the receivers alone. The edge u -> v costs as much as the cheapest row that can shift a copy from u to
+v, and one extra vertex stands for the loads. If that graph has no negative cycle, no cheaper placement exists (Klein
+1967). All arithmetic is in integers and covers all rows and receivers, whichever arcs the solver was given.
 """
 
 from __future__ import annotations
@@ -16,14 +15,13 @@ from numpy.typing import NDArray
 from bdops.placement.placement import LIMIT, Placement
 
 
-def settle(problem: Placement, at: NDArray[np.bool_], *, most_cycles: int) -> tuple[NDArray[np.bool_], bool]:
-    """The placement without its negative cycles, and whether it is proved to be the cheapest.
+def cancel_cycles(problem: Placement, at: NDArray[np.bool_], *, max_cycles: int) -> tuple[NDArray[np.bool_], bool]:
+    """Cancel up to `max_cycles` negative cycles. Return the placement and whether it is proven optimal.
 
-    `problem` must have no group rooms. `most_cycles` bounds the work: each cycle costs some milliseconds. With levels
-    that cross each other cycles are no more than a local search: nothing is proved.
+    `problem` must have no group rooms. With crossing levels this is only a local search, and proves nothing.
     """
     graph = _Graph(problem, at)
-    for _ in range(most_cycles):
+    for _ in range(max_cycles):
         cycle = graph.negative_cycle()
         if cycle is None:
             return graph.at > 0, not problem.crossing
@@ -38,7 +36,7 @@ def settle(problem: Placement, at: NDArray[np.bool_], *, most_cycles: int) -> tu
 
 
 def total_cost(problem: Placement, at: NDArray[np.bool_]) -> int:
-    """What a placement costs: copies moved, copies beyond the rooms of domains, and slots taken."""
+    """Return the cost of a placement: copies moved, copies over domain limits, and slots used."""
     cost = _exact_sum(problem.cost, (at & ~problem.home).sum(axis=1))
     if problem.leader is not None:
         leads = np.flatnonzero(problem.leader >= 0)
@@ -53,17 +51,16 @@ def total_cost(problem: Placement, at: NDArray[np.bool_]) -> int:
 
 
 def _exact_sum(prices: NDArray[np.int64], amounts: NDArray[np.int64]) -> int:
-    """The sum of prices times amounts, of which there are less than 2**31 in all.
+    """Return the exact sum of prices times amounts. The amounts must total less than 2**31.
 
-    Four times LIMIT are more than 64 bits hold: the halves of the prices are summed apart, and put together in Python's
-    own integers.
+    The sum can overflow 64 bits, so the high and low halves of the prices are summed separately.
     """
     high, low = prices >> 32, prices & 0xFFFFFFFF
     return (int((high * amounts).sum()) << 32) + int((low * amounts).sum())
 
 
 def domain_counts(at: NDArray[np.bool_] | NDArray[np.int64], of: NDArray[np.int64], domains: int) -> NDArray[np.int64]:
-    """How many copies of each row are in each domain."""
+    """Count the copies of each row in each domain."""
     counts = np.zeros((len(at), domains), dtype=np.int64)
     for receiver, domain in enumerate(of):
         counts[:, domain] += at[:, receiver]
@@ -71,9 +68,9 @@ def domain_counts(at: NDArray[np.bool_] | NDArray[np.int64], of: NDArray[np.int6
 
 
 def shift_prices(problem: Placement, amount: NDArray[np.int64]) -> NDArray[np.int64]:
-    """[receivers, receivers]: the least cost of bringing one copy's worth of load from u to v; LIMIT: no way.
+    """Return [receivers, receivers] the least cost of shifting one copy of load from u to v (LIMIT if impossible).
 
-    `amount` [rows, receivers] must be the cheapest placement of its loads.
+    `amount` [rows, receivers] must be the cheapest placement for its loads.
     """
     distance = _Graph(problem, amount).weight[: amount.shape[1], : amount.shape[1]].copy()
     for middle in range(len(distance)):
@@ -82,7 +79,7 @@ def shift_prices(problem: Placement, amount: NDArray[np.int64]) -> NDArray[np.in
 
 
 class _Graph:
-    """Edges between receivers and, last, a vertex of loads per pool; kept up to date as cycles are shifted."""
+    """The residual graph: one vertex per receiver, followed by one load vertex per pool."""
 
     def __init__(self, problem: Placement, at: NDArray[np.bool_] | NDArray[np.int64]) -> None:
         self.problem = problem
@@ -142,10 +139,10 @@ class _Graph:
         self.weight[self.pool, receivers] = np.where(may_leave, -price, LIMIT)
 
     def negative_cycle(self) -> list[int] | None:
-        """Vertices of a negative cycle with the fewest edges, None when there is none.
+        """Return the vertices of a negative cycle with the fewest edges, or None.
 
-        The fewest, as its shifts are then possible together: two that got into each other's way in one row would split
-        the cycle into two shorter ones, one of them negative.
+        The shifts of a shortest cycle never conflict. Two that conflicted in one row would split it into two shorter
+        cycles, one of them negative.
         """
         if not has_negative_cycle(self.weight):
             return None
@@ -170,7 +167,7 @@ class _Graph:
         return cycle[::-1]
 
     def shift(self, cycle: list[int]) -> None:
-        """Carry the cycle out: each edge moves one copy, those of the vertices of loads change loads alone."""
+        """Apply a cycle. An edge between receivers moves one copy, and an edge of a load vertex moves nothing."""
         touched: set[int] = set()
         for source, target in zip(cycle, cycle[1:] + cycle[:1], strict=True):
             if max(source, target) >= self.receivers:
@@ -189,10 +186,9 @@ class _Graph:
 
 
 def has_negative_cycle(weight: NDArray[np.int64]) -> bool:
-    """Whether a graph ([from, to]; LIMIT: no edge) has one.
+    """Return whether a graph ([from, to], LIMIT for no edge) has a negative cycle.
 
-    Bellman-Ford from all vertices at once. Distances settle where there is none; where the vertices that each was last
-    reached from form a cycle, it is a negative one.
+    Runs Bellman-Ford from all vertices at once. A cycle among the predecessors is a negative one.
     """
     count = len(weight)
     distance, before = np.zeros(count, dtype=np.int64), np.full(count + 1, count)

@@ -1,9 +1,8 @@
-"""Plans at the optimum: counts of copies, drains, additions, factors and repairs as one minimum-cost flow.
+"""The exact planner: counts, drains, factor changes and repairs as one minimum-cost flow.
 
-The order of goals: violations (rows spread over zones, nodes emptied, factors met), counts within the tolerance, bytes
-moved, the number of moves, then leaders that stay, as far as numbers have room for them. Limits and prices of the flow
-carry the first two; its cost is the rest. A plan is called optimal when the solver proves it or when the graph of
-receivers (`cycle_canceling.py`) has no cheaper way.
+The goals, in order: no violations (zones, drains, factors), counts within the tolerance, fewest bytes moved, fewest
+moves, and fewest leader changes if the cost range allows. The flow's limits and prices express the first two, and its
+cost the rest. A plan is called optimal if the solver or cycle_canceling.py proves it.
 """
 
 from __future__ import annotations
@@ -16,58 +15,58 @@ from numpy.typing import NDArray
 from bdops.placement import domains as rules
 from bdops.placement import load_prices
 from bdops.placement.capacity import disk_room
-from bdops.placement.cycle_canceling import domain_counts, settle, total_cost
-from bdops.placement.evenness import Even, most_even
-from bdops.placement.groups import MOST_PAIRS, GroupBands, group_bands
+from bdops.placement.cycle_canceling import cancel_cycles, domain_counts, total_cost
+from bdops.placement.evenness import EvenCounts, most_even
+from bdops.placement.groups import MAX_PAIRS, GroupBands, group_bands
 from bdops.placement.levels import levels_of, places
 from bdops.placement.model import Bound, Layout, Request, Solution, Terms
 from bdops.placement.placement import LIMIT, Placed, Placement, Slots, solve
-from bdops.placement.rows import scattered
+from bdops.placement.rows import pair_hash
 from bdops.placement.single_rows import place_alone
-from bdops.placement.task import Task, arranged, task_of
+from bdops.placement.task import Task, merge_placement, task_of
 
-MOST_ARCS = 250_000
-"""Pairs of row and receiver up to which the whole network is solved; beyond, a part of it that is then proved."""
-MOST_CYCLES = 400
+MAX_ARCS = 250_000
+"""The most (row, receiver) pairs for which the whole network is solved. Above that, a subset is solved and proven."""
+MAX_CYCLES = 400
 _CHOICES = 24
-"""How many receivers a row that must move chooses from, where there are very many rows and no counts to be met."""
+"""How many candidate receivers each row gets in a very large problem without count targets."""
 _ROUNDS = 12
-"""How often arcs are closed for what a flow cannot hold: disks, and update domains that cross zones."""
+"""The most rounds of closing arcs, for constraints that a flow cannot express: disks and crossing domains."""
 _SOFT_UNITS, _SOFT_GRADES = 6, 14
 _COST_BITS = 59
 
 
 def propose_exact(layout: Layout, request: Request) -> Solution:
-    """The plan with the least bytes moved.
+    """Return the plan that moves the fewest bytes.
 
-    `request.balance` may ask for "count"; "leaders" is left to the caller. Raises ValueError when it asks for bytes or
-    rates to be even, which no flow does, and when a row needs more nodes than may take copies.
+    It can balance "count", and leaves "leaders" to the caller. Raises ValueError if asked to balance bytes or rates, or
+    if a row needs more receivers than exist.
     """
     if not {"bytes", "bytes-in"}.isdisjoint(request.balance):
-        raise ValueError("the exact planner evens out counts, not bytes or rates")
-    where = rules.domains(layout, request)
-    task = task_of(layout, request, where)
-    band, even = _band(layout, request, where, task) if "count" in request.balance else (None, None)
-    case = _case(layout, request, where, task, band, even)
-    placed, method = _best(case.problem, apart=band is None)
+        raise ValueError("the exact planner cannot balance bytes or rates")
+    topology = rules.domains(layout, request)
+    task = task_of(layout, request, topology)
+    band, even = _band(layout, request, topology, task) if "count" in request.balance else (None, None)
+    case = _build_instance(layout, request, topology, task, band, even)
+    placed, method = _solve_cheapest(case.problem, independent=band is None)
     if placed is None:
-        case = _case(layout, request, where, task, band, None, soft=True)
-        placed, method = _best(case.problem, apart=band is None)
+        case = _build_instance(layout, request, topology, task, band, None, soft=True)
+        placed, method = _solve_cheapest(case.problem, independent=band is None)
     if placed is None:
-        raise AssertionError("with prices instead of limits there is always a placement")
+        raise AssertionError("no placement found although all limits are soft")
     if case.problem.crossing:
-        placed, method = _spread(case.problem, placed, case.words, apart=band is None)
+        placed, method = _spread(case.problem, placed, case.words, independent=band is None)
     placed, method = _within_disks(case, placed, method)
-    copies = arranged(layout, task, case.problem.home, placed.at)
-    spread = _groups_left(layout, request, case, placed.at)
-    # Paying for uneven groups the flow weighs them against bytes over long ways round: then nothing is proved.
+    copies = merge_placement(layout, task, case.problem.home, placed.at)
+    spread = _uneven_groups(layout, request, case, placed.at)
+    # With a price on uneven groups, the flow trades them against bytes, so the result is not proven optimal.
     placed = replace(placed, proved=placed.proved and case.precise and not spread)
     return Solution(
         copies=copies,
         bound=_bound(case, placed),
         optimal=placed.proved,
         method=method,
-        residual=(*_left_over(layout, request, where, case, placed.at, copies), *spread),
+        residual=(*_residual(layout, request, topology, case, placed.at, copies), *spread),
     )
 
 
@@ -81,8 +80,8 @@ class _Band:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Case:
-    """A placement to solve, the sizes and disks behind it, and whether its costs are the true ones, not rounded."""
+class _Instance:
+    """A placement problem with its sizes and disk room. `precise` is False if the costs were rounded."""
 
     problem: Placement
     task: Task
@@ -96,56 +95,56 @@ class _Case:
     words: Terms
 
 
-def _band(layout: Layout, request: Request, where: rules.Domains, task: Task) -> tuple[_Band, Even | None]:
-    """The counts that are within the tolerance; with none, the most even ones and the pools that share them."""
-    levels, _ = levels_of(layout, where, task, step=1)
+def _band(layout: Layout, request: Request, topology: rules.Domains, task: Task) -> tuple[_Band, EvenCounts | None]:
+    """Return the count band. With tolerance 0, also return the most even counts and their pools."""
+    levels, _ = levels_of(layout, topology, task, step=1)
     even = most_even(task.need, levels, task.base)
     tolerance = request.tolerance.get("count", 0.0)
     if tolerance <= 0:
         return _Band(low=even.low, high=even.high, share=even.share), even
     low, high = rules.band(even.share, np.ones(len(even.share), dtype=np.bool_), tolerance)
-    # What is fixed, or the most that can be had, is no fault of the plan.
+    # Widen the band to include the best achievable counts.
     return _Band(low=np.minimum(low, even.low), high=np.maximum(high, even.high), share=even.share), None
 
 
-def _case(
+def _build_instance(
     layout: Layout,
     request: Request,
-    where: rules.Domains,
+    topology: rules.Domains,
     task: Task,
     band: _Band | None,
-    even: Even | None,
+    even: EvenCounts | None,
     *,
     soft: bool = False,
-) -> _Case:
+) -> _Instance:
     size = layout.size_bytes[task.rows]
     home = task.home(layout)
     room = disk_room(layout, request)[task.receivers]
     open_ = home | (size[:, None] <= room[None, :])
     receivers, rows = len(task.receivers), len(task.rows)
     shift, worst = 0, 4 * (_SOFT_UNITS + _SOFT_GRADES + 13)
-    leads = True
+    keep_leaders = True
     while True:
         if band is None:
-            # Rows do not compete: the fewest moves of each are its least bytes; then leaders, then evenness.
-            worth = load_prices.HEIGHTS
-            cost = np.full(rows, 4 * worth, dtype=np.int64)
-            step = int(cost.max(initial=0) + worth) * int(task.factors.max(initial=0)) + 1
+            # Rows are independent, so the fewest moves are also the fewest bytes. Ties go to leaders, then evenness.
+            leader_worth = load_prices.HEIGHTS
+            cost = np.full(rows, 4 * leader_worth, dtype=np.int64)
+            step = int(cost.max(initial=0) + leader_worth) * int(task.factors.max(initial=0)) + 1
         else:
-            worth = 1 if leads else 0
-            cost = _costs(size >> shift, receivers) * (_outweigh(receivers) if leads else 1)
-            step = int(cost.max(initial=0) + worth) * (receivers + 1) + 1
-        levels, crossing = levels_of(layout, where, task, step=step * (worst if soft else 4))
+            leader_worth = 1 if keep_leaders else 0
+            cost = _costs(size >> shift, receivers) * (_dominance_factor(receivers) if keep_leaders else 1)
+            step = int(cost.max(initial=0) + leader_worth) * (receivers + 1) + 1
+        levels, crossing = levels_of(layout, topology, task, step=step * (worst if soft else 4))
         largest = max((int(level.price[level.price < LIMIT].max(initial=0)) for level in levels + crossing), default=0)
         bits = max(largest, step * (worst if soft else 4)).bit_length()
-        if band is not None and leads and bits + (4 * rows).bit_length() > _COST_BITS:
-            # Leaders are not worth what coarser costs would do to the bytes.
-            leads = False
+        if band is not None and keep_leaders and bits + (4 * rows).bit_length() > _COST_BITS:
+            # Drop the leader preference rather than round the byte costs.
+            keep_leaders = False
             continue
         if bits <= _COST_BITS:
             break
         shift += 1
-    # A row that no disks have room for is placed as if they had: it stays where it is in the end.
+    # A row that fits no disk is placed as if it did. The caller later leaves it where it is.
     open_[places(levels, open_) < task.need] = True
     if band is None:
         now = task.base + home.sum(axis=0)
@@ -166,14 +165,14 @@ def _case(
         levels=levels,
         slots=load,
         crossing=crossing,
-        leader=task.leader(layout) if worth else None,
-        leader_worth=worth,
+        leader=task.leader(layout) if leader_worth else None,
+        leader_worth=leader_worth,
     )
     groups = None
-    if request.group_spread and band is not None and max(rows, len(layout.groups)) * receivers <= MOST_PAIRS:
+    if request.group_spread and band is not None and max(rows, len(layout.groups)) * receivers <= MAX_PAIRS:
         groups = group_bands(layout, task, band.share, request.tolerance.get("count", 0.0))
         problem = replace(problem, group=groups.of, group_room=groups.rooms(), group_price=2 * step)
-    return _Case(
+    return _Instance(
         problem=problem,
         task=task,
         size=size,
@@ -186,28 +185,28 @@ def _case(
 
 
 def _costs(size: NDArray[np.int64], receivers: int) -> NDArray[np.int64]:
-    """Bytes, then moves, as one number.
+    """Combine bytes and moves into one cost in which bytes dominate.
 
-    A cycle of exchanges passes each receiver once, so it changes the number of moves by less than `receivers` + 1: the
-    factor with which bytes outweigh them.
+    A cycle visits each receiver once, so it changes the number of moves by less than `receivers` + 1.
     """
-    return size * _outweigh(receivers) + 1
+    return size * _dominance_factor(receivers) + 1
 
 
-def _outweigh(receivers: int) -> np.int64:
-    """More than a cycle of exchanges can gain where each of them gains one."""
+def _dominance_factor(receivers: int) -> np.int64:
+    """Return a factor larger than the gain of any cycle whose edges each gain 1."""
     return np.int64(1 << (receivers + 1).bit_length())
 
 
-def _best(problem: Placement, *, apart: bool) -> tuple[Placed | None, str]:
-    """The cheapest placement, over the whole network or, when that is large, over a part of it, then proved over all.
+def _solve_cheapest(problem: Placement, *, independent: bool) -> tuple[Placed | None, str]:
+    """Return the cheapest placement, ignoring crossing levels, and the name of the method used.
 
-    `apart`: rows do not compete, so that what each must move by itself is the proof. Levels that cross are left out.
+    A large network is solved over a subset of its arcs and then proven over all. `independent` means that rows do not
+    compete, so each row's own minimum is the proof.
     """
     problem = replace(problem, crossing=())
     placed = None
-    if problem.open.size > MOST_ARCS and problem.group is None:
-        placed = solve(problem, _sample(problem) if apart else _likely(problem))
+    if problem.open.size > MAX_ARCS and problem.group is None:
+        placed = solve(problem, _sampled_arcs(problem) if independent else _likely_arcs(problem))
     if placed is not None:
         method = "minimum-cost flow over the likely arcs, proved over all"
     else:
@@ -215,28 +214,28 @@ def _best(problem: Placement, *, apart: bool) -> tuple[Placed | None, str]:
         placed = solve(problem)
         if placed is None or placed.proved or problem.group is not None:
             return placed, method
-    if apart:
+    if independent:
         least = ((placed.at & ~problem.home).sum(axis=1) <= _forced(problem)).all()
         return replace(placed, proved=bool(least)), method
-    at, proved = settle(problem, placed.at, most_cycles=MOST_CYCLES)
+    at, proved = cancel_cycles(problem, placed.at, max_cycles=MAX_CYCLES)
     return Placed(at=at, proved=proved), method
 
 
-def _sample(problem: Placement) -> NDArray[np.bool_]:
-    """Where rows are now, and some _CHOICES receivers for each that lacks a place or has too many in a domain."""
+def _sampled_arcs(problem: Placement) -> NDArray[np.bool_]:
+    """Return each row's current arcs plus a sample of about _CHOICES receivers."""
     rows, receivers = problem.open.shape
     every = max(receivers // _CHOICES, 1)
-    arcs = scattered(np.arange(rows)[:, None], np.arange(receivers)[None, :]) % every == 0
+    arcs = pair_hash(np.arange(rows)[:, None], np.arange(receivers)[None, :]) % every == 0
     arcs |= problem.home
     for level in problem.levels:
-        # Each row must fit by the arcs of the sample alone.
+        # A row that does not fit within its sample gets all arcs.
         near = np.minimum(domain_counts(arcs & problem.open, level.of, level.room.shape[1]), level.room).sum(axis=1)
         arcs[near < problem.need] = True
     return arcs
 
 
 def _forced(problem: Placement) -> NDArray[np.int64]:
-    """How many copies of each row must be added, whatever the others do: those that stay have room in each level."""
+    """Return how many copies of each row must be added, whatever the other rows do."""
     stay = np.minimum(problem.home.sum(axis=1), problem.need)
     for level in problem.levels:
         at_home = domain_counts(problem.home, level.of, level.room.shape[1])
@@ -245,8 +244,8 @@ def _forced(problem: Placement) -> NDArray[np.int64]:
     return problem.need - stay
 
 
-def _likely(problem: Placement) -> NDArray[np.bool_]:
-    """Arcs of a good plan: a node above its band parts with its smallest copies, those below take them."""
+def _likely_arcs(problem: Placement) -> NDArray[np.bool_]:
+    """Return the arcs that a good plan probably uses: small copies from overloaded to underloaded nodes."""
     home = problem.home
     load = home.sum(axis=0)
     free = problem.slots.price <= 0
@@ -264,18 +263,18 @@ def _likely(problem: Placement) -> NDArray[np.bool_]:
     return likely
 
 
-def _spread(problem: Placement, placed: Placed, words: Terms, *, apart: bool) -> tuple[Placed, str]:
-    """The placement with its rows spread over update domains that cross zones, which no flow holds for all rows.
+def _spread(problem: Placement, placed: Placed, words: Terms, *, independent: bool) -> tuple[Placed, str]:
+    """Spread rows over update domains that cross zones, which a single flow cannot express.
 
-    Rows that do not compete are each solved exactly. Where they do, those with too many copies in an update domain lose
-    the arcs by which they came there, and the flow is solved again; then exchanges of single copies. That is proved
-    only when the plan costs what it cost without update domains.
+    Independent rows are each solved exactly. Otherwise, the arcs that caused a violation are closed and the flow is
+    solved again, followed by cycle canceling. That is proven optimal only if it costs no more than ignoring update
+    domains.
     """
-    if apart:
+    if independent:
         (level,) = problem.crossing
         crowded = (domain_counts(placed.at, level.of, level.room.shape[1]) > level.room).any(axis=1)
         at = place_alone(problem, placed.at, np.flatnonzero(crowded))
-        method = f"minimum-cost flow, each {words.row} by itself where update domains cross {words.zones}"
+        method = f"minimum-cost flow, per {words.row} where update domains cross {words.zones}"
         return replace(placed, at=at), method
     bound, proved = total_cost(replace(problem, crossing=()), placed.at), placed.proved
     best, least = placed.at, total_cost(problem, placed.at)
@@ -291,32 +290,31 @@ def _spread(problem: Placement, placed: Placed, words: Terms, *, apart: bool) ->
                 rows = np.flatnonzero(counts[:, domain] > level.room[:, domain])
                 if not len(rows):
                     continue
-                # Those that came are closed; where all were there before, all but the first.
-                came = at[rows] & ~problem.home[rows] & inside
+                # Close the arcs of new copies. If all copies were there before, close those beyond the limit.
+                arrived = at[rows] & ~problem.home[rows] & inside
                 stay = at[rows] & problem.home[rows] & inside
                 stay &= np.cumsum(stay, axis=1) > level.room[rows, domain][:, None]
-                closed = np.where(came.any(axis=1)[:, None], inside & ~problem.home[rows], stay)
+                closed = np.where(arrived.any(axis=1)[:, None], inside & ~problem.home[rows], stay)
                 open_[rows] &= ~closed
         none = open_.sum(axis=1) < problem.need
         open_[none] = problem.open[none]
-        again, _ = _best(replace(problem, open=open_), apart=False)
-        if again is None:
+        resolved, _ = _solve_cheapest(replace(problem, open=open_), independent=False)
+        if resolved is None:
             break
-        placed = again
+        placed = resolved
         cost = total_cost(problem, placed.at)
         if cost < least:
             best, least = placed.at, cost
-    at, _ = settle(problem, best, most_cycles=MOST_CYCLES)
+    at, _ = cancel_cycles(problem, best, max_cycles=MAX_CYCLES)
     done = proved and total_cost(problem, at) == bound
     method = f"minimum-cost flow, then exchanges for update domains that cross {words.zones}"
     return Placed(at=at, proved=done), method
 
 
-def _within_disks(case: _Case, placed: Placed, method: str) -> tuple[Placed, str]:
-    """The plan with what is added to each disk within its room; arcs are closed and the flow solved again until it is.
+def _within_disks(case: _Instance, placed: Placed, method: str) -> tuple[Placed, str]:
+    """Close arcs and solve again until each node's additions fit its disks.
 
-    How much fits a disk is a knapsack, which no flow holds exactly: a plan that costs more than the one without
-    watermark is not called optimal.
+    Disk capacity is a knapsack constraint, so a plan that costs more than the unconstrained one is not called optimal.
     """
     problem, size, room = case.problem, case.size, case.disk_room
     free_cost = total_cost(problem, placed.at)
@@ -333,17 +331,17 @@ def _within_disks(case: _Case, placed: Placed, method: str) -> tuple[Placed, str
         short = places(problem.levels, open_) < problem.need
         open_[short] = problem.open[short]
         problem = replace(problem, open=open_)
-        again, _ = _best(problem, apart=case.band is None)
-        if again is None:
+        resolved, _ = _solve_cheapest(problem, independent=case.band is None)
+        if resolved is None:
             break
         if problem.crossing:
-            again, _ = _spread(problem, again, case.words, apart=case.band is None)
-        placed = Placed(at=again.at, proved=placed.proved and total_cost(problem, again.at) == free_cost)
+            resolved, _ = _spread(problem, resolved, case.words, independent=case.band is None)
+        placed = Placed(at=resolved.at, proved=placed.proved and total_cost(problem, resolved.at) == free_cost)
         method = "minimum-cost flow, arcs closed where disks would fill"
     return placed, method
 
 
-def _bound(case: _Case, placed: Placed) -> Bound:
+def _bound(case: _Instance, placed: Placed) -> Bound:
     problem, load = case.problem, case.problem.home.sum(axis=0)
     forced = _forced(problem)
     inflow = int(np.maximum(problem.slots.least - load, 0).sum())
@@ -352,56 +350,62 @@ def _bound(case: _Case, placed: Placed) -> Bound:
         why = f"{case.words.copies} that must leave or be added, or are missing on {case.words.nodes} below their band"
         return Bound(moved_copies=floor_moves, moved_bytes=floor_bytes, why=why)
     moved = (placed.at & ~problem.home).sum(axis=1)
-    return Bound(moved_copies=floor_moves, moved_bytes=int(moved @ case.size), why="the least bytes: an exact flow")
+    return Bound(moved_copies=floor_moves, moved_bytes=int(moved @ case.size), why="an exact minimum-cost flow")
 
 
-def _groups_left(layout: Layout, request: Request, case: _Case, at: NDArray[np.bool_]) -> list[str]:
-    """What is left of the wish to spread each group."""
+def _uneven_groups(layout: Layout, request: Request, case: _Instance, at: NDArray[np.bool_]) -> list[str]:
+    """Describe the groups that the plan does not spread evenly."""
     if not request.group_spread:
         return []
     if case.groups is not None:
         return case.groups.uneven(layout, case.task, at)
     if case.band is None:
-        return [f"{case.words.groups} are spread only where counts are made even"]
-    w = case.words
-    return [f"{w.groups} are not spread: there are more than {MOST_PAIRS} pairs of {w.row} or {w.group} and {w.node}"]
+        return [f"{case.words.groups} are spread only when counts are balanced"]
+    terms = case.words
+    return [
+        (
+            f"{terms.groups} are not spread: there are more than {MAX_PAIRS} pairs of {terms.row} or "
+            f"{terms.group} and {terms.node}"
+        )
+    ]
 
 
-def _left_over(
+def _residual(
     layout: Layout,
     request: Request,
-    where: rules.Domains,
-    case: _Case,
+    topology: rules.Domains,
+    case: _Instance,
     at: NDArray[np.bool_],
     copies: NDArray[np.int16],
 ) -> list[str]:
-    """What the plan leaves undone, in sentences."""
-    out, w = [], layout.words
+    """Describe what the plan does not achieve."""
+    out, terms = [], layout.words
     factors = rules.wanted_factors(layout, request)
     ids = layout.nodes.ids[case.task.receivers]
     for name, domain, sizes in (
-        (w.zone, where.zone, where.zone_sizes),
-        ("update domain", where.update, where.update_sizes),
+        (terms.zone, topology.zone, topology.zone_sizes),
+        ("update domain", topology.update, topology.update_sizes),
     ):
-        caps = rules.lasting_caps(layout.copies, factors, where, domain, sizes)
+        caps = rules.allowed_caps(layout.copies, factors, topology, domain, sizes)
         crowded = int((rules.violations(copies, domain, caps) > 0).sum())
         if crowded:
-            out.append(f"{crowded} {w.rows} have more {w.copies} in one {name} than an even spread would")
+            out.append(f"{crowded} {terms.rows} have more {terms.copies} in one {name} than an even spread would")
     if case.band is not None:
         load = case.task.base + at.sum(axis=0)
         off = np.flatnonzero((load < case.band.low) | (load > case.band.high))
         if len(off):
-            one = off[0]
+            first = off[0]
             out.append(
-                f"{len(off)} {w.nodes} end outside of the counts that {w.zones} and pins permit; {w.node} {ids[one]}"
-                f" with {load[one]} {w.copies}, outside of {case.band.low[one]} to {case.band.high[one]}"
+                f"{len(off)} {terms.nodes} end outside of the counts that {terms.zones} and pins permit; "
+                f"{terms.node} {ids[first]}"
+                f" with {load[first]} {terms.copies}, outside of {case.band.low[first]} to {case.band.high[first]}"
             )
         elif (
             case.band.high.max(initial=0) - case.band.low.min(initial=2**60) > 1
             and request.tolerance.get("count", 0.0) <= 0
         ):
             out.append(
-                f"counts end between {load.min()} and {load.max()}: {w.zones}, factors or fixed {w.copies} permit no"
-                " evener ones"
+                f"counts range from {load.min()} to {load.max()}, because {terms.zones}, factors or fixed "
+                f"{terms.copies} prevent a more even result"
             )
     return out

@@ -1,7 +1,7 @@
-"""Exchanges: a large copy for a small one. Bytes come into their bands, and every node keeps its number of copies.
+"""Balance bytes by exchanging large copies for small ones, so that each node keeps its number of copies.
 
-For clusters whose counts are even, or nearly so. To move single copies would spoil that, and a balancer that goes by
-counts, as Elasticsearch's does, would undo it.
+This is for clusters whose counts are already even. Single moves would unbalance the counts, and a count-based balancer
+such as Elasticsearch's would undo them.
 """
 
 from __future__ import annotations
@@ -13,85 +13,86 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.placement.rows import moved_bytes
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
 Slots = NDArray[np.int64]
 
 
 class _Search(NamedTuple):
-    """Where one step looks: which of the nodes that need it most, and among how many of their smallest copies."""
+    """The scope of one search: which partners, by need, and how deep into their smallest copies."""
 
     partners: slice
     depth: int
 
 
 _LARGE, _SMALL = 24, 4
-"""How many of a node's copies are tried: those that weigh nearly what is wanted, and the smallest that may go."""
+"""How many of a node's copies are tried: near the wanted size, and among the smallest."""
 _NARROW, _WIDE, _DEEP = _Search(slice(32), 1), _Search(slice(32, 250), 1), _Search(slice(32), 16)
-"""The smallest copies often belong to a few groups that may not go. A deep search looks beyond them."""
+"""The smallest copies often belong to a few groups that may not move. A deep search looks beyond them."""
 _NEAR_MISS = 0.005
-"""Deep exchanges move more bytes than others. They only finish a plan whose nodes are all this near to their bands."""
-_HOPELESS = 12
-"""After so many nodes in a row that no search could help, only the first search is tried. Each of the others costs
-several times as much, and a cluster in which little may move would pay that for every node."""
-_AS_GOOD = 1.05
-"""A step also makes the exchanges with other partners that waste at most this many times as much as the best."""
-_LEAST_HELP = 2e-4
-"""The part of a node's distance from its band that an exchange must close. Without this limit, a node with one
-oversized copy would trade all its other copies for ever smaller ones."""
-_MOST = 20_000
-"""Exchanges, at most: each brings a node nearer to its band, so that it ends long before."""
-_MOST_COST = 100
-"""An exchange that moves more bytes than this for each that helps is not made, unless it ends all that is amiss."""
+"""Deep exchanges move more bytes, so they are used only when every node is this close to its band."""
+_MAX_FAILURES = 12
+"""After this many consecutive failures only the first search is tried, because the others are much slower."""
+_WASTE_MARGIN = 1.05
+"""A step also makes exchanges with other partners that waste at most this multiple of the best one."""
+_MIN_PROGRESS = 2e-4
+"""The fraction of a node's distance from its band that an exchange must close.
+
+Without this limit, a node with one oversized copy would trade all its other copies for ever smaller ones.
+"""
+_MAX_STEPS = 20_000
+"""A safety limit on the number of steps. Each step makes progress, so the search normally ends much earlier."""
+_MAX_COST_RATIO = 100
+"""The most bytes moved per useful byte, unless the exchange brings both nodes into their bands."""
 _ONE_SIDED = 0.1
-"""What a byte is worth that helps a node, and not those together that are furthest from their bands."""
+"""The value of a byte that helps one node without reducing the lower bound."""
 
 _FEW_COPIES, _NEAR = 10_000, 1.05
-"""Plans for more copies, or within this factor of the floor, are not made cheaper: there is little to gain."""
+"""Plans with more copies, or within this factor of the lower bound, are not worth optimizing further."""
 _TRIES, _PATIENCE, _UNDONE = 60, 15, 12
-"""How often at most that is tried, how often in a row in vain, and how many moves at most are taken back each time."""
+"""The limits on attempts, on consecutive failed attempts, and on moves undone per attempt."""
 
 _BYTES, _COUNT = 0, 1
-"""The aims of a request for both, by their places."""
+"""Indexes into `Workspace.aims` when bytes and counts are both balanced."""
 
 
-def exchange(work: Work) -> None:
-    """Bring the counts into their bands with the smallest copies, then the bytes by exchanges, as far as that goes.
+def exchange(work: Workspace) -> None:
+    """Balance counts by moving the smallest copies, then balance bytes by exchanges.
 
-    The aims are bytes and counts. Where groups are spread so evenly that nothing can go, nodes may have some more.
+    If the per-group limits block every exchange, they are relaxed step by step.
     """
-    bench = _Bench(work)
-    _improve(work, _COUNT, bench.even_count, (_NARROW, _DEEP, _WIDE))
-    while not _improve(work, _BYTES, bench.exchange):
+    search_space = _Exchanger(work)
+    _improve(work, _COUNT, search_space.even_count, (_NARROW, _DEEP, _WIDE))
+    while not _improve(work, _BYTES, search_space.exchange):
         if not work.crowding or not work.crowding.relax():
-            if work.astray()[_BYTES].max() <= _NEAR_MISS:
-                _improve(work, _BYTES, bench.exchange, (_NARROW, _DEEP))
+            if work.relative_violation()[_BYTES].max() <= _NEAR_MISS:
+                _improve(work, _BYTES, search_space.exchange, (_NARROW, _DEEP))
             return
 
 
-def cheapen(work: Work, floor: int) -> None:
-    """Make a plan of exchanges cheaper that has all in their bands, and is far above the `floor` of bytes.
+def reduce_cost(work: Workspace, floor: int) -> None:
+    """Reduce the cost of a valid exchange plan that is far above the lower bound `floor`.
 
-    Where nodes are few, one unlucky exchange costs much. So a few moves are taken back and others are looked for, again
-    and again, and what is cheaper is kept. Chance picks them, with a fixed seed: the same layout gives the same plan.
+    With few nodes, one poor exchange is expensive. So this repeatedly undoes a few random moves, searches again and
+    keeps the cheaper plan. The seed is fixed, so the same layout always gives the same plan.
     """
     if len(work.flat) > _FEW_COPIES:
         return
-    chance = np.random.default_rng(0)
+    rng = np.random.default_rng(0)
     best, cost, idle = work.copies.copy(), moved_bytes(work.origin, work.copies, work.size), 0
     for _ in range(_TRIES):
         if cost <= _NEAR * floor or idle == _PATIENCE:
             return
-        undone = chance.integers(2, _UNDONE + 1)
-        for slot in chance.permutation(work.fresh_slots())[:undone].tolist():
+        undone = rng.integers(2, _UNDONE + 1)
+        for slot in rng.permutation(work.fresh_slots())[:undone].tolist():
             home = int(work.origin.flat[slot])
             fits = home >= 0 and work.size[slot // work.width] <= work.spare(back=True)[home]
             if fits and work.allowed_on(np.array([slot]), home)[0]:
                 work.move(slot, home)
-        bench = _Bench(work)
-        well = _improve(work, _COUNT, bench.even_count) and _improve(work, _BYTES, bench.exchange)
+        search_space = _Exchanger(work)
+        is_balanced = _improve(work, _COUNT, search_space.even_count) and _improve(work, _BYTES, search_space.exchange)
         now = moved_bytes(work.origin, work.copies, work.size)
-        if well and now < cost:
+        if is_balanced and now < cost:
             best, cost, idle = work.copies.copy(), now, 0
         else:
             work.restore(best)
@@ -99,34 +100,37 @@ def cheapen(work: Work, floor: int) -> None:
 
 
 def _improve(
-    work: Work, aim: int, improve: Callable[[int, _Search], set[int]], searches: Sequence[_Search] = (_NARROW, _WIDE)
+    work: Workspace,
+    aim: int,
+    improve: Callable[[int, _Search], set[int]],
+    searches: Sequence[_Search] = (_NARROW, _WIDE),
 ) -> bool:
-    """Improve the node that is furthest from its band, again and again; whether all are in theirs.
+    """Repeatedly improve the node that is furthest from its band. Return whether all nodes end in their bands.
 
-    Each of the searches is tried if those before it find nothing.
+    Each search is tried only if the previous ones found nothing.
     """
     stuck = np.zeros(work.load.shape[1], dtype=np.bool_)
     negligible, failures = 1e-9 * work.shares[aim].max(), 0
-    for _ in range(_MOST):
-        away = np.where(stuck, 0.0, work.beyond()[aim])
+    for _ in range(_MAX_STEPS):
+        away = np.where(stuck, 0.0, work.band_violation()[aim])
         node = int(np.argmax(away))
         if away[node] <= negligible:
             break
-        tried = searches if failures < _HOPELESS else searches[:1]
+        tried = searches if failures < _MAX_FAILURES else searches[:1]
         touched = next(filter(None, (improve(node, search) for search in tried)), set())
         stuck[list(touched) or node] = not touched
         failures = 0 if touched else failures + 1
     return not stuck.any()
 
 
-class _Held:
-    """The slots of every receiver, smallest copy first: one table, so that many nodes are searched at once."""
+class _SortedSlots:
+    """Every receiver's slots, sorted by size, in one table so that many nodes can be searched at once."""
 
-    def __init__(self, work: Work) -> None:
+    def __init__(self, work: Workspace) -> None:
         work.sort()
         self._work = work
-        held = {node: work.slots_of(node) for node in np.flatnonzero(work.where.receivers).tolist()}
-        self._count = np.zeros(len(work.where.receivers), dtype=np.int64)
+        held = {node: work.slots_of(node) for node in np.flatnonzero(work.topology.receivers).tolist()}
+        self._count = np.zeros(len(work.topology.receivers), dtype=np.int64)
         self._count[list(held)] = [len(slots) for slots in held.values()]
         self._slots = np.full((len(self._count), int(self._count.max()) + _LARGE), -1, dtype=np.int64)
         for node, slots in held.items():
@@ -142,13 +146,13 @@ class _Held:
         return self._count[nodes] > 0
 
     def smallest(self, nodes: Slots, count: int) -> Slots:
-        """[nodes, count], -1 for none."""
+        """Return [nodes, count] each node's smallest slots, padded with -1."""
         return self._slots[nodes, :count]
 
     def nearest(self, nodes: Slots, amounts: NDArray[np.float64]) -> Slots:
-        """[nodes, _LARGE]: of each node the slots whose copies are nearly so large; -1 for none."""
+        """Return [nodes, _LARGE] each node's slots that are closest in size to its amount, padded with -1."""
         count = self._count[nodes]
-        # How many are smaller, bit by bit.
+        # Binary search on all nodes at once.
         at = np.zeros_like(count)
         for bit in reversed(range(int(count.max(initial=0)).bit_length())):
             further = np.minimum(at + (1 << bit), count)
@@ -156,29 +160,29 @@ class _Held:
         start = np.maximum(np.minimum(at - _LARGE // 2, count - _LARGE), 0)
         return self._slots[nodes[:, None], start[:, None] + np.arange(_LARGE)]
 
-    def move(self, slot: int, here: int, there: int) -> None:
-        """A copy has moved."""
-        if self._count[there] == self._slots.shape[1]:
+    def move(self, slot: int, source: int, target: int) -> None:
+        """Record that a copy has moved."""
+        if self._count[target] == self._slots.shape[1]:
             self._slots = np.pad(self._slots, ((0, 0), (0, self._slots.shape[1] // 4)), constant_values=-1)
-        row = self._slots[here, : self._count[here]]
+        row = self._slots[source, : self._count[source]]
         row[:-1], row[-1] = row[row != slot], -1
-        row = self._slots[there, : self._count[there] + 1]
+        row = self._slots[target, : self._count[target] + 1]
         at = np.searchsorted(self._size(row[:-1]), self._size(slot))
         row[at + 1 :], row[at] = row[at:-1], slot
-        self._count[here] -= 1
-        self._count[there] += 1
+        self._count[source] -= 1
+        self._count[target] += 1
 
     def _size(self, slots: Slots | int) -> Any:
         return self._work.size[slots // self._work.width]
 
 
 class _Step:
-    """Makes several moves that were all found possible before the first was made.
+    """A batch of moves that were all validated before the first was made.
 
-    Each pair of nodes and each group is used once. Such moves affect each other only through the room on a disk.
+    Each pair of nodes and each group is used once, so the moves interact only through disk room.
     """
 
-    def __init__(self, work: Work, held: _Held) -> None:
+    def __init__(self, work: Workspace, held: _SortedSlots) -> None:
         self._work, self._held = work, held
         self._pairs: set[int] = set()
         self._groups: set[int] = set()
@@ -186,11 +190,11 @@ class _Step:
 
     @property
     def made(self) -> int:
-        """How many pairs have traded."""
+        """The number of pairs that have traded."""
         return len(self._pairs)
 
     def candidates(self, scores: NDArray[np.float64], slots: Slots) -> Iterator[tuple[int, int]]:
-        """Yield (pair, column) of the finite scores, the lowest first, unless that pair or slot's group was used."""
+        """Yield (pair, column) by ascending finite score, skipping pairs and groups that were already used."""
         finite = np.flatnonzero(np.isfinite(scores))
         pairs, columns = np.divmod(finite[np.argsort(scores.flat[finite], kind="stable")], scores.shape[1])
         groups = self._group(slots[pairs, columns])
@@ -198,7 +202,7 @@ class _Step:
             if pair not in self._pairs and group not in self._groups:
                 yield pair, column
 
-    def carry(self, pair: int, *moves: tuple[int, int]) -> bool:
+    def apply(self, pair: int, *moves: tuple[int, int]) -> bool:
         """Move each slot's copy to its node, or none of them. Return whether they were moved."""
         work = self._work
         groups = {int(self._group(slot)) for slot, _ in moves}
@@ -206,11 +210,11 @@ class _Step:
             return False
         self._pairs.add(pair)
         self._groups |= groups
-        for slot, there in moves:
-            here = int(work.flat[slot])
-            self._held.move(slot, here, there)
-            work.move(slot, there)
-            self.touched |= {here, there}
+        for slot, target in moves:
+            source = int(work.flat[slot])
+            self._held.move(slot, source, target)
+            work.move(slot, target)
+            self.touched |= {source, target}
         return True
 
     def _fits(self, slot: int, node: int) -> bool:
@@ -218,47 +222,47 @@ class _Step:
         return bool(work.size[slot // work.width] <= min(work.room[node], work.spare()[node]))
 
     def _group(self, slots: Slots | int) -> Any:
-        """Without limits by group, each row is a group of its own."""
+        """Return the group of each slot. Without per-group limits, each row is its own group."""
         rows, crowding = slots // self._work.width, self._work.crowding
         return crowding.group[rows] if crowding else rows
 
 
-class _Bench:
-    """`further`: what one more exchange will waste, at the least."""
+class _Exchanger:
+    """Searches for exchanges. `further` estimates the minimum waste of one additional exchange."""
 
-    def __init__(self, work: Work) -> None:
-        self.work, self.held = work, _Held(work)
-        smallest = self.held.smallest(np.flatnonzero(work.where.receivers), 1)
+    def __init__(self, work: Workspace) -> None:
+        self.work, self.held = work, _SortedSlots(work)
+        smallest = self.held.smallest(np.flatnonzero(work.topology.receivers), 1)
         sizes = work.size[smallest[smallest >= 0] // work.width]
         self.further = 2 * float(np.median(sizes)) if len(sizes) else 0.0
 
     def even_count(self, node: int, search: _Search) -> set[int]:
-        """Move the smallest copies that help a node whose count is out of its band; return the nodes it touched.
+        """Move the smallest copies that bring a node's count towards its band. Return the nodes changed.
 
-        A node that is far from its band trades with several partners in one step, if these are out of theirs too.
+        A node far from its band trades with several partners in one step, if they are outside their bands too.
         """
         work = self.work
         giver, taker = self._pairs(node, _COUNT, search.partners, self._may_differ)
         if not len(giver):
             return set()
-        # Even counts are not worth moving large copies for.
+        # Balancing counts does not justify moving large copies.
         small = self.held.smallest(giver, max(_LARGE, min(_LARGE * search.depth, self.held.usual_count // 3)))
         fits = work.size[small // work.width] <= work.spare()[taker][:, None]
         size = np.where(self._may_go(small, taker) & fits, work.cost_of_moving(small, taker[:, None]), np.inf)
-        beyond, step = work.beyond()[_COUNT], _Step(work, self.held)
+        beyond, step = work.band_violation()[_COUNT], _Step(work, self.held)
         partner_is_out = (np.minimum(beyond[giver], beyond[taker]) >= 1).tolist()
         for pair, column in step.candidates(size, small):
             if not step.made or partner_is_out[pair]:
-                step.carry(pair, (int(small[pair, column]), int(taker[pair])))
+                step.apply(pair, (int(small[pair, column]), int(taker[pair])))
             if step.made >= min(int(beyond[node]), sum(partner_is_out) // 2):
                 break
         return step.touched
 
     def exchange(self, node: int, search: _Search) -> set[int]:
-        """Exchange copies of a node whose bytes are out of their band, at the least waste; the nodes it touched."""
+        """Make the least wasteful exchanges that bring a node's bytes towards its band. Return the nodes changed."""
         work = self.work
-        load, low, high, weight = (of[_BYTES] for of in (work.load, work.low, work.high, work.weights))
-        # Neither of the two may leave its band by it, on the other side.
+        load, low, high, weight = (table[_BYTES] for table in (work.load, work.low, work.high, work.weights))
+        # Neither node may overshoot the other end of its band.
         may_lose, may_gain = load - low, np.minimum(high - load, work.spare())
         giver, taker = self._pairs(node, _BYTES, search.partners, lambda g, t: (may_lose[g] > 0) & (may_gain[t] > 0))
         if not len(giver):
@@ -266,35 +270,35 @@ class _Bench:
         over, lack = np.maximum(load - high, 0.0), np.maximum(low - load, 0.0)
         most = np.minimum(may_lose[giver], may_gain[taker])
         small = self._returnable(taker, giver, search.depth)
-        # What comes back is subtracted from what goes.
+        # The large copy must also make up for the small one that comes back.
         least_back = np.where(small[:, 0] >= 0, weight[small[:, 0] // work.width], 0.0) * (search.depth > 1)
         large = self.held.nearest(giver, np.minimum(most, np.maximum(over[giver], lack[taker])) + least_back)
-        # [pairs, large, small]. Where counts may differ none comes back, which is the last.
-        there = small >= 0
-        back = there | self._may_differ(giver, taker)[:, None]
+        # The arrays below are [pairs, large, small]. The last small column means that nothing comes back.
+        has_return = small >= 0
+        back = has_return | self._may_differ(giver, taker)[:, None]
         possible = self._may_go(large, taker)[:, :, None] & back[:, None, :]
         possible &= (large // work.width)[:, :, None] != (small // work.width)[:, None, :]
-        returned = np.where(there, weight[small // work.width], 0.0)
+        returned = np.where(has_return, weight[small // work.width], 0.0)
         change = weight[large // work.width][:, :, None] - returned[:, None, :]
         needed = over[node] + lack[node]
-        possible &= (change > _LEAST_HELP * needed) & (change <= most[:, None, None])
+        possible &= (change > _MIN_PROGRESS * needed) & (change <= most[:, None, None])
         cost = (
             work.cost_of_moving(large, taker[:, None])[:, :, None]
-            + np.where(there, work.cost_of_moving(small, giver[:, None]), 0.0)[:, None, :]
+            + np.where(has_return, work.cost_of_moving(small, giver[:, None]), 0.0)[:, None, :]
         )
         waste = np.where(possible, self._waste(change, cost, (over, giver), (lack, taker)), np.inf)
         columns, waste, step = waste.argmin(axis=2), waste.min(axis=2), _Step(work, self.held)
-        for pair, row in step.candidates(np.where(waste <= _AS_GOOD * waste.min(), waste, np.inf), large):
+        for pair, row in step.candidates(np.where(waste <= _WASTE_MARGIN * waste.min(), waste, np.inf), large):
             column = columns[pair, row]
             amount = change[pair, row, column]
-            # The last exchanges of a node get a step each: they must fit what is still needed.
+            # A node's final exchanges are made one per step, so that they match the remaining need.
             if step.made and 2 * amount > needed:
                 break
             moves = [(int(large[pair, row]), int(taker[pair])), (int(small[pair, column]), int(giver[pair]))]
-            if there[pair, column]:
-                needed -= amount * step.carry(pair, *moves)
+            if has_return[pair, column]:
+                needed -= amount * step.apply(pair, *moves)
             elif self._may_differ(giver[pair], taker[pair]):
-                needed -= amount * step.carry(pair, moves[0])
+                needed -= amount * step.apply(pair, moves[0])
         return step.touched
 
     def _returnable(self, taker: Slots, giver: Slots, depth: int) -> Slots:
@@ -313,17 +317,17 @@ class _Bench:
         over: tuple[NDArray[np.float64], Slots],
         lack: tuple[NDArray[np.float64], Slots],
     ) -> NDArray[np.float64]:
-        """[pairs, large, small]: what exchanges cost for each byte that they are worth; endless where that is too much.
+        """Return [pairs, large, small] the cost of each exchange per useful byte, or infinity if it is too high.
 
-        `over` is what every node has too much of, and who gives in each pair; `lack` what nodes lack, and who takes.
+        `over` is (each node's surplus, each pair's giver). `lack` is (each node's deficit, each pair's taker).
         """
         (all_over, giver), (all_lack, taker) = over, lack
         goes, comes = all_over[giver][:, None, None], all_lack[taker][:, None, None]
-        # What is left over, or lacking, takes another exchange.
+        # A remaining surplus or deficit takes another exchange.
         left = (change < goes).astype(float) + (change < comes)
         goes, comes = np.minimum(change, goes), np.minimum(change, comes)
-        useful = (goes + comes > 0) & ((left == 0) | (cost <= _MOST_COST * (goes + comes)))
-        # The floor is the larger of both sums: what lowers that is worth its bytes.
+        useful = (goes + comes > 0) & ((left == 0) | (cost <= _MAX_COST_RATIO * (goes + comes)))
+        # The lower bound is the larger of the two sums, so bytes that reduce it count in full.
         floor = np.maximum(all_over.sum() - goes, all_lack.sum() - comes)
         worth = max(all_over.sum(), all_lack.sum()) - floor + _ONE_SIDED * (goes + comes)
         return np.where(useful, (np.maximum(cost, 1.0) + self.further * left) / np.maximum(worth, 1e-9), np.inf)
@@ -331,21 +335,21 @@ class _Bench:
     def _pairs(
         self, node: int, aim: int, partners: slice, may_trade: Callable[[Slots, Slots], NDArray[np.bool_]]
     ) -> tuple[Slots, Slots]:
-        """Who gives and who takes: the node, and each that may help it, beginning with those that need it most."""
+        """Return (givers, takers) that pair the node with each possible partner, the neediest first."""
         work = self.work
         gives = bool(work.load[aim, node] > work.high[aim, node])
         room = (work.load[aim] - work.high[aim]) if gives else (work.low[aim] - work.load[aim])
         others = np.argsort(room / np.maximum(work.shares[aim], 1e-9), kind="stable")
-        here = np.full(len(others), node)
-        giver, taker = (here, others) if gives else (others, here)
-        useful = work.where.receivers[others] & (others != node) & self.held.has_any(giver) & may_trade(giver, taker)
+        source = np.full(len(others), node)
+        giver, taker = (source, others) if gives else (others, source)
+        useful = work.topology.receivers[others] & (others != node) & self.held.has_any(giver) & may_trade(giver, taker)
         return giver[useful][partners], taker[useful][partners]
 
-    def _may_go(self, slots: Slots, there: Slots) -> NDArray[np.bool_]:
-        """[nodes, slots]: whether each copy may go to the node of its row."""
-        return (slots >= 0) & self.work.allowed_on(slots, there[:, None])
+    def _may_go(self, slots: Slots, target: Slots) -> NDArray[np.bool_]:
+        """Return [nodes, slots] whether each copy may move to the node given for its line."""
+        return (slots >= 0) & self.work.allowed_on(slots, target[:, None])
 
     def _may_differ(self, giver: Slots, taker: Slots) -> NDArray[np.bool_]:
-        """Whether the one may have a copy less, and the other one more."""
-        load, low, high = (of[_COUNT] for of in (self.work.load, self.work.low, self.work.high))
+        """Return whether the giver may lose a copy and the taker may gain one."""
+        load, low, high = (table[_COUNT] for table in (self.work.load, self.work.low, self.work.high))
         return (load[giver] - 1 >= low[giver]) & (load[taker] + 1 <= high[taker])

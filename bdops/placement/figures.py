@@ -1,4 +1,4 @@
-"""The figures of a plan: what moves, loads before and after, imbalance, the fullest disks, the time it takes."""
+"""Statistics of a plan: what moves, loads before and after, imbalance, peak disk use and duration."""
 
 from __future__ import annotations
 
@@ -13,16 +13,15 @@ from bdops.placement.model import Layout, Measure, Request, Solution
 from bdops.placement.rows import added, any_in, count_in, pad_to_width
 
 Loads = dict[Measure, NDArray[np.float64]]
-"""Per node, of each measure that is known."""
+"""The load per node, for each known measure."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Changes:
-    """What differs between a layout and the new copies of its rows.
+    """The difference between a layout and a plan.
 
-    `rows` are those whose list of copies changes in any way; `added` [len(rows), width] marks the places of the new row
-    that are copies to be made. `in_bytes` and `out_bytes` are per node: what it fetches, and what it serves as the
-    leader that others fetch from. `leader_rows` are those that are led by another node after.
+    `rows` are the rows whose copies change in any way, and `added` [len(rows), width] marks their new copies.
+    `in_bytes` is what each node fetches, and `out_bytes` what it serves as leader. `leader_rows` get a new leader.
     """
 
     rows: NDArray[np.int64]
@@ -38,35 +37,35 @@ class Changes:
         return len(self.leader_rows)
 
     def duration_s(self, bytes_per_s: float) -> float:
-        """The least time at a rate that each node may fetch and serve, by the busiest node on either side."""
+        """Return the minimum duration at the given rate per node. The busiest node determines it."""
         busiest = max(int(self.in_bytes.max(initial=0)), int(self.out_bytes.max(initial=0)))
         return busiest / bytes_per_s
 
 
 def changes(layout: Layout, copies: NDArray[np.int16]) -> Changes:
-    """Compare the new copies of every row with the layout's."""
+    """Compare the planned copies with the layout."""
     width = max(layout.copies.shape[1], copies.shape[1])
     old, new = pad_to_width(layout.copies, width), pad_to_width(copies, width)
     rows = np.flatnonzero(any_in(old != new))
     old, new = old[rows], new[rows]
     fresh = added(old, new)
     sizes = layout.size_bytes[rows]
-    many = count_in(fresh)
+    added_per_row = count_in(fresh)
     nodes = len(layout.nodes)
     leaders = current_leaders(layout)
     return Changes(
         rows=rows,
         added=fresh,
-        moved_copies=int(many.sum()),
-        moved_bytes=int((many * sizes).sum()),
-        in_bytes=_sums(new[fresh], np.repeat(sizes, many), nodes),
-        out_bytes=_sums(leaders[rows], many * sizes, nodes),
+        moved_copies=int(added_per_row.sum()),
+        moved_bytes=int((added_per_row * sizes).sum()),
+        in_bytes=_sums(new[fresh], np.repeat(sizes, added_per_row), nodes),
+        out_bytes=_sums(leaders[rows], added_per_row * sizes, nodes),
         leader_rows=np.flatnonzero(copies[:, 0] != leaders),
     )
 
 
 def loads(layout: Layout, copies: NDArray[np.int16], leaders: NDArray[np.int16]) -> Loads:
-    """What every node carries under these copies and leaders."""
+    """Return each node's load for the given copies and leaders."""
     nodes = len(layout.nodes)
     present = copies >= 0
     held = copies[present]
@@ -83,17 +82,17 @@ def loads(layout: Layout, copies: NDArray[np.int16], leaders: NDArray[np.int16])
 
 
 def loads_before(layout: Layout) -> Loads:
-    """What every node carries now."""
+    """Return each node's current load."""
     return loads(layout, layout.copies, current_leaders(layout))
 
 
 def loads_after(layout: Layout, copies: NDArray[np.int16]) -> Loads:
-    """What every node carries once the plan is carried out and the first of each row leads."""
+    """Return each node's load after the plan, with the first copy of each row as leader."""
     return loads(layout, copies, copies[:, 0])
 
 
 def shares_of(layout: Layout, request: Request, measure: Measure) -> NDArray[np.float64]:
-    """Each node's even share of a measure under a request; 0 for those that receive nothing."""
+    """Return each node's even share of a measure, or 0 for non-receivers."""
     where = domains(layout, request)
     if measure == "leaders":
         share = len(layout) / max(int(where.receivers.sum()), 1)
@@ -109,15 +108,15 @@ def shares_of(layout: Layout, request: Request, measure: Measure) -> NDArray[np.
 
 
 def imbalance(load: NDArray[np.float64], shares: NDArray[np.float64]) -> float:
-    """How far the worst node is from its even share, as a fraction of it. 0 when nobody has a share."""
-    having = shares > 0
-    if not having.any():
+    """Return the largest deviation of a node from its share, as a fraction of that share."""
+    has_share = shares > 0
+    if not has_share.any():
         return 0.0
-    return float((np.abs(load[having] - shares[having]) / shares[having]).max())
+    return float((np.abs(load[has_share] - shares[has_share]) / shares[has_share]).max())
 
 
 def imbalance_now(layout: Layout, request: Request) -> float:
-    """The imbalance of a layout as it is, in the first measure of a request."""
+    """Return the current imbalance in the request's first measure."""
     measure = _first_measure(request)
     return imbalance(loads_before(layout)[measure], shares_of(layout, request, measure))
 
@@ -127,17 +126,14 @@ def _first_measure(request: Request) -> Measure:
 
 
 def peak_bytes(layout: Layout, change: Changes) -> NDArray[np.int64]:
-    """What is used of each node's disks at the worst: all that is there now, and all that is added."""
+    """Return each node's peak disk use: its current use plus everything that the plan adds."""
     nodes = layout.nodes
     return nodes.total_bytes - nodes.usable_bytes + change.in_bytes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlanFigures:
-    """A solution with its figures, all from the layout and the new copies alone. Per node, by measure.
-
-    `shares` are the even shares and `bands` the (lowest, highest) loads that were asked for.
-    """
+    """A solution with its statistics, per node and measure. `bands` are the requested (lowest, highest) loads."""
 
     layout: Layout
     request: Request
@@ -151,30 +147,27 @@ class PlanFigures:
 
     @property
     def gap(self) -> float | None:
-        """How much more is moved than the proven bound, as a fraction of the bound, in bytes; 0 is the optimum.
-
-        None when nothing is proved to have to move, or the plan falls short of what was asked.
-        """
+        """The bytes moved above the lower bound, as a fraction of it. See `gap`."""
         return gap(self.change.moved_bytes, self.solution.bound.moved_bytes)
 
     @property
     def gap_copies(self) -> float | None:
-        """The same of copies."""
+        """The copies moved above the lower bound, as a fraction of it."""
         return gap(self.change.moved_copies, self.solution.bound.moved_copies)
 
     @property
     def measure(self) -> Measure:
-        """The measure that the imbalance is told of: the first that was asked for."""
+        """The first requested measure, for which imbalance is reported."""
         return _first_measure(self.request)
 
     def imbalance(self, *, after: bool, measure: Measure | None = None) -> float:
-        """The worst node's distance from its share, as a fraction of the share."""
+        """Return the largest deviation of a node from its share, as a fraction of that share."""
         measure = measure or self.measure
         return imbalance((self.after if after else self.before)[measure], self.shares[measure])
 
 
 def plan_figures(layout: Layout, request: Request, solution: Solution) -> PlanFigures:
-    """Work out a solution's figures. `request` has a tolerance for each measure of `balance`."""
+    """Compute a solution's statistics. `request` must have a tolerance for each balanced measure."""
     where = domains(layout, request)
     before = loads_before(layout)
     shares = {measure: shares_of(layout, request, measure) for measure in before}
@@ -192,9 +185,9 @@ def plan_figures(layout: Layout, request: Request, solution: Solution) -> PlanFi
 
 
 def gap(moved: int, bound: int) -> float | None:
-    """How much more is moved than a bound, as a fraction of it.
+    """Return how far `moved` exceeds `bound`, as a fraction of the bound.
 
-    None when there is no telling: nothing is proved to have to move, or less is moved than all that was asked needs.
+    Return None if the bound is zero although something moves, or if the plan moves less than a complete one must.
     """
     if moved < bound or (moved and not bound):
         return None
@@ -202,18 +195,18 @@ def gap(moved: int, bound: int) -> float | None:
 
 
 def format_gap(gap: float | None, *, optimal: bool) -> str:
-    """How far a plan is above its bound."""
+    """Describe how far a plan is above its lower bound."""
     if optimal:
-        return "nothing: this is the optimum"
+        return "nothing (optimal)"
     if gap is None:
-        return "not known: no bound is proved, or the plan falls short of what was asked"
+        return "unknown (no bound was proven, or the plan is incomplete)"
     if gap > 1:
-        return "more than the bound itself, which may be far too low: copies move whole"
+        return "over 100% (the bound may be far too low, because copies cannot be split)"
     return f"{gap:.2%} of bytes"
 
 
 def zones_of(layout: Layout) -> Iterator[tuple[str, NDArray[np.int64]]]:
-    """Every zone with the indexes of its nodes; those without one come last, together, as `-`."""
+    """Yield each zone with its node indexes. Nodes without a zone come last, as `-`."""
     for n, name in enumerate((*layout.nodes.zones, "-")):
         members = np.flatnonzero(layout.nodes.zone == (n if n < len(layout.nodes.zones) else -1))
         if len(members):
@@ -221,7 +214,7 @@ def zones_of(layout: Layout) -> Iterator[tuple[str, NDArray[np.int64]]]:
 
 
 def _sums(index: NDArray[np.int16], values: NDArray[np.int64], length: int) -> NDArray[np.int64]:
-    """Exact integer sums by index; bincount's floats would lose bytes above 2^53."""
+    """Sum integers by index exactly. The floats of bincount would lose precision above 2^53."""
     found = np.zeros(length, dtype=np.int64)
     np.add.at(found, index, values)
     return found

@@ -1,7 +1,6 @@
-"""Minimum-cost flow in integers: the exact solver under the planners of counts and of leaders.
+"""Integer minimum-cost flow, used by the planners for counts and leaders.
 
-A thin layer over OR-tools' cost-scaling solver that takes columns, keeps costs within the range the solver can
-multiply, and says whether they had to be made coarser for that.
+This wraps OR-tools' cost-scaling solver. It scales costs down to the solver's range if necessary, and reports that.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ _COST_ROOM = 2**60
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Arcs:
-    """Arcs as columns of one length: from vertex, to vertex, capacity, cost of one unit."""
+    """Arcs as parallel arrays: source vertex, target vertex, capacity and unit cost."""
 
     tail: NDArray[np.int32]
     head: NDArray[np.int32]
@@ -27,16 +26,16 @@ class Arcs:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Flow:
-    """The flow of each arc, and whether it is the cheapest one: not proved when costs had to be rounded."""
+    """The flow on each arc. `proved` is False if the costs were rounded, so that it may not be optimal."""
 
     amount: NDArray[np.int64]
     proved: bool
 
 
 def cheapest_flow(supply: NDArray[np.int64], arcs: Arcs) -> Flow | None:
-    """The cheapest flow that brings the supply of each vertex (negative: demand) where it is wanted; None if none does.
+    """Return the cheapest flow for the supplies (negative for demand), or None if there is none.
 
-    Supplies must add up to zero. Costs beyond what the solver can hold are divided by a power of two and rounded down.
+    The supplies must sum to zero. Costs that are too large for the solver are divided by a power of two.
     """
     from ortools.graph.python import min_cost_flow
 
@@ -58,6 +57,6 @@ def cheapest_flow(supply: NDArray[np.int64], arcs: Arcs) -> Flow | None:
 
 
 def arcs_of(*parts: tuple[NDArray[np.int64], NDArray[np.int64], NDArray[np.int64], NDArray[np.int64]]) -> Arcs:
-    """Arcs put together from lists of (tail, head, capacity, cost), in that order."""
+    """Concatenate (tail, head, capacity, cost) tuples into one set of arcs."""
     tail, head, capacity, cost = (np.concatenate(columns) for columns in zip(*parts, strict=True))
     return Arcs(tail=tail.astype(np.int32), head=head.astype(np.int32), capacity=capacity, cost=cost)

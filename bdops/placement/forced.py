@@ -1,4 +1,4 @@
-"""What must move or go whatever is balanced: drains, factors, rows with too many copies in a zone."""
+"""The moves that are required regardless of balancing: drains, factor changes and zone violations."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ from numpy.typing import NDArray
 
 from bdops.placement.domains import violations
 from bdops.placement.rows import count_in
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
 _LEADER_STAYS = 0.02
-"""How much fuller (in parts of its share) the node of another copy must be before the leader is the one to go."""
+"""How much fuller, as a fraction of its share, the leader's node must be before the leader is the copy to go."""
 
 
-def take_forced(work: Work) -> NDArray[np.int64]:
-    """Take out what must leave; returns the slots to be filled, ascending.
+def take_forced(work: Workspace) -> NDArray[np.int64]:
+    """Remove the copies that must leave, and return the slots to fill in ascending order.
 
-    Copies beyond the wanted factor go for good, in the order of `_least_needed`.
+    Copies beyond the wanted factor are dropped, in the order of `_least_needed`.
     """
     _reduce(work)
     new = _missing(work)
-    leaving = np.append(work.where.leaving, False)[work.copies] & work.possible[:, None]
+    leaving = np.append(work.topology.leaving, False)[work.copies] & work.possible[:, None]
     slots = [np.flatnonzero(leaving.reshape(-1))]
     if len(slots[0]):
         work.take(slots[0])
@@ -29,8 +29,8 @@ def take_forced(work: Work) -> NDArray[np.int64]:
     return np.sort(np.concatenate(slots))
 
 
-def _missing(work: Work) -> NDArray[np.int64]:
-    """The empty slots that rows with too few copies want filled."""
+def _missing(work: Workspace) -> NDArray[np.int64]:
+    """Return the empty slots to fill in rows that have too few copies."""
     empty = work.copies < 0
     short = np.where(work.possible, work.factors - count_in(~empty), 0)
     rows = np.flatnonzero(short > 0)
@@ -38,12 +38,12 @@ def _missing(work: Work) -> NDArray[np.int64]:
     return rows[row] * work.width + column
 
 
-def _fullness(work: Work) -> NDArray[np.float64]:
+def _fullness(work: Workspace) -> NDArray[np.float64]:
     share = np.where(work.shares[0] > 0, work.shares[0], 1.0)
     return work.load[0] / share
 
 
-def _reduce(work: Work) -> None:
+def _reduce(work: Workspace) -> None:
     surplus = count_in(work.copies >= 0) - work.factors
     rows = np.flatnonzero(surplus > 0)
     for row in rows[np.argsort(-work.size[rows], kind="stable")].tolist():
@@ -51,39 +51,39 @@ def _reduce(work: Work) -> None:
             work.take(np.array([_least_needed(work, row)], dtype=np.int64))
 
 
-def _least_needed(work: Work, row: int) -> int:
-    """The slot of the copy that is to go where a row has too many: in the order of `kept_copies`.
+def _least_needed(work: Workspace, row: int) -> int:
+    """Return the slot to drop from a row that has too many copies, in the order of `kept_copies`.
 
-    Of those on receivers one in excess in a zone, then the fullest, the leader's only where it is much fuller: nowhere
-    when nothing is to be made even.
+    Among receivers, a copy over a zone cap goes first, then the one on the fullest node. The leader goes only if its
+    node is much fuller and something is being balanced.
     """
     columns = np.flatnonzero(work.copies[row] >= 0)
     at = work.copies[row, columns]
-    where, leads = work.where, at == work.leader[row]
-    kind = np.select([where.leaving[at], ~work.layout.nodes.live[at], where.receivers[at]], [3, 2, 1], 0)
-    zone = where.zone[at]
+    topology, leads = work.topology, at == work.leader[row]
+    kind = np.select([topology.leaving[at], ~work.layout.nodes.live[at], topology.receivers[at]], [3, 2, 1], 0)
+    zone = topology.zone[at]
     crowded = np.where(kind == 1, np.maximum((zone[:, None] == zone).sum(axis=1) - work.even_caps[row], 0), 0)
     full = np.where(kind == 1, work.load[0, at] / np.maximum(work.shares[0, at], 1e-9), 0.0)
     full[leads] -= _LEADER_STAYS if kind[leads].max(initial=0) == 1 and np.isfinite(work.high).any() else np.inf
-    # The last key of lexsort counts most.
+    # lexsort's last key is the primary one.
     order = np.lexsort((columns, full, crowded, kind))
     return row * work.width + int(columns[order[-1]])
 
 
-def _take_excess(work: Work, taken: NDArray[np.int64]) -> NDArray[np.int64]:
-    """One copy per excess in a zone (then in an update domain, where another place would be better)."""
+def _take_excess(work: Workspace, taken: NDArray[np.int64]) -> NDArray[np.int64]:
+    """Remove the copies over a zone cap, then those over an update domain cap that have somewhere better to go."""
     found: list[int] = []
-    rows = np.flatnonzero((violations(work.copies, work.where.zone, work.caps) > 0) & work.possible)
+    rows = np.flatnonzero((violations(work.copies, work.topology.zone, work.caps) > 0) & work.possible)
     for row in rows.tolist():
-        while slots := _crowded(work, row, work.where.zone, int(work.caps[row])):
+        while slots := _crowded(work, row, work.topology.zone, int(work.caps[row])):
             work.take(np.array(slots[:1], dtype=np.int64))
             found.append(slots[0])
     if work.two_levels:
-        worse = violations(work.copies, work.where.update, work.update_caps) > 0
+        worse = violations(work.copies, work.topology.update, work.update_caps) > 0
         busy = np.unique(np.concatenate([taken, np.array(found, dtype=np.int64)]) // work.width)
         worse[busy] = False
         for row in np.flatnonzero(worse & work.possible).tolist():
-            for slot in _crowded(work, row, work.where.update, int(work.update_caps[row])):
+            for slot in _crowded(work, row, work.topology.update, int(work.update_caps[row])):
                 if work.allowed(np.array([slot], dtype=np.int64)).any():
                     work.take(np.array([slot], dtype=np.int64))
                     found.append(slot)
@@ -91,12 +91,12 @@ def _take_excess(work: Work, taken: NDArray[np.int64]) -> NDArray[np.int64]:
     return np.array(found, dtype=np.int64)
 
 
-def _crowded(work: Work, row: int, domain: NDArray[np.int32], cap: int) -> list[int]:
-    """The slots of receivers in domains that hold more than the cap of a row, the fullest first."""
+def _crowded(work: Workspace, row: int, domain: NDArray[np.int32], cap: int) -> list[int]:
+    """Return a row's slots on receivers in domains over the cap, fullest node first."""
     columns = np.flatnonzero(work.copies[row] >= 0)
     at = work.copies[row, columns]
     held = np.bincount(domain[at])
-    movable = (held[domain[at]] > cap) & work.where.receivers[at]
+    movable = (held[domain[at]] > cap) & work.topology.receivers[at]
     full = _fullness(work)[at] - _LEADER_STAYS * (at == work.leader[row])
     order = np.argsort(-full, kind="stable")
     found: list[int] = (row * work.width + columns[order[movable[order]]]).tolist()

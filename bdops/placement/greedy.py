@@ -1,6 +1,6 @@
-"""Where copies that were taken out go: largest first, to the feasible node with the largest part of its quota left.
+"""Place removed copies, largest first, on the feasible node with the largest fraction of its quota left.
 
-The part, not the amount: by the amount new nodes would take all the large ones and the others starve.
+Using the absolute amount instead would send all large copies to new nodes.
 """
 
 from __future__ import annotations
@@ -10,26 +10,25 @@ import heapq
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
 _BLOCK = 256
-"""So many copies without a place are looked at together."""
+"""How many unplaced copies are examined in one batch."""
 _REOPEN = 0.7
-"""A node that a copy did not fit into is looked at again when the copies are this part as large."""
+"""A node that rejected a copy as too large is tried again once copies have shrunk to this fraction."""
 
 
 def place(
-    work: Work,
+    work: Workspace,
     slots: NDArray[np.int64],
     into: NDArray[np.float64],
     preferred: NDArray[np.int64] | None = None,
     of_large: NDArray[np.float64] | None = None,
 ) -> NDArray[np.int64]:
-    """Place taken-out slots by the quotas `into` (of the first aim); returns those for which there is no place.
+    """Place slots according to the quotas `into` (of the first aim). Return the slots that found no place.
 
-    `preferred` [slots] is the zone each is meant for, -1 for none. Large ones first; the quotas are set anew before the
-    small ones, each class with the part of the quota that leaves its node's count in the middle of its band (or
-    `of_large`, if given, for the large ones).
+    `preferred` has each slot's target zone, or -1. Large copies are placed first, with the part of each quota that
+    keeps the node's count in its band, or with `of_large` if given. Small copies fill the rest.
     """
     if not len(slots):
         return slots
@@ -37,20 +36,20 @@ def place(
     weight = work.weights[0, rows]
     order = np.lexsort((slots, -weight))
     slots, rows, weight = slots[order], rows[order], weight[order]
-    wish = np.full(len(slots), -1, dtype=np.int64) if preferred is None else preferred[order]
+    zones = np.full(len(slots), -1, dtype=np.int64) if preferred is None else preferred[order]
     large = int(np.searchsorted(-weight, -float(work.weights[0].mean()), side="right"))
     target = work.load[0] + into
     quota = _large_part(work, into, weight[:large], weight[large:]) if of_large is None else of_large
-    left = [_place_class(work, slots[:large], wish[:large], quota)]
+    unplaced = [_place_class(work, slots[:large], zones[:large], quota)]
     rest = np.where(into > 0, np.maximum(target - work.load[0], 0.0), 0.0)
-    left.append(_place_class(work, slots[large:], wish[large:], rest))
-    return np.concatenate(left)
+    unplaced.append(_place_class(work, slots[large:], zones[large:], rest))
+    return np.concatenate(unplaced)
 
 
 def _large_part(
-    work: Work, into: NDArray[np.float64], large: NDArray[np.float64], small: NDArray[np.float64]
+    work: Workspace, into: NDArray[np.float64], large: NDArray[np.float64], small: NDArray[np.float64]
 ) -> NDArray[np.float64]:
-    """The part of each quota to be filled with large copies, so that the counts come out within their bands."""
+    """Return how much of each quota to fill with large copies so that the counts end within their bands."""
     total_large, total_small = float(large.sum()), float(small.sum())
     if not total_large:
         return np.zeros_like(into)
@@ -63,116 +62,133 @@ def _large_part(
     load, low, high = work.load[counts], work.low[counts], work.high[counts]
     inset = 0.1 * (high - low)
     wanted = np.clip(natural, low + inset - load, high - inset - load)
-    # Of a quota q: x / per_large + (q - x) / per_small = wanted.
+    # For a quota q, solve x / per_large + (q - x) / per_small = wanted.
     part = (into / per_small - wanted) / (1 / per_small - 1 / per_large) if per_large > per_small else into * even
     part = np.clip(part, 0.0, into)
     for _ in range(20):
-        have = float(part.sum())
-        if have <= 0 or abs(have - total_large) <= 1e-6 * total_large:
+        assigned = float(part.sum())
+        if assigned <= 0 or abs(assigned - total_large) <= 1e-6 * total_large:
             break
-        if have > total_large:
-            part *= total_large / have
+        if assigned > total_large:
+            part *= total_large / assigned
         else:
             open_ = into - part
-            part += open_ * min(1.0, (total_large - have) / max(float(open_.sum()), 1e-9))
+            part += open_ * min(1.0, (total_large - assigned) / max(float(open_.sum()), 1e-9))
     return part
 
 
 def _place_class(
-    work: Work, slots: NDArray[np.int64], wish: NDArray[np.int64], quota: NDArray[np.float64]
+    work: Workspace, slots: NDArray[np.int64], preferred: NDArray[np.int64], quota: NDArray[np.float64]
 ) -> NDArray[np.int64]:
-    """Place slots in the order given; what was placed is written to `work`, the rest returned."""
+    """Place slots in the given order, and return those that found no place."""
     rows = slots // work.width
     unique, inverse = np.unique(rows, return_inverse=True)
     copies = work.copies[unique].tolist()
     caps, update_caps = work.even_caps[unique].tolist(), work.even_update_caps[unique].tolist()
-    zone_of, zones = _zones_of(work)
-    update = work.where.update.tolist()
     weights, sizes = work.weights[0, rows].tolist(), work.size[rows].tolist()
-    remaining, room = quota.tolist(), work.room.tolist()
-    slack = np.maximum(0.25 * (work.high[0] - np.maximum(work.low[0], 0.0)), 0.0)
-    slack = np.where(np.isfinite(slack), slack, np.inf).tolist()
-    heaps: list[list[tuple[float, int]]] = [[] for _ in range(zones)]
-    for node in np.flatnonzero((quota > 0) & work.where.receivers).tolist():
-        heaps[zone_of[node]].append((-1.0, node))
-    for heap in heaps:
-        heapq.heapify(heap)
-    # No node of a zone has a larger part of its quota left than this says, so that most zones need no look.
-    tops = [-1.0] * zones
-    full_quota = quota.tolist()
-    aside: list[tuple[float, tuple[float, int]]] = []
+    columns = (slots % work.width).tolist()
+    queue = _NodeQueue(work, quota)
     placed, unplaced = [-1] * len(slots), []
-    zoneless, columns = zones - 1, (slots % work.width).tolist()
-    for number, (index, weight, size, meant) in enumerate(
-        zip(inverse.tolist(), weights, sizes, np.minimum(wish, zoneless).tolist(), strict=True)
+    for number, (index, weight, size, zone) in enumerate(
+        zip(inverse.tolist(), weights, sizes, np.minimum(preferred, queue.zoneless).tolist(), strict=True)
     ):
-        if aside and weight < aside[0][0]:
-            for _limit, entry in aside:
-                heapq.heappush(heaps[zone_of[entry[1]]], entry)
-            aside.clear()
-            tops = [-1.0] * zones
         row = copies[index]
-        cap = caps[index]
         others = [node for node in row if node >= 0]
-        held = [zone_of[node] for node in others]
-        if cap == 1:
-            closed = set(held)
-        else:
-            closed = {zone for zone in held if held.count(zone) >= cap}
-        closed.discard(zoneless)
-        best: tuple[float, int] | None = None
-        best_zone = -1
-        wanted = (meant,) if meant >= 0 and meant not in closed else sorted(range(zones), key=tops.__getitem__)
-        for zone in wanted:
-            if best is not None and tops[zone] > best[0]:
-                break
-            if zone in closed:
-                continue
-            heap = heaps[zone]
-            held_back: list[tuple[float, int]] = []
-            while heap:
-                entry = heap[0]
-                node = entry[1]
-                if weight > remaining[node] + slack[node]:
-                    heapq.heappop(heap)
-                    aside.append((weight * _REOPEN, entry))
-                elif (
-                    node in others
-                    or size > room[node]
-                    or (work.two_levels and _crowds(update, others, node, update_caps[index]))
-                ):
-                    heapq.heappop(heap)
-                    held_back.append(entry)
-                else:
-                    if best is None or entry < best:
-                        best, best_zone = entry, zone
-                    break
-            for entry in held_back:
-                heapq.heappush(heap, entry)
-            tops[zone] = heap[0][0] if heap else np.inf
+        best = queue.find_best(weight, size, others, zone, caps[index], update_caps[index])
         if best is None:
             unplaced.append(number)
             continue
-        node = best[1]
-        remaining[node] -= weight
-        room[node] -= size
-        heap = heaps[best_zone]
-        # What was held back was pushed again, so the top may be another one by now.
-        if heap[0] is best or heap[0] == best:
-            heapq.heapreplace(heap, (-remaining[node] / full_quota[node], node))
-        else:
-            heap.remove(best)
-            heap.append((-remaining[node] / full_quota[node], node))
-            heapq.heapify(heap)
-        tops[best_zone] = heap[0][0]
-        row[columns[number]] = node
-        placed[number] = node
+        queue.charge(best, weight, size)
+        row[columns[number]] = placed[number] = best[1]
     _write(work, slots, np.array(placed, dtype=np.int64))
     return slots[unplaced]
 
 
-def _zones_of(work: Work) -> tuple[list[int], int]:
-    """Each node's zone and how many there are; the last is of those without a zone."""
+_Entry = tuple[float, int]
+"""A node in a heap: (minus the fraction of its quota that is left, node)."""
+
+
+class _NodeQueue:
+    """The nodes with quota left, in one heap per zone. It uses lists because this is the planner's inner loop."""
+
+    def __init__(self, work: Workspace, quota: NDArray[np.float64]) -> None:
+        self._zone_of, zones = _zones_of(work)
+        self.zoneless = zones - 1
+        self._update = work.topology.update.tolist() if work.two_levels else None
+        self._quota, self._remaining, self._room = quota.tolist(), quota.tolist(), work.room.tolist()
+        slack = np.maximum(0.25 * (work.high[0] - np.maximum(work.low[0], 0.0)), 0.0)
+        self._slack = np.where(np.isfinite(slack), slack, np.inf).tolist()
+        self._heaps: list[list[_Entry]] = [[] for _ in range(zones)]
+        for node in np.flatnonzero((quota > 0) & work.topology.receivers).tolist():
+            heapq.heappush(self._heaps[self._zone_of[node]], (-1.0, node))
+        # A lower bound on each zone's best key, so that most zones can be skipped.
+        self._tops = [-1.0] * zones
+        # Nodes with too little quota for the current copies, each with the weight at which to retry it.
+        self._parked: list[tuple[float, _Entry]] = []
+
+    def find_best(
+        self, weight: float, size: int, others: list[int], preferred_zone: int, cap: int, update_cap: int
+    ) -> _Entry | None:
+        """Return the best feasible node for a copy whose row is already on the nodes `others`."""
+        if self._parked and weight < self._parked[0][0]:
+            self._unpark()
+        held = [self._zone_of[node] for node in others]
+        closed = set(held) if cap == 1 else {zone for zone in held if held.count(zone) >= cap}
+        closed.discard(self.zoneless)
+        tops = self._tops
+        use_preferred = preferred_zone >= 0 and preferred_zone not in closed
+        best: _Entry | None = None
+        for zone in [preferred_zone] if use_preferred else sorted(range(len(tops)), key=tops.__getitem__):
+            if best is not None and tops[zone] > best[0]:
+                break
+            if zone not in closed:
+                entry = self._best_in_zone(zone, weight, size, others, update_cap)
+                if entry is not None and (best is None or entry < best):
+                    best = entry
+        return best
+
+    def charge(self, entry: _Entry, weight: float, size: int) -> None:
+        """Deduct a placed copy from its node's quota and disk room."""
+        node = entry[1]
+        self._remaining[node] -= weight
+        self._room[node] -= size
+        zone = self._zone_of[node]
+        heap, updated = self._heaps[zone], (-self._remaining[node] / self._quota[node], node)
+        # Skipped nodes were pushed back, so the entry may no longer be on top.
+        if heap[0] == entry:
+            heapq.heapreplace(heap, updated)
+        else:
+            heap.remove(entry)
+            heap.append(updated)
+            heapq.heapify(heap)
+        self._tops[zone] = heap[0][0]
+
+    def _unpark(self) -> None:
+        for _weight, entry in self._parked:
+            heapq.heappush(self._heaps[self._zone_of[entry[1]]], entry)
+        self._parked.clear()
+        self._tops = [-1.0] * len(self._tops)
+
+    def _best_in_zone(self, zone: int, weight: float, size: int, others: list[int], update_cap: int) -> _Entry | None:
+        heap, update = self._heaps[zone], self._update
+        best: _Entry | None = None
+        skipped: list[_Entry] = []
+        while heap and best is None:
+            node = heap[0][1]
+            if weight > self._remaining[node] + self._slack[node]:
+                self._parked.append((weight * _REOPEN, heapq.heappop(heap)))
+            elif node in others or size > self._room[node] or (update and _crowds(update, others, node, update_cap)):
+                skipped.append(heapq.heappop(heap))
+            else:
+                best = heap[0]
+        for entry in skipped:
+            heapq.heappush(heap, entry)
+        self._tops[zone] = heap[0][0] if heap else np.inf
+        return best
+
+
+def _zones_of(work: Workspace) -> tuple[list[int], int]:
+    """Return each node's zone and the number of zones. The last zone holds the nodes that have none."""
     zone = work.layout.nodes.zone
     zones = int(zone.max(initial=-1)) + 1
     return np.where(zone >= 0, zone, zones).astype(np.int64).tolist(), zones + 1
@@ -183,7 +199,7 @@ def _crowds(update: list[int], others: list[int], node: int, cap: int) -> bool:
     return sum(update[other] == domain for other in others) >= cap
 
 
-def _write(work: Work, slots: NDArray[np.int64], placed: NDArray[np.int64]) -> None:
+def _write(work: Workspace, slots: NDArray[np.int64], placed: NDArray[np.int64]) -> None:
     done = placed >= 0
     slots, placed = slots[done], placed[done]
     rows = slots // work.width
@@ -195,11 +211,11 @@ def _write(work: Work, slots: NDArray[np.int64], placed: NDArray[np.int64]) -> N
     work.flat[slots] = placed
 
 
-def place_anywhere(work: Work, slots: NDArray[np.int64]) -> NDArray[np.int64]:
-    """Place what the quotas had no place for on the emptiest node that is allowed; returns what has none at all."""
+def place_anywhere(work: Workspace, slots: NDArray[np.int64]) -> NDArray[np.int64]:
+    """Place slots on the emptiest allowed node, ignoring quotas. Return those that have no allowed node."""
     slots = slots[np.lexsort((slots, -work.size[slots // work.width]))]
     spread = np.maximum(work.shares[0], 1e-9)
-    left = []
+    unplaced = []
     for start in range(0, len(slots), _BLOCK):
         block = slots[start : start + _BLOCK]
         seen: set[int] = set()
@@ -208,17 +224,17 @@ def place_anywhere(work: Work, slots: NDArray[np.int64]) -> NDArray[np.int64]:
             if row in seen:
                 allowed = work.allowed(single)[0]
             else:
-                # The block's other rows have since taken room on disks, which a row needs not where it was before.
+                # Earlier rows of this block have used disk room. A row needs none on a node that held it before.
                 fits = work.size[row] <= work.room
                 fits[work.origin[row][work.origin[row] >= 0]] = True
                 allowed = allowed & fits
             seen.add(row)
             if not allowed.any() and work.two_levels:
-                # Zones come first: better two in an update domain than two in a zone, or one on a node that leaves.
+                # Violating an update domain is better than violating a zone or staying on a draining node.
                 allowed = work.allowed(single, update_domains=False)[0]
             if not allowed.any():
-                left.append(slot)
+                unplaced.append(slot)
                 continue
             after = (work.load[0] + work.weights[0, row]) / spread
             work.move(slot, int(np.argmin(np.where(allowed, after, np.inf))))
-    return np.array(left, dtype=np.int64)
+    return np.array(unplaced, dtype=np.int64)

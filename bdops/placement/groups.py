@@ -1,7 +1,7 @@
-"""Each group's copies spread over the nodes: a second level of the flow, (group, node), between row and node.
+"""Spread each group's copies over the nodes, with a (group, node) vertex between row and node in the flow.
 
-A row is of one group, so that its copies pass exactly one such vertex each: still one flow of one commodity. Bands are
-a price, not a limit, as they may be impossible together with even counts, which come first.
+Each row belongs to one group, so this is still a single-commodity flow. The group bands are prices and not limits,
+because they may conflict with even counts, which take priority.
 """
 
 from __future__ import annotations
@@ -15,16 +15,16 @@ from bdops.placement.domains import band
 from bdops.placement.model import Layout
 from bdops.placement.task import Task
 
-MOST_PAIRS = 4_000_000
-"""Pairs of row (or group) and node up to which groups are spread: the whole network is needed for it."""
+MAX_PAIRS = 4_000_000
+"""The most (row or group, node) pairs for which groups are spread. Spreading needs the whole network."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GroupBands:
-    """The groups of a task's rows: `groups` (index in the layout), `of` each row, and what each receiver should hold.
+    """The groups of a task's rows, and how many copies of each group a receiver should hold.
 
-    `low`, `high` and `fixed` [groups, receivers] count all copies of a group; `fixed` are those of rows that are not
-    the task's, which stay.
+    `groups` are indexes into the layout, and `of` gives each row's group. `low`, `high` and `fixed` are [groups,
+    receivers]. `fixed` counts the copies of rows outside the task.
     """
 
     groups: NDArray[np.int64]
@@ -34,33 +34,32 @@ class GroupBands:
     fixed: NDArray[np.int64]
 
     def rooms(self) -> NDArray[np.int64]:
-        """[groups, receivers, 3]: what is wanted, what may be more, and all beyond, for `Placement.group_room`."""
+        """Return `Placement.group_room` [groups, receivers, 3]: the copies wanted, those tolerated, and the excess."""
         low, high = np.maximum(self.low - self.fixed, 0), np.maximum(self.high - self.fixed, 0)
         most = np.full(low.shape, max(len(self.of), 1), dtype=np.int64)
         return np.stack([low, high - low, most], axis=2)
 
     def uneven(self, layout: Layout, task: Task, at: NDArray[np.bool_]) -> list[str]:
-        """A sentence on the groups that are not spread as they should be under a placement."""
+        """Return a message about the groups that a placement leaves unevenly spread, if there are any."""
         count = self.fixed.copy()
         np.add.at(count, self.of, at)
         off = (count < self.low) | (count > self.high)
         if not off.any():
             return []
         group, receiver = (int(index) for index in np.argwhere(off)[0])
-        w = layout.words
-        told = (
-            f"{int(off.any(axis=1).sum())} {w.groups} are not spread evenly; {layout.groups[self.groups[group]]} has"
-            f" {count[group, receiver]} {w.copies} on {w.node} {layout.nodes.ids[task.receivers[receiver]]}, outside of"
+        terms = layout.words
+        message = (
+            f"{int(off.any(axis=1).sum())} {terms.groups} are not spread evenly; "
+            f"{layout.groups[self.groups[group]]} has"
+            f" {count[group, receiver]} {terms.copies} on {terms.node} "
+            f"{layout.nodes.ids[task.receivers[receiver]]}, outside of"
             f" {self.low[group, receiver]} to {self.high[group, receiver]}"
         )
-        return [told]
+        return [message]
 
 
 def group_bands(layout: Layout, task: Task, share: NDArray[np.float64], tolerance: float) -> GroupBands:
-    """The bands of each group that has rows in the task: its copies by the receivers' shares of all copies.
-
-    A share is rounded down and up, or widened by the tolerance.
-    """
+    """Return the band of each group on each receiver, in proportion to the receivers' shares of all copies."""
     group_of = layout.group_of()
     groups, of = np.unique(group_of[task.rows], return_inverse=True)
     other = np.ones(len(layout), dtype=np.bool_)

@@ -1,4 +1,4 @@
-"""Zones and update domains as levels of a placement: rooms, which of them nest, and prices where a row cannot fit."""
+"""Express zones and update domains as the levels of a placement problem."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from bdops.placement.task import Task
 
 
 def levels_of(
-    layout: Layout, where: rules.Domains, task: Task, *, step: int
+    layout: Layout, topology: rules.Domains, task: Task, *, step: int
 ) -> tuple[tuple[DomainLevel, ...], tuple[DomainLevel, ...]]:
-    """The levels that nest, from wide to narrow, and those that cross them (update domains, when they do).
+    """Return the nested levels, widest first, and the levels that cross them.
 
-    A copy in excess of a zone's room costs more than any exchange within update domains can gain, one in excess of an
-    update domain's more than `step`, as far as numbers go. Where a row fits without excess there is none.
+    Exceeding an update domain's room costs more than `step`. Exceeding a zone's costs more than any gain in update
+    domains. A row that fits without excess may not exceed either.
     """
     beyond_update = min(2 * step, int(LIMIT) - 1)
     beyond_zone = min(beyond_update * (int(task.factors.max(initial=0)) + 2), int(LIMIT) - 1)
-    zone_of, zone_room = _rooms(layout, task, where, where.zone, where.zone_sizes)
-    update_of, update_room = _rooms(layout, task, where, where.update, where.update_sizes)
+    zone_of, zone_room = _rooms(layout, task, topology, topology.zone, topology.zone_sizes)
+    update_of, update_room = _rooms(layout, task, topology, topology.update, topology.update_sizes)
     pairs = np.unique(np.stack([zone_of, update_of]), axis=1)
     if pairs.shape[1] == len(np.unique(update_of)):
         order = ((zone_of, zone_room, beyond_zone), (update_of, update_room, beyond_update))
@@ -41,10 +41,7 @@ def levels_of(
 
 
 def places(levels: tuple[DomainLevel, ...], open_: NDArray[np.bool_]) -> NDArray[np.int64]:
-    """How many copies of each row have a place over open arcs, within levels that nest (wide ones first).
-
-    A level that a row may overfill at a price does not count.
-    """
+    """Return how many copies of each row can be placed over open arcs within the hard limits of nested levels."""
     count = open_.astype(np.int64)
     unit = np.arange(open_.shape[1])
     for level in reversed(levels):
@@ -57,14 +54,14 @@ def places(levels: tuple[DomainLevel, ...], open_: NDArray[np.bool_]) -> NDArray
 
 
 def _rooms(
-    layout: Layout, task: Task, where: rules.Domains, domain: NDArray[np.int32], sizes: NDArray[np.int64]
+    layout: Layout, task: Task, topology: rules.Domains, domain: NDArray[np.int32], sizes: NDArray[np.int64]
 ) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
-    """Each receiver's domain, and the room of each row in each: its cap less what is kept there."""
-    caps = rules.spread_caps(layout.copies[task.rows], task.factors, where, domain, sizes)[:, None]
-    if not where.repair:
+    """Return each receiver's domain, and each row's room per domain: its cap minus the copies kept there."""
+    caps = rules.spread_caps(layout.copies[task.rows], task.factors, topology, domain, sizes)[:, None]
+    if not topology.repair:
         copies = layout.copies[task.rows]
-        stays = (copies >= 0) & ~where.leaving[copies]
-        most = rules.lasting_caps(copies, task.factors, where, domain, sizes)[:, None]
+        stays = (copies >= 0) & ~topology.leaving[copies]
+        most = rules.allowed_caps(copies, task.factors, topology, domain, sizes)[:, None]
         caps = np.clip(_in_domains(copies, stays, domain, len(sizes)), caps, most)
     taken = _in_domains(layout.copies[task.rows], task.kept, domain, len(sizes))
     return domain[task.receivers].astype(np.int64), np.maximum(caps - taken, 0)
@@ -73,7 +70,7 @@ def _rooms(
 def _in_domains(
     copies: NDArray[np.int16], which: NDArray[np.bool_], domain: NDArray[np.int32], domains: int
 ) -> NDArray[np.int64]:
-    """[rows, domains]: how many of those copies are in each domain."""
+    """Count [rows, domains] the marked copies in each domain."""
     out = np.zeros((len(copies), domains), dtype=np.int64)
     row, column = np.nonzero(which)
     np.add.at(out, (row, domain[copies[row, column]]), 1)
@@ -87,7 +84,7 @@ def _fit(
     narrow_of: NDArray[np.int64],
     narrow_room: NDArray[np.int64],
 ) -> NDArray[np.int64]:
-    """How many copies of each row fit the rooms of both levels."""
+    """Return how many copies of each row fit within both levels."""
     narrow = np.minimum(narrow_room, np.bincount(narrow_of, minlength=narrow_room.shape[1]))
     wide = np.zeros_like(wide_room)
     for receiver in np.unique(narrow_of, return_index=True)[1]:

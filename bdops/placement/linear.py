@@ -1,4 +1,4 @@
-"""Linear programs by HiGHS, as arrays."""
+"""Solve linear programs, given as arrays, with HiGHS."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinearProgram:
-    """Minimise cost * x for low <= x <= high and row_low <= A x <= row_high; A by (rows, columns, values)."""
+    """Minimize cost * x for low <= x <= high and row_low <= A x <= row_high. A is sparse: (rows, columns, values)."""
 
     cost: NDArray[np.float64]
     low: NDArray[np.float64]
@@ -23,14 +23,14 @@ class LinearProgram:
 
 
 def minimize(program: LinearProgram, *, method: str = "simplex") -> NDArray[np.float64] | None:
-    """The solution, or None when there is none.
+    """Return the solution, or None if there is none.
 
-    `simplex` ends in a vertex; `ipm` is HiGHS' interior point method without crossover: much faster on large programs,
-    and its solution lies in the middle of the best ones, which is good to sample from.
+    `simplex` returns a vertex. `ipm` (interior point, without crossover) is much faster on large programs, and returns
+    a central optimum that is good to sample from.
     """
     from highspy import _core
 
-    # `highspy.Highs` prints a banner to stdout when it is made, before it can be told not to; its base does not.
+    # `highspy.Highs` prints a banner to stdout on construction. Its base class does not.
     solver = _core._Highs()
     solver.setOptionValue("output_flag", False)
     solver.setOptionValue("threads", 1)
@@ -51,7 +51,7 @@ def minimize(program: LinearProgram, *, method: str = "simplex") -> NDArray[np.f
     solver.run()
     done = {_core.HighsModelStatus.kOptimal}
     if method == "ipm":
-        # Without crossover a solution within the tolerances may be left as unknown.
+        # Without crossover, a solution within the tolerances can have the status unknown.
         done.add(_core.HighsModelStatus.kUnknown)
     if solver.getModelStatus() not in done:
         return None

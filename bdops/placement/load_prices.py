@@ -1,4 +1,4 @@
-"""What holding one more copy (or leader) costs a node: bands as limits, bands as prices, and plain evenness."""
+"""Cost functions for a node's load: bands as hard limits, bands as prices, and plain evenness."""
 
 from __future__ import annotations
 
@@ -8,15 +8,17 @@ from numpy.typing import NDArray
 from bdops.placement.placement import Slots
 
 HEIGHTS = 16
-"""How many heights of load are told apart where evenness only breaks ties."""
+"""How many load levels are distinguished when evenness only breaks ties."""
 
 _WINDOW = 24
-"""Bands of one or two counts that differ by less are priced by absolute load: what cannot be in band is then as even as
-can be. Inside of wider bands every load has one price."""
+"""Narrow bands within this range of each other are priced by absolute load, which keeps violations even too.
+
+Within a wider band, all loads have the same price.
+"""
 
 
 def limited(low: NDArray[np.int64], high: NDArray[np.int64], base: NDArray[np.int64]) -> Slots:
-    """Slots that hold every node within `low` to `high`, `base` of which is there already and cannot go."""
+    """Return slots that keep each node's load between `low` and `high`, including the fixed load `base`."""
     least = np.maximum(low - base, 0)
     size = np.maximum(high - base - least, 0)[:, None]
     return Slots(least=least, size=size, price=np.zeros_like(size))
@@ -25,10 +27,10 @@ def limited(low: NDArray[np.int64], high: NDArray[np.int64], base: NDArray[np.in
 def priced(
     low: NDArray[np.int64], high: NDArray[np.int64], base: NDArray[np.int64], *, most: int, units: int, grades: int
 ) -> Slots:
-    """Slots in which load outside of the band costs 1, 2, 3, ... per copy the further out it is.
+    """Return slots in which load outside the band costs 1, 2, 3, ... per copy with increasing distance.
 
-    `units` steps of one copy, then `grades` steps of 1, 2, 4, ... copies have a price each. `most` is how many a node
-    may get. Prices are whole numbers, to be multiplied by what a step of evenness is worth.
+    There are `units` steps of one copy, then `grades` steps of 1, 2, 4, ... copies. A node may get at most `most`
+    copies. The caller scales the prices.
     """
     reach = np.cumsum(np.concatenate([np.ones(units, dtype=np.int64), 2 ** np.arange(grades, dtype=np.int64)]))
     bottom, top = (int(low.min()), int(high.max())) if len(low) else (0, 0)
@@ -49,9 +51,9 @@ def priced(
 
 
 def by_height(base: NDArray[np.int64], now: NDArray[np.int64], *, added: int, most: int) -> Slots:
-    """Slots whose price rises with the height of the load, in HEIGHTS steps, wherever the mean will be.
+    """Return slots whose price rises with the load in HEIGHTS steps.
 
-    `base` cannot go; `now` is what each node has at present; `added` is how many are to be placed in all.
+    `base` is the fixed load, `now` the current load, and `added` the total number of copies to place.
     """
     mean = (int(base.sum()) + added) / max(len(base), 1)
     start = min(int(now.min(initial=0)), int(mean))

@@ -1,8 +1,7 @@
-"""What a planner works on: a cluster's layout as columns, what is asked of it, and the solution that comes out.
+"""The planner's input (`Layout`, `Request`) and output (`Solution`).
 
-A copy is a number in an array, not an object: 2.8 million of them fit in tens of megabytes, and loads are bincounts.
-Nodes are known by their *index* (position in `NodeColumns.ids`) everywhere inside the planner; their numbers appear at
-the edges (files, reports) alone. -1 stands for none: an empty place in a row of copies, no leader, no zone.
+Copies are numbers in arrays, so that millions of them fit in tens of megabytes. Inside the planner a node is always its
+index in `NodeColumns.ids`. Node IDs appear only in files and reports. -1 means none: no copy, no leader or no zone.
 """
 
 from __future__ import annotations
@@ -17,12 +16,12 @@ from numpy.typing import NDArray
 from bdops.placement.rows import count_in
 
 Measure = Literal["count", "bytes", "leaders", "bytes-in"]
-"""What is made even over the nodes: copies, bytes of copies, leaders, bytes written per second to copies."""
+"""What can be balanced: copies, their bytes, leaders, or bytes written per second."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Terms:
-    """What a system calls the planner's things, for the sentences that its users read."""
+    """A system's names for the planner's concepts, used in messages."""
 
     node: str = "node"
     nodes: str = "nodes"
@@ -37,11 +36,10 @@ class Terms:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeColumns:
-    """The nodes, in the order of their numbers.
+    """The nodes, sorted by ID.
 
-    `zone` is an index into `zones`, `update_domain` one into `update_domains`; -1 when not known, in which case a node
-    is a domain of its own. `live`: it is up and serves. `total_bytes` is of all data directories together, 0 when
-    unknown; `usable_bytes` what is free now, less what copies under way take.
+    `zone` and `update_domain` index into `zones` and `update_domains`, with -1 for unknown. `total_bytes` covers all
+    data directories, and is 0 if unknown. `usable_bytes` is the free space minus what running moves will use.
     """
 
     ids: NDArray[np.int32]
@@ -58,16 +56,13 @@ class NodeColumns:
         return len(self.ids)
 
     def name(self, index: int) -> str:
-        """A node as its system calls it: by its name, where nodes have names, else by its number."""
+        """Return a node's name, or its ID if nodes have no names."""
         return self.names[index] if self.names else str(self.ids[index])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataDirs:
-    """Data directories of all nodes: of the node with an index, where, how large, and whether it is offline.
-
-    Those with the same `volume` share a disk, and have its figures; -1 when that is not known.
-    """
+    """The data directories of all nodes. Those with the same `volume` share a disk, and -1 means unknown."""
 
     node: NDArray[np.int16]
     paths: tuple[str, ...]
@@ -82,16 +77,17 @@ class DataDirs:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Layout:
-    """Which node has a copy of what, now.
+    """The current placement of all copies. Rows are sorted by group, then by number.
 
-    Rows are sorted by group (as in `groups`), then by number. `first[t]` is the first row of group t, `first[-1]` the
-    number of rows. `copies` is [rows, most copies of a row] of node indexes, the one that should lead first, padded
-    with -1; `leader` the current leader's index; `size_bytes` of one copy; `bytes_in` written per second; `dirs` [rows,
-    width] the data directory (index into `data_dirs`) of each copy, -1 when unknown. `busy`: a move of this row is
-    under way, and it is left alone. `late` [rows, width]: 0 for a copy in sync, 1 for one that is not, 2 for one that
-    is offline; None when not known. `min_in_sync` [groups]: each group's fewest copies in sync with which it takes
-    writes, 0 when not known. `promised` [nodes]: bytes that were given to each node's disks already, by a plan that
-    this layout is the end of.
+    - `first`: each group's first row, followed by the number of rows
+    - `copies` [rows, width]: node indexes with the preferred leader first, padded with -1
+    - `leader`: the index of the current leader
+    - `size_bytes`, `bytes_in`: the size and the write rate per second of one copy
+    - `busy`: the row is already moving and must be left alone
+    - `dirs` [rows, width]: each copy's index into `data_dirs`, or -1 if unknown
+    - `late` [rows, width]: 0 for a copy in sync, 1 for out of sync, 2 for offline
+    - `min_in_sync` [groups]: the in-sync copies required for writes, or 0 if unknown
+    - `promised` [nodes]: disk space already claimed by the plan that led to this layout
     """
 
     nodes: NodeColumns
@@ -116,35 +112,38 @@ class Layout:
 
     @property
     def factors(self) -> NDArray[np.int16]:
-        """How many copies every row has."""
+        """The number of copies of each row."""
         return count_in(self.copies >= 0).astype(np.int16)
 
     def group_of(self) -> NDArray[np.int32]:
-        """The group's index of every row."""
+        """Return the group index of each row."""
         return np.repeat(np.arange(len(self.groups), dtype=np.int32), np.diff(self.first))
 
     def row_name(self, row: int) -> str:
-        """`orders-3`, of a row."""
+        """Return a row's name, such as `orders-3`."""
         group = int(np.searchsorted(self.first, row, side="right")) - 1
         return f"{self.groups[group]}-{self.numbers[row]}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """What is asked for. Without `balance` only violations and what is demanded (drains, factors) are carried out.
+    """What a plan should achieve. Without `balance`, it only drains, changes factors and repairs violations.
 
-    `tolerance` maps each measure of `balance` to how far from the even share a node may be, as a fraction (0.05); for
-    counts and leaders 0 means to plus or minus one. `drain` are node indexes to be emptied, `exclude` ones that receive
-    nothing and keep what they have; where `to` is given, only these receive. `factors` is how many copies the rows of a
-    group are to have, by its index; `pinned` rows are not touched; `watermark` is the part of a node's disk that may be
-    full *during* the move, when old and new copies coexist. `max_moves` and `max_move_bytes` bound the plan.
-    `group_spread` also evens each group's copies. `survive_loss`: leaders are to be even after the loss of any one node
-    too. Without `repair_zones` rows that have too many copies in a domain may keep them there; what moves makes it no
-    worse. `most_held` [groups, nodes]: how many copies of a group each node may have, None: any number. `keep_spread`:
-    groups are not to be crowded together. With one of these two all is done by exchanges: other ways know them not.
-    `most_bytes` [nodes] makes the aim of bytes one-sided: no node is to hold more, any may hold less, and the tolerance
-    of bytes is not looked at (`room.bytes_until` gives it for "no disk over 80 %"). `ceiling_bytes` [nodes]: no
-    node grows to more bytes than this, whatever the aims. Only exchanges know it.
+    - `tolerance`: per measure, the allowed deviation from the share (0.05). For counts, 0 means within one
+    - `drain`: nodes to empty
+    - `exclude`: nodes that keep their copies and receive none
+    - `to`: if set, the only nodes that receive copies
+    - `factors`: the new number of copies, by group index
+    - `pinned`: rows that must not change
+    - `watermark`: the highest disk usage during the move, when old and new copies coexist
+    - `max_moves`, `max_move_bytes`: limits on the size of the plan
+    - `group_spread`: also balance each group's copies
+    - `survive_loss`: keep leaders balanced after the loss of any one node
+    - `repair_zones`: if False, existing zone violations may remain but never get worse
+    - `most_held` [groups, nodes]: the most copies of a group per node. Forces planning by exchanges
+    - `keep_spread`: do not concentrate a group on fewer nodes. Forces planning by exchanges
+    - `most_bytes` [nodes]: an upper limit that replaces the band of bytes (see `capacity.bytes_until`)
+    - `ceiling_bytes` [nodes]: a size that no node may grow beyond. Only exchanges respect it
     """
 
     balance: tuple[Measure, ...] = ()
@@ -168,13 +167,13 @@ class Request:
     ceiling_bytes: NDArray[np.int64] | None = None
 
     def gives_nothing_to(self, node: int) -> bool:
-        """Whether a node, though it may be well, gets no copies."""
+        """Return whether the request forbids giving copies to a node."""
         return node in self.exclude or (bool(self.to) and node not in self.to)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bound:
-    """A proved floor of what any plan that does what is asked must move. `why` says how it was proved."""
+    """A proven lower bound on what any plan for the request must move. `why` names the proof."""
 
     moved_copies: int
     moved_bytes: int
@@ -183,10 +182,10 @@ class Bound:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Solution:
-    """The new copies of every row (same rows as the layout; as wide as the widest wanted factor).
+    """The new copies of every row of the layout, with the preferred leader first.
 
-    The first of a row is its preferred leader. `optimal`: proved to be the best by the order of goals of `Request`.
-    `residual`: what of the request cannot be had, or was not reached, one sentence each, with numbers.
+    `optimal` means that the plan is proven to be the best. `residual` has one message for each part of the request that
+    was not achieved.
     """
 
     copies: NDArray[np.int16]

@@ -1,4 +1,4 @@
-"""Which of several volumes each new copy goes to."""
+"""Assign new copies to volumes."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 
 def packed(room: Sequence[int], sizes: Sequence[int]) -> list[int]:
-    """The volume for each new copy, -1 for those that fit none: in their order, each where the most room is left."""
+    """Assign each copy in order to the volume with the most room. Return the volumes, with -1 where none fits."""
     heap = [(-left, n) for n, left in enumerate(room)]
     heapq.heapify(heap)
     found = []

@@ -1,8 +1,8 @@
-"""Which receiver holds a copy of which row, at the least cost: the problem, and its network.
+"""The placement problem and its flow network.
 
-A unit of flow is a copy. It goes from its row to a receiver, past the row's domains (at most so many copies of the row
-in a zone), and out of the receiver through *slots*: the receiver's load may grow at a price per unit that never falls,
-up to a limit. Zones nest nodes, so the matrix is that of a network and the optimum is integral.
+One unit of flow is one copy. It flows from its row through the row's domains, which limit the copies per zone, to a
+receiver. It leaves the receiver through *slots* of non-decreasing price, which limit and price the load. Domains nest,
+so this is a network flow and the optimum is integral.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from bdops.placement.flow import arcs_of, cheapest_flow
 Column = NDArray[np.int64]
 
 LIMIT = np.int64(2**61)
-"""The price of what may not be."""
+"""The price that means forbidden."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DomainLevel:
-    """One kind of domain: each receiver's (`of`), and how many copies of a row each may hold (`room`).
+    """One kind of domain: each receiver's domain (`of`), and how many copies of each row a domain may hold (`room`).
 
-    `price` of a row is what each copy beyond the room costs; LIMIT where there may be none.
+    `price` is a row's cost per copy beyond the room, or LIMIT if that is forbidden.
     """
 
     of: NDArray[np.int64]
@@ -37,10 +37,9 @@ class DomainLevel:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Slots:
-    """What a receiver may hold of the problem's copies: at least `least`; `size` [receivers, slots] more at `price`.
+    """The load that each receiver may take: `least` for free, then `size` [receivers, slots] more at each `price`.
 
-    Prices rise from slot to slot. `least` units cost nothing. With `pool` of each receiver, `total` [pools] is what the
-    receivers of a pool hold together, no more and no less.
+    Prices rise from slot to slot. If receivers have a `pool`, `total` [pools] is the exact load of each pool.
     """
 
     least: NDArray[np.int64]
@@ -50,30 +49,30 @@ class Slots:
     total: NDArray[np.int64] | None = None
 
     def next_price(self, load: NDArray[np.int64]) -> tuple[NDArray[np.int64], NDArray[np.bool_]]:
-        """The price of one unit more on each receiver, and whether there is room for it."""
+        """Return the price of one more unit on each receiver, and whether there is room for it."""
         ends = self.least[:, None] + np.cumsum(self.size, axis=1)
         slot = (ends <= load[:, None]).sum(axis=1)
         room = slot < self.size.shape[1]
         return self.price[np.arange(len(load)), np.minimum(slot, self.size.shape[1] - 1)], room
 
     def last_price(self, load: NDArray[np.int64]) -> tuple[NDArray[np.int64], NDArray[np.bool_]]:
-        """The price of the last unit on each receiver, and whether it may leave."""
+        """Return the price of the last unit on each receiver, and whether it may be removed."""
         price, _ = self.next_price(load - 1)
         return price, load > self.least
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Placement:
-    """The problem, for rows and receivers numbered from 0.
+    """A placement problem, with rows and receivers numbered from 0.
 
-    `need` copies of each row are to be placed; `home` [rows, receivers] tells where the row is now, which costs
-    nothing; elsewhere a copy costs `cost` of its row. `open` [rows, receivers]: it may be there (home or not). `levels`
-    go from wide to narrow, each domain lying within one of the level before. `crossing` are levels that do not nest: no
-    flow holds them, the search of `cycle_canceling.py` does. `leader` of each row (-1: none), when given, is the
-    receiver that leads it now: a copy there gains `leader_worth`. A row may stand for several that are alike: `times`
-    of each, one when None. `group` of each row and `group_room` [groups, receivers, 3], when given, price how many
-    copies of a group a receiver holds: so many at a gain of `group_price`, so many more free, so many more at the
-    price.
+    - `need`: the copies to place for each row
+    - `home` [rows, receivers]: where a row is now. A copy is free there, and costs its row's `cost` elsewhere
+    - `open` [rows, receivers]: where a row may be
+    - `levels`: nested domains, widest first
+    - `crossing`: levels that do not nest. The flow ignores them, and cycle_canceling.py handles them
+    - `leader`: each row's current leader, or -1. Keeping a copy there gains `leader_worth`
+    - `times`: how many identical rows each row stands for (default 1)
+    - `group_room` [groups, receivers, 3]: copies of a `group` that gain, ignore and cost `group_price`
     """
 
     need: NDArray[np.int64]
@@ -93,24 +92,24 @@ class Placement:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Placed:
-    """Where the copies are: `at` [rows, receivers]. `proved`: the solver says it is the cheapest."""
+    """A placement `at` [rows, receivers], and whether it is proven to be the cheapest."""
 
     at: NDArray[np.bool_]
     proved: bool
 
 
 def solve(problem: Placement, arcs: NDArray[np.bool_] | None = None) -> Placed | None:
-    """The cheapest placement over `arcs` [rows, receivers] (all that are open when None); None when there is none."""
+    """Return the cheapest placement over `arcs` [rows, receivers] (default: all open ones), or None."""
     solved = amounts(problem, arcs)
     return None if solved is None else Placed(at=solved[0] > 0, proved=solved[1])
 
 
 def amounts(problem: Placement, arcs: NDArray[np.bool_] | None = None) -> tuple[NDArray[np.int64], bool] | None:
-    """Like `solve`: how many of each row are on each receiver [rows, receivers], and whether that is proved."""
+    """Like `solve`, but return the number of copies [rows, receivers] and whether they are proven cheapest."""
     usable = problem.open if arcs is None else problem.open & arcs
     rows, receivers = usable.shape
     times = np.ones(rows, dtype=np.int64) if problem.times is None else problem.times
-    # Rows without a choice are not asked: what they hold is an inflow of their receivers.
+    # Rows without a choice stay out of the network. Their copies become inflow at their receivers.
     settled = (usable.sum(axis=1) == problem.need) & (problem.group is None)
     amount = np.where(settled[:, None], usable * times[:, None], 0)
     inflow = amount.sum(axis=0)

@@ -1,7 +1,6 @@
-"""Bring what is still out of its band back in: single moves, then swaps, the worst first, the cheapest that helps.
+"""Bring the remaining nodes into their bands with single moves and swaps, starting with the worst node.
 
-The sum over nodes and aims of how far each is out of its band (in parts of its share) falls with every step, so it
-ends; it is capped in steps besides.
+Every step reduces the total relative band violation, so the search terminates.
 """
 
 from __future__ import annotations
@@ -12,57 +11,54 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.placement.rows import added, any_in
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
 _NEAR, _SMALL, _SPACED, _FRESH = 16, 6, 12, 16
-"""How many of a node's copies are tried: nearest to what is amiss, smallest, at even distances, just placed."""
+"""How many of a node's copies are tried: closest to the needed size, smallest, evenly spaced, and newly placed."""
 _PARTNERS = 8
 _GOOD = 0.5
-"""A step may help this much less than the best one if it is cheaper."""
-_LEAST_GAIN = 1e-9
-_PATIENCE, _WORTH_IT = 200, 0.98
-"""So many steps must bring what is out of band down to this part, or it is left at that."""
+"""A cheaper step is preferred if it gains at least this fraction of the best gain."""
+_MIN_GAIN = 1e-9
+_PATIENCE, _REQUIRED_PROGRESS = 200, 0.98
+"""The search stops unless this many steps reduce the violation to this fraction."""
 
 
-def repair(work: Work, steps: int) -> None:
-    """Improve `work` in at most so many steps."""
-    if work.astray().max() <= _LEAST_GAIN:
+def repair(work: Workspace, steps: int) -> None:
+    """Improve `work` in at most `steps` steps."""
+    if work.relative_violation().max() <= _MIN_GAIN:
         return
-    bench = _Bench(work)
+    repairer = _Repairer(work)
     stuck: set[tuple[int, int]] = set()
     before = np.inf
     for step in range(steps):
-        astray = work.astray()
+        violation = work.relative_violation()
         if step % _PATIENCE == 0:
-            now = float(astray.sum())
-            if now > _WORTH_IT * before:
+            now = float(violation.sum())
+            if now > _REQUIRED_PROGRESS * before:
                 return
             before = now
         for aim, node in stuck:
-            astray[aim, node] = 0.0
-        aim, node = divmod(int(np.argmax(astray)), astray.shape[1])
-        if astray[aim, node] <= _LEAST_GAIN:
+            violation[aim, node] = 0.0
+        aim, node = divmod(int(np.argmax(violation)), violation.shape[1])
+        if violation[aim, node] <= _MIN_GAIN:
             return
-        touched = bench.improve(aim, node)
+        touched = repairer.improve(aim, node)
         if touched:
             stuck = {entry for entry in stuck if entry[1] not in touched}
         else:
             stuck.add((aim, node))
 
 
-def take_back(work: Work) -> None:
-    """Undo moves that were not needed, the largest first: back to where the row was, if all stay in their bands.
-
-    Nodes that are out of their bands are not made worse.
-    """
-    slots = _may_go_back(work)
+def undo_needless_moves(work: Workspace) -> None:
+    """Undo unnecessary moves, largest first, as long as no node leaves its band or gets further from it."""
+    slots = _undo_candidates(work)
     slots = slots[np.lexsort((slots, -work.size[slots // work.width]))]
     rows, homes = slots // work.width, work.origin[slots // work.width]
-    # A row may be where it was before, so room on the disk is no question, and only its own moves change what it may.
+    # A row's original node needs no disk room, and only the row's own moves change where it is allowed.
     allowed = np.stack([work.allowed_on(slots, homes[:, column]) for column in range(work.width)], axis=1)
     load, low, high = (table.T.tolist() for table in (work.load, work.low, work.high))
     changed: set[int] = set()
-    for slot, now, row, weight, back, may in zip(
+    for slot, now, row, weight, back, is_allowed in zip(
         slots.tolist(),
         work.flat[slots].tolist(),
         rows.tolist(),
@@ -71,12 +67,12 @@ def take_back(work: Work) -> None:
         allowed.tolist(),
         strict=True,
     ):
-        if any(have - part < least for have, part, least in zip(load[now], weight, low[now], strict=True)):
+        if any(current - part < least for current, part, least in zip(load[now], weight, low[now], strict=True)):
             continue
-        for home, possible in zip(back, may, strict=True):
+        for home, possible in zip(back, is_allowed, strict=True):
             if home < 0 or not (possible or row in changed):
                 continue
-            if any(have + part > most for have, part, most in zip(load[home], weight, high[home], strict=True)):
+            if any(current + part > most for current, part, most in zip(load[home], weight, high[home], strict=True)):
                 continue
             if work.request.ceiling_bytes is not None and work.size[row] > work.spare(back=True)[home]:
                 continue
@@ -88,8 +84,8 @@ def take_back(work: Work) -> None:
             break
 
 
-def _may_go_back(work: Work) -> NDArray[np.int64]:
-    """The slots that were moved, without those that the bands keep where they are, whatever else is taken back."""
+def _undo_candidates(work: Workspace) -> NDArray[np.int64]:
+    """Return the moved slots, except those that the bands keep in place whatever else is undone."""
     slots = work.fresh_slots()
     rows, at = slots // work.width, work.flat[slots]
     homes, weights = work.origin[rows], work.weights[:, rows]
@@ -103,8 +99,8 @@ def _may_go_back(work: Work) -> NDArray[np.int64]:
 
 
 @dataclass(slots=True)
-class _Best:
-    """The cheapest of the good steps found so far: what it gains, what it costs, the moves it is made of."""
+class _Step:
+    """A candidate step: its gain, its cost and its moves."""
 
     gain: float
     cost: float
@@ -112,34 +108,34 @@ class _Best:
 
 
 @dataclass(frozen=True, slots=True)
-class _Held:
-    """A node's slots, smallest first, their weights [aims, slots], and which of them were not here before."""
+class _NodeSlots:
+    """A node's slots sorted by size, their weights [aims, slots], and which of them are new on the node."""
 
     slots: NDArray[np.int64]
     weights: NDArray[np.float64]
     fresh: NDArray[np.int64]
 
 
-class _Bench:
-    def __init__(self, work: Work) -> None:
+class _Repairer:
+    def __init__(self, work: Workspace) -> None:
         self.work = work
         work.sort()
         self.arrived: dict[int, list[int]] = {}
-        self.held: dict[int, _Held] = {}
+        self.held: dict[int, _NodeSlots] = {}
         slots = work.fresh_slots()
         cost = work.cost(slots)
         self.fresh_bytes = np.bincount(work.flat[slots], weights=cost, minlength=work.load.shape[1])
         self.spread = np.maximum(work.shares, 1e-9)
 
     def improve(self, aim: int, node: int) -> set[int]:
-        """Take one step for an aim of a node out of its band; the nodes it touched, none when nothing helps."""
+        """Take one step towards a node's band for one aim. Return the nodes changed, or none if nothing helps."""
         work = self.work
         over = float(work.load[aim, node] - work.high[aim, node])
         if over > 0:
             best = self._move_out(aim, node, over)
         else:
             best = self._move_in(aim, node, -over)
-        # A swap changes no count, and costs the most time: for a count it is tried only where no move helps.
+        # Swaps are slow to search and keep counts unchanged, so for counts they are a last resort.
         if best is None or (best.cost > 0 and work.aims[aim].name != "count"):
             swap = self._swap(aim, node, over)
             if best is None or (swap is not None and swap.cost * best.gain < best.cost * swap.gain):
@@ -155,23 +151,23 @@ class _Bench:
             self.held.pop(index, None)
         return touched
 
-    def _held(self, node: int) -> _Held:
-        """What a node holds now, kept until one of its copies changes."""
+    def _held(self, node: int) -> _NodeSlots:
+        """Return a node's current slots, cached until they change."""
         if node not in self.held:
             work = self.work
             slots = work.slots_of(node)
-            came = [slot for slot in dict.fromkeys(self.arrived.get(node, ())) if work.flat[slot] == node]
-            if came:
-                slots = np.concatenate([slots, np.array(came, dtype=np.int64)])
+            arrived = [slot for slot in dict.fromkeys(self.arrived.get(node, ())) if work.flat[slot] == node]
+            if arrived:
+                slots = np.concatenate([slots, np.array(arrived, dtype=np.int64)])
                 slots = slots[np.lexsort((slots, work.size[slots // work.width]))]
                 slots = slots[np.append(True, slots[1:] != slots[:-1])]
             rows = slots // work.width
             fresh = np.flatnonzero(work.cost(slots) > 0)
-            self.held[node] = _Held(slots=slots, weights=work.weights[:, rows], fresh=fresh)
+            self.held[node] = _NodeSlots(slots=slots, weights=work.weights[:, rows], fresh=fresh)
         return self.held[node]
 
     def _candidates(self, aim: int, node: int, amount: float) -> NDArray[np.int64]:
-        """The slots worth trying, ascending by size; all of a small node."""
+        """Return the slots worth trying, sorted by size. A small node returns all of them."""
         held = self._held(node)
         count = len(held.slots)
         if count <= _NEAR + _SMALL + _SPACED + 2 * _FRESH:
@@ -187,7 +183,7 @@ class _Bench:
         return held.slots[np.unique(np.concatenate(chosen))]
 
     def _penalty(self, nodes: NDArray[np.int64], load: NDArray[np.float64]) -> NDArray[np.float64]:
-        """[aims, ..., nodes] loads -> [..., nodes]: how far these nodes would be out of their bands in all."""
+        """Return [..., nodes] the total relative band violation for the loads [aims, ..., nodes]."""
         work = self.work
         shape = (len(work.aims),) + (1,) * (load.ndim - 2) + (len(nodes),)
         low, high = work.low[:, nodes].reshape(shape), work.high[:, nodes].reshape(shape)
@@ -199,15 +195,15 @@ class _Bench:
     ) -> tuple[int, ...] | None:
         gain = np.where(possible, gain, -np.inf)
         top = float(gain.max(initial=-np.inf))
-        if top <= _LEAST_GAIN:
+        if top <= _MIN_GAIN:
             return None
-        good = gain >= max(_GOOD * top, _LEAST_GAIN)
+        good = gain >= max(_GOOD * top, _MIN_GAIN)
         least = np.where(good, cost, np.inf)
         level = float(least.min())
         index = int(np.argmax(np.where(good & (least <= level), gain, -np.inf)))
         return tuple(int(part) for part in np.unravel_index(index, gain.shape))
 
-    def _move_out(self, aim: int, node: int, amount: float) -> _Best | None:
+    def _move_out(self, aim: int, node: int, amount: float) -> _Step | None:
         work = self.work
         slots = self._candidates(aim, node, amount)
         if not len(slots):
@@ -224,15 +220,15 @@ class _Bench:
         if found is None:
             return None
         slot, to = found
-        return _Best(float(gain[slot, to]), float(cost[slot, to]), ((int(slots[slot]), to),))
+        return _Step(float(gain[slot, to]), float(cost[slot, to]), ((int(slots[slot]), to),))
 
     def _partners(self, aim: int, node: int, spare: NDArray[np.float64]) -> list[int]:
-        """Receivers with the most to spare: of all, of the same zone, and of those whose new copies cost nothing."""
+        """Return the receivers with the most to spare: overall, in the same zone, and among those with new copies."""
         work = self.work
-        spare = np.where(work.where.receivers, spare / self.spread[aim], -np.inf)
+        spare = np.where(work.topology.receivers, spare / self.spread[aim], -np.inf)
         spare[node] = -np.inf
         order = np.argsort(-spare, kind="stable")
-        same = order[work.where.zone[order] == work.where.zone[node]]
+        same = order[work.topology.zone[order] == work.topology.zone[node]]
         fresh = order[self.fresh_bytes[order] > 0]
         near = same[self.fresh_bytes[same] > 0]
         half = _PARTNERS // 2
@@ -245,7 +241,7 @@ class _Bench:
     def _takers(self, aim: int, node: int) -> list[int]:
         return self._partners(aim, node, self.work.high[aim] - self.work.load[aim])
 
-    def _move_in(self, aim: int, node: int, amount: float) -> _Best | None:
+    def _move_in(self, aim: int, node: int, amount: float) -> _Step | None:
         work = self.work
         parts = [self._candidates(aim, donor, amount) for donor in self._donors(aim, node)]
         slots = np.concatenate(parts) if parts else np.zeros(0, dtype=np.int64)
@@ -262,10 +258,10 @@ class _Bench:
         found = self._pick(gain, cost, allowed)
         if found is None:
             return None
-        return _Best(float(gain[found]), float(cost[found]), ((int(slots[found[0]]), node),))
+        return _Step(float(gain[found]), float(cost[found]), ((int(slots[found[0]]), node),))
 
-    def _swap(self, aim: int, node: int, over: float) -> _Best | None:
-        """One copy for another with each of the likeliest partners; the cheapest of the good swaps."""
+    def _swap(self, aim: int, node: int, over: float) -> _Step | None:
+        """Return the cheapest good swap of two copies with one of the likeliest partners."""
         work = self.work
         partners = self._takers(aim, node) if over > 0 else self._donors(aim, node)
         ours = self._candidates(aim, node, abs(over))
@@ -273,7 +269,7 @@ class _Bench:
             return None
         our_weight = work.weights[:, ours // work.width]
         here = np.array([node])
-        best: _Best | None = None
+        best: _Step | None = None
         for partner in partners:
             there = np.array([partner])
             theirs = self._candidates(aim, partner, abs(over))
@@ -293,5 +289,5 @@ class _Bench:
             value = float(gain[found])
             if best is None or (value >= _GOOD * best.gain and float(cost[found]) < best.cost):
                 moves = ((int(ours[found[0]]), partner), (int(theirs[found[1]]), node))
-                best = _Best(value, float(cost[found]), moves)
+                best = _Step(value, float(cost[found]), moves)
         return best

@@ -1,4 +1,4 @@
-"""Rows of copies, [rows, width] of node indexes padded with -1, widened and compared."""
+"""Helpers for tables of copies: [rows, width] arrays of node indexes, padded with -1."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 
 def pad_to_width(copies: NDArray[np.int16], width: int) -> NDArray[np.int16]:
-    """The same rows, padded to a width that is not less than theirs."""
+    """Pad the rows with -1 to `width`, which must be at least their current width."""
     missing = width - copies.shape[1]
     return np.pad(copies, ((0, 0), (0, missing)), constant_values=-1) if missing else copies
 
@@ -19,7 +19,7 @@ def by_column(copies: NDArray[np.int16], rows: NDArray[np.int64]) -> NDArray[np.
 
 
 def count_in(marks: NDArray[np.bool_]) -> NDArray[np.int64]:
-    """[rows]: how many places of each row are marked. Column by column: numpy is slow to add up short rows."""
+    """Count the marks in each row. Looping over columns is faster than numpy's sum over short rows."""
     found = np.zeros(len(marks), dtype=np.int16)
     for column in marks.T:
         found += column
@@ -27,7 +27,7 @@ def count_in(marks: NDArray[np.bool_]) -> NDArray[np.int64]:
 
 
 def any_in(marks: NDArray[np.bool_]) -> NDArray[np.bool_]:
-    """[rows]: whether a place of each row is marked; quick in the same way."""
+    """Return whether each row has a mark. Like `count_in`, this loops over columns for speed."""
     found = np.zeros(len(marks), dtype=np.bool_)
     for column in marks.T:
         found |= column
@@ -35,7 +35,7 @@ def any_in(marks: NDArray[np.bool_]) -> NDArray[np.bool_]:
 
 
 def added(before: NDArray[np.int16], after: NDArray[np.int16]) -> NDArray[np.bool_]:
-    """[rows, width of `after`]: the copies that are where none of their row was before."""
+    """Mark the copies in `after` whose node had no copy of the row before."""
     fresh = after >= 0
     for column in range(before.shape[1]):
         fresh &= after != before[:, column : column + 1]
@@ -43,12 +43,12 @@ def added(before: NDArray[np.int16], after: NDArray[np.int16]) -> NDArray[np.boo
 
 
 def moved_bytes(before: NDArray[np.int16], after: NDArray[np.int16], size_bytes: NDArray[np.int64]) -> int:
-    """Bytes of the copies that are added."""
+    """Return the total size of the added copies."""
     return int((count_in(added(before, after)) * size_bytes).sum())
 
 
-def scattered(rows: NDArray[np.int64], nodes: NDArray[np.int64]) -> NDArray[np.uint32]:
-    """A number below 2**16 for each pair of row and node: always the same, and without a pattern over either."""
+def pair_hash(rows: NDArray[np.int64], nodes: NDArray[np.int64]) -> NDArray[np.uint32]:
+    """Hash each (row, node) pair to a deterministic number below 2**16."""
     mixed = rows.astype(np.uint32) * np.uint32(2654435761) + nodes.astype(np.uint32) * np.uint32(2246822519)
     mixed ^= mixed >> np.uint32(15)
     mixed *= np.uint32(3266489917)

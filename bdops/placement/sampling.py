@@ -1,7 +1,7 @@
-"""Which copies leave a node so that an exact sum of bytes goes, and so many copies.
+"""Choose which copies leave a node, to match a target sum of bytes and a target count.
 
-A node's copies are split at the mean size into small and large; of each class a systematic sample is taken (every so
-many of them in order of size), which leaves a picture of the whole with the same shape; then the sum is trimmed.
+A node's copies are split into small and large at the mean size. A systematic sample of each class (every k-th by size)
+preserves the size distribution. The sum is then trimmed to the target.
 """
 
 from __future__ import annotations
@@ -9,14 +9,14 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
-_MOST_OF_FOLLOWERS = 0.9
-"""Followers alone are sampled (one that moves is no leader change) unless more than this part of them would go."""
+_MAX_FOLLOWER_FRACTION = 0.9
+"""Only followers are sampled, which avoids leader changes, unless more than this fraction of them must go."""
 
 
-def sample_all(work: Work, out: NDArray[np.float64]) -> NDArray[np.int64]:
-    """The slots that leave, of all nodes; of each node a little more than `out`, of the first aim."""
+def sample_all(work: Workspace, out: NDArray[np.float64]) -> NDArray[np.int64]:
+    """Return the slots to remove from all nodes. Each node gives slightly more than `out` of the first aim."""
     counts = next((number for number, aim in enumerate(work.aims) if aim.name == "count"), None)
     split = float(work.size.mean())
     chosen: list[NDArray[np.int64]] = []
@@ -33,8 +33,8 @@ def sample_all(work: Work, out: NDArray[np.float64]) -> NDArray[np.int64]:
     return np.sort(np.concatenate(chosen)) if chosen else np.zeros(0, dtype=np.int64)
 
 
-def _cheapest(work: Work, slots: NDArray[np.int64], out: float) -> NDArray[np.int64]:
-    """The copies that weigh most for their bytes, up to the sum."""
+def _cheapest(work: Workspace, slots: NDArray[np.int64], out: float) -> NDArray[np.int64]:
+    """Return the copies with the highest weight per byte, until their weight reaches `out`."""
     rows = slots // work.width
     weight, size = work.weights[0, rows], work.size[rows]
     order = np.argsort(size / np.maximum(weight, 1e-12), kind="stable")
@@ -43,7 +43,7 @@ def _cheapest(work: Work, slots: NDArray[np.int64], out: float) -> NDArray[np.in
 
 
 def _two_classes(
-    work: Work, slots: NDArray[np.int64], out: float, between: tuple[float, float], split: float
+    work: Workspace, slots: NDArray[np.int64], out: float, between: tuple[float, float], split: float
 ) -> NDArray[np.int64]:
     rows = slots // work.width
     size = work.size[rows].astype(np.float64)
@@ -53,7 +53,7 @@ def _two_classes(
     at = work.flat[slots]
     leader = np.where(work.layout.leader[rows] >= 0, work.layout.leader[rows], work.origin[rows, 0])
     followers = at != leader
-    if float(size[followers].sum()) * _MOST_OF_FOLLOWERS > out:
+    if float(size[followers].sum()) * _MAX_FOLLOWER_FRACTION > out:
         pool = np.flatnonzero(followers)
     else:
         pool = np.arange(len(slots))
@@ -68,7 +68,7 @@ def _two_classes(
 
 
 def _parts(small: NDArray[np.float64], large: NDArray[np.float64], out: float, wanted: float) -> tuple[float, float]:
-    """The parts of both classes that make up the bytes, and as nearly as can be the number wanted."""
+    """Return the fraction of each size class that gives `out` bytes and about `wanted` copies."""
     bytes_small, bytes_large = float(small.sum()), float(large.sum())
     even = min(out / max(bytes_small + bytes_large, 1.0), 1.0)
     matrix = np.array([[bytes_small, bytes_large], [float(len(small)), float(len(large))]])
@@ -81,13 +81,13 @@ def _parts(small: NDArray[np.float64], large: NDArray[np.float64], out: float, w
 
 
 def systematic(parts: NDArray[np.float64]) -> NDArray[np.int64]:
-    """Indexes of a systematic sample, each with its own probability: where the running sum passes k - 0.5."""
+    """Return the indexes of a systematic sample with these probabilities: where the running sum passes k - 0.5."""
     ticks = np.floor(np.concatenate([[0.0], np.cumsum(parts)]) + 0.5)
     return np.flatnonzero(np.diff(ticks) > 0)
 
 
 def _trim(sizes: NDArray[np.float64], picked: NDArray[np.int64], out: float) -> NDArray[np.int64]:
-    """Change the choice (indexes into ascending `sizes`) until its sum is the least above `out` that is easily had."""
+    """Adjust the selection (indexes into ascending `sizes`) until its sum is just above `out`."""
     taken = np.zeros(len(sizes), dtype=np.bool_)
     taken[picked] = True
     over = float(sizes[taken].sum()) - out
@@ -105,7 +105,7 @@ def _trim(sizes: NDArray[np.float64], picked: NDArray[np.int64], out: float) -> 
         if not len(outside):
             break
         at = int(np.searchsorted(sizes[outside], -over, side="right"))
-        # The largest that fits, until the smallest of all that fills the rest is no larger than twice the rest.
+        # Take the largest copy that fits the gap, unless the next larger one overshoots it only slightly.
         ceiling = min(at, len(outside) - 1)
         if at == 0 or (ceiling == at and sizes[outside[at]] <= -1.02 * over):
             pick = outside[ceiling]
@@ -114,7 +114,7 @@ def _trim(sizes: NDArray[np.float64], picked: NDArray[np.int64], out: float) -> 
         taken[pick] = True
         over += float(sizes[pick])
     for _ in range(64):
-        # One that goes for one that is a little smaller: as much of what is over as one exchange can take off.
+        # Swap a selected copy for a slightly smaller one, removing as much of the overshoot as possible.
         inside, outside = np.flatnonzero(taken), np.flatnonzero(~taken)
         if over <= 0 or not len(inside) or not len(outside):
             break

@@ -1,7 +1,7 @@
-"""Rows by themselves, where zones and update domains cross: the best place of each, whatever the others do.
+"""Place rows independently of each other when zones and update domains cross.
 
-No flow holds both kinds of domain for all rows together. For one row it does: a copy comes through a zone, is a
-receiver's, and ends in an update domain. Rows that do not compete are so many small flows, and each is exact.
+No single flow can express both kinds of domain for all rows, but it can for one row: a copy flows through a zone to a
+receiver and on to an update domain. Each of these small flows is exact.
 """
 
 from __future__ import annotations
@@ -11,24 +11,23 @@ from numpy.typing import NDArray
 
 from bdops.placement.flow import arcs_of, cheapest_flow
 from bdops.placement.placement import Placement
-from bdops.placement.rows import scattered
+from bdops.placement.rows import pair_hash
 
-MOST_ARCS = 250_000
-"""Pairs of row and receiver that are solved at once: memory alone, as rows have nothing to do with each other."""
+MAX_ARCS = 250_000
+"""The most (row, receiver) pairs per batch. This only limits memory, because the rows are independent."""
 _TIES = 16
 
 
 def place_alone(problem: Placement, at: NDArray[np.bool_], rows: NDArray[np.int64]) -> NDArray[np.bool_]:
-    """The placement `at` with each of `rows` at its cheapest, loads aside; among equals it stays as `at` has it.
+    """Return `at` with each of `rows` at its cheapest placement, ignoring loads. Ties keep the placement in `at`.
 
-    The problem has one level, of zones, and one that crosses it. Where a limit of zones cannot be kept, as few copies
-    as possible are beyond it.
+    The problem must have one level of zones and one crossing level. Unavoidable zone violations are minimized.
     """
     out = at.copy()
-    step = max(MOST_ARCS // max(at.shape[1], 1), 1)
+    step = max(MAX_ARCS // max(at.shape[1], 1), 1)
     for start in range(0, len(rows), step):
-        some = rows[start : start + step]
-        out[some] = _cheapest(problem, at, some)
+        batch = rows[start : start + step]
+        out[batch] = _cheapest(problem, at, batch)
     return out
 
 
@@ -40,12 +39,12 @@ def _cheapest(problem: Placement, at: NDArray[np.bool_], rows: NDArray[np.int64]
     cost = np.where(problem.home[rows[row], receiver], 0, problem.cost[rows[row]])
     if problem.leader is not None:
         cost = cost - problem.leader_worth * (problem.leader[rows[row]] == receiver)
-    # Rows that have the same choice are not all to make the same one.
-    tie = np.where(at[rows[row], receiver], 0, 1 + scattered(rows[row], receiver) % (_TIES - 1))
+    # Break ties by a hash, so that rows with the same options choose different receivers.
+    tie = np.where(at[rows[row], receiver], 0, 1 + pair_hash(rows[row], receiver) % (_TIES - 1))
     most = int(need.max(initial=0)) + 1
     beyond_update = int(update.price[rows].max(initial=0))
     beyond_zone = most * (beyond_update + int(problem.cost[rows].max(initial=0)) + problem.leader_worth)
-    # Vertices: the rows, the zones of each, the update domains of each, and the end of them all.
+    # The vertices are the rows, each row's zones, each row's update domains, and the sink.
     of_zone = count + np.arange(count * zones)
     of_update = count * (1 + zones) + np.arange(count * updates)
     end = count * (1 + zones + updates)

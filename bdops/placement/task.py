@@ -1,4 +1,4 @@
-"""Which rows a plan is about, what of them stays where it is, and the new rows that come of it."""
+"""Select the rows that the exact planner works on, and merge its result back into the layout."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from bdops.placement.rows import pad_to_width
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Task:
-    """Rows in question, numbered from 0, and the nodes that may take copies, numbered likewise.
+    """The rows to plan and the receivers, both renumbered from 0.
 
-    `number` gives each node's number among `receivers`, -1 for others. `kept` [rows, width] are the copies on nodes
-    that hold what they have; `need` of each row's copies are to be placed on receivers. `base` counts the copies of
-    other rows on each receiver.
+    `number` maps a node to its index among `receivers`, or -1. `kept` [rows, width] marks copies that stay on
+    non-receivers. `need` is each row's number of copies to place. `base` counts the copies of other rows on each
+    receiver.
     """
 
     rows: NDArray[np.int64]
@@ -30,13 +30,13 @@ class Task:
     base: NDArray[np.int64]
 
     def leader(self, layout: Layout) -> NDArray[np.int64]:
-        """[rows]: the receiver that leads each row now and holds it, -1 for none."""
+        """Return the receiver that currently leads each row, or -1."""
         leader = rules.current_leaders(layout)[self.rows]
         holds = (layout.copies[self.rows] == leader[:, None]).any(axis=1)
         return np.where(holds, self.number[leader], -1)
 
     def home(self, layout: Layout) -> NDArray[np.bool_]:
-        """[rows, receivers]: where copies are now and may stay."""
+        """Mark [rows, receivers] where each row currently has a copy."""
         current = layout.copies[self.rows]
         at = self.number[current]
         row, column = np.nonzero((current >= 0) & (at >= 0))
@@ -45,33 +45,35 @@ class Task:
         return out
 
 
-def task_of(layout: Layout, request: Request, where: rules.Domains) -> Task:
-    """The rows to be looked at: all that are free when counts are to be even, else those with something wrong.
+def task_of(layout: Layout, request: Request, topology: rules.Domains) -> Task:
+    """Select all free rows if counts are balanced, else only the rows that must change.
 
-    Raises ValueError when a row needs more nodes than may take copies.
+    Raises ValueError if a row needs more receivers than exist.
     """
     free = rules.free_rows(layout, request)
     factors = rules.wanted_factors(layout, request)
-    receivers = np.flatnonzero(where.receivers)
+    receivers = np.flatnonzero(topology.receivers)
     number = np.full(len(layout.nodes), -1, dtype=np.int64)
     number[receivers] = np.arange(len(receivers))
     copies = layout.copies
     if "count" not in request.balance:
-        goes = (copies >= 0) & where.leaving[copies]
-        stays = np.where(goes, np.int16(-1), copies)
-        wrong = goes.any(axis=1) | (layout.factors != factors)
-        for domain, sizes in ((where.zone, where.zone_sizes), (where.update, where.update_sizes)):
-            wrong |= rules.violations(stays, domain, rules.lasting_caps(copies, factors, where, domain, sizes)) > 0
-        free = free & wrong
+        leaving = (copies >= 0) & topology.leaving[copies]
+        stays = np.where(leaving, np.int16(-1), copies)
+        must_change = leaving.any(axis=1) | (layout.factors != factors)
+        for domain, sizes in ((topology.zone, topology.zone_sizes), (topology.update, topology.update_sizes)):
+            must_change |= (
+                rules.violations(stays, domain, rules.allowed_caps(copies, factors, topology, domain, sizes)) > 0
+            )
+        free = free & must_change
     rows = np.flatnonzero(free)
-    kept = rules.kept_copies(layout, request, where)[rows]
+    kept = rules.kept_copies(layout, request, topology)[rows]
     need = factors[rows].astype(np.int64) - kept.sum(axis=1)
     short = np.flatnonzero(need > len(receivers))
     if len(short):
-        row, w = int(rows[short[0]]), layout.words
+        row, terms = int(rows[short[0]]), layout.words
         raise ValueError(
-            f"{layout.row_name(row)} needs {need[short[0]]} {w.nodes} that may take {w.copies};"
-            f" there are {len(receivers)} ({len(short)} {w.rows} in all)"
+            f"{layout.row_name(row)} needs {need[short[0]]} {terms.nodes} that may take {terms.copies};"
+            f" there are {len(receivers)} ({len(short)} {terms.rows} in all)"
         )
     other = np.ones(len(layout), dtype=np.bool_)
     other[rows] = False
@@ -87,23 +89,23 @@ def task_of(layout: Layout, request: Request, where: rules.Domains) -> Task:
     )
 
 
-def arranged(layout: Layout, task: Task, home: NDArray[np.bool_], at: NDArray[np.bool_]) -> NDArray[np.int16]:
-    """All rows, those of the task with their copies `at` receivers: as wide as the widest factor.
+def merge_placement(layout: Layout, task: Task, home: NDArray[np.bool_], at: NDArray[np.bool_]) -> NDArray[np.int16]:
+    """Return the copies of all rows, with the task's rows placed as in `at`.
 
-    What stays keeps its order; what is added takes the places of what goes, then the end.
+    Remaining copies keep their order. New ones fill the positions of removed ones, then go at the end.
     """
     width = max(layout.copies.shape[1], int(task.factors.max(initial=0)))
     out = pad_to_width(layout.copies, width).copy()
     current = layout.copies[task.rows]
-    there = current >= 0
+    present = current >= 0
     number = task.number[current]
     rows = np.arange(len(current))[:, None]
-    stays = task.kept | (there & (number >= 0) & at[rows, number]) if at.shape[1] else task.kept
+    stays = task.kept | (present & (number >= 0) & at[rows, number]) if at.shape[1] else task.kept
     row, receiver = np.nonzero(at & ~home)
     rank = np.arange(len(row)) - np.searchsorted(row, row)
     added = np.full((len(current), int(rank.max(initial=-1)) + 1), -1, dtype=np.int16)
     added[row, rank] = task.receivers[receiver]
-    gone = there & ~stays
+    gone = present & ~stays
     padded = np.concatenate([added, np.full(current.shape, -1, dtype=np.int16)], axis=1)
     turn = np.maximum(np.cumsum(gone, axis=1) - 1, 0)
     new = np.where(stays, current, np.where(gone, np.take_along_axis(padded, turn, axis=1), np.int16(-1)))

@@ -1,4 +1,4 @@
-"""How much each zone must gain and lose: a small linear program over zones, the same for the bound and for the plan."""
+"""A small linear program for how much each zone must gain and lose, used by both the bound and the plan."""
 
 from __future__ import annotations
 
@@ -10,31 +10,31 @@ from numpy.typing import NDArray
 from bdops.placement.domains import domain_cap
 from bdops.placement.linear import LinearProgram, minimize
 from bdops.placement.rows import any_in
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 
-_MOST_ZONES = 400
-"""Above this many zones (nodes without one count as one) the program is not worth its time: no cap is near."""
+_MAX_ZONES = 400
+"""With more zones than this, no cap is close to binding and the program is not worth solving."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZoneLimits:
-    """What the zones can hold of a measure: [classes, zones] at most, and [classes] in all.
+    """How much of a measure the zones can hold: `most` is [classes, zones], and `total` is [classes].
 
-    The classes are the rows of one factor; the last one is of rows that the caps do not bind (pinned, busy, short of
-    nodes, not to be spread, or with copies on nodes that keep theirs), which are taken to be anywhere.
+    A class is the rows with one factor. The last class has the rows that zone caps do not constrain (pinned, busy,
+    short of nodes, not being repaired, or with copies on non-receivers).
     """
 
     most: NDArray[np.float64]
     total: NDArray[np.float64]
 
 
-def zone_limits(work: Work, weight: NDArray[np.float64]) -> ZoneLimits:
-    """The limits of a measure (`weight` of one copy of each row) on the zones of `work`."""
+def zone_limits(work: Workspace, weight: NDArray[np.float64]) -> ZoneLimits:
+    """Return the zone limits for a measure, given the weight of one copy of each row."""
     loose = ~work.possible | (work.caps > work.even_caps)
-    holding = np.append(work.where.holding, False)
+    holding = np.append(work.topology.holding, False)
     loose |= any_in(holding[work.origin])
     factors = np.flatnonzero(np.bincount(work.factors[~loose]))
-    sizes = work.where.zone_sizes
+    sizes = work.topology.zone_sizes
     most, total = [], []
     for factor in factors:
         of_class = float(weight[~loose & (work.factors == factor)].sum())
@@ -49,7 +49,7 @@ def zone_limits(work: Work, weight: NDArray[np.float64]) -> ZoneLimits:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZoneFlow:
-    """What is added to and removed from each zone."""
+    """The amount added to and removed from each zone."""
 
     added: NDArray[np.float64]
     removed: NDArray[np.float64]
@@ -64,19 +64,18 @@ def zone_flow(
     most_removed: NDArray[np.float64] | None = None,
     natural: NDArray[np.float64] | None = None,
 ) -> ZoneFlow | None:
-    """The least that is added in all, if each zone's nodes gain at least `lack` and lose at least `surplus`.
+    """Minimize the total added, given that each zone gains at least `lack` and loses at least `surplus`.
 
-    All per zone: `load` now; at most `most_added` and `most_removed` if given. What each zone ends with must be a sum
-    over the classes of rows within `limits`. Among equals the additions nearest to `natural`. None when there is no
-    such flow, or there are too many zones.
+    All arrays are per zone. The final loads must respect `limits`. Ties are broken towards the additions in `natural`.
+    Return None if there is no solution or there are too many zones.
     """
     classes, zones = limits.most.shape
-    if zones > _MOST_ZONES:
+    if zones > _MAX_ZONES:
         return None
     scale = max(float(limits.total.sum()), 1e-9)
-    endless = np.full(zones, np.inf)
-    top_added = endless if most_added is None else np.maximum(most_added, lack) / scale
-    top_removed = endless if most_removed is None else np.maximum(most_removed, surplus) / scale
+    unlimited = np.full(zones, np.inf)
+    top_added = unlimited if most_added is None else np.maximum(most_added, lack) / scale
+    top_removed = unlimited if most_removed is None else np.maximum(most_removed, surplus) / scale
     away = 0 if natural is None else zones
     each, ones = np.arange(zones), np.ones(zones)
     held = 2 * zones + np.arange(classes * zones)
@@ -88,7 +87,7 @@ def zone_flow(
     row_low = [-load / scale, limits.total / scale]
     row_high = [-load / scale, limits.total / scale]
     if natural is not None:
-        # The distance from the natural additions, from both sides.
+        # Bound the distance from the natural additions on both sides.
         for side, sign in enumerate((-1.0, 1.0)):
             number = zones + classes + side * zones + each
             rows += [number, number]

@@ -109,15 +109,15 @@ def test_a_plan_and_the_files_for_kafkas_tool_are_written_and_explained(state: s
     ("argv", "code", "said"),
     [
         (("rebalance", "--balance", "weight"), 2, "count, bytes, leaders, bytes-in"),
-        (("rebalance", "--tolerance", "leaders=5%"), 2, "'leaders' is not made even"),
+        (("rebalance", "--tolerance", "leaders=5%"), 2, "'leaders' is not being balanced"),
         (("rebalance", "--tolerance", "five"), 2, "--tolerance 5%"),
-        (("rebalance", "--topic", "nothing*"), 2, "no topic is like that"),
+        (("rebalance", "--topic", "nothing*"), 2, "no topic matches"),
         (("rebalance", "--max-move", "lots"), 2, "not a size"),
         (("drain", "7"), 2, "there is no broker 7"),
         (("drain", "node7"), 2, "there is no broker 'node7'"),
         (("drain", "1-4"), 2, "no broker is left"),
-        (("drain", "4-2"), 2, "a range goes up"),
-        (("rebalance", "--brokers", "node7"), 2, "--brokers node7: these are numbers"),
+        (("drain", "4-2"), 2, "a range must be ascending"),
+        (("rebalance", "--brokers", "node7"), 2, "--brokers node7: expected broker IDs"),
         (("rebalance", "--only-if-worse-than", "10"), 2, "expected a number with %"),
         (("rebalance", "--watermark", "0.8"), 2, "expected a number with %"),
         (("set-replication", "5", "--topic", "logs"), 2, "logs-0 is to have 5 replicas"),
@@ -149,7 +149,7 @@ def test_nothing_is_planned_below_the_imbalance_threshold(state: str, tmp_path: 
 def test_brokers_are_not_added_to_a_cluster(tmp_path: Path) -> None:
     done = bdops("kafka", "rebalance", "--brokers", "9", home=tmp_path)
     assert done.returncode == 2
-    assert "adds to a file" in done.stderr
+    assert "works only with --state" in done.stderr
 
 
 def test_an_invalid_file_is_named_in_the_error(state: str, tmp_path: Path) -> None:

@@ -12,8 +12,6 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import run_checks
-from bdops.checks.model import CheckResult
 from bdops.components.kafka.collect.collector import connect_instance
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.facts.identity import identify_brokers
@@ -22,10 +20,11 @@ from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.recipe import RECIPE
 from bdops.components.kafka.settings import Sasl, Security
 from bdops.components.kafka.state import KafkaState
-from bdops.core.model import CheckOverride, Deployment, Instance, SecretRef
+from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Fault
 from tests.support import requirements
+from tests.support.kafka.lab_states import judged, read
 from tests.support.sampling import faults
 from tests.support.servers import serving, silent
 
@@ -40,16 +39,6 @@ def severities(bdops: Any) -> dict[str, str]:
 
 def all_ok(bdops: Any) -> Callable[[], bool]:
     return lambda: set(severities(bdops).values()) == {"ok"}
-
-
-def read(deployment: Deployment, *readings: str, timeout_s: float = 5) -> KafkaState:
-    return COMPONENT.read_state(deployment, timeout_s=timeout_s, readings=frozenset(readings) if readings else None)
-
-
-def judged(state: KafkaState, code: str, **limits: float) -> CheckResult:
-    override = CheckOverride(limits={name: (value, None) for name, value in limits.items()})
-    checks = [c for c in COMPONENT.checks if c.code == code]
-    return run_checks(checks, state, component="kafka", overrides={code: override})[0]
 
 
 def elsewhere(deployment: Deployment, **settings: Any) -> Deployment:

@@ -13,7 +13,7 @@ from bdops.components.kafka.facts.lag import Condition, LagRules, evaluate_group
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.lab.lab import Lab
-from tests.lab.kafka.test_cluster import judged, read
+from tests.support.kafka.lab_states import judged, read
 
 pytestmark = pytest.mark.lab("kafka")
 

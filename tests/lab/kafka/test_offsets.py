@@ -18,7 +18,7 @@ from bdops.components.kafka.lab import load as kafka_load
 from bdops.components.kafka.operations.topics.apply import apply
 from bdops.components.kafka.operations.topics.plan import CHANGE, Change
 from bdops.components.kafka.snapshots.collect import opened_brokers
-from bdops.components.kafka.snapshots.execute import carry_out
+from bdops.components.kafka.snapshots.execute import run_step
 from bdops.components.kafka.snapshots.requests import commit_offsets, coordinator
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
@@ -70,7 +70,7 @@ def test_a_restore_sets_no_offset_that_the_log_does_not_have(lab: Lab, group: st
     items = {"group": group, "offsets": {f"{TOPIC}-0": 10_000, "deleted-0": 3}, "previous": {}}
     said: list[str] = []
     with opened_brokers(lab.deployment("kafka"), 30) as brokers:
-        carry_out(brokers, "offsets", items, said.append, 30)
+        run_step(brokers, "offsets", items, said.append, 30)
         number = brokers.any(lambda c, d: coordinator(c, group, d), time.monotonic() + 30)
         found, _ = committed_offsets(brokers.connections[number], [group], time.monotonic() + 30)
     assert found[group] == {f"{TOPIC}-0": 20, f"{TOPIC}-1": 5}

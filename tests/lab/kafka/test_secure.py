@@ -259,7 +259,7 @@ def without(lab: Lab, user: str, kind: str, operation: str) -> Iterator[None]:
     try:
         yield
     finally:
-        kafka_users.make_known(lab)
+        kafka_users.create_users(lab)
 
 
 TELLS = {

@@ -21,7 +21,7 @@ from bdops.components.kafka.operations.reassign.targets import Decommission
 from bdops.components.kafka.operations.restart import Election
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.snapshots.repository import NewMetadata, Restoring
-from bdops.components.kafka.snapshots.restore_test import BrokerDrill
+from bdops.components.kafka.snapshots.restore_test import RestoreTestArgs as BrokerDrill
 from bdops.components.zk.snapshots.rebuild import RebuildArgs
 from bdops.components.zk.snapshots.repository import Import
 from bdops.components.zk.snapshots.restore import PreRestoreArgs, RestoreArgs

@@ -44,7 +44,7 @@ def test_each_row_has_the_best_of_all_places(
     asked: str, seed: int, few_arcs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if few_arcs:
-        monkeypatch.setattr(single_rows, "MOST_ARCS", 50)
+        monkeypatch.setattr(single_rows, "MAX_ARCS", 50)
     more = asked == "more copies"
     found = _crossing(seed, factor=2 if more else 3, rows=40)
     request = Request(factors={0: 3}) if more else Request(drain=frozenset({0}))

@@ -7,7 +7,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 
-from bdops.placement.cycle_canceling import settle, total_cost
+from bdops.placement.cycle_canceling import cancel_cycles, total_cost
 from bdops.placement.placement import LIMIT, DomainLevel, Placement, Slots, solve
 
 
@@ -48,7 +48,7 @@ def test_any_placement_ends_in_the_cheapest(seed: int) -> None:
     assert best is not None
     assert astray is not None
     assert best.proved
-    at, proved = settle(problem, astray.at, most_cycles=5000)
+    at, proved = cancel_cycles(problem, astray.at, max_cycles=5000)
     assert proved
     assert (at.sum(axis=1) == problem.need).all()
     assert total_cost(problem, at) == total_cost(problem, best.at)
@@ -61,5 +61,5 @@ def test_a_dearer_placement_is_not_called_proved(seed: int) -> None:
     astray = solve(replace(problem, cost=problem.cost[::-1].copy(), home=~problem.home))
     assert best is not None
     assert astray is not None
-    _, proved = settle(problem, astray.at, most_cycles=0)
+    _, proved = cancel_cycles(problem, astray.at, max_cycles=0)
     assert proved == (total_cost(problem, astray.at) == total_cost(problem, best.at))

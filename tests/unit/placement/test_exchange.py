@@ -12,7 +12,7 @@ from bdops.placement.approximate import propose_bytes
 from bdops.placement.capacity import bytes_until
 from bdops.placement.figures import PlanFigures, plan_figures
 from bdops.placement.model import Layout, Measure, Request
-from bdops.placement.workspace import Work
+from bdops.placement.workspace import Workspace
 from tests.support.placement.small import make
 
 NODES, GB = 12, 10**9
@@ -88,13 +88,13 @@ def test_what_else_is_on_a_disk_counts_towards_its_limit() -> None:
 def rule_checks(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     """Record the size of each batch of candidate moves that the planner checks. They dominate its time."""
     batches: list[int] = []
-    allowed_on = Work.allowed_on
+    allowed_on = Workspace.allowed_on
 
-    def counted(work: Work, slots: NDArray[np.int64], node: int) -> NDArray[np.bool_]:
+    def counted(work: Workspace, slots: NDArray[np.int64], node: int) -> NDArray[np.bool_]:
         batches.append(slots.size)
         return allowed_on(work, slots, node)
 
-    monkeypatch.setattr(Work, "allowed_on", counted)
+    monkeypatch.setattr(Workspace, "allowed_on", counted)
     return batches
 
 

@@ -13,7 +13,7 @@ import pytest
 
 from bdops.components.hdfs.snapshots.image import ImageRepository
 from bdops.components.hdfs.snapshots.restore_test import NO_PROGRESS
-from bdops.components.kafka.snapshots.repository import KafkaVault
+from bdops.components.kafka.snapshots.repository import KafkaRepository
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
 from bdops.errors import BdopsError, ConfigError, FailedCleanly, OperationFailed, Unreachable, UsageError
@@ -305,7 +305,7 @@ def test_an_intended_snapshot_is_recorded_and_a_resume_creates_it(tmp_path: Path
 
 def vault_with_one(component: str, path: Path, content: bytes) -> Any:
     deployment = Deployment(cluster="prod", component=component, instances=(), settings=None)
-    repository: Any = (KafkaVault if component == "kafka" else ImageRepository).of(path / "backups", deployment)
+    repository: Any = (KafkaRepository if component == "kafka" else ImageRepository).of(path / "backups", deployment)
     made(repository.files, data=content, suffix=settings(component).snapshot_files[0])
     return repository
 

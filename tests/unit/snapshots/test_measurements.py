@@ -23,7 +23,7 @@ from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.components.hive.snapshots.repository import HiveRepository
 from bdops.components.kafka.snapshots import repository as kafka_vault
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.components.kafka.snapshots.planning import drill as kafka_drill
+from bdops.components.kafka.snapshots.planning import restore_test as kafka_drill
 from bdops.core.model import Deployment
 from bdops.errors import OperationFailed, StateUnknown
 from bdops.snapshots.arguments import TempServerArgs
@@ -152,7 +152,7 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
 
 @pytest.mark.parametrize(("topic", "cleared"), [("orders", False), ("*", True), (None, True)])
 def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, topic: str, cleared: bool) -> None:
-    repository = kafka_vault.KafkaVault.of(
+    repository = kafka_vault.KafkaRepository.of(
         tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None)
     )
     topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}

@@ -17,8 +17,8 @@ from bdops.components.kafka.facts.groups import group_lags
 from bdops.components.kafka.facts.lag import Condition, LagRules
 from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
-from bdops.components.kafka.snapshots.queries import described_topics
-from bdops.components.kafka.snapshots.timestamps import find_timestamps, in_turns
+from bdops.components.kafka.snapshots.queries import describe_topics
+from bdops.components.kafka.snapshots.timestamps import find_timestamps, split_into_batches
 from bdops.components.kafka.views import lists
 from bdops.components.kafka.views.lag import LagRate, lag_report, partition_rate
 from bdops.core.patterns import matcher
@@ -74,7 +74,7 @@ def lag(
 def _measure(
     brokers: Brokers, wanted: Mapping[Group, Collection[str]], over_s: float, timeout_s: float
 ) -> dict[Group, dict[str, LagRate]]:
-    topics = brokers.any(described_topics, time.monotonic() + timeout_s)
+    topics = brokers.any(describe_topics, time.monotonic() + timeout_s)
     names = {name for partitions in wanted.values() for name in partitions}
     committed: dict[tuple[str, str], list[tuple[float, int]]] = defaultdict(list)
     ends: dict[str, list[tuple[float, int]]] = defaultdict(list)
@@ -103,7 +103,7 @@ def _measure(
             sample_groups()
             took_s = time.monotonic() - began
         # A leader may have changed meanwhile.
-        topics = brokers.any(described_topics, time.monotonic() + timeout_s)
+        topics = brokers.any(describe_topics, time.monotonic() + timeout_s)
         starts, last = sample_logs()
     now_s = time.time()
     next_records = {key: (key[1], max(seen[-1][1], starts.get(key[1], 0))) for key, seen in committed.items()}
@@ -151,6 +151,6 @@ def _record_timestamps(
         newest = {name: (ends[name], int(time.time() + 86400) * 1000) for name in names}
     return {
         (name, turn[name]): time_ms
-        for turn in in_turns(positions)
+        for turn in split_into_batches(positions)
         for name, time_ms in find_timestamps(turn, newest, ask, ROUNDS).items()
     }

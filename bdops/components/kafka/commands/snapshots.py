@@ -92,13 +92,13 @@ def register(app: App) -> None:
         Example: bdops kafka snapshot diff nightly-1 --detailed-exitcode
         """
         from bdops.components.kafka.snapshots.difference import DRIFT_PARTS, report
-        from bdops.components.kafka.snapshots.planning import pair
+        from bdops.components.kafka.snapshots.planning import load_pair
         from bdops.snapshots.planning import select_parts
 
         parts = select_parts(part, (*DRIFT_PARTS, "groups"), DRIFT_PARTS)
         session = get_session(ctx)
         with Snapshots(session, "kafka", None, destination).opened() as repository:
-            old, new = pair(repository, before, after)
+            old, new = load_pair(repository, before, after)
         show_difference(session, report(old, new, parts, topic), detailed_exitcode=detailed_exitcode)
 
     @commands.command()
@@ -140,7 +140,7 @@ def register(app: App) -> None:
         """
         from bdops.components.kafka.snapshots import planning
 
-        selection = planning.wish_of(part, topic, offsets, delete or ())
+        selection = planning.parse_selection(part, topic, offsets, delete or ())
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         snapshots.change(
             "restore",
@@ -168,7 +168,7 @@ def register(app: App) -> None:
 
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         server, now = temp_server_factory("kafka", snapshots.deployment.settings.kafka_home), datetime.now(UTC)
-        snapshots.change("drill", lambda repository: planning.drill(repository, snapshot, topic, now, server))
+        snapshots.change("drill", lambda repository: planning.restore_test(repository, snapshot, topic, now, server))
 
     @commands.command(reads=True)
     def verify(
@@ -183,8 +183,8 @@ def register(app: App) -> None:
 
         Example: bdops kafka snapshot verify
         """
-        from bdops.components.kafka.snapshots.planning import verified
+        from bdops.components.kafka.snapshots.planning import verify
 
         Snapshots(get_session(ctx), "kafka", selector, destination).show(
-            lambda repository: verified(repository, snapshot)
+            lambda repository: verify(repository, snapshot)
         )

@@ -1,7 +1,4 @@
-"""What the lab's faults and load do to Kafka: topics, records, offsets, configurations.
-
-What came of it is told by the reader's state.
-"""
+"""Client operations for the lab's Kafka faults and load: topics, records, offsets and configs."""
 
 from __future__ import annotations
 
@@ -23,18 +20,16 @@ if TYPE_CHECKING:
 TIMEOUT_MS = 15000
 
 
-def state_of(lab: Lab, *readings: str) -> KafkaState:
-    """The cluster as it is; only these readings (none: all)."""
-    return COMPONENT.read_state(
-        lab.deployment("kafka"), timeout_s=6, readings=frozenset(readings) if readings else None
-    )
+def state_of(lab: Lab, *fields: str) -> KafkaState:
+    """Read the cluster state, limited to the given fields if there are any."""
+    return COMPONENT.read_state(lab.deployment("kafka"), timeout_s=6, readings=frozenset(fields) if fields else None)
 
 
 def wait_state(
-    lab: Lab, what: str, readings: Iterable[str], probe: Callable[[KafkaState], bool], timeout_s: float = 40
+    lab: Lab, what: str, fields: Iterable[str], probe: Callable[[KafkaState], bool], timeout_s: float = 40
 ) -> None:
-    """Wait until the cluster's state is as `probe` wants it. A reading that failed counts as not yet."""
-    wanted = tuple(readings)
+    """Wait until `probe` accepts the cluster state. A failed read counts as not yet."""
+    wanted = tuple(fields)
 
     def reached() -> bool:
         state = state_of(lab, *wanted)
@@ -48,7 +43,7 @@ def bootstrap(lab: Lab) -> list[str]:
 
 
 def login(lab: Lab) -> dict[str, Any]:
-    """What a client of kafka-python needs to be the lab's own administrator; nothing where the lab is not secured."""
+    """Return the kafka-python options that log in as the lab's administrator, if the lab is secured."""
     if not lab.secure:
         return {}
     return {
@@ -62,7 +57,7 @@ def login(lab: Lab) -> dict[str, Any]:
 
 @contextmanager
 def admin(lab: Lab) -> Iterator[Any]:
-    """kafka-python's admin client. Its errors become OperationFailed."""
+    """Open a kafka-python admin client, and convert its errors to OperationFailed."""
     from kafka import KafkaAdminClient
     from kafka.errors import KafkaError
 
@@ -84,7 +79,7 @@ def admin(lab: Lab) -> Iterator[Any]:
 def create_topic(
     lab: Lab, name: str, assignment: Sequence[Sequence[int]], configs: Mapping[str, str] | None = None
 ) -> None:
-    """Make a topic with these replicas, partition by partition, unless it is there. Returns when it is led."""
+    """Create a topic with the given assignment unless it exists, and wait until every partition has a leader."""
     known = {t.name for t in state_of(lab, "topics").topics or ()}
     if name not in known:
         with admin(lab) as client:
@@ -93,24 +88,24 @@ def create_topic(
             )
     wait_state(
         lab,
-        f"topic {name} to be led",
+        f"topic {name} to have leaders",
         ["topics"],
         lambda s: any(t.name == name and all(p.leader is not None for p in t.partitions) for t in s.topics or ()),
     )
 
 
 def delete_topics(lab: Lab, names: Iterable[str]) -> None:
-    """Delete those that are there; returns when they are gone."""
-    doomed = set(names)
-    there = [t.name for t in state_of(lab, "topics").topics or () if t.name in doomed]
-    if there:
+    """Delete the topics that exist, and wait until they are gone."""
+    targets = set(names)
+    existing = [t.name for t in state_of(lab, "topics").topics or () if t.name in targets]
+    if existing:
         with admin(lab) as client:
-            client.delete_topics(there)
-        wait_state(lab, "topics to be gone", ["topics"], lambda s: not doomed & {t.name for t in s.topics or ()})
+            client.delete_topics(existing)
+        wait_state(lab, "topics to be gone", ["topics"], lambda s: not targets & {t.name for t in s.topics or ()})
 
 
 def set_configs(lab: Lab, kind: str, name: str, configs: Mapping[str, str | None]) -> None:
-    """Set, or with None delete, dynamic configurations of a "topic" or a "broker" (name "": all brokers' default)."""
+    """Set dynamic configs of a "topic" or "broker". None deletes a config, and the name "" means all brokers."""
     from kafka.admin import AlterConfigOp, ConfigResource, ConfigResourceType
 
     changes = {
@@ -123,7 +118,7 @@ def set_configs(lab: Lab, kind: str, name: str, configs: Mapping[str, str | None
 
 
 def reassign(lab: Lab, moves: Mapping[str, Sequence[int] | None]) -> None:
-    """Begin to move partitions (`orders-0`) to these brokers; None cancels."""
+    """Start reassigning partitions, such as `orders-0`, to the given brokers. None cancels a reassignment."""
     from kafka import TopicPartition
 
     wanted = {}
@@ -140,16 +135,16 @@ def reassign(lab: Lab, moves: Mapping[str, Sequence[int] | None]) -> None:
 
 
 def elect_preferred(lab: Lab) -> None:
-    """Give leadership back to the preferred replicas; those that lead already are no error."""
+    """Elect the preferred leader of every partition, ignoring those that already have it."""
     preferred = 0  # ElectionType of the protocol
     with admin(lab) as client:
         client.elect_leaders(preferred, raise_errors=False)
 
 
 def await_in_sync(lab: Lab, timeout_s: float = 90) -> None:
-    """Return when every server answers, every replica is in sync, every voter follows, and preferred leaders lead.
+    """Wait until all servers respond, all replicas and voters are in sync, and the preferred replicas lead.
 
-    A broker that was killed a moment ago and comes back counts as alive and in sync before its port is open again.
+    A broker that restarts right after a kill can be listed as in sync before its port is open.
     """
 
     def in_sync(state: KafkaState) -> bool:
@@ -167,13 +162,13 @@ def await_in_sync(lab: Lab, timeout_s: float = 90) -> None:
 
 
 def voters_follow(state: KafkaState) -> bool:
-    """Whether the active controller has heard of all voters lately."""
+    """Return whether all voters have recently fetched from the active controller."""
     return state.quorum is not None and all(v.lag_ms is not None and v.lag_ms < 3000 for v in state.quorum.voters)
 
 
 @contextmanager
 def producer(lab: Lab, **options: Any) -> Iterator[Any]:
-    """kafka-python's producer, flushed at the end."""
+    """Open a kafka-python producer, and flush it on exit."""
     from kafka import KafkaProducer
     from kafka.errors import KafkaError
 
@@ -196,7 +191,7 @@ def producer(lab: Lab, **options: Any) -> Iterator[Any]:
 
 
 def log_ends(lab: Lab, topic: str) -> dict[int, int]:
-    """Partition -> log end offset."""
+    """Return the log end offset of each partition."""
     from kafka import OffsetSpec, TopicPartition
 
     partitions = next(t.partitions for t in state_of(lab, "topics").topics or () if t.name == topic)
@@ -214,7 +209,7 @@ def commit(lab: Lab, group: str, topic: str, offsets: Mapping[int, int]) -> None
     wanted = {TopicPartition(topic, n): OffsetAndMetadata(offset, "", None) for n, offset in offsets.items()}
 
     def committed() -> bool:
-        # The offsets topic is made at the first commit, and its coordinator loads for a moment.
+        # The first commit creates the offsets topic, and the coordinator then needs a moment to load.
         with admin(lab) as client:
             return all(error in (NoError, None) for error in client.alter_group_offsets(group, wanted).values())
 
@@ -223,7 +218,7 @@ def commit(lab: Lab, group: str, topic: str, offsets: Mapping[int, int]) -> None
 
 @contextmanager
 def member(lab: Lab, group: str, topic: str) -> Iterator[Any]:
-    """A consumer that has joined the group and has partitions of the topic. It commits nothing by itself."""
+    """Yield a consumer that has joined the group and has an assignment. Auto-commit is off."""
     from kafka import KafkaConsumer
 
     consumer = KafkaConsumer(
@@ -235,12 +230,11 @@ def member(lab: Lab, group: str, topic: str) -> Iterator[Any]:
     )
 
     def is_member() -> bool:
-        # A poll that ends in the midst of a second join can leave kafka-python rebalancing for good, with partitions.
+        # A poll that ends during a second join can leave kafka-python stuck rebalancing, even with an assignment.
         return bool(consumer.assignment()) and not consumer._coordinator.rebalance_in_progress()
 
     def joined() -> bool:
-        # A member that joins through a broker which has not heard of a new topic yet is given none of it, and is not
-        # asked again: it joins anew until it has it.
+        # A member that joins through a broker that does not know the topic yet gets no partitions, so it must rejoin.
         if not consumer.partitions_for_topic(topic):
             return False
         consumer.subscribe([topic])
@@ -259,7 +253,7 @@ def member(lab: Lab, group: str, topic: str) -> Iterator[Any]:
 
 
 def consume_until(lab: Lab, group: str, topic: str, offsets: Mapping[int, int]) -> None:
-    """Let a member of the group commit these offsets, and leave: the group is that of an application that stopped."""
+    """Commit these offsets as a group member and then leave, like an application that has stopped."""
     from kafka import TopicPartition
     from kafka.errors import RebalanceInProgressError
     from kafka.structs import OffsetAndMetadata
@@ -274,7 +268,7 @@ def consume_until(lab: Lab, group: str, topic: str, offsets: Mapping[int, int]) 
             except RebalanceInProgressError:
                 if time.monotonic() > deadline:
                     raise
-                consumer.poll(timeout_ms=1000)  # it joins again
+                consumer.poll(timeout_ms=1000)  # Rejoin the group.
 
 
 def delete_group(lab: Lab, group: str) -> None:

@@ -1,4 +1,4 @@
-"""What can be broken in the lab's Kafka, and healed again. A fault brings its own topics, named `fault-...`."""
+"""Faults that can be injected into the lab's Kafka. Each creates its own topics, named `fault-...`."""
 
 from __future__ import annotations
 
@@ -21,20 +21,20 @@ if TYPE_CHECKING:
 FAULTS = Faults()
 
 RESERVE_BYTES = 6 * 2**20
-"""What a full disk leaves free, so that the broker itself does not fail in the middle of a demo."""
+"""The space that the disk-full fault leaves free, so that the broker keeps running."""
 
 THROTTLED_RATE = 1_000_000
 
 
-def number(host: str) -> int:
+def broker_id(host: str) -> int:
     return kafka.node_id(host)
 
 
-# Healing: everything ends in the same state.
+# Recovery
 
 
 def settle(lab: Lab, timeout_s: float = 90) -> None:
-    """Start or wake what does not run, and return when every replica is in sync and preferred leaders lead."""
+    """Start or resume all servers, and wait until all replicas are in sync and the preferred replicas lead."""
     for host in kafka.HOSTS:
         lab.start(kafka.PROGRAM, host)
     lab.wait("Kafka to serve", lambda: kafka.serving(lab), timeout_s, of=[(kafka.PROGRAM, h) for h in kafka.HOSTS])
@@ -42,7 +42,7 @@ def settle(lab: Lab, timeout_s: float = 90) -> None:
 
 
 def settle_and_delete(*topics: str) -> Callable[[Lab, str | None], None]:
-    """A heal that also takes the fault's topics away."""
+    """Return a heal function that also deletes the fault's topics."""
 
     def heal(lab: Lab, target: str | None) -> None:
         settle(lab)
@@ -51,12 +51,12 @@ def settle_and_delete(*topics: str) -> Callable[[Lab, str | None], None]:
     return heal
 
 
-def down(lab: Lab, hosts: Sequence[str], *, pause: bool = False) -> None:
-    """Kill or pause brokers; returns when the controllers have fenced them."""
+def take_down(lab: Lab, hosts: Sequence[str], *, pause: bool = False) -> None:
+    """Kill or pause brokers, and wait until the controller has fenced them."""
     for host in hosts:
         if lab.pid(kafka.PROGRAM, host):
             (lab.pause if pause else lab.kill)(kafka.PROGRAM, host)
-    gone = {number(h) for h in hosts}
+    gone = {broker_id(h) for h in hosts}
     client.wait_state(
         lab,
         f"{', '.join(hosts)} to be fenced",
@@ -80,9 +80,9 @@ def down(lab: Lab, hosts: Sequence[str], *, pause: bool = False) -> None:
     heal=settle_and_delete("fault-fenced"),
 )
 def break_fenced(lab: Lab, target: str | None) -> None:
-    """A broker that hangs (SIGSTOP) until the controllers fence it (default: kafka/node3)."""
+    """Pause a broker (SIGSTOP) until the controller fences it (default: kafka/node3)."""
     client.create_topic(lab, "fault-fenced", [[3, 1, 2], [2, 4, 3], [1, 3, 4], [4, 2, 1]])
-    down(lab, [lab.host_of(target, "node3")], pause=True)
+    take_down(lab, [lab.host_of(target, "node3")], pause=True)
 
 
 @FAULTS.add(
@@ -91,9 +91,9 @@ def break_fenced(lab: Lab, target: str | None) -> None:
     heal=settle_and_delete("fault-under-replicated"),
 )
 def break_under_replicated(lab: Lab, target: str | None) -> None:
-    """A broker killed, and its replicas missing from every in-sync set (default: kafka/node4)."""
+    """Kill a broker, so that its replicas leave the ISR (default: kafka/node4)."""
     client.create_topic(lab, "fault-under-replicated", [[3, 1, 2], [2, 4, 3], [1, 3, 4], [4, 2, 1]])
-    down(lab, [lab.host_of(target, "node4")])
+    take_down(lab, [lab.host_of(target, "node4")])
 
 
 @FAULTS.add(
@@ -102,27 +102,27 @@ def break_under_replicated(lab: Lab, target: str | None) -> None:
     heal=settle_and_delete("fault-under-min-isr"),
 )
 def break_under_min_isr(lab: Lab, target: str | None) -> None:
-    """Two brokers killed, and a topic that takes no writes any more (node3 and node4)."""
+    """Kill node3 and node4, so that a topic rejects writes with acks=all."""
     client.create_topic(lab, "fault-under-min-isr", [[1, 3, 4], [2, 3, 4]])
-    down(lab, ["node3", "node4"])
+    take_down(lab, ["node3", "node4"])
 
 
 @FAULTS.add(
     "kafka-leaderless", shows=("KAFKA_OFFLINE_PARTITIONS", "KAFKA_RF_LOW"), heal=settle_and_delete("fault-leaderless")
 )
 def break_leaderless(lab: Lab, target: str | None) -> None:
-    """A topic with one replica, whose broker is killed (default: kafka/node4)."""
+    """Kill the broker that has a topic's only replica (default: kafka/node4)."""
     host = lab.host_of(target, "node4")
-    client.create_topic(lab, "fault-leaderless", [[number(host)]], {"min.insync.replicas": "1"})
-    down(lab, [host])
+    client.create_topic(lab, "fault-leaderless", [[broker_id(host)]], {"min.insync.replicas": "1"})
+    take_down(lab, [host])
     client.wait_state(lab, "fault-leaderless-0 to lose its leader", ["topics"], lambda s: any(leaderless(s)))
 
 
 @FAULTS.add("kafka-quorum-lost", shows=("KAFKA_QUORUM", "KAFKA_SERVER_UNREACHABLE"), heal=settle_and_delete())
 def break_quorum(lab: Lab, target: str | None) -> None:
-    """Two of three controllers killed; TARGET is the one left (default: kafka/node1).
+    """Kill two of three controllers. TARGET is the one that stays (default: kafka/node1).
 
-    The third cannot lead, and the brokers that are left live on what they knew.
+    The remaining controller cannot be elected, and the brokers continue with stale metadata.
     """
     left = lab.host_of(target, "node1")
     for host in kafka.CONTROLLERS:
@@ -139,7 +139,7 @@ def break_quorum(lab: Lab, target: str | None) -> None:
 def _volume(lab: Lab) -> Path:
     host = kafka.SMALL_VOLUME_HOST
     if not lab.has_small_volume("kafka", host):
-        raise OperationFailed("a full disk needs a small volume, and only root can have the lab mount one")
+        raise OperationFailed("the disk-full fault needs a small volume, which the lab can mount only as root")
     return kafka.data_dirs(lab, host)[1]
 
 
@@ -152,7 +152,7 @@ def heal_disk_full(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("kafka-disk-full", shows=("KAFKA_DISK_USE",), heal=heal_disk_full)
 def break_disk_full(lab: Lab, target: str | None) -> None:
-    """The small volume of node4's second log directory filled up."""
+    """Fill the small volume that holds node4's second log directory."""
     folder = _volume(lab)
     usage = os.statvfs(folder)
     fill_bytes = usage.f_bavail * usage.f_frsize - RESERVE_BYTES
@@ -163,10 +163,10 @@ def break_disk_full(lab: Lab, target: str | None) -> None:
 
 
 def restart_where_offline(lab: Lab) -> None:
-    """A log directory that failed comes back at a start alone."""
+    """Restart the brokers with an offline log directory. Only a restart brings one back."""
     failed = {d.broker for d in client.state_of(lab, "log_dirs").log_dirs or () if d.error}
     for host in kafka.HOSTS:
-        if number(host) in failed:
+        if broker_id(host) in failed:
             lab.stop(kafka.PROGRAM, host)
             lab.start(kafka.PROGRAM, host)
 
@@ -184,17 +184,17 @@ def heal_replica_removed(lab: Lab, target: str | None) -> None:
     "kafka-replica-removed", shows=("KAFKA_LOG_DIR_OFFLINE", "KAFKA_UNDER_REPLICATED"), heal=heal_replica_removed
 )
 def break_replica_removed(lab: Lab, target: str | None) -> None:
-    """A replica's folder removed under a running broker, which then loses the directory (default: kafka/node2).
+    """Delete a replica's files, so that its log directory goes offline (default: kafka/node2).
 
-    It notices when it wants a new segment file there.
+    The broker notices when it rolls the next segment.
     """
     host = lab.host_of(target, "node2")
-    victim = number(host)
+    victim = broker_id(host)
     others = [n for n in (1, 3, 4, 2) if n != victim][:2]
     client.create_topic(lab, REMOVED, [[others[0], victim, others[1]]], {"segment.bytes": str(2**20)})
     folders = [d / f"{REMOVED}-0" for d in kafka.data_dirs(lab, host) if (d / f"{REMOVED}-0").exists()]
     if not folders:
-        raise OperationFailed(f"broker {victim} has no folder of {REMOVED}-0")
+        raise OperationFailed(f"broker {victim} has no directory for {REMOVED}-0")
     shutil.rmtree(folders[0])
     kafka_load.fill(lab, REMOVED, [0], 2500, size_bytes=1000)
     client.wait_state(
@@ -211,7 +211,7 @@ def break_replica_removed(lab: Lab, target: str | None) -> None:
 def heal_throttle(lab: Lab, target: str | None) -> None:
     keys = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
     for host in kafka.HOSTS:
-        client.set_configs(lab, "broker", str(number(host)), dict.fromkeys(keys))
+        client.set_configs(lab, "broker", str(broker_id(host)), dict.fromkeys(keys))
     client.delete_topics(lab, ["fault-throttle"])
     client.wait_state(
         lab,
@@ -223,9 +223,9 @@ def heal_throttle(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("kafka-throttle", shows=("KAFKA_THROTTLE_LEFT",), heal=heal_throttle)
 def break_throttle(lab: Lab, target: str | None) -> None:
-    """Replication throttles left behind on a broker and a topic (default: kafka/node3)."""
+    """Leave replication throttles on a broker and a topic (default: kafka/node3)."""
     client.create_topic(lab, "fault-throttle", [[1, 2, 3]])
-    broker = number(lab.host_of(target, "node3"))
+    broker = broker_id(lab.host_of(target, "node3"))
     rate = str(THROTTLED_RATE)
     client.set_configs(
         lab,
@@ -236,7 +236,7 @@ def break_throttle(lab: Lab, target: str | None) -> None:
     client.set_configs(lab, "topic", "fault-throttle", {"leader.replication.throttled.replicas": "0:1,0:2"})
     client.wait_state(
         lab,
-        "the throttle to be known",
+        "the throttle to be visible",
         ["broker_configs", "topic_configs"],
         lambda s: (
             "leader.replication.throttled.rate" in (s.broker_configs or {}).get(str(broker), {})
@@ -247,13 +247,13 @@ def break_throttle(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("kafka-unclean", shows=("KAFKA_UNCLEAN_ELECTION",), heal=settle_and_delete("fault-unclean"))
 def break_unclean(lab: Lab, target: str | None) -> None:
-    """A topic with unclean leader election on."""
+    """Enable unclean leader election on a topic."""
     client.create_topic(lab, "fault-unclean", [[1, 2, 3]], {"unclean.leader.election.enable": "true"})
 
 
 @FAULTS.add("kafka-skew", shows=("KAFKA_LEADER_SKEW", "KAFKA_REPLICA_SKEW"), heal=settle_and_delete("fault-skew"))
 def break_skew(lab: Lab, target: str | None) -> None:
-    """A topic of 48 partitions that broker 1 leads alone and broker 4 has no replica of."""
+    """Create 48 partitions that are all led by broker 1 and have no replica on broker 4."""
     client.create_topic(lab, "fault-skew", [[1, 2, 3]] * 48)
 
 
@@ -263,12 +263,12 @@ def break_skew(lab: Lab, target: str | None) -> None:
     heal=settle_and_delete("fault-stuck"),
 )
 def break_stuck(lab: Lab, target: str | None) -> None:
-    """A partition that is moved to a broker which is down (default: kafka/node4)."""
+    """Reassign a partition to a broker that is down (default: kafka/node4)."""
     host = lab.host_of(target, "node4")
-    stays = [n for n in (1, 2, 3, 4) if n != number(host)]
+    stays = [n for n in (1, 2, 3, 4) if n != broker_id(host)]
     client.create_topic(lab, "fault-stuck", [stays])
-    down(lab, [host])
-    client.reassign(lab, {"fault-stuck-0": [*stays[:2], number(host)]})
+    take_down(lab, [host])
+    client.reassign(lab, {"fault-stuck-0": [*stays[:2], broker_id(host)]})
     client.wait_state(lab, "the move to be in flight", ["reassignments"], lambda s: bool(s.reassignments))
 
 
@@ -276,8 +276,8 @@ def heal_group_stopped(lab: Lab, target: str | None) -> None:
     try:
         client.delete_group(lab, "fault-stopped")
     except BdopsError:
-        # Gone already: what counts is that the list does not have it.
-        lab.say("group fault-stopped was not there")
+        # The group may already be deleted. The wait below verifies that.
+        lab.say("group fault-stopped does not exist")
     client.delete_topics(lab, ["fault-group"])
     client.wait_state(
         lab, "the group to be gone", ["groups"], lambda s: all(g.name != "fault-stopped" for g in s.groups or ())
@@ -286,7 +286,7 @@ def heal_group_stopped(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("kafka-group-stopped", shows=("KAFKA_GROUP_STOPPED",), heal=heal_group_stopped)
 def break_group_stopped(lab: Lab, target: str | None) -> None:
-    """A consumer group without members, 500 records behind on each partition."""
+    """Leave a consumer group without members, 500 records behind on each partition."""
     client.create_topic(lab, "fault-group", [[1, 2, 3], [2, 3, 4], [3, 4, 1]])
     kafka_load.fill(lab, "fault-group", [0, 1, 2], 500)
     client.consume_until(lab, "fault-stopped", "fault-group", {0: 0, 1: 0, 2: 0})

@@ -1,4 +1,4 @@
-"""Data for the lab's Kafka: topics with keyed records, one of them compacted, and consumer groups behind their ends."""
+"""Sample data for the lab's Kafka: topics with keyed records, and consumer groups with some lag."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ BROKERS = 4
 
 @dataclass(frozen=True, slots=True)
 class LoadTopic:
-    """`records` at factor 1; `compacted` topics keep the newest record of a key."""
+    """A sample topic. `records` is the count at load factor 1."""
 
     name: str
     partitions: int
@@ -36,28 +36,28 @@ TOPICS = (
 )
 
 GROUPS = {"billing": ("orders", 0), "shipping": ("orders", 20), "analytics": ("clicks", 35), "ledger": ("payments", 0)}
-"""Group -> topic, and how many records of each partition it has yet to read: below what a check calls lag."""
+"""Each group's topic and its lag per partition. The lag is below the thresholds of the checks."""
 
 
 def assignment(partitions: int, shift: int = 0) -> list[list[int]]:
-    """Three of four brokers for each partition: leaders and replicas even, and both racks (1, 2 and 3, 4) in use."""
+    """Assign each partition to three of the four brokers, evenly and across both racks (1, 2 and 3, 4)."""
     order = (1, 3, 2, 4)
     return [[order[(n + shift + k) % BROKERS] for k in range(3)] for n in range(partitions)]
 
 
 def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
-    """Make the topics, produce, and commit the groups' offsets. Repeated, it adds records and moves the groups on."""
-    chance = random.Random(1)
+    """Create the topics, produce records and commit group offsets. Each further call adds more records."""
+    rng = random.Random(1)
     for topic in TOPICS:
         configs = {"cleanup.policy": "compact"} if topic.compacted else {}
         client.create_topic(lab, topic.name, assignment(topic.partitions), configs)
     total = 0
-    with client.producer(lab, acks="all") as out:
+    with client.producer(lab, acks="all") as producer:
         for topic in TOPICS:
             count = int(topic.records * factor)
             keys = max(1, count // 10)
             for n in range(count):
-                out.send(topic.name, key=f"{topic.name}-{chance.randrange(keys)}".encode(), value=_record(topic, n))
+                producer.send(topic.name, key=f"{topic.name}-{rng.randrange(keys)}".encode(), value=_record(topic, n))
             total += count
     say(f"Kafka: {total} records in {len(TOPICS)} topics")
     for group, (name, behind) in GROUPS.items():
@@ -72,9 +72,9 @@ def _record(topic: LoadTopic, number: int) -> bytes:
 
 
 def fill(lab: Lab, topic: str, partitions: Sequence[int], records: int, size_bytes: int = 100) -> None:
-    """Produce `records` of one size to each of these partitions. Consumers can read them when it returns."""
-    # Only acks=all waits for the high-water mark, up to which a lag is counted.
-    with client.producer(lab, acks="all", enable_idempotence=False) as out:
+    """Produce `records` records to each partition. They are readable when this returns."""
+    # Only acks=all waits for the high watermark, against which lag is measured.
+    with client.producer(lab, acks="all", enable_idempotence=False) as producer:
         for _ in range(records):
             for partition in partitions:
-                out.send(topic, partition=partition, value=b"x" * size_bytes)
+                producer.send(topic, partition=partition, value=b"x" * size_bytes)

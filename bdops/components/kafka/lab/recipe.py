@@ -1,4 +1,4 @@
-"""What the lab is told about Kafka."""
+"""The lab recipe for Kafka."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The versions of Kafka that a lab runs, and in what their configurations differ."""
+"""The Kafka versions that the lab can run, and how their configurations differ."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class Quorum(Enum):
-    """Who elects the controller."""
+    """How the controller is elected."""
 
     DYNAMIC = "controllers, whose set can change (KIP-853)"
     STATIC = "controllers, named in controller.quorum.voters"
@@ -22,7 +22,7 @@ class Quorum(Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KafkaRelease(Release):
-    """`log4j`: the major version of the logging library that its servers are configured for."""
+    """A Kafka release. `log4j` is the major version of its logging library."""
 
     quorum: Quorum = Quorum.DYNAMIC
     log4j: int = 2
@@ -32,7 +32,7 @@ class KafkaRelease(Release):
         return self.quorum is Quorum.ZOOKEEPER
 
 
-# Without a binding of SLF4J nothing is logged at all.
+# Without an SLF4J binding, nothing is logged.
 _LOG4J_2 = "org.apache.logging.log4j:log4j-slf4j-impl:2.25.4"
 _RELOAD4J = "org.slf4j:slf4j-reload4j:1.7.36"
 

@@ -1,6 +1,6 @@
-"""Kafka in the lab: controllers and brokers in one process on node1 to node3, a broker on node4.
+"""The lab's Kafka servers: combined broker and controller on node1 to node3, and a broker on node4.
 
-Releases with ZooKeeper have brokers alone, on the same hosts.
+ZooKeeper-based releases run only brokers, on the same hosts.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ from bdops.lab.model import Program, ProgressCallback
 CONTROLLERS = ("node1", "node2", "node3")
 HOSTS = (*CONTROLLERS, "node4")
 SMALL_VOLUME_HOST = "node4"
-"""Its second log directory is on a small file system of its own, for the full-disk fault."""
+"""This host's second log directory is on a small file system, for the disk-full fault."""
 
 PROGRAM = "kafka"
 PORT = 9092
 CONTROLLER_PORT = 9093
 HEAP_MB = 224
 START_S = 600
-"""For a busy machine: a quiet one needs 15 s."""
+"""Allows for a busy machine. An idle one needs 15 s."""
 
 LOG4J = """\
 status = ERROR
@@ -61,7 +61,7 @@ log4j.logger.kafka.log=WARN
 
 
 OPEN = {"super.users": "User:ANONYMOUS", "allow.everyone.if.no.acl.found": "true"}
-"""Who comes without a name may do everything, as may all where no ACL says other."""
+"""Anonymous clients may do everything, and so may everyone on resources without ACLs."""
 
 
 def node_id(host: str) -> int:
@@ -73,7 +73,7 @@ def config_file(lab: Lab, host: str) -> Path:
 
 
 def data_dirs(lab: Lab, host: str) -> tuple[Path, Path]:
-    """The two log directories. On one host the second is on a small volume, once `prepare` has made it."""
+    """Return the two log directories of a host."""
     folder = lab.folder_of("kafka", host)
     if host == SMALL_VOLUME_HOST:
         return folder / "data1", lab.small_volume("kafka", host)
@@ -85,15 +85,15 @@ def log4j_file(lab: Lab, host: str) -> Path:
 
 
 def metadata_dir(lab: Lab, host: str) -> Path:
-    """Apart from the data, so that the failure of a data directory is not the failure of the server."""
+    """Return the metadata directory. It is separate so that a failed data directory does not stop the server."""
     return lab.folder_of("kafka", host) / "metadata"
 
 
 def server_properties(lab: Lab, host: str) -> str:
-    """A server's configuration (Kafka documentation, "Broker Configs"): small, and quick to notice a failure."""
+    """Return a server's configuration, tuned for low memory use and fast failure detection."""
     settings: dict[str, object] = {
         "broker.rack": lab.host(host).rack,
-        "inter.broker.listener.name": _client(lab),
+        "inter.broker.listener.name": _listener_name(lab),
         **_roles(lab, host),
         **(kafka_users.server_settings(lab, host) if lab.secure else OPEN),
         "log.dirs": ",".join(str(d) for d in data_dirs(lab, host)),
@@ -119,37 +119,37 @@ def server_properties(lab: Lab, host: str) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
-def _client(lab: Lab) -> str:
-    """The listener for clients and for brokers among themselves."""
+def _listener_name(lab: Lab) -> str:
+    """Return the name of the listener for clients and inter-broker traffic."""
     return "SECURE" if lab.secure else "PLAINTEXT"
 
 
 def _roles(lab: Lab, host: str) -> dict[str, object]:
-    """What a server is in its cluster, and how it finds the controller."""
+    """Return the settings for a server's roles and for finding the controller."""
     release, address = release_of(lab), lab.host(host).address
-    client, protocol = _client(lab), "SASL_SSL" if lab.secure else "PLAINTEXT"
+    client, protocol = _listener_name(lab), "SASL_SSL" if lab.secure else "PLAINTEXT"
     listener = f"{client}://{address}:{PORT}"
     if release.by_zookeeper:
         return {
             "broker.id": node_id(host),
             "listeners": listener,
             "listener.security.protocol.map": f"{client}:{protocol}",
-            # There to be asked for ACLs, in every lab.
+            # Every lab has an authorizer, so that ACLs can be tested.
             "authorizer.class.name": "kafka.security.authorizer.AclAuthorizer",
             "zookeeper.connect": ",".join(f"{lab.host(h).address}:2181" for h in CONTROLLERS) + "/kafka",
             "zookeeper.session.timeout.ms": 6000,
             "zookeeper.connection.timeout.ms": START_S * 1000,
         }
-    votes = host in CONTROLLERS
+    is_controller = host in CONTROLLERS
     controllers = {h: f"{lab.host(h).address}:{CONTROLLER_PORT}" for h in CONTROLLERS}
-    own = f",CONTROLLER://{address}:{CONTROLLER_PORT}" if votes else ""
+    controller_listener = f",CONTROLLER://{address}:{CONTROLLER_PORT}" if is_controller else ""
     dynamic = release.quorum is Quorum.DYNAMIC
     return {
-        "process.roles": "broker,controller" if votes else "broker",
+        "process.roles": "broker,controller" if is_controller else "broker",
         "node.id": node_id(host),
-        "listeners": listener + own,
-        # The controllers' is advertised since they can be found by it (KIP-853).
-        "advertised.listeners": listener + (own if dynamic else ""),
+        "listeners": listener + controller_listener,
+        # A dynamic quorum (KIP-853) requires the controller listener to be advertised.
+        "advertised.listeners": listener + (controller_listener if dynamic else ""),
         "controller.listener.names": "CONTROLLER",
         "listener.security.protocol.map": f"CONTROLLER:{protocol},{client}:{protocol}",
         "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -161,7 +161,7 @@ def _roles(lab: Lab, host: str) -> dict[str, object]:
         "controller.quorum.fetch.timeout.ms": 3000,
         "controller.quorum.election.timeout.ms": 1500,
         "metadata.log.dir": metadata_dir(lab, host),
-        # A broker whose controllers are late would end after a minute (Kafka documentation, "Broker Configs").
+        # By default, a broker exits if it cannot register within a minute.
         "initial.broker.registration.timeout.ms": START_S * 1000,
         "broker.heartbeat.interval.ms": 500,
         "broker.session.timeout.ms": 6000,
@@ -169,7 +169,7 @@ def _roles(lab: Lab, host: str) -> dict[str, object]:
 
 
 def identities(lab: Lab) -> Mapping[str, str]:
-    """The cluster's id and the controllers' directory ids, made up once: a format that failed can then be repeated."""
+    """Return the cluster ID and the controllers' directory IDs. They are saved so that formatting can be retried."""
     file = lab.folder / "kafka-ids.json"
     if not file.exists():
         ids = {name: _uuid() for name in ("cluster", *CONTROLLERS)}
@@ -181,14 +181,14 @@ def identities(lab: Lab) -> Mapping[str, str]:
 
 
 def _uuid() -> str:
-    """An id as Kafka writes them; one that begins with a dash would be taken for an option."""
+    """Return a random ID in Kafka's format. It must not start with a dash, which would be parsed as an option."""
     while (text := base64.urlsafe_b64encode(uuid.uuid4().bytes).decode().rstrip("=")).startswith("-"):
         pass
     return text
 
 
 def format_argv(lab: Lab, host: str) -> list[str]:
-    """StorageTool's command line for a host that has no data yet."""
+    """Return the StorageTool command that formats a host's directories."""
     ids = identities(lab)
     voters = ",".join(f"{node_id(h)}@{lab.host(h).address}:{CONTROLLER_PORT}:{ids[h]}" for h in CONTROLLERS)
     quorum = ["--initial-controllers", voters] if host in CONTROLLERS else ["--no-initial-controllers"]
@@ -201,7 +201,7 @@ def format_argv(lab: Lab, host: str) -> list[str]:
 
 
 def prepare(lab: Lab, say: ProgressCallback) -> None:
-    """Write the configurations, and format what has no data yet."""
+    """Write the configurations, and format new directories."""
     for host in HOSTS:
         config_file(lab, host).touch(mode=0o600)
         config_file(lab, host).write_text(server_properties(lab, host))
@@ -211,7 +211,7 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
     new = [h for h in HOSTS if not all((d / "meta.properties").exists() for d in _formatted_dirs(lab, h))]
     if new:
         say(f"formatting Kafka on {', '.join(new)}")
-        # Made before the threads start: the first one writes the ids that all must have.
+        # Build the commands before the threads start, because the first call generates the shared IDs.
         commands = [format_argv(lab, host) for host in new]
         with ThreadPoolExecutor(max_workers=2) as pool:
             for done in pool.map(lab.run_java, commands):
@@ -247,7 +247,7 @@ def programs(lab: Lab) -> Sequence[Program]:
 
 
 def serving(lab: Lab) -> bool:
-    """Whether every server answers, and every broker is registered and unfenced."""
+    """Return whether every server responds, and every broker is registered and unfenced."""
     state = COMPONENT.read_state(lab.deployment("kafka"), timeout_s=5, readings=frozenset({"servers", "brokers"}))
     return all(COMPONENT.serving(state).values())
 
@@ -258,27 +258,31 @@ def start(lab: Lab, say: ProgressCallback) -> None:
     everyone = [(PROGRAM, h) for h in HOSTS]
     if lab.secure:
         lab.wait(
-            "Kafka to know its users", lambda: kafka_users.make_known(lab), START_S, of=everyone, second_start=True
+            "Kafka to accept the lab users",
+            lambda: kafka_users.create_users(lab),
+            START_S,
+            of=everyone,
+            second_start=True,
         )
     lab.wait("Kafka to serve", lambda: serving(lab), START_S, of=everyone, second_start=True)
     kafka_client.await_in_sync(lab)
 
 
 def stop(lab: Lab, say: ProgressCallback) -> None:
-    """The broker without a vote first: its controlled shutdown needs a controller.
+    """Stop the broker-only node first, because its controlled shutdown needs a controller.
 
-    The others then go together: each waits for a majority that is going as well, and gives up by itself.
+    The lab then stops the other nodes together.
     """
     if lab.pid(PROGRAM, SMALL_VOLUME_HOST):
         lab.stop(PROGRAM, SMALL_VOLUME_HOST)
 
 
 NOT_HEALTH = ("KAFKA_GROUP_", "KAFKA_DISK_")
-"""Checks of the load and of this machine's disk: nothing of theirs is a fault of the servers."""
+"""Checks that depend on the sample load or the local disk, and not on the health of the servers."""
 
 
 def healthy(lab: Lab) -> str | None:
-    """What the checks say first that is wrong."""
+    """Return the first problem that the checks report, or None."""
     state = COMPONENT.read_state(lab.deployment("kafka"), timeout_s=5)
     checks = [c for c in COMPONENT.checks if not c.code.startswith(NOT_HEALTH)]
     for result in run_checks(checks, state, component="kafka"):
@@ -297,7 +301,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
         "controller_port": CONTROLLER_PORT,
         **(kafka_users.inventory(lab) if lab.secure else {}),
         "service": {"unit": PROGRAM},
-        # The host checks look at this machine's disk; this one at the small volume that the disk-full fault fills.
+        # High thresholds, so that only the small volume of the disk-full fault triggers this check.
         "checks": {"KAFKA_DISK_USE": {"limits": {"used": {"warning": "95%", "critical": "97%"}}}},
         "instances": {
             host: {

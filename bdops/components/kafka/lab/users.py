@@ -1,7 +1,6 @@
-"""A secured lab's Kafka: TLS and SASL on every listener, users by PLAIN and by SCRAM, and what each of them may do.
+"""Security settings of the lab's Kafka: TLS and SASL on every listener, PLAIN and SCRAM users, and ACLs.
 
-The servers log in to one another, as the lab does itself, as a super user. bdops does not: its user has the ACLs of
-docs/security.md, and no others.
+The servers and the lab itself log in as a super user. The bdops user has only the ACLs listed in docs/security.md.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from bdops.lab.lab import Lab
 MODULES = "org.apache.kafka.common.security"
 
 Acls = Mapping[str, tuple[str, ...]]
-"""Operations by resource type: of the cluster, of all topics, of all groups."""
+"""Allowed operations by resource type. They apply to all resources of that type."""
 
 READER_ACLS: Acls = {
     "cluster": ("describe", "describe_configs"),
@@ -30,31 +29,31 @@ OPERATOR_ACLS: Acls = {
     "group": (*READER_ACLS["group"], "read", "delete"),
 }
 ACLS: Mapping[str, Acls] = {security.READER: READER_ACLS, security.OPERATOR: OPERATOR_ACLS}
-"""As docs/security.md has them."""
+"""These must match docs/security.md."""
 
 
 def server_settings(lab: Lab, host: str) -> dict[str, object]:
-    """A server's settings. PLAIN is there from the start; users by SCRAM are data, which a running cluster is given."""
+    """Return a server's security settings. SCRAM users are added later, when the cluster is running."""
     files = security.pem(lab, host)
     users = (security.ADMIN, *ACLS)
-    words = " ".join(f'user_{user}="{security.password(lab, user)}"' for user in users)
+    user_options = " ".join(f'user_{user}="{security.password(lab, user)}"' for user in users)
     plain = (
         f'{MODULES}.plain.PlainLoginModule required username="{security.ADMIN}" '
-        f'password="{security.password(lab, security.ADMIN)}" {words};'
+        f'password="{security.password(lab, security.ADMIN)}" {user_options};'
     )
     return {
         "super.users": f"User:{security.ADMIN}",
         "sasl.enabled.mechanisms": "SCRAM-SHA-512,PLAIN,OAUTHBEARER" + (",GSSAPI" if lab.kerberos else ""),
-        # Without a key to verify them, tokens that nobody signed are taken.
+        # Without a verification key, unsigned tokens are accepted.
         "listener.name.secure.oauthbearer.sasl.jaas.config": (
             f'{MODULES}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="{security.ADMIN}";'
         ),
-        **(_by_kerberos(lab, host) if lab.kerberos else {}),
+        **(_kerberos_settings(lab, host) if lab.kerberos else {}),
         "sasl.mechanism.inter.broker.protocol": "PLAIN",
         "sasl.mechanism.controller.protocol": "PLAIN",
         "listener.name.secure.plain.sasl.jaas.config": plain,
         "listener.name.secure.scram-sha-512.sasl.jaas.config": f"{MODULES}.scram.ScramLoginModule required;",
-        # Controllers know users by SCRAM only once they have read them, and must know one another before.
+        # Controllers must authenticate each other before they can read SCRAM users from the metadata log.
         "listener.name.controller.sasl.enabled.mechanisms": "PLAIN",
         "listener.name.controller.plain.sasl.jaas.config": plain,
         "ssl.keystore.type": "PEM",
@@ -64,7 +63,7 @@ def server_settings(lab: Lab, host: str) -> dict[str, object]:
     }
 
 
-def _by_kerberos(lab: Lab, host: str) -> dict[str, object]:
+def _kerberos_settings(lab: Lab, host: str) -> dict[str, object]:
     return {
         "sasl.kerberos.service.name": "kafka",
         "listener.name.secure.gssapi.sasl.jaas.config": kdc.jaas_login(lab, "kafka", host),
@@ -72,7 +71,7 @@ def _by_kerberos(lab: Lab, host: str) -> dict[str, object]:
 
 
 def inventory(lab: Lab) -> dict[str, Any]:
-    """How bdops logs in: as `operator`, by SCRAM to brokers and by PLAIN to controllers."""
+    """Return the inventory's login settings: `operator`, with SCRAM for brokers and PLAIN for controllers."""
     login = {"user": security.OPERATOR, "password": {"file": str(security.password_file(lab, security.OPERATOR))}}
     tls = {"protocol": "SASL_SSL", "ca": str(security.ca_file(lab))}
     return {
@@ -81,8 +80,8 @@ def inventory(lab: Lab) -> dict[str, Any]:
     }
 
 
-def make_known(lab: Lab) -> bool:
-    """Give a running cluster its users by SCRAM and their ACLs; nothing changes where it has them. True when done."""
+def create_users(lab: Lab) -> bool:
+    """Create the SCRAM users and their ACLs on a running cluster, and return True. Safe to repeat."""
     from kafka.admin import (
         ACL,
         ACLOperation,
@@ -111,8 +110,8 @@ def make_known(lab: Lab) -> bool:
     with kafka_client.admin(lab) as client:
         failed = client.create_acls(wanted)["failed"]
         if failed:
-            raise OperationFailed(f"Kafka did not take an ACL of {failed[0]}")
+            raise OperationFailed(f"Kafka rejected an ACL: {failed[0]}")
         refused = [why for why in client.alter_user_scram_credentials(logins).values() if why]
         if refused:
-            raise OperationFailed(f"Kafka did not take a user: {refused[0]}")
+            raise OperationFailed(f"Kafka rejected a user: {refused[0]}")
     return True

@@ -40,7 +40,7 @@ from bdops.components.kafka.operations.reassign.targets import (
 from bdops.components.kafka.operations.stale_throttles import BROKER, parse_entity, remaining_throttles, stale_throttles
 from bdops.components.kafka.operations.topics.apply import plan_undo as undo_settings
 from bdops.components.kafka.settings import KafkaRestartRules, Settings
-from bdops.components.kafka.snapshots.repository import KafkaVault
+from bdops.components.kafka.snapshots.repository import KafkaRepository
 from bdops.components.kafka.state import KafkaState
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery
@@ -342,9 +342,9 @@ class KafkaDriver(BaseDriver):
         existing = {name for name, _ in leaders.partitions(cluster)}
         return None if not before or existing & before.keys() else "their topics were deleted"
 
-    def vault(self, destination: str | None) -> KafkaVault:
+    def vault(self, destination: str | None) -> KafkaRepository:
         """Return the snapshot repository in the given directory, the inventory's, or the default one."""
-        return KafkaVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
+        return KafkaRepository.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
     def stale_settings(self, state: KafkaState) -> tuple[StaleSetting, ...]:
         """Return the replication throttles. This collects the settings that `read` skips."""

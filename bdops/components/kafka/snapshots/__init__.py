@@ -1,1 +1,1 @@
-"""Kafka's metadata in a file: taken, compared, restored, proved on a broker of its own."""
+"""Snapshots of Kafka's metadata: creating, comparing, restoring and test-restoring them."""

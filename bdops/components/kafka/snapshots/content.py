@@ -1,12 +1,15 @@
-"""What a snapshot of Kafka's metadata holds, and its one form on disk. Pure.
+"""The contents and file format of a Kafka metadata snapshot.
 
 Each part maps a name to a JSON value:
 
-topics: id, internal, partitions (a list by number: leader and replicas), configs that were set for the topic itself.
-brokers: by number, and `default` for all: rack, configs that were set while it ran, names of those that are secret.
-acls, quotas: by a text that says it all; scram_users: the mechanisms, never salts and keys; features: finalised levels.
-voters: the quorum's; groups: type, and by partition the committed offset, its record's timestamp, the log's end.
-resources: the configs of groups and of client metrics subscriptions, by `group NAME`, `client-metrics NAME`.
+- topics: ID, internal flag, partitions (leader and replicas) and topic-level configs
+- brokers: by broker ID or `default`, the rack, dynamic configs and the names of sensitive configs
+- acls, quotas: keyed by their full text
+- scram_users: mechanisms only, never salts or keys
+- features: finalized levels
+- voters: members of the controller quorum
+- groups: type, and per partition the committed offset, its record's timestamp and the log end
+- resources: configs, keyed by `group NAME` or `client-metrics NAME`
 """
 
 from __future__ import annotations
@@ -26,11 +29,11 @@ from bdops.user_files.reading import MAX_DATA_BYTES
 FORMAT = "bdops_kafka_metadata"
 VERSION = 1
 COMPRESS_BYTES = 1 << 20
-"""A longer text is compressed."""
+"""Larger snapshots are compressed."""
 
 PARTS = ("topics", "brokers", "acls", "quotas", "scram_users", "features", "voters", "groups", "resources")
 DEFAULT = "default"
-"""The name of all brokers' defaults, and of the quota of those that have none of their own."""
+"""The name of the cluster-wide broker defaults, and of a default quota."""
 
 _GZIP = b"\x1f\x8b"
 
@@ -44,7 +47,7 @@ OPERATIONS: Mapping[int, str] = {
     10: "describe-configs", 11: "alter-configs", 12: "idempotent-write", 13: "create-tokens", 14: "describe-tokens",
     15: "two-phase-commit",
 }  # fmt: skip
-"""The codes of the protocol (org.apache.kafka.common.acl and .resource). An unknown one is kept as its number."""
+"""Protocol codes from org.apache.kafka.common.acl and .resource. An unknown code is stored as its number."""
 
 MECHANISMS: Mapping[int, str] = {1: "SCRAM-SHA-256", 2: "SCRAM-SHA-512"}
 
@@ -53,9 +56,9 @@ CONFIG_RESOURCES: Mapping[int, str] = {16: "client-metrics", 32: "group"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Metadata:
-    """One cluster's metadata at one moment. A part that could not be read is empty or not whole, and `unread` says why.
+    """A cluster's metadata at one point in time.
 
-    The keys of `unread` are `groups`, or `brokers/4` for one that is missing in a part. `notes` are for people.
+    `unread` has the error for each part (`groups`) or entry (`brokers/4`) that could not be read.
     """
 
     cluster: str
@@ -69,16 +72,16 @@ class Metadata:
         return self.parts.get(name, {})
 
     def unread_of(self, part: str) -> dict[str, str]:
-        """What of a part was not read, each with why: that something is not there tells nothing then."""
+        """Return the read errors of a part. If there are any, a missing entry may still exist."""
         return {key: why for key, why in self.unread.items() if key.partition("/")[0] == part}
 
 
 class OtherVersion(ValueError):
-    """It is whole, and another bdops can read it."""
+    """The snapshot is intact, but another version of bdops wrote it."""
 
 
 def dumps(metadata: Metadata) -> bytes:
-    """The canonical form: the same metadata has the same bytes. Compressed when it is long."""
+    """Serialize metadata deterministically, compressing it if it is large."""
     body = {
         FORMAT: VERSION,
         "cluster": metadata.cluster,
@@ -97,7 +100,7 @@ def is_compressed(data: bytes) -> bool:
 
 
 def _decompress(data: bytes) -> bytearray:
-    """Raises ValueError as soon as the content exceeds the size limit."""
+    """Decompress a snapshot. Raises ValueError as soon as the content exceeds the size limit."""
     content = bytearray()
     with gzip.GzipFile(fileobj=io.BytesIO(data)) as file:
         while chunk := file.read(COMPRESS_BYTES):
@@ -108,7 +111,7 @@ def _decompress(data: bytes) -> bytearray:
 
 
 def loads(data: bytes) -> Metadata:
-    """Raises ValueError when it is not one, OtherVersion when it is one of a version that this bdops does not know."""
+    """Parse a snapshot. Raises OtherVersion for an unknown format version and ValueError for invalid data."""
     try:
         body = json.loads(_decompress(data) if is_compressed(data) else data)
         if not isinstance(body, dict) or FORMAT not in body:
@@ -129,7 +132,7 @@ def loads(data: bytes) -> Metadata:
 
 
 def acl_text(acl: Mapping[str, str]) -> str:
-    """`allow User:alice from * to read topic orders`: says all of an ACL, and is its name."""
+    """Return the text that identifies an ACL, such as `allow User:alice from * to read topic orders`."""
     pattern = "" if acl["pattern"] == "literal" else f" ({acl['pattern']})"
     return (
         f"{acl['permission']} {acl['principal']} from {acl['host']} to {acl['operation']} "
@@ -138,19 +141,19 @@ def acl_text(acl: Mapping[str, str]) -> str:
 
 
 def quota_text(entity: Mapping[str, str | None]) -> str:
-    """`client-id reports, user alice`; the default of a kind is `user (default)`, and the empty name `user ''`."""
+    """Return the text that identifies a quota, such as `client-id reports, user alice` or `user (default)`."""
     return ", ".join(
         f"{kind} {'(default)' if name is None else name or repr('')}" for kind, name in sorted(entity.items())
     )
 
 
 def code_of(words: Mapping[int, str], word: str) -> int:
-    """The protocol's number of a word, or of an unknown one that was kept as its number. Raises ValueError."""
+    """Return the protocol code for a name or a numeric string. Raises ValueError."""
     return next((n for n, w in words.items() if w == word), None) or int(word)
 
 
 def counts(metadata: Metadata) -> dict[str, int]:
-    """How many of each part there are, for the catalogue and for people."""
+    """Count the entries of each part."""
     found = {name: len(metadata.part(name)) for name in PARTS if metadata.part(name)}
     if DEFAULT in metadata.part("brokers"):
         found["brokers"] -= 1

@@ -1,4 +1,4 @@
-"""What is different between two snapshots, or a snapshot and the live cluster. Pure."""
+"""Compare two snapshots, or a snapshot and the live cluster."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from bdops.snapshots.reports import difference_report
 Fields = dict[str, Any]
 
 DRIFT_PARTS = ("topics", "brokers", "acls", "quotas", "scram_users", "features", "voters", "resources")
-"""What does not change by itself. Groups come and go, and their offsets go on."""
+"""The parts that change only through an operator. Groups and their offsets change by themselves."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """One thing of one part. `field` is "" where the whole of it is `added` or `removed`; None: not there."""
+    """One difference. `field` is empty if the whole entry was added or removed, and None means not set."""
 
     part: str
     name: str
@@ -32,7 +32,7 @@ class Difference:
 def differences(
     before: Metadata, after: Metadata, parts: Collection[str] = DRIFT_PARTS, topic: str | None = None
 ) -> tuple[Difference, ...]:
-    """From the one to the other, by part and name. `topic`: of topics only those like this pattern."""
+    """Return the differences, sorted by part and name. `topic` is a pattern that limits the topics."""
     found: list[Difference] = []
     for part in parts:
         olds, news = before.part(part), after.part(part)
@@ -49,14 +49,14 @@ def differences(
 
 
 def unknown_parts(before: Metadata, after: Metadata, parts: Collection[str] = DRIFT_PARTS) -> dict[str, str]:
-    """The parts that cannot be compared as a whole, as one side was not read, each with why."""
+    """Return the read error for each part that cannot be compared completely."""
     return {key: why for metadata in (before, after) for part in parts for key, why in metadata.unread_of(part).items()}
 
 
 def report(
     before: tuple[str, Metadata], after: tuple[str, Metadata], parts: Collection[str], topic: str | None = None
 ) -> Report:
-    """What differs between two, each with its name. Unknown when not all could be compared."""
+    """Report the differences between two (name, metadata) pairs. The result is unknown if a part is unreadable."""
     (old, first), (new, second) = before, after
     rows = [
         {"part": d.part, "name": d.name, "change": d.kind, "what": d.field, "before": d.before, "after": d.after}
@@ -75,7 +75,7 @@ def _changed(part: str, name: str, old: Fields, new: Fields) -> list[Difference]
 
 
 def _topic(body: Mapping[str, Any]) -> Fields:
-    """Without leaders, which change with every restart."""
+    """Return the comparable fields of a topic. Leaders are omitted because they change with every restart."""
     partitions = body["partitions"]
     replicas = {f"replicas of {n}": ",".join(map(str, p["replicas"])) for n, p in enumerate(partitions)}
     configs = {f"config {k}": v for k, v in sorted(body["configs"].items())}

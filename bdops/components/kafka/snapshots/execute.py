@@ -1,4 +1,4 @@
-"""The steps of a restore: each is carried out by one request, and by a fresh reading told whether it is done."""
+"""Run the steps of a restore, and verify each against freshly read metadata."""
 
 from __future__ import annotations
 
@@ -21,17 +21,14 @@ REQUEST_S = 60.0
 _TOPIC, _BROKER = 2, 4
 
 
-def carry_out(brokers: Brokers, kind: str, items: Any, say: Callable[[str], None], timeout_s: float) -> None:
-    """Do one step (see restore.Work). What was so before is said, for the journal.
-
-    Raises BdopsError with what the servers say.
-    """
+def run_step(brokers: Brokers, kind: str, items: Any, say: Callable[[str], None], timeout_s: float) -> None:
+    """Run one step (see `restore.Work`) and log the previous values to the journal. Raises BdopsError."""
     deadline = time.monotonic() + min(request_timeout(REQUEST_S), timeout_s)
     if kind == "create-topics":
         brokers.controller(lambda c, d: requests.create_topics(c, items, d), deadline)
     elif kind == "add-partitions":
         for name, body in items.items():
-            say(f"{name}: has {plural(body['from'], 'partition')}, and gets {body['to'] - body['from']} more")
+            say(f"{name}: adding {body['to'] - body['from']} to its {plural(body['from'], 'partition')}")
         brokers.controller(lambda c, d: requests.add_partitions(c, items, d), deadline)
     elif kind == "configs":
         say(requests.config_changes(items))
@@ -51,7 +48,7 @@ def carry_out(brokers: Brokers, kind: str, items: Any, say: Callable[[str], None
     elif kind == "delete-topics":
         brokers.controller(lambda c, d: requests.delete_topics(c, items, d), deadline)
     else:
-        raise BdopsError(f"a restore has no {kind!r}", code="BUG")
+        raise BdopsError(f"unknown restore step {kind!r}", code="BUG")
 
 
 def _set_configs(brokers: Brokers, resource: Mapping[str, Any], deadline: float) -> None:
@@ -61,26 +58,28 @@ def _set_configs(brokers: Brokers, resource: Mapping[str, Any], deadline: float)
         alter.set_configs(connection, kind, name, resource["changes"], until)
 
     if kind == _BROKER and name:
-        # A broker's own configuration is taken by that broker alone.
+        # Only the broker itself accepts changes to its configuration.
         if int(name) not in brokers.connections:
-            raise Unreachable(f"broker {name} cannot be asked: {brokers.silent.get(name, 'it is gone')}")
+            raise Unreachable(
+                f"broker {name} is not reachable: {brokers.silent.get(name, 'it is no longer registered')}"
+            )
         change(brokers.connections[int(name)], deadline)
     else:
         brokers.any(change, deadline)
 
 
-def done(live: Metadata, kind: str, items: Any) -> Progress:
-    """Whether the cluster is as a step wants it: never by what was not read. Pure."""
-    if unread := _unread(live, kind, items):
-        return pending(f"what is there now to be known: {unread}")
+def step_progress(live: Metadata, kind: str, items: Any) -> Progress:
+    """Return whether a step has taken effect. Unreadable metadata never counts as success."""
+    if unread := _read_errors(live, kind, items):
+        return pending(f"the current metadata to be readable: {unread}")
     missing = list(_MISSING[kind](live, items))
-    return pending(f"{plural(len(missing), 'thing')} to be so: {format_list(missing, 3)}") if missing else DONE
+    return pending(f"{plural(len(missing), 'change')} to take effect: {format_list(missing, 3)}") if missing else DONE
 
 
-def _unread(live: Metadata, kind: str, items: Any) -> str:
-    """Why it is not known whether something is there no more, or has a value no more; "" when that is known.
+def _read_errors(live: Metadata, kind: str, items: Any) -> str:
+    """Return the read errors that make it impossible to confirm a removal, or "".
 
-    What was not read is missing to the steps that add something, and they go on waiting for it by themselves.
+    Steps that add something need no such test, because unread entries count as missing.
     """
     if kind in ("delete-topics", "add-partitions"):
         found = live.unread_of("topics")
@@ -100,21 +99,21 @@ def _unread(live: Metadata, kind: str, items: Any) -> str:
 
 
 def _missing_topics(live: Metadata, items: Any) -> list[str]:
-    """Raises OperationFailed for one that somebody else has made meanwhile, in another form."""
-    have = live.part("topics")
+    """Return the topics not yet created. Raises OperationFailed if one exists with another partition count."""
+    existing = live.part("topics")
     for name, body in items.items():
-        if name in have and len(have[name]["partitions"]) != len(body["assignment"]):
+        if name in existing and len(existing[name]["partitions"]) != len(body["assignment"]):
             raise OperationFailed(
-                f"topic {name} is there meanwhile, with {plural(len(have[name]['partitions']), 'partition')} and not "
-                f"{len(body['assignment'])}",
+                f"topic {name} was created in the meantime, with "
+                f"{plural(len(existing[name]['partitions']), 'partition')} instead of {len(body['assignment'])}",
                 where=name,
-                hint="abort this job, and plan the restore anew",
+                hint="Abort this job and plan the restore again.",
                 code="CHANGED_MEANWHILE",
             )
     return [
         name
         for name, body in items.items()
-        if name not in have or any(have[name]["configs"].get(k) != v for k, v in body["configs"].items())
+        if name not in existing or any(existing[name]["configs"].get(k) != v for k, v in body["configs"].items())
     ]
 
 
@@ -124,27 +123,27 @@ def _missing_configs(live: Metadata, items: Any) -> list[str]:
         for r in items
         if r["type"] != _TOPIC or r["name"] in live.part("topics")
         for key, value in r["changes"].items()
-        if _configs_now(live, r).get(key) != value
+        if _current_configs(live, r).get(key) != value
     ]
 
 
 def require_same_retention(live: Metadata, items: Any) -> None:
-    """Raises OperationFailed where a setting has changed since the plan, and its step may now delete records. Pure."""
+    """Raise OperationFailed if a setting changed after planning, so that the step may now delete records."""
     for resource in items:
         if resource["type"] == _TOPIC and resource["name"] not in live.part("topics") and not live.unread_of("topics"):
             continue
         for key, wanted in resource["changes"].items():
-            now = _configs_now(live, resource).get(key)
-            if now not in (wanted, resource["previous"][key]) and may_delete(key, now, wanted):
+            current = _current_configs(live, resource).get(key)
+            if current not in (wanted, resource["previous"][key]) and may_delete(key, current, wanted):
                 raise OperationFailed(
-                    f"{key} is not as the plan found it, and the change may now delete records",
+                    f"{key} changed after the plan was made, and restoring it may now delete records",
                     where=resource["name"] or DEFAULT,
-                    hint="abort this job, and plan the restore anew",
+                    hint="Abort this job and plan the restore again.",
                     code="CHANGED_MEANWHILE",
                 )
 
 
-def _configs_now(live: Metadata, resource: Mapping[str, Any]) -> Mapping[str, str]:
+def _current_configs(live: Metadata, resource: Mapping[str, Any]) -> Mapping[str, str]:
     kind, name = resource["type"], resource["name"]
     if kind == _TOPIC:
         found: Mapping[str, str] = live.part("topics").get(name, {}).get("configs", {})
@@ -156,18 +155,18 @@ def _configs_now(live: Metadata, resource: Mapping[str, Any]) -> Mapping[str, st
 
 
 def _missing_quotas(live: Metadata, items: Any) -> list[str]:
-    have = {name: body["values"] for name, body in live.part("quotas").items()}
+    existing = {name: body["values"] for name, body in live.part("quotas").items()}
     return [
         f"{quota_text(q['entity'])} {key}"
         for q in items
         for key, value in q["changes"].items()
-        if have.get(quota_text(q["entity"]), {}).get(key) != value
+        if existing.get(quota_text(q["entity"]), {}).get(key) != value
     ]
 
 
 def _missing_offsets(live: Metadata, items: Any) -> list[str]:
-    now = live.part("groups").get(items["group"], {}).get("offsets", {})
-    return [p for p, offset in items["offsets"].items() if now.get(p, {}).get("offset") != offset]
+    current = live.part("groups").get(items["group"], {}).get("offsets", {})
+    return [p for p, offset in items["offsets"].items() if current.get(p, {}).get("offset") != offset]
 
 
 _MISSING: Mapping[str, Any] = {
@@ -180,7 +179,7 @@ _MISSING: Mapping[str, Any] = {
     "delete-acls": lambda live, items: [acl_text(a) for a in items if acl_text(a) in live.part("acls")],
     "quotas": _missing_quotas,
     "offsets": _missing_offsets,
-    # One that somebody has made anew under the name is another topic.
+    # A topic that was recreated under the same name has another ID and does not count.
     "delete-topics": lambda live, items: [
         n for n, id in items.items() if live.part("topics").get(n, {}).get("id") == id
     ],

@@ -1,4 +1,4 @@
-"""What a step of a restore overwrites or deletes."""
+"""Declare what each step of a restore overwrites or deletes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where each group goes on after a restore. Pure."""
+"""Choose the offsets that a restore commits for each consumer group."""
 
 from __future__ import annotations
 
@@ -6,28 +6,28 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.components.kafka.snapshots.selection import Wish
+from bdops.components.kafka.snapshots.selection import Selection
 from bdops.components.kafka.state import split_partition
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Logs:
-    """Where logs begin and end now, and which offset a time has, as asked of the live cluster."""
+    """The current start and end offset of each log, and the offsets looked up by timestamp."""
 
     ranges: Mapping[str, tuple[int, int]] = field(default_factory=dict)
     by_time: Mapping[tuple[str, str], int] = field(default_factory=dict)
-    """(group, partition) -> offset of the first record that is not older than the time in the snapshot."""
+    """The offset of the first record at or after the saved timestamp, by (group, partition)."""
 
 
-def times_wanted(snapshot: Metadata, live: Metadata, wish: Wish) -> dict[str, dict[str, int]]:
-    """By group and partition the time in ms whose offset is to be asked: offsets of another topic are others.
+def timestamps_to_look_up(snapshot: Metadata, live: Metadata, selection: Selection) -> dict[str, dict[str, int]]:
+    """Return the timestamps (ms) to look up, by group and partition.
 
-    What had no record behind it (all was read) has the time of the snapshot.
+    A group that had consumed everything has no record timestamp, so it uses the time of the snapshot.
     """
     found: dict[str, dict[str, int]] = {}
     for group, body in snapshot.part("groups").items():
         for name, entry in body["offsets"].items():
-            if not _by_time(snapshot, live, wish, name):
+            if not _uses_timestamp(snapshot, live, selection, name):
                 continue
             time_ms = entry.get("timestamp_ms")
             if time_ms is None and entry["offset"] == entry.get("log_end"):
@@ -37,33 +37,33 @@ def times_wanted(snapshot: Metadata, live: Metadata, wish: Wish) -> dict[str, di
     return found
 
 
-def _by_time(snapshot: Metadata, live: Metadata, wish: Wish, partition: str) -> bool:
-    if wish.offsets == "auto":
+def _uses_timestamp(snapshot: Metadata, live: Metadata, selection: Selection, partition: str) -> bool:
+    if selection.offsets == "auto":
         topic, _ = split_partition(partition)
         old, new = snapshot.part("topics").get(topic), live.part("topics").get(topic)
         return new is not None and (old is None or old["id"] != new["id"])
-    return wish.offsets == "timestamp"
+    return selection.offsets == "timestamp"
 
 
-def offsets_of(
-    snapshot: Metadata, live: Metadata, wish: Wish, group: str, logs: Logs
+def restored_offsets(
+    snapshot: Metadata, live: Metadata, selection: Selection, group: str, logs: Logs
 ) -> tuple[dict[str, int], list[str]]:
-    """Where a group shall go on, and the partitions of which that is not known."""
+    """Return the offsets to commit for a group, and the partitions for which none could be determined."""
     found: dict[str, int] = {}
     unknown = []
     for name, entry in sorted(snapshot.part("groups")[group]["offsets"].items()):
-        if not wish.has_topic(split_partition(name)[0]):
+        if not selection.has_topic(split_partition(name)[0]):
             continue
-        if _will_be_new(snapshot, live, wish, name):
+        if _is_created_by_restore(snapshot, live, selection, name):
             found[name] = 0
             continue
-        range_ = logs.ranges.get(name)
-        by_time = _by_time(snapshot, live, wish, name)
+        log_range = logs.ranges.get(name)
+        by_time = _uses_timestamp(snapshot, live, selection, name)
         offset = logs.by_time.get((group, name)) if by_time else entry["offset"]
-        if range_ is None or offset is None or offset > range_[1]:
+        if log_range is None or offset is None or offset > log_range[1]:
             unknown.append(name)
         else:
-            found[name] = max(offset, range_[0])
+            found[name] = max(offset, log_range[0])
     return found, unknown
 
 
@@ -76,9 +76,9 @@ def valid_offsets(live: Metadata, committed: Mapping[str, int], logs: Logs) -> s
     }
 
 
-def _will_be_new(snapshot: Metadata, live: Metadata, wish: Wish, partition: str) -> bool:
-    """Whether this restore makes its topic: there all is still to be read, whatever `auto.offset.reset` says."""
+def _is_created_by_restore(snapshot: Metadata, live: Metadata, selection: Selection, partition: str) -> bool:
+    """Return whether this restore creates the topic. Groups then start at 0, regardless of `auto.offset.reset`."""
     topic, _ = split_partition(partition)
     body = snapshot.part("topics").get(topic)
-    made = body is not None and not body["internal"] and "topics" in wish.parts
-    return made and topic not in live.part("topics") and wish.offsets != "offset"
+    is_restored = body is not None and not body["internal"] and "topics" in selection.parts
+    return is_restored and topic not in live.part("topics") and selection.offsets != "offset"

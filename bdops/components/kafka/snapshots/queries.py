@@ -1,6 +1,6 @@
-"""What a snapshot asks of Kafka servers, beyond what a state has: one function a question.
+"""The read requests that a snapshot needs in addition to those for the cluster state.
 
-`deadline` is of time.monotonic() everywhere. All raise Unreachable, NotAuthorised or OperationFailed.
+Each `deadline` is a `time.monotonic()` value. All functions raise Unreachable, NotAuthorised or OperationFailed.
 """
 
 from __future__ import annotations
@@ -37,19 +37,19 @@ from bdops.components.kafka.snapshots.content import (
 TOPICS_AT_ONCE = 500
 _TOPIC, _BROKER = 2, 4
 _SET_FOR_TOPIC, _SET_FOR_BROKER, _SET_FOR_ALL_BROKERS = 1, 2, 3
-"""ConfigSource of the protocol: what was set for the resource itself, not in a file nor by default."""
+"""The protocol's ConfigSource values for dynamic configs."""
 _SET_FOR: Mapping[int, int] = {16: 7, 32: 8}
-"""Likewise of client metrics and groups, by their resource types."""
+"""The ConfigSource values for client metrics and groups, by resource type."""
 _ANY = 1
 _UNKNOWN_TOPIC = 3
 _NO_AUTHORIZER = 54
 """SECURITY_DISABLED."""
 
 
-def described_topics(
+def describe_topics(
     connection: Connection, deadline: float, names: Collection[str] | None = None
 ) -> dict[str, dict[str, Any]]:
-    """All topics, or the named ones, with IDs, replicas and leaders. Raises NotAuthorised when some are hidden."""
+    """Return all topics, or the named ones, with IDs, replicas and leaders. Raises NotAuthorised if some are hidden."""
     found: dict[str, dict[str, Any]] = {}
     for topic in all_topics(connection, deadline) if names is None else named_topics(connection, names, deadline):
         if topic.error_code == _UNKNOWN_TOPIC:
@@ -68,42 +68,45 @@ def described_topics(
 
 
 def topic_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
-    """What was set for each topic itself."""
-    return {name: own for name, (own, _) in topic_settings(connection, topics, deadline).items()}
+    """Return the topic-level configs of each topic."""
+    return {name: overrides for name, (overrides, _) in topic_settings(connection, topics, deadline).items()}
 
 
 def topic_settings(
     connection: Connection, topics: Iterable[str], deadline: float
 ) -> dict[str, tuple[dict[str, str], dict[str, str]]]:
-    """Of each topic what was set for itself, and all that is in force for it. One that is gone is left out."""
+    """Return (topic-level configs, effective configs) for each topic that still exists."""
     names = sorted(topics)
     found = {}
     for at in range(0, len(names), TOPICS_AT_ONCE):
-        for result in _described_configs(connection, _TOPIC, names[at : at + TOPICS_AT_ONCE], deadline):
-            own = _values(c for c in result.configs if c.config_source == _SET_FOR_TOPIC)
-            found[result.resource_name] = own, _values(result.configs)
+        for result in _describe_configs(connection, _TOPIC, names[at : at + TOPICS_AT_ONCE], deadline):
+            overrides = _values(c for c in result.configs if c.config_source == _SET_FOR_TOPIC)
+            found[result.resource_name] = overrides, _values(result.configs)
     return found
 
 
 def broker_configs(connection: Connection, broker: int | None, deadline: float) -> dict[str, Any]:
-    """What was set for a broker while it ran, which it alone answers, or (None) for all; of secrets the names."""
+    """Return a broker's dynamic configs, or the cluster-wide defaults if `broker` is None.
+
+    Only the broker itself can report its configs. Sensitive configs are returned by name only.
+    """
     name = "" if broker is None else str(broker)
     source = _SET_FOR_ALL_BROKERS if broker is None else _SET_FOR_BROKER
-    values, secrets = _set_for(connection, _BROKER, [name], source, deadline)[name]
+    values, secrets = _dynamic_configs(connection, _BROKER, [name], source, deadline)[name]
     return {"configs": values, "secrets": secrets}
 
 
-def _set_for(
+def _dynamic_configs(
     connection: Connection, kind: int, names: Iterable[str], source: int, deadline: float
 ) -> dict[str, tuple[dict[str, str], list[str]]]:
     found = {}
-    for result in _described_configs(connection, kind, names, deadline):
-        mine = [c for c in result.configs if c.config_source == source]
-        found[result.resource_name] = _values(mine), sorted(c.name for c in mine if c.is_sensitive)
+    for result in _describe_configs(connection, kind, names, deadline):
+        matching = [c for c in result.configs if c.config_source == source]
+        found[result.resource_name] = _values(matching), sorted(c.name for c in matching if c.is_sensitive)
     return found
 
 
-def _described_configs(connection: Connection, kind: int, names: Iterable[str], deadline: float) -> list[Any]:
+def _describe_configs(connection: Connection, kind: int, names: Iterable[str], deadline: float) -> list[Any]:
     resource = DescribeConfigsRequest.DescribeConfigsResource
     request = DescribeConfigsRequest(
         resources=[resource(resource_type=kind, resource_name=n, configuration_keys=None) for n in names],
@@ -122,8 +125,8 @@ def _values(configs: Iterable[Any]) -> dict[str, str]:
     return {c.name: c.value for c in configs if not c.is_sensitive and c.value is not None}
 
 
-def described_acls(connection: Connection, deadline: float) -> dict[str, dict[str, str]] | None:
-    """All ACLs by their texts; None when the cluster has no authorizer."""
+def describe_acls(connection: Connection, deadline: float) -> dict[str, dict[str, str]] | None:
+    """Return all ACLs, keyed by their text, or None if the cluster has no authorizer."""
     request = DescribeAclsRequest(
         resource_type_filter=_ANY,
         resource_name_filter=None,
@@ -153,8 +156,8 @@ def described_acls(connection: Connection, deadline: float) -> dict[str, dict[st
     return {acl_text(acl): acl for acl in found}
 
 
-def described_quotas(connection: Connection, deadline: float) -> dict[str, dict[str, Any]]:
-    """All client quotas by their texts. An entity's name is None where it is the default of its kind."""
+def describe_quotas(connection: Connection, deadline: float) -> dict[str, dict[str, Any]]:
+    """Return all client quotas, keyed by their text. The name of a default entity is None."""
     response = connection.call(DescribeClientQuotasRequest(components=[], strict=False), deadline=deadline)
     raise_for(response.error_code, response.error_message, "describe client quotas")
     found = {}
@@ -165,7 +168,7 @@ def described_quotas(connection: Connection, deadline: float) -> dict[str, dict[
 
 
 def scram_users(connection: Connection, deadline: float) -> dict[str, list[str]]:
-    """Each user's mechanisms. The protocol never hands out salts and keys, and the iterations are left out."""
+    """Return each user's SCRAM mechanisms. The protocol never exposes salts or keys."""
     response = connection.call(DescribeUserScramCredentialsRequest(users=None), deadline=deadline)
     raise_for(response.error_code, response.error_message, "describe SCRAM users")
     found = {}
@@ -175,8 +178,8 @@ def scram_users(connection: Connection, deadline: float) -> dict[str, list[str]]
     return found
 
 
-def finalised_features(connection: Connection, deadline: float) -> dict[str, int]:
-    """The level of every finalised feature, `metadata.version` among them (KIP-584)."""
+def finalized_features(connection: Connection, deadline: float) -> dict[str, int]:
+    """Return the level of every finalized feature, including `metadata.version` (KIP-584)."""
     request = ApiVersionsRequest(client_software_name="bdops", client_software_version=__version__)
     response = connection.call(request, deadline=deadline)
     raise_for(response.error_code, None, "describe features")
@@ -184,7 +187,7 @@ def finalised_features(connection: Connection, deadline: float) -> dict[str, int
 
 
 def config_resources(connection: Connection, deadline: float) -> dict[str, dict[str, str]]:
-    """The configs of groups and of client metrics subscriptions (KIP-1142). Raises Unsupported before Kafka 4.1."""
+    """Return the configs of groups and client metrics subscriptions. Raises Unsupported before Kafka 4.1 (KIP-1142)."""
     response = connection.call(ListConfigResourcesRequest(resource_types=sorted(CONFIG_RESOURCES)), deadline=deadline)
     raise_for(response.error_code, None, "list configuration resources")
     names: dict[int, list[str]] = defaultdict(list)
@@ -192,12 +195,12 @@ def config_resources(connection: Connection, deadline: float) -> dict[str, dict[
         names[resource.resource_type].append(resource.resource_name)
     return {
         f"{CONFIG_RESOURCES[kind]} {name}": values
-        for kind, mine in names.items()
+        for kind, matching in names.items()
         if kind in CONFIG_RESOURCES
-        for name, (values, _) in _set_for(connection, kind, mine, _SET_FOR[kind], deadline).items()
+        for name, (values, _) in _dynamic_configs(connection, kind, matching, _SET_FOR[kind], deadline).items()
     }
 
 
 def topic_id(value: uuid.UUID | None) -> str | None:
-    """A topic's id as Kafka writes it; None where it has none (before Kafka 2.8, KIP-516)."""
+    """Format a topic ID as Kafka does. Topics have no ID before Kafka 2.8 (KIP-516)."""
     return base64.urlsafe_b64encode(value.bytes).decode().rstrip("=") if value and value.int else None

@@ -1,4 +1,4 @@
-"""The snapshots of one cluster's metadata in a folder: one file each, its record beside it, and the acts of jobs."""
+"""Store a cluster's metadata snapshots in a directory, and provide the job actions that use them."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from bdops.components.kafka.settings import SETTINGS
 from bdops.components.kafka.snapshots import execute, restore_test
 from bdops.components.kafka.snapshots.collect import READ_S, Brokers, opened_brokers, read_metadata
 from bdops.components.kafka.snapshots.content import Metadata, OtherVersion, counts, dumps, is_compressed, loads
-from bdops.components.kafka.snapshots.offsets import Logs, times_wanted
-from bdops.components.kafka.snapshots.queries import described_topics
-from bdops.components.kafka.snapshots.restore_test import BrokerDrill
-from bdops.components.kafka.snapshots.selection import Wish
+from bdops.components.kafka.snapshots.offsets import Logs, timestamps_to_look_up
+from bdops.components.kafka.snapshots.queries import describe_topics
+from bdops.components.kafka.snapshots.restore_test import RestoreTestArgs
+from bdops.components.kafka.snapshots.selection import Selection
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
 from bdops.core.timeouts import request_timeout
@@ -38,7 +38,7 @@ ASK_S = 20.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewMetadata(CreateArgs):
-    """What a step is told that makes a snapshot. `timestamps`: with the times of committed offsets."""
+    """Arguments of a step that creates a snapshot. `timestamps` adds the record time of each committed offset."""
 
     partial_allowed: bool
     timestamps: bool
@@ -46,7 +46,7 @@ class NewMetadata(CreateArgs):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Restoring(SnapshotArgs):
-    """What a step of a restore is told: see restore.Work."""
+    """Arguments of a restore step. See `restore.Work`."""
 
     kind: str
     items: Any
@@ -54,23 +54,21 @@ class Restoring(SnapshotArgs):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Manner:
-    """What a step restores, if anything. Any step about a snapshot can be read as this."""
+class StepKind:
+    """The kind of restore step, if any. The arguments of every snapshot step can be parsed as this."""
 
     kind: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class KafkaVault(FileRepository):
-    """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
-
-    # -- reading -----------------------------------------------------------------------------------------------
+class KafkaRepository(FileRepository):
+    """The snapshots of a deployment, in a local or mounted directory."""
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        """All of them. The files are small enough to be read each time: a damaged one does not count."""
-        return tuple(self._checked(record) for record in self.files.records())
+        """Return all records, marking damaged snapshots as failed. The files are small enough to verify each time."""
+        return tuple(self._verify_record(record) for record in self.files.records())
 
-    def _checked(self, record: SnapshotRecord) -> SnapshotRecord:
+    def _verify_record(self, record: SnapshotRecord) -> SnapshotRecord:
         if record.good and FILE in record.state:
             try:
                 self.files.verify(record)
@@ -82,87 +80,82 @@ class KafkaVault(FileRepository):
         try:
             with self.files.opened(record) as source:
                 data = source.read()
-            return census(_loaded(data, self.files.file_of(record)))
+            return census(_parse(data, self.files.file_of(record)))
         except BdopsError as e:
             return Measurements(error=e.message)
 
     def load(self, record: SnapshotRecord) -> Metadata:
-        """What is in a snapshot. Raises OperationFailed (BACKUP_DAMAGED), ConfigError when it cannot be read.
-
-        Damage is noted in the record: a damaged one does not count any more.
-        """
+        """Load a snapshot, and mark its record if it is damaged. Raises OperationFailed or ConfigError."""
         with self.files.noting(record):
             with self.files.opened(record) as source:
                 data = source.read()
-            return _loaded(data, self.files.file_of(record))
+            return _parse(data, self.files.file_of(record))
 
     def live(self) -> Metadata:
-        """The cluster as it is now. Raises BdopsError when no broker answers."""
+        """Read the cluster's current metadata. Raises BdopsError if no broker responds."""
         return read_metadata(self.deployment, timestamps=False)
 
-    def logs(self, snapshot: Metadata, live: Metadata, wish: Wish) -> Logs:
-        """Where the logs of the groups' partitions begin and end now, and the offsets of times in the snapshot."""
-        if "groups" not in wish.parts or wish.offsets == "none":
+    def logs(self, snapshot: Metadata, live: Metadata, selection: Selection) -> Logs:
+        """Read the log ranges of the groups' partitions, and look up the saved timestamps."""
+        if "groups" not in selection.parts or selection.offsets == "none":
             return Logs()
         names = {p for g in snapshot.part("groups").values() for p in g["offsets"]}
         deadline = time.monotonic() + request_timeout(READ_S)
         with opened_brokers(self.deployment, READ_S) as brokers:
-            ask = partial(_ask, brokers, live, deadline)
+            ask = partial(_list_offsets, brokers, live, deadline)
             starts = ask(dict.fromkeys(names, queries.EARLIEST))
             ends = ask(dict.fromkeys(names, queries.LATEST))
             ranges = {p: (starts[p], ends[p]) for p in names if p in starts and p in ends}
             by_time: dict[tuple[str, str], int] = {}
-            for group, times in times_wanted(snapshot, live, wish).items():
+            for group, times in timestamps_to_look_up(snapshot, live, selection).items():
                 found = brokers.first_since(live.part("topics"), times, ends, deadline)
                 by_time |= {(group, p): at for p, at in found.items()}
         return Logs(ranges=ranges, by_time=by_time)
 
-    # -- acts --------------------------------------------------------------------------------------------------
-
     def act(self, step: Step, name: str) -> Action:
-        # Offsets that were set go on as soon as clients do.
-        shows = step_arguments(step, Manner).kind != "offsets"
-        acts: Mapping[str, Action] = {
+        # Restored offsets cannot be verified later, because consumers advance them as soon as they start.
+        is_verifiable = step_arguments(step, StepKind).kind != "offsets"
+        actions: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
-            RESTORE: snapshot_action(self._restore, self._restored if shows else None),
-            RESTORE_TEST: self.testing(snapshot_action(self._drill, _drill_done)),
+            RESTORE: snapshot_action(self._restore, self._restored if is_verifiable else None),
+            RESTORE_TEST: self.testing(snapshot_action(self._test_restore, _restore_test_progress)),
             COMPARE: self.testing(Action(self._compare)),
         }
-        return acts.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.act(self, step, name)
 
     def _restored(self, step: Step) -> Progress:
-        wanted = step_arguments(step, Restoring)
-        return execute.done(self.live(), wanted.kind, wanted.items)
+        args = step_arguments(step, Restoring)
+        return execute.step_progress(self.live(), args.kind, args.items)
 
     def _create(self, step: Step, context: ActionContext) -> None:
         new = step_arguments(step, NewMetadata)
-        began = time.monotonic()
+        started = time.monotonic()
 
-        def make(asked: SnapshotRecord) -> SnapshotRecord:
-            return self._written(asked, read_metadata(self.deployment, timestamps=new.timestamps), began)
+        def make(pending_record: SnapshotRecord) -> SnapshotRecord:
+            return self._write(pending_record, read_metadata(self.deployment, timestamps=new.timestamps), started)
 
         record = self.files.create(new, make, partial_allowed=new.partial_allowed)
         if not record.good:
             raise OperationFailed(
-                f"the snapshot {record.id} is partial: {record.error}",
+                f"snapshot {record.id} is partial: {record.error}",
                 where=self.destination,
-                hint="it does not count; --allow-partial takes what there is",
+                hint="A partial snapshot does not count as a backup. Use --allow-partial to accept it.",
                 code="SNAPSHOT_NOT_GOOD",
             )
         context.say(f"{record.id}: {', '.join(record.what)}; {format_size(record.size_bytes or 0)}")
 
-    def _written(self, asked: SnapshotRecord, metadata: Metadata, began: float) -> SnapshotRecord:
+    def _write(self, pending_record: SnapshotRecord, metadata: Metadata, started: float) -> SnapshotRecord:
         data = dumps(metadata)
-        name = f"{asked.id}{SETTINGS.snapshot_files[is_compressed(data)]}"
+        name = f"{pending_record.id}{SETTINGS.snapshot_files[is_compressed(data)]}"
         size, sha256 = self.files.write_file(name, [data])
         return replace(
-            asked,
+            pending_record,
             taken_at=metadata.taken_at,
             status="partial" if metadata.unread else "complete",
             error="; ".join(f"{k}: {why}" for k, why in metadata.unread.items()) or None,
             what=tuple(f"{n} {what}" for what, n in counts(metadata).items()),
             size_bytes=size,
-            duration_s=round(time.monotonic() - began, 3),
+            duration_s=round(time.monotonic() - started, 3),
             state={
                 FILE: name,
                 SHA256: sha256,
@@ -174,37 +167,37 @@ class KafkaVault(FileRepository):
         )
 
     def _restore(self, step: Step, context: ActionContext) -> None:
-        wanted = step_arguments(step, Restoring)
-        if wanted.kind == "configs" and any(retention.KEYS & one["changes"].keys() for one in wanted.items):
-            execute.require_same_retention(read_metadata(self.deployment, timestamps=False), wanted.items)
+        args = step_arguments(step, Restoring)
+        if args.kind == "configs" and any(retention.KEYS & resource["changes"].keys() for resource in args.items):
+            execute.require_same_retention(read_metadata(self.deployment, timestamps=False), args.items)
         with opened_brokers(self.deployment, ASK_S) as brokers:
-            if wanted.topic_ids:
+            if args.topic_ids:
                 require_same_ids(
-                    wanted.topic_ids,
-                    topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S))),
+                    args.topic_ids,
+                    topic_ids(brokers.any(describe_topics, time.monotonic() + request_timeout(ASK_S))),
                 )
-            if wanted.kind == "delete-topics":
-                require_same_topics(wanted.items, attempt=context.attempt)
-            execute.carry_out(brokers, wanted.kind, wanted.items, context.say, context.timeout_s)
+            if args.kind == "delete-topics":
+                require_same_topics(args.items, attempt=context.attempt)
+            execute.run_step(brokers, args.kind, args.items, context.say, context.timeout_s)
 
-    def _drill(self, step: Step, context: ActionContext) -> None:
-        args = step_arguments(step, BrokerDrill)
-        restore_test.restore(restore_test.Throwaway.of(args), self._drilled(args), context)
+    def _test_restore(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, RestoreTestArgs)
+        restore_test.restore(restore_test.TempBroker.of(args), self._snapshot_under_test(args), context)
 
     def _compare(self, step: Step, context: ActionContext) -> None:
-        """A broker that is gone meanwhile is made again."""
-        args = step_arguments(step, BrokerDrill)
-        thrown, snapshot = restore_test.Throwaway.of(args), self._drilled(args)
-        if not thrown.restored():
-            restore_test.restore(thrown, snapshot, context)
-        context.say(f"a broker of its own has all of it: {restore_test.compare(thrown, snapshot)}")
+        """Compare the temporary broker with the snapshot, restoring it again if it has stopped."""
+        args = step_arguments(step, RestoreTestArgs)
+        broker, snapshot = restore_test.TempBroker.of(args), self._snapshot_under_test(args)
+        if not broker.restored():
+            restore_test.restore(broker, snapshot, context)
+        context.say(f"the temporary broker matches the snapshot: {restore_test.compare(broker, snapshot)}")
 
-    def _drilled(self, args: BrokerDrill) -> Metadata:
-        return restore_test.chosen(self.load(self.files.existing(args.id)), args.topic)
+    def _snapshot_under_test(self, args: RestoreTestArgs) -> Metadata:
+        return restore_test.select_topics(self.load(self.files.existing(args.id)), args.topic)
 
 
 def census(metadata: Metadata) -> Measurements:
-    """Measure each topic, and count the rest: consumer groups come and go. What was not read in full is unknown."""
+    """Measure the contents of a snapshot. The size of a part that was not read completely is unknown."""
 
     def counted(part: str, unit: str, amount: int) -> Measurement:
         return Measurement(f"the list of {part}", unit, None if metadata.unread_of(part) else amount)
@@ -221,28 +214,30 @@ def census(metadata: Metadata) -> Measurements:
     return Measurements(measures, lists_all=None if metadata.unread_of("topics") else "topic ")
 
 
-def _drill_done(step: Step) -> Progress:
-    restored = restore_test.Throwaway.of(step_arguments(step, BrokerDrill)).restored()
-    return DONE if restored else pending("the throw-away broker to have it all")
+def _restore_test_progress(step: Step) -> Progress:
+    restored = restore_test.TempBroker.of(step_arguments(step, RestoreTestArgs)).restored()
+    return DONE if restored else pending("the restore to the temporary broker to finish")
 
 
 def load_file(path: Path) -> Metadata:
-    """A snapshot by its file. Raises OperationFailed (BACKUP_DAMAGED), ConfigError when another bdops wrote it."""
+    """Load a snapshot file. Raises OperationFailed if it is damaged and ConfigError for another format version."""
     try:
         data = path.read_bytes()
     except OSError as e:
-        raise OperationFailed(f"it cannot be read: {e.strerror}", where=str(path), code="BACKUP_DAMAGED") from None
-    return _loaded(data, path)
+        raise OperationFailed(
+            f"cannot read the snapshot: {e.strerror}", where=str(path), code="BACKUP_DAMAGED"
+        ) from None
+    return _parse(data, path)
 
 
-def _loaded(data: bytes, path: Path) -> Metadata:
+def _parse(data: bytes, path: Path) -> Metadata:
     try:
         return loads(data)
     except OtherVersion as e:
-        raise ConfigError(f"it cannot be read: {e}", where=str(path), code="BACKUP_VERSION") from None
+        raise ConfigError(f"cannot read the snapshot: {e}", where=str(path), code="BACKUP_VERSION") from None
     except ValueError as e:
-        raise OperationFailed(f"it cannot be read: {e}", where=str(path), code="BACKUP_DAMAGED") from None
+        raise OperationFailed(f"cannot read the snapshot: {e}", where=str(path), code="BACKUP_DAMAGED") from None
 
 
-def _ask(brokers: Brokers, live: Metadata, deadline: float, times: Mapping[str, int]) -> dict[str, int]:
+def _list_offsets(brokers: Brokers, live: Metadata, deadline: float, times: Mapping[str, int]) -> dict[str, int]:
     return {name: offset for name, (offset, _) in brokers.offsets_at(live.part("topics"), times, deadline).items()}

@@ -1,7 +1,6 @@
-"""What a restore changes in Kafka: one function a request. What is there already is passed over.
+"""The write requests of a restore. Each one tolerates changes that have already been made.
 
-`deadline` is of time.monotonic() everywhere. All raise Unreachable, NotAuthorised or OperationFailed.
-With `trial` the controller says whether it would do it, and does nothing.
+Each `deadline` is a `time.monotonic()` value. All functions raise Unreachable, NotAuthorised or OperationFailed.
 """
 
 from __future__ import annotations
@@ -41,7 +40,7 @@ _GONE = {3, 100}
 _EXISTS = 36
 """TOPIC_ALREADY_EXISTS."""
 _NO_COORDINATOR_YET = {14, 15, 16}
-"""COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR: it comes in a moment."""
+"""COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR. All three are transient."""
 _HAS_MEMBERS = {22, 25, 27, 113}
 """ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS, STALE_MEMBER_EPOCH: only a member may commit."""
 
@@ -49,7 +48,7 @@ _HAS_MEMBERS = {22, 25, 27, 113}
 def create_topics(
     connection: Connection, topics: Mapping[str, Any], deadline: float, *, validate_only: bool = False
 ) -> None:
-    """`assignment`: replicas by partition, empty lists for the controller to choose `factor` ones; `configs`."""
+    """Create topics. If a topic's `assignment` has empty lists, the controller chooses `factor` replicas."""
     entry = CreateTopicsRequest.CreatableTopic
 
     def creatable(name: str, body: Mapping[str, Any]) -> Any:
@@ -66,7 +65,7 @@ def create_topics(
 
     request = CreateTopicsRequest(
         topics=[creatable(name, body) for name, body in topics.items()],
-        timeout_ms=_left_ms(deadline),
+        timeout_ms=_remaining_ms(deadline),
         validate_only=validate_only,
     )
     for topic in connection.call(request, deadline=deadline).topics:
@@ -82,7 +81,7 @@ def create_topics(
 def add_partitions(
     connection: Connection, topics: Mapping[str, Any], deadline: float, *, validate_only: bool = False
 ) -> None:
-    """`to`: how many there shall be; `assignment`: replicas of the new ones, None for the controller to choose."""
+    """Grow topics to `to` partitions. If `assignment` is None, the controller places the new ones."""
     entry = CreatePartitionsRequest.CreatePartitionsTopic
 
     def grown(name: str, body: Mapping[str, Any]) -> Any:
@@ -92,7 +91,7 @@ def add_partitions(
 
     request = CreatePartitionsRequest(
         topics=[grown(name, body) for name, body in topics.items()],
-        timeout_ms=_left_ms(deadline),
+        timeout_ms=_remaining_ms(deadline),
         validate_only=validate_only,
     )
     for topic in connection.call(request, deadline=deadline).results:
@@ -107,13 +106,15 @@ def add_partitions(
 
 
 def delete_topics(connection: Connection, ids: Mapping[str, str | None], deadline: float) -> None:
-    """By their ids, so that one that was made anew under the name stays; by their names before Kafka 2.8."""
+    """Delete topics by ID, so that a recreated topic is safe. Before Kafka 2.8 they are deleted by name."""
     names = {uuid.UUID(bytes=base64.urlsafe_b64decode(id + "==")): name for name, id in ids.items() if id}
     if len(names) == len(ids) and connection.supports(DeleteTopicsRequest, 6):
         topics = [DeleteTopicsRequest.DeleteTopicState(name=None, topic_id=id) for id in names]
-        response = connection.call(DeleteTopicsRequest(topics=topics, timeout_ms=_left_ms(deadline)), deadline=deadline)
+        response = connection.call(
+            DeleteTopicsRequest(topics=topics, timeout_ms=_remaining_ms(deadline)), deadline=deadline
+        )
     else:
-        request = DeleteTopicsRequest(topic_names=list(ids), timeout_ms=_left_ms(deadline))
+        request = DeleteTopicsRequest(topic_names=list(ids), timeout_ms=_remaining_ms(deadline))
         response = connection.call(request, deadline=deadline, max_version=5)
     for topic in response.responses:
         if topic.error_code not in _GONE:
@@ -141,7 +142,7 @@ def create_acls(connection: Connection, acls: Sequence[Mapping[str, str]], deadl
 
 
 def delete_acls(connection: Connection, acls: Sequence[Mapping[str, str]], deadline: float) -> None:
-    """Exactly these: every field of the filter is given."""
+    """Delete exactly these ACLs, by setting every field of the filter."""
     entry = DeleteAclsRequest.DeleteAclsFilter
     filters = [
         entry(
@@ -161,7 +162,7 @@ def delete_acls(connection: Connection, acls: Sequence[Mapping[str, str]], deadl
 
 
 def _codes(acl: Mapping[str, str]) -> tuple[int, int, int, int]:
-    """The protocol's numbers of the resource's type, the pattern, the operation and the permission."""
+    """Return the protocol codes of the resource type, pattern type, operation and permission."""
     return (
         code_of(RESOURCE_TYPES, acl["resource_type"]),
         code_of(PATTERN_TYPES, acl["pattern"]),
@@ -170,13 +171,13 @@ def _codes(acl: Mapping[str, str]) -> tuple[int, int, int, int]:
     )
 
 
-def _raise_for_acls(acls: Sequence[Mapping[str, str]], results: Iterable[Any], what: str) -> None:
+def _raise_for_acls(acls: Sequence[Mapping[str, str]], results: Iterable[Any], verb: str) -> None:
     for acl, result in zip(acls, results, strict=True):
-        raise_for(result.error_code, result.error_message, f"{what} ACL: {acl_text(acl)}")
+        raise_for(result.error_code, result.error_message, f"{verb} ACL: {acl_text(acl)}")
 
 
 def alter_quotas(connection: Connection, quotas: Sequence[Mapping[str, Any]], deadline: float) -> None:
-    """`entity`: its parts, None for the default of a kind; `changes`: values, None to take one away."""
+    """Change client quotas. A value of None in `changes` removes that quota."""
     entry = AlterClientQuotasRequest.EntryData
     request = AlterClientQuotasRequest(
         entries=[
@@ -196,13 +197,13 @@ def alter_quotas(connection: Connection, quotas: Sequence[Mapping[str, Any]], de
 
 
 def coordinator(connection: Connection, group: str, deadline: float) -> int:
-    """The broker that keeps a group's offsets. Waits while there is none yet."""
-    # Before Kafka 3.0 (KIP-699) a request is about one group, and the answer itself is its coordinator.
-    several = connection.supports(FindCoordinatorRequest, 4)
-    asked = {"coordinator_keys": [group]} if several else {"key": group}
+    """Return the ID of a group's coordinator, waiting until there is one."""
+    # Before Kafka 3.0 (KIP-699), the request and the response cover a single group.
+    is_batched = connection.supports(FindCoordinatorRequest, 4)
+    key_fields = {"coordinator_keys": [group]} if is_batched else {"key": group}
     while True:
-        response = connection.call(FindCoordinatorRequest(key_type=0, **asked), deadline=deadline)
-        found = response.coordinators[0] if several else response
+        response = connection.call(FindCoordinatorRequest(key_type=0, **key_fields), deadline=deadline)
+        found = response.coordinators[0] if is_batched else response
         if found.error_code not in _NO_COORDINATOR_YET:
             raise_for(found.error_code, found.error_message, f"find the coordinator of group {group}")
             return int(found.node_id)
@@ -210,9 +211,9 @@ def coordinator(connection: Connection, group: str, deadline: float) -> int:
 
 
 def commit_offsets(connection: Connection, group: str, offsets: Mapping[str, int], deadline: float) -> bool:
-    """Set offsets of a group without members, on its coordinator. False when that is another, or not ready yet.
+    """Commit offsets for an inactive group. Return False if the coordinator has moved or is not ready.
 
-    Raises OperationFailed (GROUP_HAS_MEMBERS) when clients are at work.
+    Raises OperationFailed (GROUP_HAS_MEMBERS) if the group has active members.
     """
     entry = OffsetCommitRequest.OffsetCommitRequestTopic
     request = OffsetCommitRequest(
@@ -230,16 +231,16 @@ def commit_offsets(connection: Connection, group: str, offsets: Mapping[str, int
             for topic, partitions in by_topic(offsets).items()
         ],
     )
-    # Version 10 names topics by their ids alone (KIP-848).
+    # Version 10 identifies topics only by ID (KIP-848).
     response = connection.call(request, deadline=deadline, max_version=9)
     codes = {p.error_code for topic in response.topics for p in topic.partitions}
     if codes & _NO_COORDINATOR_YET:
         return False
     if codes & _HAS_MEMBERS:
         raise OperationFailed(
-            f"group {group} has members, and its offsets stay theirs",
+            f"group {group} has active members, so its offsets were not changed",
             where=group,
-            hint="stop its clients first",
+            hint="Stop its consumers first.",
             code="GROUP_HAS_MEMBERS",
         )
     for topic in response.topics:
@@ -252,7 +253,7 @@ def commit_offsets(connection: Connection, group: str, offsets: Mapping[str, int
 
 
 def config_changes(resources: Iterable[Mapping[str, Any]]) -> str:
-    """What changes, with the values until now, for the journal."""
+    """Describe config changes with their previous values, for the journal."""
     return "; ".join(
         f"{r['name'] or 'all brokers'}: {key} was {r['previous'][key]}, becomes {value}"
         for r in resources
@@ -260,5 +261,5 @@ def config_changes(resources: Iterable[Mapping[str, Any]]) -> str:
     )
 
 
-def _left_ms(deadline: float) -> int:
+def _remaining_ms(deadline: float) -> int:
     return max(1, int((deadline - time.monotonic()) * 1000))

@@ -1,4 +1,4 @@
-"""A throw-away broker on this machine: what a snapshot holds is restored to it, compared, and removed with it."""
+"""Test a snapshot by restoring it to a temporary local broker and comparing the result."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from bdops.components.kafka.snapshots.collect import opened_brokers, read_metada
 from bdops.components.kafka.snapshots.content import Metadata, counts
 from bdops.components.kafka.snapshots.difference import Difference, differences
 from bdops.components.kafka.snapshots.offsets import Logs
-from bdops.components.kafka.snapshots.restore import lasting, plan_restore
-from bdops.components.kafka.snapshots.selection import Wish
+from bdops.components.kafka.snapshots.restore import permanent_configs, plan_restore
+from bdops.components.kafka.snapshots.selection import Selection
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
@@ -28,9 +28,9 @@ from bdops.snapshots.arguments import TempServerArgs
 FORMAT_MAIN, BROKER_MAIN = "kafka.tools.StorageTool", "kafka.Kafka"
 CONFIG, PORTS, RESTORED = "server.properties", "ports.json", "restored"
 CLUSTER_ID = "ZHJpbGwtb2YtYS1iYWNrdX"
-"""Any will do: it is the only server of its cluster."""
+"""Any ID works, because the broker is the only server in its cluster."""
 
-WHAT, HINT = "the throw-away broker", "`kafka_home` of the kafka settings names another Kafka"
+WHAT, HINT = "the temporary broker", "Set `kafka_home` in the kafka settings to use another Kafka installation."
 START_S = 180.0
 FORMAT_S = 120.0
 CONNECT_S = 10.0
@@ -38,35 +38,35 @@ SETTLE_S = 60.0
 HEAP_MB = 256
 NODE = 1
 PARTS = ("topics", "acls", "quotas", "resources")
-"""What a lone broker can be given. Its own configs, offsets without records, and voters say nothing there."""
+"""The parts that can be tested on a single broker. Broker configs, offsets and voters cannot."""
 
 PARTITIONS_MAX = 5000
-"""More are too much for a small broker: a part of the topics is drilled then."""
+"""The most that a small broker can handle. Larger snapshots are tested in parts, with --topic."""
 
 JAVA_OPTIONS = ("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.net.preferIPv4Stack=true")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BrokerDrill(TempServerArgs):
-    """What a drill's steps are told. `topic`: only topics like this are restored."""
+class RestoreTestArgs(TempServerArgs):
+    """Arguments of the steps of a restore test. `topic` is a pattern that limits the topics."""
 
     topic: str | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Throwaway:
-    """One such broker: its folder, and with what it is run. Found again by the folder alone."""
+class TempBroker:
+    """A temporary broker, identified by its directory."""
 
     folder: Path
     java: str
     class_path: str
 
     @classmethod
-    def of(cls, args: TempServerArgs) -> Throwaway:
+    def of(cls, args: TempServerArgs) -> TempBroker:
         return cls(folder=Path(args.folder), java=args.java, class_path=args.class_path)
 
     def deployment(self) -> Deployment | None:
-        """It as a cluster of an inventory; None when it has not been configured."""
+        """Return the broker as a deployment, or None if it has not been configured."""
         try:
             ports = json.loads((self.folder / PORTS).read_text())
         except (OSError, ValueError):
@@ -91,13 +91,13 @@ class Throwaway:
             return False
 
     def restored(self) -> bool:
-        """Whether it serves, and was given all."""
+        """Return whether the broker is serving and the restore has finished."""
         return (self.folder / RESTORED).exists() and self.serves()
 
     def start(self, context: ActionContext) -> None:
-        """Run it, unless it runs. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
+        """Start the broker unless it is running. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
         if not self.serves():
-            # A start that was cut off is begun anew: what it has done is not worth asking for.
+            # After an interrupted start, begin again from an empty directory.
             temp_server.remove(self.folder)
             self._configure()
             self._format(context)
@@ -117,10 +117,10 @@ class Throwaway:
         process = temp_server.launch(self.folder, self._argv(FORMAT_MAIN, args, 64))
         deadline = time.monotonic() + FORMAT_S
         while process.poll() is None and time.monotonic() < deadline:
-            context.waiting("the throw-away broker's folder to be formatted")
+            context.waiting("the temporary broker's storage to be formatted")
             context.wait(0.2)
         if process.poll() != 0:
-            raise temp_server.start_failure(self.folder, f"the folder of {WHAT} cannot be formatted", HINT)
+            raise temp_server.start_failure(self.folder, f"cannot format the storage of {WHAT}", HINT)
 
     def _argv(self, main: str, args: Sequence[str], heap_mb: int) -> list[str]:
         return [
@@ -130,7 +130,7 @@ class Throwaway:
 
 
 def properties(folder: Path, ports: Mapping[str, int]) -> str:
-    """The configuration of a lone small server, that only this machine can reach. Pure."""
+    """Return the configuration of a small single-node cluster that listens only on localhost."""
     controller = f"{temp_server.LOCALHOST}:{ports['controller']}"
     listeners = f"PLAINTEXT://{temp_server.LOCALHOST}:{ports['broker']},CONTROLLER://{controller}"
     settings: dict[str, object] = {
@@ -158,45 +158,51 @@ def properties(folder: Path, ports: Mapping[str, int]) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
-def restore(thrown: Throwaway, snapshot: Metadata, context: ActionContext) -> None:
-    """Start the broker and give it what the snapshot has, by the same steps as a restore. Raises BdopsError."""
-    thrown.start(context)
-    deployment = thrown.deployment()
+def restore(broker: TempBroker, snapshot: Metadata, context: ActionContext) -> None:
+    """Start the broker and restore the snapshot to it, using the steps of a real restore. Raises BdopsError."""
+    broker.start(context)
+    deployment = broker.deployment()
     assert deployment is not None
-    planned = plan_restore(lone(snapshot), read_metadata(deployment, timestamps=False), Wish(parts=PARTS), Logs())
+    planned = plan_restore(
+        for_single_broker(snapshot), read_metadata(deployment, timestamps=False), Selection(parts=PARTS), Logs()
+    )
     for work in planned.work:
         with opened_brokers(deployment, CONNECT_S) as brokers:
-            execute.carry_out(brokers, work.kind, work.items, lambda text: None, context.timeout_s)
-        # The controller has it at once, and the broker a moment later.
+            execute.run_step(brokers, work.kind, work.items, lambda text: None, context.timeout_s)
+        # The broker sees a change slightly later than the controller.
         deadline = time.monotonic() + SETTLE_S
-        while not (progress := execute.done(read_metadata(deployment, timestamps=False), work.kind, work.items)).done:
+        while not (
+            progress := execute.step_progress(read_metadata(deployment, timestamps=False), work.kind, work.items)
+        ).done:
             if time.monotonic() > deadline:
-                raise OperationFailed(f"the throw-away broker still waits for {progress.waiting_for}", where=work.name)
+                raise OperationFailed(
+                    f"timed out on the temporary broker waiting for {progress.waiting_for}", where=work.name
+                )
             context.waiting(progress.waiting_for)
             context.wait(0.2)
-    (thrown.folder / RESTORED).touch()
+    (broker.folder / RESTORED).touch()
 
 
-def chosen(snapshot: Metadata, topic: str | None) -> Metadata:
-    """Only the topics like a pattern. Raises OperationFailed when they are too much for a small broker. Pure."""
+def select_topics(snapshot: Metadata, topic: str | None) -> Metadata:
+    """Limit a snapshot to the matching topics. Raises OperationFailed if they have too many partitions."""
     topics = {n: t for n, t in snapshot.part("topics").items() if topic is None or fnmatchcase(n, topic)}
     partitions = sum(len(t["partitions"]) for t in topics.values() if not t["internal"])
     if partitions > PARTITIONS_MAX:
         raise OperationFailed(
-            f"{partitions} partitions are too many for a throw-away broker ({PARTITIONS_MAX})",
-            hint="--topic 'a*' drills those that are like it",
+            f"{partitions} partitions exceed the temporary broker's limit of {PARTITIONS_MAX}",
+            hint="Test a subset of the topics, for example with --topic 'a*'.",
             code="DRILL_TOO_LARGE",
         )
     return replace(snapshot, parts={**snapshot.parts, "topics": topics})
 
 
-def lone(snapshot: Metadata) -> Metadata:
-    """A snapshot as one broker can have it: one replica each, nothing internal or temporary. Pure."""
+def for_single_broker(snapshot: Metadata) -> Metadata:
+    """Adapt a snapshot to a single broker: one replica per partition, no internal topics and no throttles."""
     topics = {
         name: {
             **body,
             "partitions": [{"leader": NODE, "replicas": [NODE]} for _ in body["partitions"]],
-            "configs": lasting(body["configs"]),
+            "configs": permanent_configs(body["configs"]),
         }
         for name, body in snapshot.part("topics").items()
         if not body["internal"]
@@ -209,34 +215,39 @@ def lone(snapshot: Metadata) -> Metadata:
 _NO_CONFIGS: Mapping[str, Any] = {"rack": None, "configs": {}, "secrets": []}
 
 
-def compare(thrown: Throwaway, snapshot: Metadata) -> str:
-    """Hold what the broker has against the snapshot; what was compared, in words.
+def compare(broker: TempBroker, snapshot: Metadata) -> str:
+    """Compare the broker's metadata with the snapshot, and return a summary of what was compared.
 
-    Raises OperationFailed (DRILL_DIFFERS) with what is not the same.
+    Raises OperationFailed (DRILL_DIFFERS) if they differ.
     """
-    deployment = thrown.deployment()
+    deployment = broker.deployment()
     assert deployment is not None
     found = read_metadata(deployment, timestamps=False)
-    wrong = differing(snapshot, found)
-    if wrong:
-        told = "; ".join(f"{d.name} {d.field or d.kind}".strip() for d in wrong[:5])
+    mismatches = restore_differences(snapshot, found)
+    if mismatches:
+        examples = "; ".join(f"{d.name} {d.field or d.kind}".strip() for d in mismatches[:5])
         raise OperationFailed(
-            f"{plural(len(wrong), 'thing')} of the restored metadata differ: {told}", code="DRILL_DIFFERS"
+            f"the restored metadata has {plural(len(mismatches), 'difference')}: {examples}", code="DRILL_DIFFERS"
         )
-    return told_of(snapshot)
+    return summarize(snapshot)
 
 
-def told_of(snapshot: Metadata) -> str:
-    """What a drill compares of a snapshot: `4 topics, 44 partitions, 2 acls`. Pure."""
-    numbers = counts(replace(lone(snapshot), parts={k: v for k, v in lone(snapshot).parts.items() if k in PARTS}))
+def summarize(snapshot: Metadata) -> str:
+    """Summarize what a restore test compares, such as `4 topics, 44 partitions, 2 acls`."""
+    numbers = counts(
+        replace(
+            for_single_broker(snapshot),
+            parts={k: v for k, v in for_single_broker(snapshot).parts.items() if k in PARTS},
+        )
+    )
     return ", ".join(f"{n} {name}" for name, n in numbers.items()) or "nothing"
 
 
-def differing(snapshot: Metadata, found: Metadata) -> tuple[Difference, ...]:
-    """How a broker of its own differs from what it was given, ids apart. Pure."""
-    inner = {name for name, body in found.part("topics").items() if body["internal"]}
+def restore_differences(snapshot: Metadata, found: Metadata) -> tuple[Difference, ...]:
+    """Return the differences between the snapshot and the restored broker, ignoring topic IDs."""
+    internal = {name for name, body in found.part("topics").items() if body["internal"]}
     return tuple(
         d
-        for d in differences(lone(snapshot), found, PARTS)
-        if not (d.part == "topics" and (d.field == "id" or d.name in inner))
+        for d in differences(for_single_broker(snapshot), found, PARTS)
+        if not (d.part == "topics" and (d.field == "id" or d.name in internal))
     )

@@ -1,4 +1,4 @@
-"""What of a snapshot the operator wants restored, and what may be deleted for that. Pure."""
+"""The parts of a snapshot that the operator selected for a restore, and the deletions they allowed."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _FORMS = "topic=NAME, config=topic/NAME/KEY, acl=TEXT, quota=TEXT or records=top
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deletions:
-    """What may be deleted, as it was named."""
+    """What a restore may delete, as given with `--delete`."""
 
     topics: frozenset[str] = frozenset()
     configs: tuple[str, ...] = ()
@@ -31,7 +31,7 @@ class Deletions:
 
     @classmethod
     def parse(cls, words: Iterable[str]) -> Deletions:
-        """`topic=NAME`, `config=topic/NAME/KEY`, `acl=TEXT`, `quota=TEXT`, `records=topic/NAME`.
+        """Parse `topic=NAME`, `config=topic/NAME/KEY`, `acl=TEXT`, `quota=TEXT` and `records=topic/NAME`.
 
         All but topics may be patterns. Raises UsageError.
         """
@@ -50,14 +50,14 @@ class Deletions:
         )
 
     def of(self, part: str) -> bool:
-        """Whether anything of a part of a snapshot may be deleted."""
+        """Return whether anything in this part of a snapshot may be deleted."""
         has_configs = part in ("topics", "brokers", "resources")
         return bool(getattr(self, part, ()) or (has_configs and self.configs))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wish:
-    """What of a snapshot is wanted: parts, topics like a pattern, offsets by what, and what may be deleted."""
+class Selection:
+    """What to restore: the parts, a topic pattern, how to map offsets, and what may be deleted."""
 
     parts: tuple[str, ...] = RESTORED
     topic: str | None = None

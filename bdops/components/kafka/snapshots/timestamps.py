@@ -1,7 +1,7 @@
-"""When was the record at an offset written? Found by asking which offset a time has, of many partitions at once. Pure.
+"""Find the timestamp of the record at an offset, for many partitions at once.
 
-Brokers answer the one question (ListOffsets) from an index, and cheaply; for the other one they would have to send
-records. The first record that is not older than a time is asked for again and again, until the one at the offset is it.
+Brokers answer ListOffsets (time to offset) cheaply from an index, while the reverse lookup would mean fetching records.
+So this module searches over time until ListOffsets returns the wanted offset.
 """
 
 from __future__ import annotations
@@ -10,10 +10,10 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 
-Ask = Callable[[Mapping[str, int]], Mapping[str, tuple[int, int]]]
-"""Partition -> time in ms, to partition -> (offset, timestamp in ms) of the first record that is not older.
+OffsetLookup = Callable[[Mapping[str, int]], Mapping[str, tuple[int, int]]]
+"""Maps each partition's time (ms) to the (offset, timestamp) of its first record at or after that time.
 
-A partition whose records are all older, or that did not answer, is left out.
+Partitions with only older records, or without a response, are omitted.
 """
 
 EARLIEST_MS = 0
@@ -21,7 +21,7 @@ EARLIEST_MS = 0
 
 @dataclass
 class _Range:
-    """`low_ms`: its first record is at the offset or before it; `high_ms`: after it. `low_at`, `high_at`: where."""
+    """A search interval. `low_ms` resolves to `low_at` (at or before the offset), `high_ms` to `high_at` (after it)."""
 
     low_ms: int
     low_at: int
@@ -29,29 +29,29 @@ class _Range:
     high_at: int
 
 
-def in_turns(places: Iterable[tuple[str, int]]) -> list[dict[str, int]]:
-    """(partition, offset) pairs as questions: each has one offset a partition, and further ones have another turn."""
-    turns: list[dict[str, int]] = []
+def split_into_batches(positions: Iterable[tuple[str, int]]) -> list[dict[str, int]]:
+    """Split (partition, offset) pairs into batches with at most one offset per partition."""
+    batches: list[dict[str, int]] = []
     taken: Counter[str] = Counter()
-    for name, offset in places:
-        if taken[name] == len(turns):
-            turns.append({})
-        turns[taken[name]][name] = offset
+    for name, offset in positions:
+        if taken[name] == len(batches):
+            batches.append({})
+        batches[taken[name]][name] = offset
         taken[name] += 1
-    return turns
+    return batches
 
 
 def find_timestamps(
-    offsets: Mapping[str, int], last: Mapping[str, tuple[int, int]], ask: Ask, rounds: int
+    offsets: Mapping[str, int], last: Mapping[str, tuple[int, int]], look_up: OffsetLookup, rounds: int
 ) -> dict[str, int]:
-    """The timestamp in ms of the record at each offset, for those that were found in so many rounds of questions.
+    """Return the timestamp (ms) of the record at each offset, for those found within `rounds` requests.
 
-    The offsets are below the logs' ends. `last` is each partition's record with the largest timestamp: (offset,
-    timestamp). Who begins at the first record that is not older than what is found begins at the offset or before it.
+    The offsets must be below the log ends. `last` has each partition's record with the largest timestamp, as (offset,
+    timestamp). A consumer that seeks to a returned timestamp starts at or before the offset.
     """
     found: dict[str, int] = {}
     ranges: dict[str, _Range] = {}
-    first = ask(dict.fromkeys((p for p in offsets if p in last), EARLIEST_MS))
+    first = look_up(dict.fromkeys((p for p in offsets if p in last), EARLIEST_MS))
     for name, (at, timestamp) in first.items():
         last_at, last_ms = last[name]
         if offsets[name] <= at:
@@ -64,30 +64,34 @@ def find_timestamps(
         if not ranges:
             break
         probes = {name: _probe(r, offsets[name], halve=number % 2 == 1) for name, r in ranges.items()}
-        answers = ask(probes)
+        answers = look_up(probes)
         for name, probe in probes.items():
             if name not in answers:
                 del ranges[name]
                 continue
             at, timestamp = answers[name]
-            mine = ranges[name]
+            interval = ranges[name]
             if at == offsets[name]:
                 found[name] = timestamp
                 del ranges[name]
                 continue
             if at < offsets[name]:
-                mine.low_ms, mine.low_at = max(timestamp, probe), at
+                interval.low_ms, interval.low_at = max(timestamp, probe), at
             else:
-                mine.high_ms, mine.high_at = probe, at
-            if mine.high_ms - mine.low_ms <= 1:
-                # Several records have this timestamp, and the offset's is not the first of them.
-                found[name] = mine.low_ms
+                interval.high_ms, interval.high_at = probe, at
+            if interval.high_ms - interval.low_ms <= 1:
+                # Several records share this timestamp, and the wanted one is not the first of them.
+                found[name] = interval.low_ms
                 del ranges[name]
     return found
 
 
-def _probe(mine: _Range, offset: int, *, halve: bool) -> int:
-    """A time strictly within the range: by the offset's place in it, or the middle."""
-    span_ms = mine.high_ms - mine.low_ms
-    share = 0.5 if halve or mine.high_at <= mine.low_at else (offset - mine.low_at) / (mine.high_at - mine.low_at)
-    return mine.low_ms + min(max(1, int(span_ms * share)), max(1, span_ms - 1))
+def _probe(interval: _Range, offset: int, *, halve: bool) -> int:
+    """Return a time strictly inside the interval, by interpolation or by bisection."""
+    span_ms = interval.high_ms - interval.low_ms
+    share = (
+        0.5
+        if halve or interval.high_at <= interval.low_at
+        else (offset - interval.low_at) / (interval.high_at - interval.low_at)
+    )
+    return interval.low_ms + min(max(1, int(span_ms * share)), max(1, span_ms - 1))

@@ -12,7 +12,7 @@ from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.operations.offsets.plan import GroupOffsets, no_such_group, partition_exists
 from bdops.components.kafka.operations.offsets.reset import TIMEOUT_S, fetch_group
 from bdops.components.kafka.snapshots.collect import opened_brokers
-from bdops.components.kafka.snapshots.queries import described_topics
+from bdops.components.kafka.snapshots.queries import describe_topics
 from bdops.components.kafka.state import by_topic, partition_name, split_partition
 from bdops.core.report import Column, Report, Table
 from bdops.core.shell import command
@@ -44,7 +44,7 @@ def members(deployment: Deployment, group: str, timeout_s: float = TIMEOUT_S) ->
     """
     deadline = time.monotonic() + timeout_s
     with opened_brokers(deployment, timeout_s) as brokers:
-        topics = brokers.any(described_topics, deadline)
+        topics = brokers.any(describe_topics, deadline)
         now = fetch_group(brokers, group, topics, deadline)
         if now.group is None:
             raise no_such_group(group)

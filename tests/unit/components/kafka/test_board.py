@@ -44,7 +44,7 @@ def test_who_is_done_leaves_the_group_once_its_coordinator_has_loaded_it(
 ) -> None:
     """A restart ends with elections, which give the group another coordinator."""
     coordinator = Coordinator()
-    monkeypatch.setattr(job_marker, "connected", lambda broker, deadline: coordinator)
+    monkeypatch.setattr(job_marker, "connect_instance", lambda broker, deadline: coordinator)
     broker: Any = SimpleNamespace(name="node1")
     ours = GroupJobMarker([broker])
     assert ours.post(ANN, must=must) is None
@@ -63,7 +63,7 @@ def test_a_silent_broker_is_asked_last_in_the_next_round(monkeypatch: pytest.Mon
             raise Unreachable("no answer")
         return coordinator
 
-    monkeypatch.setattr(job_marker, "connected", connected)
+    monkeypatch.setattr(job_marker, "connect_instance", connected)
     brokers: Any = [SimpleNamespace(name=name) for name in ("off", "on")]
     coordinator.loading = 1
     assert GroupJobMarker(brokers).post(ANN, must=True) is None

@@ -167,17 +167,17 @@ def test_each_way_to_log_in_is_understood(name: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "why"),
     [
-        ("security.protocol=SASL_SSL", "there is no sasl.jaas.config"),
-        ("security.protocol=TLS", "cannot do security.protocol=TLS"),
-        ("config.providers=file", "cannot take values from a config provider"),
-        ("ssl.engine.factory.class=com.corp.Factory", "cannot follow ssl.engine.factory.class"),
-        ("sasl.client.callback.handler.class=com.corp.Vault", "cannot follow sasl.client.callback.handler.class"),
+        ("security.protocol=SASL_SSL", "sasl.jaas.config is not set"),
+        ("security.protocol=TLS", "cannot use security.protocol=TLS"),
+        ("config.providers=file", "cannot use a config provider"),
+        ("ssl.engine.factory.class=com.corp.Factory", "cannot apply ssl.engine.factory.class"),
+        ("sasl.client.callback.handler.class=com.corp.Vault", "cannot apply sasl.client.callback.handler.class"),
         ("password=C:\\ucanary", "without four hexadecimal digits after it$"),
         ("security.protocol=SSL\nssl.keystore.certificate.chain=-----BEGIN PRIVATE KEY-----canary", "a private key"),
         (f"sasl.jaas.config={JAAS}.plain.PlainLoginModule required password=canary", "not understood"),
         (f"sasl.jaas.config={JAAS}.plain.PlainLoginModule required password=;", "not understood"),
-        ('sasl.jaas.config=com.corp.Login required password="canary";', "cannot log in as com.corp.Login does"),
-        (f'sasl.jaas.config={JAAS}.scram.ScramLoginModule required tokenauth="true";', "follow the option tokenauth"),
+        ('sasl.jaas.config=com.corp.Login required password="canary";', "cannot authenticate with com.corp.Login"),
+        (f'sasl.jaas.config={JAAS}.scram.ScramLoginModule required tokenauth="true";', "apply the option tokenauth"),
     ],
 )
 def test_what_bdops_cannot_do_is_told_without_a_secret(text: str, why: str, tmp_path: Path) -> None:
@@ -208,7 +208,7 @@ def test_a_certificate_in_the_file_is_not_the_name_of_the_login() -> None:
 
 
 def test_nothing_stands_beside_the_properties() -> None:
-    with pytest.raises(ValueError, match="leave out protocol, sasl, or client_properties"):
+    with pytest.raises(ValueError, match="remove protocol, sasl, or client_properties"):
         Security(client_properties="x", protocol="SASL_SSL", sasl=Sasl(user="ops"))
 
 

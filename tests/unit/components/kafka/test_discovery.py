@@ -23,7 +23,7 @@ def test_a_controller_that_is_no_known_broker_is_in_doubt(
     questions.described_cluster.return_value = ("id", (Broker(id=1, host="b1", port=9092),))
     questions.own_number.return_value = 1
     questions.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
-    monkeypatch.setattr(discovery, "connected", lambda *_: connection)
+    monkeypatch.setattr(discovery, "connect_instance", lambda *_: connection)
     monkeypatch.setattr(discovery, "questions", questions)
     found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
     assert len(found.servers) == 1 + doubtful

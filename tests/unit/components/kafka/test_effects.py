@@ -12,9 +12,9 @@ from bdops.components.kafka.operations.topics.losses import leaderless_partition
 from bdops.components.kafka.snapshots import execute
 from bdops.components.kafka.snapshots.losses import topic_risks
 from bdops.core.loss import LossQuery
-from tests.unit.components.kafka.test_reassign import step_of
-from tests.unit.components.kafka.test_snapshot import metadata
-from tests.unit.components.kafka.test_topics_file import live
+from tests.support.kafka.snapshots import metadata
+from tests.support.kafka.steps import step_of
+from tests.support.kafka.topics import live
 
 
 def test_only_replicas_without_a_replacement_are_lost() -> None:
@@ -54,6 +54,6 @@ def test_a_restore_has_the_risks_of_the_same_change_in_a_topics_file() -> None:
 def test_a_deleted_topic_blocks_neither_apply_nor_restore() -> None:
     change = plan.Change(topic="t", id="a", settings={"x": "1"}, previous={"x": None})
     assert list(plan.change_obstacles(plan.CHANGE, change, None)) == []
-    assert execute.done(metadata(), "configs", [{"type": 2, "name": "t", "changes": {"x": "1"}}]).done
-    assert execute.done(metadata(), "add-partitions", {"t": {"to": 3}}).done
-    assert not execute.done(metadata(unread={"topics": "timeout"}), "add-partitions", {"t": {"to": 3}}).done
+    assert execute.step_progress(metadata(), "configs", [{"type": 2, "name": "t", "changes": {"x": "1"}}]).done
+    assert execute.step_progress(metadata(), "add-partitions", {"t": {"to": 3}}).done
+    assert not execute.step_progress(metadata(unread={"topics": "timeout"}), "add-partitions", {"t": {"to": 3}}).done

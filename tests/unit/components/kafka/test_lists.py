@@ -11,7 +11,7 @@ from bdops.components.kafka.state import Server
 from bdops.components.kafka.views import lists
 from bdops.core.report import Report
 from bdops.errors import NotAuthorised, StateUnknown, Unreachable
-from tests.unit.components.kafka.test_states import MISSING_4, state
+from tests.support.kafka.saved_states import MISSING_4, state
 
 
 def rows(report: Report, name: str) -> list[dict[str, Any]]:
@@ -85,7 +85,7 @@ def test_offline_log_dirs_are_listed_with_the_error() -> None:
 
 def test_log_dirs_say_which_broker_is_not_among_them() -> None:
     report = lists.log_dirs(state("broker_down"))
-    assert "not known of prod/kafka/node4" in report.summary
+    assert "no data from prod/kafka/node4" in report.summary
     assert report.status == "warning"
 
 

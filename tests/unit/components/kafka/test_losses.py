@@ -44,7 +44,7 @@ def test_the_longest_log_leads_and_the_loss_is_named() -> None:
     assert step_arguments(target, Election) == STALE
     assert "from offset 20 on will be lost. That is at least 7 records" in target.note
     assert target.note.endswith("skip new records: a")
-    with pytest.raises(StateUnknown, match="no answer from node3"):
+    with pytest.raises(StateUnknown, match="no response from node3"):
         plan.stale_target(view, "t-0", p, RemainingRecords(ends={2: 10}), None)
     with pytest.raises(Refused, match="still has a replica on node2, node3"):
         plan.empty_targets(view, {"t-0": p}, {"t-0": RemainingRecords()})
@@ -118,7 +118,7 @@ def test_an_empty_list_of_partitions_is_not_all_of_them() -> None:
     now = GroupOffsets(
         group=Group(name="g", state="Empty", protocol=""), committed={"t-0": 5, "t-1": 5}, topics={"t": 2}
     )
-    with pytest.raises(UsageError, match="not numbers"):
+    with pytest.raises(UsageError, match="invalid partition numbers"):
         deletion_targets("g", ["t:"], now)
 
 

@@ -72,13 +72,13 @@ def test_topics_and_partitions_may_be_named_that_the_group_has_not_read() -> Non
 @pytest.mark.parametrize(
     ("to", "topic", "told"),
     [
-        ("earliest", "order", "did you mean orders"),
+        ("earliest", "order", "Did you mean orders"),
         ("earliest", "orders:3", "only 0 to 2"),
         ("earliest", "orders:x", "orders:0,2"),
-        ("+5", "orders", "no offset of orders-2"),
+        ("+5", "orders", "cannot shift orders-2"),
         ("soon", "orders", "earliest, latest"),
         ("1798099200000", "orders", "end at 100"),
-        ("2027-12-24T08:00", "orders", "still to come"),
+        ("2027-12-24T08:00", "orders", "in the future"),
     ],
 )
 def test_what_is_not_there_is_named(to: str, topic: str, told: str) -> None:
@@ -128,7 +128,7 @@ def test_the_plan_says_what_nobody_would_notice() -> None:
         return reset_targets("billing", Position.parse("60", AT), ("orders-0",), replace(NOW, group=group))[0].note
 
     assert note(NOW.group).endswith("skips 10 records. Offsets: orders-0 50 -> 60")
-    assert "no such group yet" in note(None)
+    assert "does not exist yet" in note(None)
     assert "Flink" in note(Group(name="billing", state="Empty", protocol=""))
 
 

@@ -30,10 +30,10 @@ from bdops.components.kafka.operations.reassign.outdated import outdated_dirs, o
 from bdops.components.kafka.operations.reassign.targets import MoveLimits, batch_progress, move_targets, undo_moves
 from bdops.components.kafka.state import Broker, KafkaState, LogDir, Partition, Reassignment, Server, Topic
 from bdops.core.moves import batches, startable
-from bdops.core.plan import Step, Target
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, StateUnknown
 from tests.support.es import driver
+from tests.support.kafka.steps import step_of
 
 BROKERS = range(1, 7)
 replica_sets = st.lists(st.sampled_from(BROKERS), min_size=1, max_size=4, unique=True).map(tuple)
@@ -63,10 +63,6 @@ def state(**changes: Any) -> KafkaState:
 
 
 MOVE = PartitionMove(partition="t-0", old=(1, 2, 3), new=(4, 2, 3), size_bytes=100)
-
-
-def step_of(target: Target) -> Step:
-    return Step(id="1", component="kafka", name=target.name, acts=target.acts, args=target.args)
 
 
 def at(replicas: tuple[int, ...], isr: tuple[int, ...] | None = None) -> tuple[Topic, ...]:
@@ -190,7 +186,7 @@ def test_the_rate_grows_by_steps_and_is_halved_when_somebody_suffers() -> None:
     assert throttle.adapt(throttle.MAX_BYTES_PER_S, fine)[0] == throttle.MAX_BYTES_PER_S
     for signals, evidence in (
         (throttle.Signals(shrunk=("t-1",)), "t-1"),
-        (throttle.Signals(response_s=0.4, usual_response_s=0.1), "brokers answer in 400 ms"),
+        (throttle.Signals(response_s=0.4, usual_response_s=0.1), "brokers respond in 400 ms"),
         (throttle.Signals(delay_s=0.7, usual_delay_s=0.2), "records wait"),
         (throttle.Signals(delay_s=0.7), "records wait"),
     ):
@@ -329,15 +325,15 @@ def sized(size_bytes: int) -> tuple[LogDir, ...]:
     [
         ({}, None),
         ({"log_dirs": sized(10**6)}, None),
-        ({"log_dirs": sized(2 << 30)}, "the moves copy 2.0 GiB now, and the plan says 100 B"),
+        ({"log_dirs": sized(2 << 30)}, "the moves copy 2.0 GiB now, but the plan expected 100 B"),
         ({"topics": ()}, "t-0 was deleted"),
-        ({"topics": at((2, 1, 3))}, "t-0 has the replicas [2, 1, 3], and had [1, 2, 3]"),
-        ({"topics": at((4, 2, 3))}, "t-0 has the replicas [4, 2, 3], and had [1, 2, 3]"),
+        ({"topics": at((2, 1, 3))}, "t-0 has the replicas [2, 1, 3] instead of [1, 2, 3]"),
+        ({"topics": at((4, 2, 3))}, "t-0 has the replicas [4, 2, 3] instead of [1, 2, 3]"),
         (
             {"topics": (*at((1, 2, 3)), replace(at((1,))[0], name="new"))},
-            "broker 1 is to be emptied, and has 1 new replica: new-0",
+            "broker 1 is to be drained, but has 1 new replica: new-0",
         ),
-        ({"reassignments": None}, "where the replicas are cannot be read"),
+        ({"reassignments": None}, "the replica assignments cannot be read"),
     ],
 )
 def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], expected: str | None) -> None:
@@ -351,13 +347,17 @@ def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
         return list(outdated_dirs(state(log_dirs=sized(100)), step_arguments(one, DirBatch)))
 
     assert outdated("/d", "/e") == []
-    assert outdated("/e", "/d") == ["t-0 is not in /e of broker 1 any more"]
+    assert outdated("/e", "/d") == ["t-0 is no longer in /e of broker 1"]
     assert outdated("/d", "/gone") == ["/gone of broker 1 cannot be read"]
 
 
 @pytest.mark.parametrize(
     ("old", "new", "why"),
-    [((1, 2), (3, 2), "somebody has changed"), ((1,), (3, 2, 1), "min.insync.replicas"), ((1, 2), (3, 2, 1), None)],
+    [
+        ((1, 2), (3, 2), "the replicas have changed"),
+        ((1,), (3, 2, 1), "min.insync.replicas"),
+        ((1, 2), (3, 2, 1), None),
+    ],
 )
 def test_an_undo_drops_no_replica_that_is_needed(old: tuple[int, ...], new: tuple[int, ...], why: str | None) -> None:
     steps = [step_of(t) for t in move_targets("prod", [replace(MOVE, old=old, new=new)], MoveLimits())]

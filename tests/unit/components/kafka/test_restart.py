@@ -65,7 +65,7 @@ def test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back() -> None:
 def test_what_clients_will_notice_is_told_with_numbers() -> None:
     found = restart.consequences(of(4, ORDERS, topic("tmp", (4,)), minimum={"orders": 3, "tmp": 1}), ALL, "restart")
     text = "; ".join(found)
-    assert "5 leaderships move" in text
+    assert "leadership of 5 partitions moves" in text
     assert "active controller, node1, goes last" in text
     assert "1 partition with one replica" in text
     assert "4 partitions with no more replicas than min.insync.replicas" in text
@@ -74,7 +74,7 @@ def test_what_clients_will_notice_is_told_with_numbers() -> None:
 
 def test_who_is_down_is_named_with_why() -> None:
     assert restart.down(of(4, ORDERS)) == {}
-    assert restart.down(of(4, ORDERS, fenced=(4,))) == {name(4): "it answers, and is fenced by the controllers"}
+    assert restart.down(of(4, ORDERS, fenced=(4,))) == {name(4): "it responds, but is fenced"}
     assert restart.down(of(4, ORDERS, silent=(3,))) == {name(3): "no answer to ApiVersions"}
     assert set(restart.down(of(4, ORDERS, brokers=None))) == set(ALL)
     assert set(restart.down(of(4, ORDERS, servers=None))) == set(ALL)
@@ -175,11 +175,11 @@ def test_a_server_is_whole_when_it_serves_and_all_its_replicas_are_in_sync() -> 
 
 def test_what_is_missing_is_named() -> None:
     behind = topic("orders", ((2, 3, 4), (2, 3)), (4, 1, 2))
-    assert "it answers: connection refused" in waits(of(4, ORDERS, refused=(4,)), 4)
+    assert "to respond: connection refused" in waits(of(4, ORDERS, refused=(4,)), 4)
     assert "registered" in waits(of(4, ORDERS, unregistered=(4,)), 4)
     assert "unfenced" in waits(of(4, ORDERS, fenced=(4,)), 4)
     assert "a controller leads" in waits(of(4, ORDERS, leader=None), 4)
-    assert "follows the metadata log: 9 s behind" in waits(of(4, ORDERS, lags={4: 9000}), 4)
+    assert "behind in the metadata log: 9 s behind" in waits(of(4, ORDERS, lags={4: 9000}), 4)
     assert "1 of its 2 replicas are in sync; orders-0" in waits(of(4, behind), 4)
     assert "log directories are told" in waits(of(4, ORDERS, volumes=None), 4)
     assert "its replicas are in sync: not read" in waits(without(of(4, ORDERS), "topics"), 4)
@@ -187,7 +187,7 @@ def test_what_is_missing_is_named() -> None:
 
 
 def test_a_controller_that_lags_is_not_whole() -> None:
-    assert "follows the metadata log" in waits(of(4, ORDERS, lags={12: 9000}, **APART), 12)
+    assert "behind in the metadata log" in waits(of(4, ORDERS, lags={12: 9000}, **APART), 12)
     assert "unknown to the active controller" in waits(of(4, ORDERS, lags={12: None}, **APART), 12)
 
 

@@ -11,7 +11,7 @@ from bdops.components.kafka.snapshots.content import DEFAULT, Metadata
 from bdops.components.kafka.snapshots.execute import require_same_retention
 from bdops.components.kafka.snapshots.selection import Deletions
 from bdops.errors import OperationFailed, Refused
-from tests.unit.components.kafka.test_snapshot import broker, metadata, planned, topic
+from tests.support.kafka.snapshots import broker, metadata, planned, topic
 
 
 @pytest.mark.parametrize(
@@ -76,5 +76,5 @@ def test_each_step_knows_the_id_of_its_topic() -> None:
 
 def test_a_topic_without_an_id_is_not_deleted_twice() -> None:
     (work,) = planned(metadata(), metadata(topics={"a": topic((1,), id="")}), delete=Deletions.parse(["topic=a"])).work
-    with pytest.raises(Refused, match="made anew"):
+    with pytest.raises(Refused, match="recreated"):
         require_same_topics(work.items, attempt=2)

@@ -6,9 +6,9 @@ import pytest
 
 from bdops.components.kafka.snapshots.content import acl_text, counts
 from bdops.components.kafka.snapshots.offsets import Logs
-from bdops.components.kafka.snapshots.planning import wish_of
+from bdops.components.kafka.snapshots.planning import parse_selection
 from bdops.components.kafka.snapshots.restore import plan_restore
-from tests.unit.components.kafka.test_snapshot import ACL, broker, group, metadata, planned, topic, work
+from tests.support.kafka.snapshots import ACL, broker, group, metadata, planned, topic, work
 
 LOGS = Logs(ranges={"kept-0": (0, 100), "kept-1": (0, 100)})
 SNAPSHOT = metadata(
@@ -49,8 +49,8 @@ def test_a_topic_pattern_limits_the_acls(pattern: str, change: dict[str, str], r
 def test_a_topic_pattern_leaves_quotas_and_broker_settings_unless_they_are_named() -> None:
     quota = {"entity": {"user": "bob"}, "values": {"producer_byte_rate": 1.0}}
     snapshot = metadata(quotas={"user bob": quota}, brokers={"1": broker(x="1")})
-    assert plan_restore(snapshot, metadata(), wish_of(None, "orders*", "auto", ()), Logs()).work == ()
-    named = plan_restore(snapshot, metadata(), wish_of(["quotas"], "orders*", "auto", ()), Logs())
+    assert plan_restore(snapshot, metadata(), parse_selection(None, "orders*", "auto", ()), Logs()).work == ()
+    named = plan_restore(snapshot, metadata(), parse_selection(["quotas"], "orders*", "auto", ()), Logs())
     assert [step.note for step in named.work] == ["user bob: producer_byte_rate none -> 1.0"]
 
 

@@ -58,8 +58,8 @@ def endpoint(status: str, body: object, *, read: bool = True) -> Handler:
     [
         ("401 Unauthorized", {"error": "invalid_client", "error_description": "no such client"}, "no such client"),
         ("400 Bad Request", {"error": "invalid_scope"}, "HTTP 400, invalid_scope"),
-        ("200 OK", {"token": "x"}, "its answer is no token"),
-        ("200 OK", ["x"], "its answer is no token"),
+        ("200 OK", {"token": "x"}, "contains no token"),
+        ("200 OK", ["x"], "contains no token"),
     ],
 )
 def test_why_there_is_no_token(client: Sasl, status: str, body: object, why: str) -> None:
@@ -164,7 +164,7 @@ def test_a_ticket_that_a_server_does_not_take_has_one_hint_everywhere() -> None:
 
 
 def test_aws_without_a_login_is_said_so(no_aws: None) -> None:
-    with pytest.raises(ConfigError, match="there is no login of AWS"):
+    with pytest.raises(ConfigError, match="no AWS credentials"):
         mechanism(Sasl(mechanism="AWS_MSK_IAM"), "SASL_SSL", "kafka1", deadline=1e12)
 
 

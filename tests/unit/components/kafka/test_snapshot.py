@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -22,54 +21,13 @@ from bdops.components.kafka.snapshots.content import (
     quota_text,
 )
 from bdops.components.kafka.snapshots.difference import differences, unknown_parts
-from bdops.components.kafka.snapshots.offsets import Logs, times_wanted
-from bdops.components.kafka.snapshots.planning import restoring, wish_of
-from bdops.components.kafka.snapshots.restore import Restore, plan_restore
-from bdops.components.kafka.snapshots.selection import Deletions, Wish
+from bdops.components.kafka.snapshots.offsets import Logs, timestamps_to_look_up
+from bdops.components.kafka.snapshots.planning import parse_selection, restore_proposal
+from bdops.components.kafka.snapshots.restore import plan_restore
+from bdops.components.kafka.snapshots.selection import Deletions, Selection
 from bdops.errors import OperationFailed, StateUnknown, UsageError
+from tests.support.kafka.snapshots import ACL, AT, broker, group, metadata, planned, topic, work
 from tests.support.sampling import examples
-
-AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
-ACL = {
-    "resource_type": "topic",
-    "resource_name": "orders",
-    "pattern": "literal",
-    "principal": "User:alice",
-    "host": "*",
-    "operation": "read",
-    "permission": "allow",
-}
-
-
-def topic(*replicas: tuple[int, ...], id: str = "an-id", internal: bool = False, **configs: str) -> dict[str, Any]:
-    partitions = [{"leader": r[0], "replicas": list(r)} for r in replicas]
-    return {"id": id, "internal": internal, "partitions": partitions, "configs": configs}
-
-
-def broker(rack: str = "r1", secrets: tuple[str, ...] = (), **configs: str) -> dict[str, Any]:
-    return {"rack": rack, "configs": configs, "secrets": list(secrets)}
-
-
-def group(state: str = "Empty", **offsets: Any) -> dict[str, Any]:
-    entries = {
-        p.replace("_", "-"): dict(zip(("offset", "timestamp_ms", "log_end"), o, strict=True))
-        for p, o in offsets.items()
-    }
-    return {"type": "classic", "state": state, "offsets": entries}
-
-
-def metadata(unread: dict[str, str] | None = None, **parts: Any) -> Metadata:
-    found = {name: {} for name in PARTS} | {"brokers": {"1": broker(), "2": broker(), "3": broker()}} | parts
-    return Metadata(cluster="prod", cluster_id="c", taken_at=AT, parts=found, unread=unread or {})
-
-
-def planned(snapshot: Metadata, live: Metadata, *, logs: Logs | None = None, **wish: Any) -> Restore:
-    return plan_restore(snapshot, live, Wish(**wish), logs or Logs())
-
-
-def work(restore: Restore) -> dict[str, Any]:
-    return {w.name: w.items for w in restore.work}
-
 
 # -- the file ----------------------------------------------------------------------------------------------------
 
@@ -240,7 +198,7 @@ def test_throttles_of_moves_long_over_are_not_brought_back() -> None:
     assert found["create-topics 1"]["new"]["configs"] == {"k": "v"}
     assert [r["changes"] for r in found["configs 1"]] == [{"k": "v"}]
     had = metadata(topics={"a": topic((1,), k="v"), "new": topic((1,), k="v")}, brokers={"1": broker()})
-    assert restore_test.differing(snapshot, had) == ()
+    assert restore_test.restore_differences(snapshot, had) == ()
 
 
 def test_a_snapshot_of_another_cluster_is_told() -> None:
@@ -309,11 +267,13 @@ def test_offsets_of_stopped_groups_are_set_and_those_at_work_are_left() -> None:
 def test_offsets_in_a_topic_that_was_made_anew_go_by_time() -> None:
     snapshot = metadata(topics={"a": topic((1,), (1,))}, groups={"g": group(a_0=(5, 900, 10), a_1=(10, None, 10))})
     live = metadata(topics={"a": topic((1,), (1,), id="another")})
-    wish = Wish()
+    wish = Selection()
     at_ms = int(AT.timestamp() * 1000)
-    assert times_wanted(snapshot, live, wish) == {"g": {"a-0": 900, "a-1": at_ms}}
-    assert times_wanted(snapshot, live, Wish(offsets="offset")) == {}
-    assert times_wanted(snapshot, snapshot, Wish(offsets="timestamp")) == {"g": {"a-0": 900, "a-1": at_ms}}
+    assert timestamps_to_look_up(snapshot, live, wish) == {"g": {"a-0": 900, "a-1": at_ms}}
+    assert timestamps_to_look_up(snapshot, live, Selection(offsets="offset")) == {}
+    assert timestamps_to_look_up(snapshot, snapshot, Selection(offsets="timestamp")) == {
+        "g": {"a-0": 900, "a-1": at_ms}
+    }
     ranges = {"a-0": (0, 4), "a-1": (0, 4)}
     found = plan_restore(snapshot, live, wish, Logs(ranges=ranges, by_time={("g", "a-0"): 1, ("g", "a-1"): 4}))
     assert work(found)["offsets 1"]["offsets"] == {"a-0": 1, "a-1": 4}
@@ -414,8 +374,8 @@ def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
     )
     for step in found.work:
         args = {"kind": step.kind, "items": step.items}
-        assert not execute.done(live, **args).done, step.kind
-        assert execute.done(snapshot, **args).done, step.kind
+        assert not execute.step_progress(live, **args).done, step.kind
+        assert execute.step_progress(snapshot, **args).done, step.kind
 
 
 @pytest.mark.parametrize(
@@ -432,9 +392,9 @@ def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
 )
 def test_what_was_not_read_is_not_taken_for_gone(kind: str, items: Any, unread: str) -> None:
     args = {"kind": kind, "items": items}
-    assert execute.done(metadata(), **args).done
-    assert execute.done(metadata(unread={"brokers/9": "down", "groups/g": "slow"}), **args).done
-    told = execute.done(metadata(unread={unread: "silent"}), **args)
+    assert execute.step_progress(metadata(), **args).done
+    assert execute.step_progress(metadata(unread={"brokers/9": "down", "groups/g": "slow"}), **args).done
+    told = execute.step_progress(metadata(unread={unread: "silent"}), **args)
     assert not told.done
     assert "silent" in told.waiting_for
 
@@ -442,7 +402,7 @@ def test_what_was_not_read_is_not_taken_for_gone(kind: str, items: Any, unread: 
 def test_a_topic_that_somebody_made_meanwhile_in_another_form_stops_the_job() -> None:
     args = {"kind": "create-topics", "items": {"a": {"assignment": [[1], [1]], "factor": 1, "configs": {}}}}
     with pytest.raises(OperationFailed) as raised:
-        execute.done(metadata(topics={"a": topic((1,))}), **args)
+        execute.step_progress(metadata(topics={"a": topic((1,))}), **args)
     assert raised.value.code == "CHANGED_MEANWHILE"
 
 
@@ -458,26 +418,26 @@ def test_a_lone_broker_that_has_it_all_does_not_differ_and_one_that_lacks_someth
         topics={"a": topic((1,), (1,), id="own", k="v"), "__inner": topic((1,), internal=True)},
         acls={acl_text(ACL): ACL},
     )
-    assert restore_test.differing(snapshot, had) == ()
+    assert restore_test.restore_differences(snapshot, had) == ()
     for wrong in (
         replace(had, parts={**had.parts, "acls": {}}),
         replace(had, parts={**had.parts, "topics": {}}),
         replace(had, parts={**had.parts, "topics": {"a": topic((1,), (1,))}}),
         replace(had, parts={**had.parts, "topics": {"a": topic((1,), k="v")}}),
     ):
-        assert restore_test.differing(snapshot, wrong)
+        assert restore_test.restore_differences(snapshot, wrong)
 
 
 def test_too_much_for_a_small_broker_is_refused_and_a_part_of_it_is_not() -> None:
     large = metadata(topics={f"t{n}": topic(*[(1,)] * 100) for n in range(60)})
     with pytest.raises(OperationFailed):
-        restore_test.chosen(large, None)
-    assert len(restore_test.chosen(large, "t1*").part("topics")) == 11
+        restore_test.select_topics(large, None)
+    assert len(restore_test.select_topics(large, "t1*").part("topics")) == 11
 
 
 def test_each_piece_of_work_is_a_step_after_the_one_before() -> None:
     found = planned(metadata(topics={"orders": topic((1, 2))}), metadata(topics={}))
-    proposal = restoring("nightly-1", "/backup", found)
+    proposal = restore_proposal("nightly-1", "/backup", found)
     assert [t.rank for t in proposal.targets] == list(range(1, len(found.work) + 1))
     assert [(t.args["kind"], t.args["items"]) for t in proposal.targets] == [(w.kind, w.items) for w in found.work]
     assert {(t.args["id"], t.args["destination"]) for t in proposal.targets} == {("nightly-1", "/backup")}
@@ -485,8 +445,8 @@ def test_each_piece_of_work_is_a_step_after_the_one_before() -> None:
 
 
 def test_a_wish_names_parts_and_a_way_that_there_are() -> None:
-    assert wish_of(None, None, "auto", ()) == Wish()
-    assert wish_of(["acls", "topics"], "o*", "none", ()).parts == ("topics", "acls")
+    assert parse_selection(None, None, "auto", ()) == Selection()
+    assert parse_selection(["acls", "topics"], "o*", "none", ()).parts == ("topics", "acls")
     for part, offsets in ((["leaders"], "auto"), (None, "newest")):
         with pytest.raises(UsageError):
-            wish_of(part, None, offsets, ())
+            parse_selection(part, None, offsets, ())

@@ -16,20 +16,14 @@ from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import Group, GroupSample, KafkaState
 from bdops.core.model import CheckOverride
 from bdops.errors import ConfigError
-from bdops.snapshots.status import SnapshotStatus
 from tests.support.answers import checks_of
+from tests.support.kafka.saved_states import DATA, MISSING_4, of, state
 
-DATA = Path(__file__).parent / "data"
 ALL = {c.code for c in COMPONENT.checks} - {"KAFKA_SERVER_LOG"}
 """Without the one that is left out, as nobody read a log."""
 
 
-def of(topic: str, *numbers: int) -> set[str]:
-    return {f"{topic}-{n}" for n in numbers}
-
-
 NODE4 = {"prod/kafka/node4"}
-MISSING_4 = of("orders", 1, 2, 3) | of("__consumer_offsets", 1, 2, 3)
 LED_BY_4 = of("orders", 3) | of("__consumer_offsets", 3)
 DOWN_4 = {
     "KAFKA_SERVER_UNREACHABLE": ("critical", NODE4),
@@ -146,13 +140,6 @@ EXPECTED: dict[str, dict[str, tuple[str, set[str]]]] = {
         "KAFKA_UNDER_REPLICATED": ("warning", {"orders-0"}),
     },
 }
-
-
-def state(name: str) -> KafkaState:
-    found = load_state(DATA / f"{name}.json", {"kafka": KafkaState})
-    assert isinstance(found, KafkaState)
-    # Nobody asks for backups in these; in a state that knows next to nothing that is not known either.
-    return found if name in ("bare", "topics_only") else replace(found, backups=SnapshotStatus())
 
 
 def results(name: str) -> dict[str, CheckResult]:

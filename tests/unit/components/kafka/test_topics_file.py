@@ -14,19 +14,12 @@ from bdops.core.step_arguments import step_arguments
 from bdops.errors import ConfigError, Refused, UsageError
 from bdops.user_files.yaml_data import origin_of
 from bdops.user_files.yaml_source import parse_yaml
-
-WEEK, DAY = "604800000", "86400000"
-DEFAULTS = {"retention.ms": WEEK, "retention.bytes": "-1", "cleanup.policy": "delete"}
+from tests.support.kafka.topics import DAY, WEEK, live
 
 
 def loaded(text: str) -> dict[str, TopicSpec]:
     data = parse_yaml(text, "t.yaml", [])
     return parse_topics_file(data, lambda path: str(origin_of(data, path)))
-
-
-def live(own: dict[str, str] | None = None, **more: Any) -> LiveTopic:
-    fields = {"id": "a", "partitions": 3, "replicas": (3,), "in_sync": 3, "records": 50, "is_written": False, **more}
-    return LiveTopic(settings=own or {}, effective={**DEFAULTS, **(own or {})}, **fields)
 
 
 def rules(
@@ -54,8 +47,8 @@ def test_what_is_written_is_read_as_the_same() -> None:
         ("t: {partitions: 0}", "partitions must be a number"),
         ("t: {partitions: true}", "partitions must be a number"),
         ("t:", "needs `partitions`"),
-        ("a b: {partitions: 1}", "not a name"),
-        ("__consumer_offsets: {partitions: 50}", "belongs to Kafka"),
+        ("a b: {partitions: 1}", "invalid topic name"),
+        ("__consumer_offsets: {partitions: 50}", "internal topic"),
         ("t: {partitions: 1, settings: {retention.ms: }}", "needs a value"),
         ("t: {partitions: 1, settings: {retention.ms: 6m}}", "minutes or months"),
         ("t: {partitions: 1, settings: {retention.ms: soon}}", "not a duration"),
@@ -165,7 +158,7 @@ def test_without_an_id_a_shorter_log_is_another_topic() -> None:
 def test_without_an_id_a_deletion_is_sent_once() -> None:
     plan.require_same_topics({"t": "a"}, attempt=2)
     plan.require_same_topics({"t": None}, attempt=1)
-    with pytest.raises(Refused, match="made anew"):
+    with pytest.raises(Refused, match="recreated"):
         plan.require_same_topics({"t": None}, attempt=2)
 
 

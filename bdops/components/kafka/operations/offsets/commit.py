@@ -10,7 +10,7 @@ from bdops.components.kafka.client import queries
 from bdops.components.kafka.operations.offsets.plan import clamp_to_logs
 from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.collect import Brokers
-from bdops.components.kafka.snapshots.queries import described_topics
+from bdops.components.kafka.snapshots.queries import describe_topics
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 
@@ -27,7 +27,7 @@ def commit(
     """
     while True:
         try:
-            topics = brokers.any(described_topics, deadline)
+            topics = brokers.any(describe_topics, deadline)
             clamped = clamp_to_logs(offsets, partition_counts(topics), *log_bounds(brokers, topics, offsets, deadline))
             if not clamped or _try_commit(brokers, group, clamped, deadline):
                 break

@@ -15,7 +15,7 @@ from bdops.components.kafka.client.connection import Connection, raise_for
 from bdops.components.kafka.operations.offsets.plan import Deletion, GroupOffsets, deletion_obstacles, deletion_targets
 from bdops.components.kafka.operations.offsets.reset import TIMEOUT_S, fetch_group
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
-from bdops.components.kafka.snapshots.queries import described_topics
+from bdops.components.kafka.snapshots.queries import describe_topics
 from bdops.components.kafka.state import by_topic
 from bdops.core.step_arguments import step_arguments
 from bdops.core.timeouts import request_timeout
@@ -41,7 +41,7 @@ def plan_deletion(deployment: Deployment, group: str, wanted: Sequence[str]) -> 
             brokers.require(OffsetDeleteRequest, "to delete the offsets of single topics", since="2.4")
         else:
             brokers.require(DeleteGroupsRequest, "to delete a group", since="1.1")
-        current = fetch_group(brokers, group, brokers.any(described_topics, deadline), deadline)
+        current = fetch_group(brokers, group, brokers.any(describe_topics, deadline), deadline)
     return deletion_targets(group, wanted, current)
 
 

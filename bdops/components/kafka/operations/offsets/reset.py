@@ -20,7 +20,7 @@ from bdops.components.kafka.operations.offsets.plan import (
     undo_targets,
 )
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
-from bdops.components.kafka.snapshots.queries import described_topics
+from bdops.components.kafka.snapshots.queries import describe_topics
 from bdops.core.step_arguments import step_arguments
 from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
@@ -37,7 +37,7 @@ def plan_reset(deployment: Deployment, group: str, position: Position, wanted: S
     """Plan from the group's current offsets and logs. Raises what `reset_targets` does, or Unreachable."""
     deadline = time.monotonic() + request_timeout(TIMEOUT_S)
     with opened_brokers(deployment, TIMEOUT_S) as brokers:
-        topics = brokers.any(described_topics, deadline)
+        topics = brokers.any(describe_topics, deadline)
         current = fetch_group(brokers, group, topics, deadline)
         if position.kind == "group":
             current = replace(current, source_offsets=fetch_group(brokers, position.group, topics, deadline).committed)
@@ -55,7 +55,7 @@ def plan_undo(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ..
     for group, (offsets, ids) in offsets_before(steps).items():
         deadline = time.monotonic() + request_timeout(TIMEOUT_S)
         with opened_brokers(deployment, TIMEOUT_S) as brokers:
-            topics = brokers.any(described_topics, deadline)
+            topics = brokers.any(describe_topics, deadline)
             current = fetch_group(brokers, group, topics, deadline)
             starts, ends = log_bounds(brokers, topics, offsets, deadline)
         targets += undo_targets(group, offsets, ids, replace(current, starts=starts, ends=ends))
@@ -79,7 +79,7 @@ def reset(deployment: Deployment, step: Step, context: ActionContext) -> None:
     args = step_arguments(step, Reset)
     with opened_brokers(deployment, TIMEOUT_S) as brokers:
         require_same_ids(
-            args.topic_ids, topic_ids(brokers.any(described_topics, time.monotonic() + request_timeout(TIMEOUT_S)))
+            args.topic_ids, topic_ids(brokers.any(describe_topics, time.monotonic() + request_timeout(TIMEOUT_S)))
         )
         commit(
             brokers,

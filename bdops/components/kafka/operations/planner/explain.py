@@ -188,6 +188,7 @@ def _leaders(load: Mapping[str, Any]) -> str:
 
 
 def _amount(measure: str, value: float) -> str:
-    return (
-        format_size(value) if measure.startswith("bytes") else f"{value:.1f}".removesuffix(".0") + f" {_NOUNS[measure]}"
-    )
+    if measure.startswith("bytes"):
+        return format_size(value)
+    number, noun = f"{value:.1f}".removesuffix(".0"), _NOUNS[measure]
+    return f"{number} {noun.removesuffix('s') if number == '1' else noun}"

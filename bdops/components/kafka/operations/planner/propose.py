@@ -14,10 +14,10 @@ from bdops.errors import Refused, UsageError
 from bdops.placement.capacity import disk_room, without_room
 from bdops.placement.domains import (
     Domains,
+    allowed_caps,
     domains,
-    first_gone,
+    drop_lagging_copies,
     free_rows,
-    lasting_caps,
     requested_band,
     row_caps,
     spread_caps,
@@ -342,9 +342,9 @@ def _solve(layout: Layout, request: Request) -> Solution:
     if _suits_exact_solver(layout, request):
         from bdops.placement.exact import propose_exact
 
-        plan = propose_exact(first_gone(layout, request), request)
+        plan = propose_exact(drop_lagging_copies(layout, request), request)
     else:
-        plan = _solve_until_stable(first_gone(layout, request), request)
+        plan = _solve_until_stable(drop_lagging_copies(layout, request), request)
     plan = _revert_without_space(layout, request, plan)
     placed = place_leaders(layout, plan.copies, request)
     return replace(
@@ -380,12 +380,12 @@ def _must_change(layout: Layout, request: Request, replicas: NDArray[np.int16]) 
 def _with_all_that_must_move(layout: Layout, request: Request, plan: Solution) -> Solution:
     """Return the plan or, if required moves did not fit, one with only those. Raises Refused if there is none."""
     from bdops.components.kafka.operations.planner.leaders import place_leaders
-    from bdops.placement.full_disks import squeezed
+    from bdops.placement.full_disks import search_placement
 
     undone = np.flatnonzero(_must_change(layout, request, plan.copies))
     if not len(undone):
         return plan
-    replicas = squeezed(layout, request, _must_change(layout, request, layout.copies))
+    replicas = search_placement(layout, request, _must_change(layout, request, layout.copies))
     if replicas is not None and _fits(layout, replace(plan, copies=replicas), request):
         placed = place_leaders(layout, replicas, request)
         messages = ("the disks are too full for any balancing",) if request.balance else ()
@@ -488,7 +488,7 @@ def _violations(layout: Layout, request: Request, replicas: NDArray[np.int16]) -
         float(np.abs(count_in(present) - wanted).sum()),
         float(
             violations(
-                rows, where.zone, lasting_caps(layout.copies[free], wanted, where, where.zone, where.zone_sizes)
+                rows, where.zone, allowed_caps(layout.copies[free], wanted, where, where.zone, where.zone_sizes)
             ).sum()
         ),
     ]

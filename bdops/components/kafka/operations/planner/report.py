@@ -14,7 +14,7 @@ from bdops.components.kafka.operations.planner.plan_file import figures_to_json,
 from bdops.components.kafka.operations.planner.propose import FrontierPoint
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_size, plural
-from bdops.placement.capacity import fullest
+from bdops.placement.capacity import peak_disk_usage
 from bdops.placement.figures import PlanFigures, format_gap, zones_of
 from bdops.placement.model import Layout, Measure
 from bdops.placement.workspace import name_nodes
@@ -38,7 +38,7 @@ def plan_report(
     curve: Sequence[FrontierPoint] = (),
 ) -> Report:
     """Report a plan. `rate_bytes_per_s` is each broker's copy rate, and `verbose` adds the moves and solver details."""
-    peaks = fullest(plan.layout, plan.request, plan.solution.copies)
+    peaks = peak_disk_usage(plan.layout, plan.request, plan.solution.copies)
     warnings = (*warnings, *_already_full_notes(plan, peaks))
     facts = {
         **{f"_{name}": value for name, value in figures_to_json(plan).items()},
@@ -153,7 +153,7 @@ def _already_full_notes(plan: PlanFigures, peaks: Sequence[float | None]) -> lis
     """Note the disks that were above the watermark before the plan."""
     layout, watermark = plan.layout, plan.request.watermark
     over = {n: peak for n, peak in enumerate(peaks) if peak is not None and peak > watermark}
-    before = fullest(layout, plan.request, layout.copies) if over else []
+    before = peak_disk_usage(layout, plan.request, layout.copies) if over else []
     untouched = {n: peak for n, peak in over.items() if peak == before[n]}
     if not untouched:
         return []

@@ -14,7 +14,7 @@ from bdops.components.kafka.operations.topics.difference import WRITTEN_WITHIN_S
 from bdops.components.kafka.operations.topics.file import TopicSpec, is_internal
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
 from bdops.components.kafka.snapshots.queries import topic_id, topic_settings
-from bdops.components.kafka.snapshots.restore import lasting
+from bdops.components.kafka.snapshots.restore import permanent_configs
 from bdops.components.kafka.state import partition_name
 from bdops.core.patterns import matcher
 from bdops.errors import BdopsError, NotAuthorised, UsageError
@@ -74,7 +74,7 @@ def live_topics(
             partitions=len(partitions),
             replicas=tuple(n for n, _ in factors.most_common()),
             in_sync=min(len(p.isr) for p in partitions),
-            settings=lasting(own),
+            settings=permanent_configs(own),
             effective=effective,
         )
     return result | _with_record_counts(

@@ -12,7 +12,7 @@ from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.operations.topics.collect import live_topics
 from bdops.components.kafka.operations.topics.difference import changed_settings
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
-from bdops.components.kafka.snapshots.queries import described_topics
+from bdops.components.kafka.snapshots.queries import describe_topics
 from bdops.components.kafka.state import partition_name
 from bdops.core.loss import Loss
 from bdops.core.model import Deployment
@@ -61,7 +61,7 @@ def unclean_elections(deployment: Deployment, topic: str | None, settings: Mappi
         return []
     with opened_brokers(deployment, MEASURE_S) as brokers:
         topics = brokers.any(
-            lambda c, d: described_topics(c, d, None if topic is None else [topic]),
+            lambda c, d: describe_topics(c, d, None if topic is None else [topic]),
             time.monotonic() + request_timeout(MEASURE_S),
         )
     return leaderless_partitions(topics)
@@ -79,7 +79,7 @@ def leaderless_partitions(topics: Mapping[str, Any]) -> list[Loss]:
 
 def _count_older(brokers: Brokers, topic: str, count: int, cutoff_ms: int, deadline: float) -> int | None:
     """Count the offsets before the first record that is not older than the cutoff. None if a leader is missing."""
-    topics = brokers.any(lambda c, d: described_topics(c, d, [topic]), deadline)
+    topics = brokers.any(lambda c, d: describe_topics(c, d, [topic]), deadline)
     partitions = [partition_name(topic, number) for number in range(count)]
     starts, ends = log_bounds(brokers, topics, partitions, deadline)
     kept_from = brokers.first_since(topics, dict.fromkeys(partitions, cutoff_ms), ends, deadline)

@@ -97,7 +97,7 @@ def test_bytes_are_the_least_of_all_plans_that_leave_pinned_rows(case: tuple[Lay
 @pytest.fixture
 def in_parts(monkeypatch: pytest.MonkeyPatch) -> None:
     """The way that is taken for large clusters: a part of the arcs, then the graph of receivers."""
-    monkeypatch.setattr(exact, "MOST_ARCS", 0)
+    monkeypatch.setattr(exact, "MAX_ARCS", 0)
     monkeypatch.setattr(exact, "_CHOICES", 2)
 
 

@@ -139,7 +139,7 @@ def change(path: str, value: Any) -> dict[str, Any]:
         ("extra", 7, "unknown key 'extra'"),
         ("brokers", ..., "at brokers: expected a list"),
         ("brokers.0.id", -1, r"at brokers\[0\].id: expected a whole number"),
-        ("brokers.0.id", 1, "broker 1 is there twice"),
+        ("brokers.0.id", 1, "broker 1 is listed twice"),
         ("brokers.0.rak", "b", r"at brokers\[0\]: unknown key 'rak'"),
         ("brokers.2.live", 0, r"at brokers\[2\].live: expected true or false"),
         ("log_dirs.0.broker", 9, "there is no broker 9"),
@@ -147,20 +147,20 @@ def change(path: str, value: Any) -> dict[str, Any]:
         ("topics.0.width", 0, "at least one replica"),
         ("topics.0.replicas", [1, 3, 3], r"at topics\[0\] \(t\).replicas: expected 4 values, found 3"),
         ("topics.0.replicas", [1, 9, 3, -1], "t-5: there is no broker 9"),
-        ("topics.0.replicas", [1, 1, 3, -1], "t-5: a broker is there twice among its replicas: 1,1"),
+        ("topics.0.replicas", [1, 1, 3, -1], "t-5: a broker is listed twice among its replicas: 1,1"),
         ("topics.0.replicas", [1, 3, -1, 3], "t-0: it has no replicas, or a gap before them"),
         ("topics.0.replicas", [1, 3, "3", -1], r"replicas\[2\]: expected a whole number"),
         ("topics.0.replicas", [1, 3, 2**65, -1], r"replicas\[2\]: expected a whole number of 64 bits"),
-        ("topics.0.leaders", [2, -1], "t-5: its leader 2 is none of its replicas"),
+        ("topics.0.leaders", [2, -1], "t-5: its leader 2 is not one of its replicas"),
         ("topics.0.leaders", [1], "leaders: expected 2 values, found 1"),
-        ("topics.0.size_bytes", [10, -20], "t-0: its size is -20"),
+        ("topics.0.size_bytes", [10, -20], "t-0: its size is negative"),
         ("topics.0.size_bytes", [10, 20.5], r"size_bytes\[1\]: expected a whole number"),
         ("topics.0.size_bytes", [2**62, 2**62], "the sizes add up to more"),
         ("topics.0.bytes_in", [1, -2], "t-0: its rate is -2"),
         ("topics.0.bytes_in", [1, None], r"bytes_in\[1\]: expected a number"),
         ("topics.0.dirs", [0, 7, 1, -1], "t-5: there is no log directory 7"),
-        ("topics.0.dirs", [1, 1, 1, -1], "t-5: log directory 1 is of another broker"),
-        ("topics.0.numbers", [5, 5], "t-5 is there twice"),
+        ("topics.0.dirs", [1, 1, 1, -1], "t-5: log directory 1 belongs to another broker"),
+        ("topics.0.numbers", [5, 5], "t-5 is listed twice"),
         ("topics.0.numbers", [5, -1], "negative"),
         ("topics.0.busy", [4], "there is no partition 4"),
     ],
@@ -222,7 +222,7 @@ def test_rates_are_what_grew_between_two_states(tmp_path: Path) -> None:
     assert rates.tolist() == [1.0, 0.0, 10.0, 0.0]
     with pytest.raises(ConfigError, match="earlier"):
         with_rates(then, now)
-    with pytest.raises(ConfigError, match="two states"):
+    with pytest.raises(ConfigError, match="two saved states"):
         with_rates(now, read(tmp_path, COMPACT))
 
 

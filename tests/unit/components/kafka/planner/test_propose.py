@@ -50,7 +50,7 @@ def planned(found: Layout, request: Request) -> Any:
         (Request(factors={0: 4}), r"t-0 is to have 4 replicas, and only 3 brokers .*\(2 partitions"),
         (Request(factors={0: 0}), "t: a replication factor of 0"),
         (Request(factors={5: 1}), "no topic with index 5"),
-        (Request(balance=("bytes-in",)), "rates are not known"),
+        (Request(balance=("bytes-in",)), "rates are unknown"),
         (Request(watermark=0.0), "a watermark of 0%"),
         (Request(max_moves=-1), "a budget of -1"),
         (Request(balance=("count",), tolerance={"count": -0.1}), "a tolerance of -0.1"),
@@ -176,7 +176,7 @@ def test_a_frontier_has_no_point_that_another_one_beats(found: Layout) -> None:
 
 
 def test_a_frontier_of_nothing_is_refused() -> None:
-    with pytest.raises(UsageError, match="made even"):
+    with pytest.raises(UsageError, match="measure to balance"):
         frontier(layout({"t": [[1, 2]]}), Request())
 
 
@@ -242,7 +242,7 @@ def test_the_way_back_leads_back(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"component": "kafka"}, "no plan of bdops"),
+        ({"component": "kafka"}, "not a bdops plan"),
         ({"version": 2}, "has format version 2"),
         ({"moves": None}, "has no moves"),
         ({"moves": [["a", 0, 1, 1, [1], [99]]]}, r"at moves\[0\]"),
@@ -266,7 +266,7 @@ def test_a_drain_is_given_as_the_reason(plan: PlanFile) -> None:
     (first, *_) = reasons(plan, "b-1-0")
     assert first["from"] == 1
     assert "broker 1 is being drained" in first["why"]
-    assert "its rack r2 has no other copy" in first["why"]
+    assert "its rack r2 has no other replica" in first["why"]
     assert "of 85%" in first["why"] or "watermark 85%" in first["why"]
 
 
@@ -275,7 +275,7 @@ def test_a_crowded_rack_a_full_broker_and_a_factor_are_given_as_reasons(tmp_path
         write_plan(planned(found, request), tmp_path / "p.json", command="")
         return " | ".join(row["why"] for row in reasons(read_plan(tmp_path / "p.json"), partition))
 
-    assert "2 of its replicas are in rack r1, where 1 may be" in explained(EXAMPLE, Request(), "a-0")
+    assert "2 of its replicas are in rack r1, and the limit is 1" in explained(EXAMPLE, Request(), "a-0")
     full = layout({"t": [[1], [1], [1], [1]]}, brokers=[2], racks={1: "r1", 2: "r2"})
     told = [explained(full, COUNT, f"t-{n}") for n in range(4)]
     assert sum("broker 1 has 4 replicas, 2 replicas over its band" in text for text in told) == 2
