@@ -51,13 +51,13 @@ Gates:
   change: one replica less than min.insync.replicas is enough
   old: _with_silent(rule, r, r.minimum, harm, verdict=
   new: _with_silent(rule, r, r.minimum - 1, harm, verdict=
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _restless
   change: a server may go while the controller keeps changing
   old: new_controllers(cluster.state) < RESTLESS
   new: new_controllers(cluster.state) < 10 * RESTLESS
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/hdfs/gates/stop.py
   function: _drains
   change: a DataNode may go before its blocks are copied
@@ -69,13 +69,13 @@ Gates:
   change: a silent broker counts as in sync
   old: "if usable and in_isr and not broker.silent:"
   new: "if usable and in_isr:"
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _no_way_back
   change: a broker may go whose disk is full
   old: if volume.usable_bytes < min(
   new: if volume.usable_bytes < 0 * min(
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/rules.py
   function: _full_disk
   change: a server with a full disk may stop
@@ -87,7 +87,7 @@ Gates:
   change: a controller that lags counts
   old: if cluster.follows(n)} - cluster.voteless
   new: '} - cluster.voteless'
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/budgets.py
   function: quorum_budgets
   change: a server that is still syncing counts
@@ -173,13 +173,13 @@ What is not told is not taken for none:
   change: reassignments that were not read are none
   old: '"topic_configs", "reassignments"]'
   new: '"topic_configs"]'
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _minimums
   change: a min.insync.replicas that was not read is 1
   old: if topic.partitions and min_isr(cluster.state, topic.name) is None
   new: if False
-  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/zk/gates/rules.py
   function: _leader_counts
   change: unreported pending syncs count as zero
@@ -352,7 +352,7 @@ The order of a restart:
   change: the active controller goes with the others
   old: _RANK_LEADER if leads else
   new: _RANK_FOLLOWER if leads else
-  test: tests/unit/components/kafka/test_restart.py::test_the_active_controller_goes_last_and_what_is_down_first
+  test: tests/unit/components/kafka/operations/test_restart.py::test_the_active_controller_goes_last_and_what_is_down_first
 - file: bdops/components/zk/operations/restart.py
   function: _rank
   change: the leader goes with the followers
@@ -384,7 +384,7 @@ The order of a restart:
   change: a broker stops with its leaderships
   old: before = (MOVE_LEADERS,) if broker and move_leaders and verb in ("restart", "stop") else ()
   new: before = ()
-  test: tests/unit/components/kafka/test_restart.py::test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back
+  test: tests/unit/components/kafka/operations/test_restart.py::test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back
 
 The journal:
 - file: bdops/jobs/journal.py
@@ -557,13 +557,13 @@ Plans of moves:
   change: disks are filled to the brim
   old: total_bytes * watermark
   new: total_bytes * 1.0
-  test: tests/unit/components/kafka/planner/test_disks.py::test_a_directory_takes_no_more_than_the_watermark_allows
+  test: tests/unit/components/kafka/operations/planner/test_disks.py::test_a_directory_takes_no_more_than_the_watermark_allows
 - file: bdops/placement/capacity.py
   function: disk_rooms
   change: brokers are filled over the watermark
   old: list(room_under(request.watermark, nodes
   new: list(room_under(1.0, nodes
-  test: tests/plans/test_plans.py::test_plan[watermark-during-the-move]
+  test: tests/unit/components/kafka/operations/planner/test_cases.py::test_plan[watermark-during-the-move]
 - file: bdops/placement/domains.py
   function: rack_cap
   change: a rack gets more replicas of a partition than it must
@@ -585,7 +585,7 @@ Plans of moves:
   change: excluded brokers get replicas
   old: '& ~leaving & ~_flags(request.exclude, len(nodes))'
   new: '& ~leaving'
-  test: tests/plans/test_plans.py::test_plan[excluded-broker-gets-nothing]
+  test: tests/unit/components/kafka/operations/planner/test_cases.py::test_plan[excluded-broker-gets-nothing]
 - file: bdops/placement/domains.py
   function: free_rows
   change: a partition that is being moved already is moved

@@ -251,7 +251,7 @@ def test_the_gate_names_what_is_in_the_way(
 def test_every_rule_of_the_gate_is_documented() -> None:
     from pathlib import Path
 
-    page = (Path(__file__).parents[4] / "docs/moves.md").read_text()
+    page = (Path(__file__).parents[5] / "docs/moves.md").read_text()
     assert [rule for rule in RULES if f"| `{rule}` |" not in page] == []
 
 
