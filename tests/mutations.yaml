@@ -53,10 +53,10 @@ Gates:
   new: _with_silent(rule, r, r.minimum - 1, harm, verdict=
   test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
-  function: _restless
+  function: _flapping_controller
   change: a server may go while the controller keeps changing
-  old: new_controllers(cluster.state) < RESTLESS
-  new: new_controllers(cluster.state) < 10 * RESTLESS
+  old: controller_changes(cluster.state) < FLAPPING_ELECTIONS
+  new: controller_changes(cluster.state) < 10 * FLAPPING_ELECTIONS
   test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/hdfs/gates/stop.py
   function: _drains
@@ -71,7 +71,7 @@ Gates:
   new: "if usable and in_isr:"
   test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
-  function: _no_way_back
+  function: _full_disks
   change: a broker may go whose disk is full
   old: if volume.usable_bytes < min(
   new: if volume.usable_bytes < 0 * min(
@@ -169,13 +169,13 @@ What is not told is not taken for none:
   new: '"refuse": 2, "unknown": 0'
   test: tests/unit/core/test_waves.py::test_unknown_is_worse_than_a_refusal
 - file: bdops/components/kafka/gates/stop.py
-  function: _unread
+  function: _missing_fields
   change: reassignments that were not read are none
   old: '"topic_configs", "reassignments"]'
   new: '"topic_configs"]'
   test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates/stop.py
-  function: _minimums
+  function: _unknown_min_isr
   change: a min.insync.replicas that was not read is 1
   old: if topic.partitions and min_isr(cluster.state, topic.name) is None
   new: if False
@@ -350,8 +350,8 @@ The order of a restart:
 - file: bdops/components/kafka/operations/restart.py
   function: targets
   change: the active controller goes with the others
-  old: _RANK_LEADER if leads else
-  new: _RANK_FOLLOWER if leads else
+  old: _RANK_LEADER if is_controller else
+  new: _RANK_FOLLOWER if is_controller else
   test: tests/unit/components/kafka/operations/test_restart.py::test_the_active_controller_goes_last_and_what_is_down_first
 - file: bdops/components/zk/operations/restart.py
   function: _rank
@@ -380,7 +380,7 @@ The order of a restart:
   new: '("namenode", "restart"): ("restart",)'
   test: tests/unit/components/hdfs/operations/test_restart.py::TestOrder::test_a_namenode_and_a_controller_fail_over_before_they_stop
 - file: bdops/components/kafka/operations/restart.py
-  function: _acts
+  function: _actions
   change: a broker stops with its leaderships
   old: before = (MOVE_LEADERS,) if broker and move_leaders and verb in ("restart", "stop") else ()
   new: before = ()
@@ -565,7 +565,7 @@ Plans of moves:
   new: list(room_under(1.0, nodes
   test: tests/unit/components/kafka/operations/planner/test_cases.py::test_plan[watermark-during-the-move]
 - file: bdops/placement/domains.py
-  function: rack_cap
+  function: domain_cap
   change: a rack gets more replicas of a partition than it must
   old: |2
             if int(np.minimum(sizes, cap).sum()) >= factor:

@@ -61,7 +61,7 @@ def test_the_longest_log_leads_and_a_partition_without_one_begins_empty(
     planned = eventually(lambda: leaders("elect-stale", f"{STALE}-0", "--dry-run").stdout, 60)
     assert "node2 will lead. All records from offset 20 on will be lost" in planned
     assert "node4 ends at 10" in planned
-    assert "at least 5 records" in planned or "Not all groups" in planned
+    assert "at least 5 records" in planned or "Some groups could not be checked" in planned
     assert leaders("elect-stale", f"{STALE}-0").returncode == 2, "nobody has typed its name"
     assert not partition(lab, STALE).has_leader
 

@@ -181,7 +181,7 @@ def test_a_broker_that_dies_in_the_middle_pauses_the_job_and_is_named(lab: Lab, 
     assert faster.returncode == 0, faster.stderr
     done = bdops("jobs", "resume", job, timeout_s=300)
     assert done.returncode == 0, done.stderr
-    assert any("asked for" in e["text"] for e in job_control.events_of(lab, "said")), "the resumed job goes by the wish"
+    assert any(e["text"].endswith(": requested") for e in job_control.events_of(lab, "said")), "the resumed job uses the requested rate"
     assert not held_by(lab, 4)
     assert not throttled(lab)
     assert_nothing_is_left(lab, bdops)
@@ -213,7 +213,7 @@ def test_the_throttle_is_changed_while_it_runs_and_put_back(lab: Lab, home: Path
         assert bdops("jobs", "throttle", job, "900MB/s").returncode == 0
         _, err = process.communicate(timeout=240)
     assert process.returncode == 0, err
-    assert any("asked for" in e["text"] for e in job_control.events_of(lab, "said"))
+    assert any(e["text"].endswith(": requested") for e in job_control.events_of(lab, "said"))
     assert not throttled(lab)
     assert_nothing_is_left(lab, bdops)
 
@@ -256,7 +256,7 @@ def test_what_others_have_set_stays_and_what_others_move_is_refused(lab: Lab, bd
         )
         done = bdops("kafka", "drain", "node4", "--yes", timeout_s=240)
         assert done.returncode == 0, done.stderr
-        assert "left as they are" in done.stderr or job_control.events_of(lab, "said")
+        assert "keeping these lower rates" in done.stderr or job_control.events_of(lab, "said")
         assert sorted(throttled(lab)) == sorted(theirs)
         back = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes", timeout_s=240)
         assert back.returncode == 0, back.stderr

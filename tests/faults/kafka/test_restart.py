@@ -195,7 +195,7 @@ def follows(state: Any, number: int) -> bool:
     return any(v.id == number and (v.lag_ms or 0) < 5000 for v in state.quorum.observers)
 
 
-@pytest.mark.thorough  # tests/unit/components/kafka/test_gates.py has the rule
+@pytest.mark.thorough  # tests/unit/components/kafka/gates/test_stop.py covers the rule
 @pytest.mark.timeout(600)
 def test_a_reassignment_of_somebody_else_is_not_touched(lab: Lab, bdops: Bdops) -> None:
     starts = job_control.spawns(lab, "kafka")

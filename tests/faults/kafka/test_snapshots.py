@@ -276,7 +276,7 @@ def test_a_group_with_members_keeps_its_offsets(lab: Lab, folder: Folder) -> Non
         assert consumer.assignment()
         done = folder.run("restore", "one", "--part", "groups", "--offsets", "offset", "--dry-run")
         assert "billing" in done.stderr
-        assert "with members" in done.stderr
+        assert "with active members" in done.stderr
         assert "offsets" not in done.stdout
     finally:
         consumer.close()

@@ -173,7 +173,7 @@ def test_a_broker_gives_all_its_leaderships_away_for_good(
     before = layout(lab)
     shown = bdops("kafka", "leaders", "move-away", "node4", "--dry-run")
     assert shown.returncode == 0, shown.stderr
-    assert "change for good" in shown.stdout
+    assert "change permanently" in shown.stdout
     assert layout(lab) == before
     try:
         moved = bdops("kafka", "leaders", "move-away", "node4", "--yes")

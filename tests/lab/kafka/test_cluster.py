@@ -201,7 +201,7 @@ def test_a_broker_is_asked_who_it_is_where_it_advertises_another_name(lab: Lab) 
     assert {name.rpartition("/")[2]: number for name, number in found.items()} == {f"node{n}": n for n in (1, 2, 3, 4)}
 
 
-# TLS and SASL where none is asked for (test_secure.py has the rest), and servers that are none
+# TLS and SASL to plaintext (test_secure.py has the rest), and servers that are none
 
 
 def login(protocol: Any) -> Security:
@@ -210,7 +210,7 @@ def login(protocol: Any) -> Security:
 
 MISMATCHES: dict[str, tuple[int, Security, str, str]] = {
     "TLS to plaintext": (kafka.PORT, login("SASL_SSL"), "UNREACHABLE", "TLS handshake failed"),
-    "SASL where none is asked for": (kafka.PORT, login("SASL_PLAINTEXT"), "NOT_AUTHORISED", "does not ask for SASL"),
+    "SASL to plaintext": (kafka.PORT, login("SASL_PLAINTEXT"), "NOT_AUTHORISED", "does not use SASL"),
     "nothing listens": (9999, Security(), "UNREACHABLE", "Connection refused"),
 }
 
@@ -253,8 +253,8 @@ def half_an_answer(connection: socket.socket) -> None:
 
 
 IMPOSTORS = {
-    http: "does not speak the Kafka protocol",
-    wrong_correlation: "does not speak the Kafka protocol",
+    http: "does not use the Kafka protocol",
+    wrong_correlation: "does not use the Kafka protocol",
     rubbish_in_a_frame: "cannot decode",
     closes: "closed the connection",
     silent: "no answer to ApiVersions",
@@ -278,7 +278,7 @@ def test_a_port_that_is_no_kafka_is_named_in_time(behaviour: Callable[..., None]
     assert all(IMPOSTORS[behaviour] in str(s.error) for s in state.servers or ())
     assert {s.error_code for s in state.servers or ()} == {"UNREACHABLE"}
     assert state.topics is None
-    assert "no broker could be asked" in state.unread["topics"]
+    assert "cannot query any broker" in state.unread["topics"]
 
 
 def test_one_impostor_among_servers_costs_itself_alone(lab: Lab) -> None:

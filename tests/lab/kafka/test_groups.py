@@ -134,7 +134,7 @@ def test_an_offset_outside_the_log_is_named(lab: Lab, topic: str, close_samples)
     state = read(lab.deployment("kafka"), "groups", "group_samples")
     found = {f.object: f.detail for f in judged(state, "KAFKA_GROUP_OUTSIDE_LOG").objects}
     assert found["test-late"].startswith("180 records deleted unread")
-    assert "beyond the log's end" in found["test-beyond"]
+    assert "beyond the log end" in found["test-beyond"]
     assert not judged(state, "KAFKA_GROUP_STOPPED").objects
     kafka_client.delete_group(lab, "test-late")
     kafka_client.delete_group(lab, "test-beyond")
@@ -151,7 +151,7 @@ def test_an_open_transaction_that_holds_consumers_back_is_named(lab: Lab, topic:
         (finding,) = judged(state, "KAFKA_TRANSACTION_OPEN", open=0).objects
         assert finding.object == f"{topic}-0"
         assert "(test-payments) is open" in finding.detail
-        assert "31 records behind offset 0 held back" in finding.detail
+        assert "blocks 31 records from offset 0" in finding.detail
         out.abort_transaction()
     state = read(lab.deployment("kafka"), "groups", "group_samples")
     assert not judged(state, "KAFKA_TRANSACTION_OPEN", open=0).objects

@@ -44,8 +44,8 @@ def test_fewer_replicas_than_the_minimum_take_writes_and_are_not_critical(lab: L
     client.create_topic(lab, TOPIC, [[1]], {"min.insync.replicas": "2"})
     with client.producer(lab, acks="all", enable_idempotence=False) as producer:
         assert producer.send(TOPIC, value=b"x").get(timeout=30).offset == 0
-    checked = bdops("kafka", "check")
-    assert "writes with acks=all are refused" not in checked.stdout
+    checked = bdops("kafka", "check", "-v")
+    assert "writes with acks=all are rejected" not in checked.stdout
     assert bdops("kafka", "partitions", "--under-min-isr", "-o", "json").json["data"]["partitions"] == []
 
 

@@ -74,7 +74,7 @@ def test_a_restore_sets_no_offset_that_the_log_does_not_have(lab: Lab, group: st
         number = brokers.any(lambda c, d: coordinator(c, group, d), time.monotonic() + 30)
         found, _ = committed_offsets(brokers.connections[number], [group], time.monotonic() + 30)
     assert found[group] == {f"{TOPIC}-0": 20, f"{TOPIC}-1": 5}
-    assert f"{group}: deleted-0 left out, as these partitions are deleted" in said
+    assert f"{group}: deleted-0 skipped, because these partitions were deleted" in said
 
 
 def committed(lab: Lab, group: str) -> dict[str, int] | None:
@@ -211,7 +211,7 @@ def test_planned_offsets_are_not_set_in_a_topic_that_was_made_anew(
     done = bdops(*start, *UNCHECKED)
     bdops("jobs", "abort")
     assert not committed(lab, group)
-    assert "made anew" in done.stderr
+    assert "recreated" in done.stderr
 
 
 @pytest.mark.thorough
@@ -219,5 +219,5 @@ def test_an_ungated_change_is_not_sent_to_another_topic_of_its_name(lab: Lab, gr
     change = Change(topic=TOPIC, id="an-older-one", settings={"retention.ms": "1"})
     step: Any = Target(name=TOPIC, acts=(CHANGE,), role="topic", args=as_json(change))
     context: Any = SimpleNamespace(timeout_s=30, wait=time.sleep)
-    with pytest.raises(Refused, match="made anew"):
+    with pytest.raises(Refused, match="recreated"):
         apply(lab.deployment("kafka"), step, context)

@@ -50,7 +50,7 @@ def test_the_reviewed_plan_is_carried_out_once_and_only_while_it_holds(
     order(2, 1)
     stale = bdops(*start)
     assert stale.returncode == 5, stale.stderr
-    assert f"{topic}-0 has the replicas [2, 1], and had [1, 2]" in " ".join(stale.stderr.split())
+    assert f"{topic}-0 has the replicas [2, 1] instead of [1, 2]" in " ".join(stale.stderr.split())
 
     order(1, 2)
     done = bdops(*start, "--html", str(report))

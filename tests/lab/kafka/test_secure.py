@@ -178,12 +178,12 @@ REFUSED: dict[str, tuple[Callable[[Secured], Path], int, int, str]] = {
     "a wrong password by SCRAM": (
         lambda s: login(s, security.OPERATOR, "SCRAM-SHA-512", s.secret(WRONG)),
         *(3, 4),
-        "user 'operator' was refused",
+        "authentication failed for user 'operator'",
     ),
     "a wrong password by PLAIN": (
         lambda s: login(s, security.OPERATOR, "PLAIN", s.secret(WRONG)),
         *(3, 4),
-        "user 'operator' was refused",
+        "authentication failed for user 'operator'",
     ),
     "another mechanism": (lambda s: login(s, security.OPERATOR, "SCRAM-SHA-256"), 3, 4, "it offers"),
     "another authority": (
@@ -192,11 +192,11 @@ REFUSED: dict[str, tuple[Callable[[Secured], Path], int, int, str]] = {
         "certificate is not accepted",
     ),
     "a name that is in no certificate": (Secured.by_another_name, 3, 4, "certificate is not accepted"),
-    "plaintext": (lambda s: s.with_settings(security={}), 3, 4, "speaks TLS"),
+    "plaintext": (lambda s: s.with_settings(security={}), 3, 4, "uses TLS"),
     "TLS without a login": (
         lambda s: s.with_settings(security={"protocol": "SSL", "ca": str(security.ca_file(s.lab))}),
         *(3, 3),
-        "asks for SASL",
+        "requires SASL",
     ),
 }
 """What is changed, the exit codes of a check and of a list, and what is said. Servers that answer, and do not let us

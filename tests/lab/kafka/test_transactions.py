@@ -66,7 +66,7 @@ def test_only_a_transaction_that_hangs_is_aborted(lab: Lab, bdops: Bdops, topic:
             ("open", 7, "test-alive"),
         ]
         alive = bdops(*abort, "--producer", str(rows[2]["producer"]), "--accept-risk", "KAFKA_TRANSACTION_ALIVE")
-        assert (alive.returncode, "it does not hang" in alive.stderr) == (5, True), alive.stderr
+        assert (alive.returncode, "it is not hanging" in alive.stderr) == (5, True), alive.stderr
         young = bdops(*abort)
         assert (young.returncode, "KAFKA_TRANSACTION_YOUNG" in young.stderr) == (5, True), young.stderr
         assert stable_offset(lab) == 5

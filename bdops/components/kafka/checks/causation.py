@@ -72,6 +72,12 @@ CAUSATION = Causation(
         "KAFKA_OFFLINE_PARTITIONS": ("KAFKA_QUORUM",),
         "KAFKA_REASSIGNMENT_STUCK": ("KAFKA_QUORUM",),
     },
+    defers_to={
+        "kafka.partitions.no_controller": "KAFKA_QUORUM",
+        "kafka.partitions.no_leader_to_follow": "KAFKA_OFFLINE_PARTITIONS",
+        "kafka.group.offsets_partition_offline": "KAFKA_OFFLINE_PARTITIONS",
+        "kafka.group.commits_rejected": "KAFKA_UNDER_MIN_ISR",
+    },
     unseen={
         "kafka": "Not examined in Kafka: client settings and logs, request latency, "
         "quotas, record contents, Connect and MirrorMaker."

@@ -47,11 +47,8 @@ def _check_unclean_election(state: KafkaState, limits: Limits) -> Verdict:
         entity = f"broker {broker_label(int(broker), names)}" if broker else "all brokers"
         blames = blamed_instances((int(broker),), names) if broker else ()
         findings.append(Finding(entity, Severity.WARNING, f"{UNCLEAN} is true by default", blames))
-    summary = (
-        f"unclean leader election is on for {plural(len(topics), 'topic')} and {plural(len(brokers), 'broker default')}"
-        if findings
-        else "unclean leader election is off"
-    )
+    scope = format_list((finding.object for finding in findings), 3)
+    summary = f"unclean leader election is on for {scope}" if findings else "unclean leader election is off"
     summary += missing_servers_note(state, "broker_configs")
     return Verdict(summary, tuple(findings), (Metric("unclean_topics", len(topics)),))
 
