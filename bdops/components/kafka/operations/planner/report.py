@@ -25,8 +25,14 @@ _TITLES: dict[Measure, str] = {"count": "replicas", "bytes": "bytes", "leaders":
 
 
 def has_sizes(layout: Layout) -> bool:
-    """Return whether the layout has real sizes. Readers set every size to 1 if the input has none."""
-    return not len(layout) or not (layout.size_bytes == 1).all()
+    """Return whether the layout has real sizes.
+
+    A file without sizes gives every partition the size 1. A state that locates no replica gives them all 0.
+    """
+    if not len(layout):
+        return True
+    is_located = layout.dirs is not None and (layout.dirs >= 0).any()
+    return not (layout.size_bytes == 1).all() and bool(is_located or layout.size_bytes.any())
 
 
 def plan_report(
