@@ -51,13 +51,13 @@ Gates:
   change: one replica less than min.insync.replicas is enough
   old: _with_silent(rule, r, r.minimum, harm, verdict=
   new: _with_silent(rule, r, r.minimum - 1, harm, verdict=
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _flapping_controller
   change: a server may go while the controller keeps changing
   old: controller_changes(cluster.state) < FLAPPING_ELECTIONS
   new: controller_changes(cluster.state) < 10 * FLAPPING_ELECTIONS
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/hdfs/gates/stop.py
   function: _drains
   change: a DataNode may go before its blocks are copied
@@ -69,13 +69,13 @@ Gates:
   change: a silent broker counts as in sync
   old: "if usable and in_isr and not broker.silent:"
   new: "if usable and in_isr:"
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _full_disks
   change: a broker may go whose disk is full
   old: if volume.usable_bytes < min(
   new: if volume.usable_bytes < 0 * min(
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/zk/gates/rules.py
   function: _full_disk
   change: a server with a full disk may stop
@@ -87,7 +87,7 @@ Gates:
   change: a controller that lags counts
   old: if cluster.follows(n)} - cluster.voteless
   new: '} - cluster.voteless'
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/zk/gates/budgets.py
   function: quorum_budgets
   change: a server that is still syncing counts
@@ -173,13 +173,13 @@ What is not told is not taken for none:
   change: reassignments that were not read are none
   old: '"topic_configs", "reassignments"]'
   new: '"topic_configs"]'
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/kafka/gates/stop.py
   function: _unknown_min_isr
   change: a min.insync.replicas that was not read is 1
   old: if topic.partitions and min_isr(cluster.state, topic.name) is None
   new: if False
-  test: tests/unit/components/kafka/gates/test_stop.py::test_a_state_is_judged_by_its_rules
+  test: tests/unit/components/kafka/gates/test_stop.py::test_each_state_triggers_its_rules
 - file: bdops/components/zk/gates/rules.py
   function: _leader_counts
   change: unreported pending syncs count as zero

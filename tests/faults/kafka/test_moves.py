@@ -68,7 +68,7 @@ def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
     assert not job_control.settings_left(bdops)
 
 
-def test_drained_added_spread_and_evened_out_under_load_nothing_is_lost(lab: Lab, bdops: Bdops) -> None:
+def test_drained_added_spread_and_balanced_under_load_nothing_is_lost(lab: Lab, bdops: Bdops) -> None:
     kafka_client.create_topic(lab, TOPIC, assignment(12))
     took_s: dict[str, float] = {}
 
@@ -119,14 +119,14 @@ def test_new_replicas_go_to_the_disk_with_room_not_to_the_emptiest_directory(lab
 
 
 @pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
-def test_a_drain_that_is_killed_at_any_event_is_resumed_and_taken_back(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_a_drain_that_is_killed_at_any_event_is_resumed_and_undone(lab: Lab, home: Path, bdops: Bdops) -> None:
     end = killed_at_any_event(lab, home, bdops, ("drain", "node4"), replicas)
     assert not any(4 in held for held in end.values())
 
 
 @pytest.mark.thorough
 @pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
-def test_log_directories_that_are_killed_at_any_event_are_resumed_and_taken_back(
+def test_log_directories_that_are_killed_at_any_event_are_resumed_and_undone(
     lab: Lab, home: Path, bdops: Bdops
 ) -> None:
     killed_at_any_event(lab, home, bdops, ("disks", "--tolerance", "5%", "--throttle", "1MB/s"), directories)
@@ -181,7 +181,9 @@ def test_a_broker_that_dies_in_the_middle_pauses_the_job_and_is_named(lab: Lab, 
     assert faster.returncode == 0, faster.stderr
     done = bdops("jobs", "resume", job, timeout_s=300)
     assert done.returncode == 0, done.stderr
-    assert any(e["text"].endswith(": requested") for e in job_control.events_of(lab, "said")), "the resumed job uses the requested rate"
+    assert any(e["text"].endswith(": requested") for e in job_control.events_of(lab, "said")), (
+        "the resumed job uses the requested rate"
+    )
     assert not held_by(lab, 4)
     assert not throttled(lab)
     assert_nothing_is_left(lab, bdops)
@@ -219,9 +221,7 @@ def test_the_throttle_is_changed_while_it_runs_and_put_back(lab: Lab, home: Path
 
 
 @pytest.mark.thorough
-def test_left_at_once_it_keeps_its_throttle_and_an_abort_cancels_what_is_in_flight(
-    lab: Lab, home: Path, bdops: Bdops
-) -> None:
+def test_a_detached_job_keeps_its_throttle_and_abort_cancels_its_moves(lab: Lab, home: Path, bdops: Bdops) -> None:
     import signal
 
     with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
@@ -242,7 +242,7 @@ def test_left_at_once_it_keeps_its_throttle_and_an_abort_cancels_what_is_in_flig
 
 
 @pytest.mark.thorough  # tests/unit/components/kafka has the rules
-def test_what_others_have_set_stays_and_what_others_move_is_refused(lab: Lab, bdops: Bdops) -> None:
+def test_foreign_throttles_stay_and_foreign_moves_block_the_job(lab: Lab, bdops: Bdops) -> None:
     rate, list_key = "leader.replication.throttled.rate", "leader.replication.throttled.replicas"
     kafka_client.set_configs(lab, "broker", "2", {rate: "77777777"})
     kafka_client.set_configs(lab, "topic", "orders", {list_key: "0:1"})
@@ -266,7 +266,7 @@ def test_what_others_have_set_stays_and_what_others_move_is_refused(lab: Lab, bd
         kafka_client.set_configs(lab, "topic", "orders", {list_key: None})
 
 
-def test_a_broker_that_died_for_good_is_drained_and_taken_out_and_is_needed_for_nothing(
+def test_a_broker_that_died_permanently_is_drained_and_taken_out_and_is_needed_for_nothing(
     lab: Lab, home: Path, bdops: Bdops
 ) -> None:
     lab.kill(kafka.PROGRAM, "node4")
@@ -295,7 +295,7 @@ def is_fenced(state: KafkaState) -> bool:
 
 
 @pytest.mark.thorough
-def test_a_broker_is_taken_out_for_good(lab: Lab, bdops: Bdops) -> None:
+def test_a_broker_is_taken_out_permanently(lab: Lab, bdops: Bdops) -> None:
     first = replicas(lab)
     done = bdops("kafka", "decommission", "node4", "--yes", "--reason", "its lease is over", timeout_s=240)
     assert done.returncode == 0, done.stderr
@@ -310,7 +310,7 @@ def test_a_broker_is_taken_out_for_good(lab: Lab, bdops: Bdops) -> None:
 
 
 @pytest.mark.thorough
-def test_log_directories_are_evened_out_killed_in_the_middle_and_taken_back(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_log_directories_are_balanced_killed_in_the_middle_and_undone(lab: Lab, home: Path, bdops: Bdops) -> None:
     first = directories(lab)
     planned = bdops("kafka", "disks", "--tolerance", "5%", "--dry-run", "-o", "json").json["data"]
     assert planned["moved_replicas"] > 0
@@ -339,7 +339,7 @@ def directories(lab: Lab) -> dict[tuple[int, str], str]:
 
 
 @pytest.mark.thorough
-def test_a_rate_stays_while_the_move_of_somebody_else_needs_it(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_a_rate_stays_while_the_move_of_another_tool_needs_it(lab: Lab, home: Path, bdops: Bdops) -> None:
     rate, key = "follower.replication.throttled.rate", "follower.replication.throttled.replicas"
     kafka_client.create_topic(lab, "theirs", [[1]])
     argv = ("kafka", "set-replication", "4", "--topic", "orders", "--yes", *SLOW)

@@ -177,7 +177,7 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) ->
 
 @pytest.mark.thorough
 @pytest.mark.timeout(600)
-def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
+def test_a_restart_starts_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
     starts, victim = job_control.spawns(lab, "kafka"), "node4"
     lab.kill(kafka.PROGRAM, victim)
     kafka_client.wait_state(lab, "it to be seen as gone", ["quorum"], lambda s: not follows(s, 4))
@@ -197,7 +197,7 @@ def follows(state: Any, number: int) -> bool:
 
 @pytest.mark.thorough  # tests/unit/components/kafka/gates/test_stop.py covers the rule
 @pytest.mark.timeout(600)
-def test_a_reassignment_of_somebody_else_is_not_touched(lab: Lab, bdops: Bdops) -> None:
+def test_a_reassignment_of_another_tool_is_not_touched(lab: Lab, bdops: Bdops) -> None:
     starts = job_control.spawns(lab, "kafka")
     kafka_client.create_topic(lab, TOPIC, [[1, 2, 3]])
     lab.kill(kafka.PROGRAM, "node4")

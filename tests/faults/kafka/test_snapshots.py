@@ -145,7 +145,7 @@ def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
     assert not job_control.settings_left(bdops)
 
 
-def test_everything_is_in_it_and_no_secret(lab: Lab, folder: Folder, furnished: int) -> None:
+def test_a_snapshot_has_all_metadata_and_no_secret(lab: Lab, folder: Folder, furnished: int) -> None:
     folder.create("one", "--reason", "nightly")
     found = folder.content("one")
     assert found.unread == {}
@@ -170,7 +170,7 @@ def test_everything_is_in_it_and_no_secret(lab: Lab, folder: Folder, furnished: 
     assert folder.good() == {"one"}
 
 
-def test_drift_is_told_and_brought_back_and_what_came_later_stays(lab: Lab, folder: Folder, bdops: Bdops) -> None:
+def test_drift_is_reported_and_brought_back_and_what_came_later_stays(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("one")
     clean = folder.run("diff", "one", "--detailed-exitcode", "-o", "json")
     assert clean.json["data"]["differences"] == []
@@ -284,7 +284,7 @@ def test_a_group_with_members_keeps_its_offsets(lab: Lab, folder: Folder) -> Non
 
 
 @pytest.mark.timeout(3600 if job_control.EVERY else 900)
-def test_a_drill_proves_it_and_one_that_is_killed_leaves_nothing(lab: Lab, folder: Folder, bdops: Bdops) -> None:
+def test_a_restore_test_passes_and_cleans_up_after_a_kill(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("one")
     folder.run("drill", "one")
     events = len(job_control.newest_events(lab))
@@ -344,7 +344,7 @@ def test_a_prune_that_is_killed_at_any_event_deletes_what_was_to_go_and_nothing_
 
 
 @pytest.mark.thorough
-def test_one_that_was_being_written_and_is_aborted_leaves_no_file(lab: Lab, folder: Folder, bdops: Bdops) -> None:
+def test_an_aborted_snapshot_leaves_no_file(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     with job_control.running(lab, folder.home, "kafka", "snapshot", *folder.argv("create", "--name", "one")) as (
         p,
         await_event,

@@ -123,7 +123,7 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
 
 
 @pytest.mark.parametrize("first_back", [0, 1])
-def test_what_two_brokers_borrow_of_one_partition_comes_back_whoever_is_first(
+def test_overlapping_replica_order_overrides_are_restored_in_any_order(
     lab: Lab, actor: KafkaDriver, topic: str, first_back: int, eventually: Callable[..., Any]
 ) -> None:
     before, ledger = layout(lab), dict[Any, Any]()
@@ -167,7 +167,7 @@ def test_leaders_are_elected_where_they_are_off_their_preferred_replica(
     eventually(lambda: partitions(lab)[f"{topic}-2"].leader == 3, 10)
 
 
-def test_a_broker_gives_all_its_leaderships_away_for_good(
+def test_a_broker_gives_all_its_leaderships_away_permanently(
     lab: Lab, bdops: Bdops, topic: str, eventually: Callable[..., Any]
 ) -> None:
     before = layout(lab)
@@ -206,7 +206,7 @@ def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: Kaf
         kafka_client.set_configs(lab, "topic", "orders", {replicas: None})
 
 
-def test_a_reading_of_a_job_is_quick_and_has_what_the_rules_need(lab: Lab, actor: KafkaDriver) -> None:
+def test_a_jobs_state_read_is_fast_and_has_the_gates_fields(lab: Lab, actor: KafkaDriver) -> None:
     kafka_client.await_in_sync(lab)
     began = time.monotonic()
     state = actor.read(timeout_s=CALL_S)
@@ -218,7 +218,7 @@ def test_a_reading_of_a_job_is_quick_and_has_what_the_rules_need(lab: Lab, actor
 
 
 @pytest.mark.thorough  # tests/faults/test_kill.py does both to a broker
-def test_a_closed_port_is_told_from_a_server_that_is_silent(lab: Lab, actor: KafkaDriver) -> None:
+def test_a_closed_port_differs_from_a_server_that_is_silent(lab: Lab, actor: KafkaDriver) -> None:
     name = f"{lab.name}/kafka/node4"
     kafka_client.await_in_sync(lab)
     lab.pause(kafka.PROGRAM, "node4")

@@ -153,7 +153,7 @@ def test_a_killed_broker_is_named_by_the_lists_and_blamed(bdops, eventually, lab
     eventually(all_ok(bdops), 120)
 
 
-def test_a_paused_broker_costs_its_own_answer_and_not_the_run(lab: Lab, eventually, bdops) -> None:
+def test_a_paused_broker_does_not_block_the_others(lab: Lab, eventually, bdops) -> None:
     lab.pause(kafka.PROGRAM, "node4")
     try:
         started = time.monotonic()
@@ -216,7 +216,7 @@ MISMATCHES: dict[str, tuple[int, Security, str, str]] = {
 
 
 @pytest.mark.parametrize("name", MISMATCHES)
-def test_a_server_that_will_not_have_us_says_why(name: str, lab: Lab, monkeypatch) -> None:
+def test_a_mismatched_connection_reports_the_reason(name: str, lab: Lab, monkeypatch) -> None:
     port, security, code, words = MISMATCHES[name]
     monkeypatch.setenv(ENV, "wrong")
     started = time.monotonic()
@@ -281,7 +281,7 @@ def test_a_port_that_is_no_kafka_is_named_in_time(behaviour: Callable[..., None]
     assert "cannot query any broker" in state.unread["topics"]
 
 
-def test_one_impostor_among_servers_costs_itself_alone(lab: Lab) -> None:
+def test_one_impostor_does_not_affect_the_other_servers(lab: Lab) -> None:
     whole = lab.deployment("kafka")
     with serving(silent) as port:
         first = whole.instances[0]

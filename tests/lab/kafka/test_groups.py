@@ -111,7 +111,9 @@ def test_a_topic_that_a_group_has_left_is_no_alarm(lab: Lab, topic: str, close_s
     kafka_client.delete_topics(lab, ["test-left"])
 
 
-def test_who_assigns_partitions_itself_is_never_called_stopped(lab: Lab, topic: str, close_samples, eventually) -> None:
+def test_a_group_with_manual_assignment_is_never_called_stopped(
+    lab: Lab, topic: str, close_samples, eventually
+) -> None:
     """kafka-lag-exporter#126: Flink and Spark commit offsets, and are members of no group."""
     kafka_load.fill(lab, topic, [0], 50)
     kafka_client.commit(lab, "test-flink", topic, {0: 0})

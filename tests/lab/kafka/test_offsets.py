@@ -41,7 +41,7 @@ def group(lab: Lab) -> Iterator[str]:
     kafka_client.delete_topics(lab, [TOPIC])
 
 
-def test_a_group_reads_again_from_a_time_on_and_an_undo_takes_it_back(
+def test_a_group_reads_again_from_a_time_on_and_an_undo_reverts_it(
     lab: Lab, bdops: Bdops, group: str, eventually
 ) -> None:
     def offsets() -> dict[str, int]:
@@ -135,7 +135,7 @@ def test_a_member_is_listed_with_its_partitions_and_its_lag(lab: Lab, bdops: Bdo
 
 
 @pytest.mark.thorough  # rates are measured over seconds
-def test_lag_is_told_as_time_with_rates_and_when_it_is_caught_up(lab: Lab, bdops: Bdops) -> None:
+def test_lag_is_shown_as_time_with_rates_and_when_it_is_caught_up(lab: Lab, bdops: Bdops) -> None:
     name, began = "test-pace", time.time()
     kafka_client.create_topic(lab, name, [[1, 2, 3]])
     with kafka_client.producer(lab, acks="all") as out:
@@ -171,7 +171,7 @@ def make_anew(lab: Lab) -> None:
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("verb", ["reset-offsets --to earliest", "delete-offsets"])
-def test_an_undo_skips_no_records_of_a_topic_that_was_made_anew(lab: Lab, bdops: Bdops, group: str, verb: str) -> None:
+def test_an_undo_skips_no_records_of_a_topic_that_was_recreated(lab: Lab, bdops: Bdops, group: str, verb: str) -> None:
     job = bdops("kafka", *verb.split(), group, "--yes", "-o", "json").json["data"]["job"]
     make_anew(lab)
     undone = bdops("jobs", "undo", job, "--yes")
@@ -197,7 +197,7 @@ def test_an_undo_that_does_only_a_part_exits_with_1(lab: Lab, bdops: Bdops, grou
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("restores", [False, True])
-def test_planned_offsets_are_not_set_in_a_topic_that_was_made_anew(
+def test_planned_offsets_are_not_set_in_a_topic_that_was_recreated(
     lab: Lab, bdops: Bdops, group: str, tmp_path: Path, restores: bool
 ) -> None:
     argv: tuple[str, ...] = ("reset-offsets", group, "--to", "latest")

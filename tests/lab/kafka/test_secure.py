@@ -156,7 +156,7 @@ def secret(lab: Lab, user: str) -> SecretRef:
     ("user", "mechanism"),
     [(security.OPERATOR, "SCRAM-SHA-512"), (security.OPERATOR, "PLAIN"), (security.READER, "SCRAM-SHA-512")],
 )
-def test_who_may_read_sees_all_of_it_and_all_is_well(secured: Secured, user: str, mechanism: str, eventually) -> None:
+def test_the_reader_sees_the_whole_healthy_cluster(secured: Secured, user: str, mechanism: str, eventually) -> None:
     inventory = login(secured, user, mechanism)
     eventually(lambda: secured.run("kafka", "check", code=None, inventory=inventory).returncode == 0, 60)
     shown = secured.run("kafka", "status", "-o", "json", inventory=inventory).json
@@ -215,7 +215,7 @@ def other_authority(folder: Path) -> Path:
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_what_does_not_fit_is_told_as_what_it_is(name: str, secured: Secured) -> None:
+def test_each_security_mismatch_gets_a_specific_error(name: str, secured: Secured) -> None:
     change, check_code, list_code, words = REFUSED[name]
     inventory = change(secured)
     started = time.monotonic()
@@ -288,7 +288,7 @@ def test_each_acl_of_the_reader_is_needed_and_named_where_it_lacks(
     eventually(lambda: read(secured, security.READER).unread == {}, 15)
 
 
-def test_a_snapshot_by_who_may_not_see_all_topics_is_known_to_be_partial(secured: Secured, eventually) -> None:
+def test_a_snapshot_by_a_user_who_may_not_see_all_topics_is_known_to_be_partial(secured: Secured, eventually) -> None:
     def told() -> bool:
         found = read_metadata(as_user(secured.lab, security.READER), timestamps=False)
         return "lacks Describe on all topics" in found.unread.get("topics", "")
@@ -337,7 +337,7 @@ def test_servers_that_were_up_are_found_up_again(secured: Secured) -> None:
     assert kafka.serving(secured.lab)
 
 
-def test_no_secret_is_in_what_was_said_or_written(secured: Secured) -> None:
+def test_no_secret_appears_in_output_or_files(secured: Secured) -> None:
     secured.run("kafka", "check", "-vv", code=None)
     assert "KAFKA_" in secured.notified(login(secured, security.OPERATOR, "PLAIN", secured.secret(WRONG)))
     secured.assert_no_secret_got_out()

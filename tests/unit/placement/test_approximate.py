@@ -148,7 +148,7 @@ def test_it_never_makes_bytes_worse_when_nothing_else_is_asked(case: tuple[Layou
     drain=st.sampled_from([frozenset(), frozenset({0})]),
     factor=st.sampled_from([None, 1, 3]),
 )
-def test_no_plan_there_is_moves_less_than_the_bound(
+def test_no_possible_plan_moves_less_than_the_bound(
     zones: list[int],
     rows: list[list[int]],
     sizes: list[int],
@@ -192,7 +192,7 @@ def test_the_copy_stays_in_the_order_of_the_row() -> None:
     assert solution.bound.moved_bytes == 10
 
 
-def test_what_is_out_of_band_does_not_go_where_it_is_as_much_out_of_band() -> None:
+def test_a_violation_is_not_just_moved_to_another_node() -> None:
     """Node 5 is a zone of its own: its share is 1, that of the others 0.8. One byte is too many on either."""
     layout = make([2, 1, 2, 2, 1, -1], [[2], [1, 0, 5]], [2, 1])
     solution = propose_bytes(layout, Request(balance=("bytes",), tolerance={"bytes": 0.05}))
@@ -224,7 +224,7 @@ def test_the_update_domain_is_kept_apart_where_zones_leave_a_choice() -> None:
     assert after in ({1, 2}, {0, 3})
 
 
-def test_rates_are_evened_out_by_the_copies_that_are_cheap_to_move() -> None:
+def test_rates_are_balanced_by_the_copies_that_are_cheap_to_move() -> None:
     sizes = [1000, 10] * 30
     rows = [[0]] * 40 + [[1]] * 20
     layout = make([0, 0], rows, sizes, rates=[5.0] * 60)
@@ -245,7 +245,7 @@ def test_a_row_leaves_its_zone_and_its_update_domain_where_one_move_does_both() 
     assert set(solution.copies[0].tolist()) == {0, 2}
 
 
-def test_a_drain_that_a_lower_factor_takes_care_of_has_no_floor() -> None:
+def test_a_drain_that_a_lower_factor_takes_care_of_has_a_zero_bound() -> None:
     layout = make([0, 0, 0, 1, 0, 0, 0], [[3, 1, 2]], [1000], update=[0] * 7)
     solution = propose_bytes(layout, Request(balance=(), drain=frozenset({3}), factors={0: 1}))
     assert solution.bound.moved_bytes == bytes_moved(layout, solution.copies) == 0

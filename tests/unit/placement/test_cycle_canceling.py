@@ -55,7 +55,7 @@ def test_any_placement_ends_in_the_cheapest(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(40))
-def test_a_dearer_placement_is_not_called_proved(seed: int) -> None:
+def test_a_more_expensive_placement_is_not_called_optimal(seed: int) -> None:
     problem = _problem(seed)
     best = solve(problem)
     astray = solve(replace(problem, cost=problem.cost[::-1].copy(), home=~problem.home))

@@ -38,7 +38,7 @@ def held(layout: Layout, copies: NDArray[np.int16]) -> NDArray[np.int64]:
     return found
 
 
-def test_even_counts_stay_even_when_bytes_are_evened_out() -> None:
+def test_even_counts_stay_even_when_bytes_are_balanced() -> None:
     """Single moves would spoil them, and a balancer that goes by counts would undo the plan."""
     found = planned(even_counts(), EVEN)
     assert set(found.after["count"]) == {80}

@@ -53,7 +53,9 @@ def _check_throttles(state: KafkaState, limits: Limits) -> Verdict:
         severity, summary = Severity.UNKNOWN, f"{count} set; unknown whether replicas are moving"
     else:
         severity, summary = Severity.WARNING, f"{count} set although no replica is moving"
-    findings = (Finding(f"{s.entity} {s.key}", severity, f"throttle left set to {_format_value(s)}", s.blames) for s in settings)
+    findings = (
+        Finding(f"{s.entity} {s.key}", severity, f"throttle left set to {_format_value(s)}", s.blames) for s in settings
+    )
     return Verdict(summary, (*findings, *unavailable), metrics)
 
 

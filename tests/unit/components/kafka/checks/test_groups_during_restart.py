@@ -1,4 +1,4 @@
-"""What checks of groups cannot know while a job restarts a broker is that job's work, and nobody else's fault."""
+"""Group data that is unknown during a planned restart is attributed to the job."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ANOTHER_LAGS: Replicas = ((3, 1, 2), (1,))
     [(JUST_GONE, Severity.OK), (NEW_LEADER, Severity.OK), (ANOTHER_LAGS, Severity.UNKNOWN)],
     ids=["its leader is just gone", "a new leader waits for the others", "another one is out of sync too"],
 )
-def test_a_log_end_that_nobody_tells_during_a_restart_is_planned(orders: Replicas, expected: Severity) -> None:
+def test_an_unknown_log_end_during_a_restart_counts_as_planned(orders: Replicas, expected: Severity) -> None:
     state = cluster(
         4,
         topic("orders", orders),

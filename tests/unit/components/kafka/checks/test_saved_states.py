@@ -1,4 +1,4 @@
-"""Saved states, written by hand, and what the checks say of each: `bdops kafka check --state FILE`."""
+"""Check results for the hand-written states in ../data."""
 
 from __future__ import annotations
 
@@ -203,7 +203,7 @@ def test_a_stalled_reassignment_says_for_how_long_nothing_was_copied() -> None:
     assert "nothing copied for 6 m 40 s" in finding.detail
 
 
-def test_the_window_of_the_groups_is_said() -> None:
+def test_the_window_of_the_groups_is_reported() -> None:
     assert "(window 2 m)" in results("healthy")["KAFKA_GROUP_STALLED"].summary
     assert "no window yet" in results("group_stopped")["KAFKA_GROUP_STALLED"].summary
 
@@ -254,7 +254,7 @@ def test_a_broker_at_another_port_of_the_same_host_is_another_broker() -> None:
     assert [f.object for f in result["KAFKA_BROKER_UNKNOWN"].objects] == ["broker 1"]
 
 
-def test_who_keeps_log_ends_untold_is_looked_for_once_however_many_groups_wait(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unresponsive_leaders_are_looked_up_once_for_all_groups(monkeypatch: pytest.MonkeyPatch) -> None:
     """It took two minutes in a cluster with 100,000 partitions and 300 groups."""
     names = [f"g{n}" for n in range(100)]
     down = state("broker_down")

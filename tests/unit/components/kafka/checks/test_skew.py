@@ -41,7 +41,7 @@ def test_values_as_even_as_they_can_be_have_no_deviation(values: dict[int, int])
 
 
 @given(counts, st.integers(2, 9))
-def test_what_is_off_stays_off_at_any_scale(values: dict[int, int], factor: int) -> None:
+def test_skew_does_not_depend_on_scale(values: dict[int, int], factor: int) -> None:
     small, large = deviation_percent(values), deviation_percent({k: v * factor for k, v in values.items()})
     for key, percent in small.items():
         assert percent * large[key] >= 0

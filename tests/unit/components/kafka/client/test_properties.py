@@ -1,4 +1,4 @@
-"""Properties that work with Kafka's own tools, in the inventory's words; and no secret of them in any."""
+"""Client properties files are translated into inventory settings without leaking secrets."""
 
 from __future__ import annotations
 
@@ -180,7 +180,7 @@ def test_each_way_to_log_in_is_understood(name: str, tmp_path: Path) -> None:
         (f'sasl.jaas.config={JAAS}.scram.ScramLoginModule required tokenauth="true";', "apply the option tokenauth"),
     ],
 )
-def test_what_bdops_cannot_do_is_told_without_a_secret(text: str, why: str, tmp_path: Path) -> None:
+def test_unsupported_properties_are_reported_without_secrets(text: str, why: str, tmp_path: Path) -> None:
     protocol = "" if "protocol" in text else "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n"
     with pytest.raises(ConfigError, match=why) as caught:
         read(tmp_path, protocol + text)
@@ -196,7 +196,7 @@ def test_a_password_that_others_may_read_is_refused_but_not_that_of_a_truststore
         secret(found.key_password)
 
 
-def test_what_brokers_alone_heed_is_left_aside_as_by_kafkas_own_tools(tmp_path: Path) -> None:
+def test_broker_only_properties_are_ignored(tmp_path: Path) -> None:
     found = read(tmp_path, "security.protocol=SSL\nssl.client.auth=required\nsasl.enabled.mechanisms=PLAIN")
     assert found == Security(protocol="SSL")
 
@@ -207,17 +207,17 @@ def test_a_certificate_in_the_file_is_not_the_name_of_the_login() -> None:
     assert describe_login(Security(protocol="SSL", cert="/me.pem")) == "the certificate /me.pem"
 
 
-def test_nothing_stands_beside_the_properties() -> None:
+def test_client_properties_exclude_other_security_keys() -> None:
     with pytest.raises(ValueError, match="remove protocol, sasl, or client_properties"):
         Security(client_properties="x", protocol="SASL_SSL", sasl=Sasl(user="ops"))
 
 
-def test_properties_that_are_not_there(tmp_path: Path) -> None:
+def test_a_missing_properties_file_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="No such file"):
         effective_security(Security(client_properties=str(tmp_path / "x")))
 
 
-def test_what_the_connection_says_leads_to_the_properties(tmp_path: Path) -> None:
+def test_connection_errors_name_the_properties_file(tmp_path: Path) -> None:
     """In words of the inventory, which has nothing but the file's name."""
     ca, context = certificate(tmp_path)
     pkcs12_truststore(tmp_path / "trust.p12", ca)

@@ -31,6 +31,6 @@ def test_a_topic_that_is_being_deleted_is_left_out() -> None:
 
 
 @pytest.mark.parametrize(("code", "led"), [(72, True), (5, False)])
-def test_a_leader_without_our_listener_is_told_from_no_leader(code: int, led: bool) -> None:
+def test_a_leader_without_our_listener_differs_from_no_leader(code: int, led: bool) -> None:
     (topic,) = parse_topics([orders(code, leader=-1)])
     assert [(p.leader, p.led_unseen) for p in topic.partitions] == [(None, led)]

@@ -1,4 +1,4 @@
-"""Logins to Kafka, and with tokens: what the endpoint is asked, and what is said when it gives none."""
+"""SASL authentication, and the requests and errors of token endpoints."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def endpoint(status: str, body: object, *, read: bool = True) -> Handler:
         ("200 OK", ["x"], "contains no token"),
     ],
 )
-def test_why_there_is_no_token(client: Sasl, status: str, body: object, why: str) -> None:
+def test_token_errors_give_the_reason(client: Sasl, status: str, body: object, why: str) -> None:
     with serving(endpoint(status, body)) as port:
         one = Sasl(user="bdops", password=client.password, token_url=f"http://127.0.0.1:{port}/t")
         with pytest.raises(NotAuthorised, match=why) as raised:
@@ -142,7 +142,7 @@ def test_the_client_and_its_secret_are_encoded(client: Sasl, tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("url", ["idp/token", "idp:8443/token", "https://idp:x/token", "https:///token"])
-def test_an_endpoint_that_is_no_url_is_told_no_secret(client: Sasl, url: str) -> None:
+def test_an_endpoint_that_is_no_url_gets_no_secret(client: Sasl, url: str) -> None:
     with pytest.raises(ConfigError, match="token_url"):
         token(replace(client, token_url=url), timeout_s=1)
 
@@ -163,7 +163,7 @@ def test_a_ticket_that_a_server_does_not_take_has_one_hint_everywhere() -> None:
         assert (error.hint or "").startswith(SERVER_REJECTED_HINT)
 
 
-def test_aws_without_a_login_is_said_so(no_aws: None) -> None:
+def test_aws_without_a_login_is_reported(no_aws: None) -> None:
     with pytest.raises(ConfigError, match="no AWS credentials"):
         mechanism(Sasl(mechanism="AWS_MSK_IAM"), "SASL_SSL", "kafka1", deadline=1e12)
 

@@ -1,4 +1,4 @@
-"""A check asks each thing once, and leaves overloaded brokers alone."""
+"""The collector sends each request once, and backs off from overloaded brokers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a broker tells of its cluster."""
+"""Discovering a cluster from one broker."""
 
 from __future__ import annotations
 

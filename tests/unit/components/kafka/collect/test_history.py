@@ -31,13 +31,13 @@ def seen(*seconds: float, groups: int = 1) -> list[Observation]:
     return [Observation(at=T0 + timedelta(seconds=s), offsets=offsets, copied_bytes={"orders-0": 3}) for s in seconds]
 
 
-def test_what_is_written_is_read_again(tmp_path: Path) -> None:
+def test_history_round_trips(tmp_path: Path) -> None:
     file = tmp_path / "kafka" / "h.jsonl"
     write_history(file, seen(0, 60))
     assert list(read_history(file, T0 + timedelta(seconds=90))) == seen(0, 60)
 
 
-def test_the_file_is_its_owners_alone(tmp_path: Path) -> None:
+def test_the_history_file_is_private(tmp_path: Path) -> None:
     write_history(tmp_path / "h.jsonl", seen(0))
     assert stat.S_IMODE((tmp_path / "h.jsonl").stat().st_mode) == 0o600
 
@@ -46,7 +46,7 @@ def test_no_file_is_no_history(tmp_path: Path) -> None:
     assert read_history(tmp_path / "h.jsonl", T0) == ()
 
 
-def test_a_damaged_line_costs_itself_alone(tmp_path: Path) -> None:
+def test_only_a_damaged_line_is_skipped(tmp_path: Path) -> None:
     file = tmp_path / "h.jsonl"
     write_history(file, seen(0, 60))
     good = file.read_text()
@@ -98,7 +98,7 @@ def test_only_bytes_on_the_brokers_being_added_count_as_copied() -> None:
     assert copied_bytes(moves, dirs) == {"orders-0": 70, "orders-1": 0}
 
 
-def test_log_ends_are_asked_of_the_leaders_and_of_nobody_for_a_partition_without() -> None:
+def test_log_ends_are_requested_only_from_leaders() -> None:
     partitions = tuple(
         Partition(id=n, leader=leader, replicas=(1, 2), isr=(1,)) for n, leader in enumerate((2, None, 1))
     )
@@ -106,7 +106,7 @@ def test_log_ends_are_asked_of_the_leaders_and_of_nobody_for_a_partition_without
     assert names_by_leader(topics, {"a-b-0", "a-b-1", "gone-0"}) == {2: ["a-b-0"]}
 
 
-def test_a_second_look_is_only_for_groups_that_could_move() -> None:
+def test_a_second_sample_is_taken_only_for_groups_that_could_move() -> None:
     behind = {"g": {"t-0": (5, 9)}}
     assert may_progress([Group(name="g", state="Stable")], behind)
     assert not may_progress([Group(name="g", state="Empty")], behind)

@@ -1,4 +1,4 @@
-"""The room of log directories by `df` on their hosts, for brokers that do not tell it."""
+"""Free space from `df`, for brokers that do not report it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A decommissioned broker that is still in the inventory is no fault."""
+"""A decommissioned broker that is still in the inventory is not a fault."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Consumer lag by Burrow's rules: a table of windows, and what holds for every window."""
+"""Consumer lag evaluation by Burrow's rules: examples and properties."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ TABLE = [
 
 
 @pytest.mark.parametrize(("about", "has_members", "samples", "expected"), TABLE, ids=[row[0] for row in TABLE])
-def test_a_window_is_judged(about: str, has_members: bool, samples: list, expected: Condition) -> None:
+def test_each_window_gets_its_condition(about: str, has_members: bool, samples: list, expected: Condition) -> None:
     condition, why = evaluate_partition(points(*samples), has_members=has_members, rules=RULES)
     assert condition is expected, why
 
@@ -95,7 +95,7 @@ def test_a_group_with_members_is_never_called_stopped(window: list[Point]) -> No
 
 
 @given(windows)
-def test_nobody_is_called_stalled_or_lagging_before_the_window_is_long_enough(window: list[Point]) -> None:
+def test_no_group_is_called_stalled_or_lagging_before_the_window_is_long_enough(window: list[Point]) -> None:
     rules = LagRules(floor=10, window_s=300, enough_s=1e9)
     assert evaluate_partition(window, has_members=True, rules=rules)[0] in (OK, SHORT, REWOUND, OUTSIDE)
 
@@ -110,13 +110,13 @@ def test_only_differences_of_offsets_count(window: list[Point], shift: int) -> N
 
 
 @given(windows)
-def test_a_consumer_that_only_falls_back_further_is_not_well(window: list[Point]) -> None:
+def test_a_consumer_that_keeps_falling_behind_is_unhealthy(window: list[Point]) -> None:
     """Committed rises by one a sample and the end by two: at the end it stalls nowhere, and lags."""
     falling = [Point(T0 + timedelta(seconds=30 * i), 100 + i, 200 + 2 * i) for i in range(len(window) + 3)]
     assert evaluate_partition(falling, has_members=True, rules=RULES)[0] is LAGGING
 
 
-def test_a_group_is_what_its_worst_partition_is() -> None:
+def test_a_group_has_the_condition_of_its_worst_partition() -> None:
     samples = [
         GroupSample(
             at=T0 + timedelta(seconds=s),
@@ -130,7 +130,7 @@ def test_a_group_is_what_its_worst_partition_is() -> None:
     assert judged.lag == 620 + 50
 
 
-def test_a_partition_that_the_newest_sample_lacks_is_not_the_groups_any_more() -> None:
+def test_a_partition_missing_from_the_newest_sample_is_dropped() -> None:
     samples = [
         GroupSample(at=T0, offsets={"g": {"old-0": (0, 500)}}),
         GroupSample(at=T0 + timedelta(seconds=60), offsets={"g": {"new-0": (5, 5)}}),
@@ -140,6 +140,6 @@ def test_a_partition_that_the_newest_sample_lacks_is_not_the_groups_any_more() -
     assert judged.condition is OK
 
 
-def test_a_group_without_offsets_is_well() -> None:
+def test_a_group_without_offsets_is_healthy() -> None:
     (judged,) = evaluate_groups([Group(name="g", state="Empty")], [], RULES)
     assert (judged.condition, judged.lag) == (OK, 0)

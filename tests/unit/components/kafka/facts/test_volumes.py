@@ -1,4 +1,4 @@
-"""Which log directories share a disk, what is still to come to it, and what fits."""
+"""Which log directories share a disk, and what fits on it."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_a_volume_has_the_size_of_one_of_its_directories_and_what_is_guessed_is_
     assert found[0].room_bytes(0.5) == 0
 
 
-def test_what_is_offline_is_no_disk_and_one_size_that_is_not_told_leaves_the_broker_unknown() -> None:
+def test_what_is_offline_is_no_disk_and_one_size_that_is_unknown_leaves_the_broker_unknown() -> None:
     broken = LogDir(broker=1, path="/x", error="I/O", total_bytes=100, usable_bytes=90)
     fine = LogDir(broker=1, path="/y", total_bytes=100, usable_bytes=50)
     silent = LogDir(broker=2, path="/z")

@@ -1,4 +1,4 @@
-"""What may be stopped: one state a rule, and random states against a model that knows nothing of budgets."""
+"""The stop gate: one state per rule, and random states compared with an independent model."""
 
 from __future__ import annotations
 
@@ -175,7 +175,7 @@ CASES: list[tuple[str, KafkaState, tuple[int, ...], dict[str, Permission]]] = [
 
 
 @pytest.mark.parametrize(("state", "stopped", "expected"), [c[1:] for c in CASES], ids=[c[0] for c in CASES])
-def test_a_state_is_judged_by_its_rules(
+def test_each_state_triggers_its_rules(
     state: KafkaState, stopped: tuple[int, ...], expected: dict[str, Permission]
 ) -> None:
     assert told(state, *stopped) == expected
@@ -296,7 +296,7 @@ SETS = [set(c) for size in range(1, N + 1) for c in combinations(range(1, N + 1)
 
 @settings(max_examples=examples(300), deadline=None)
 @given(states())
-def test_what_is_judged_ok_hurts_no_partition_and_no_quorum(state: KafkaState) -> None:
+def test_what_the_gate_allows_harms_no_partition_and_no_quorum(state: KafkaState) -> None:
     facts = gate_facts(state)
     down = {n for n in range(1, N + 1) if next(s for s in state.servers or () if s.name == name(n)).refused}
     assert state.quorum is not None
@@ -314,7 +314,7 @@ def test_what_is_judged_ok_hurts_no_partition_and_no_quorum(state: KafkaState) -
 
 @settings(max_examples=examples(200), deadline=None)
 @given(states(well=True))
-def test_where_all_is_well_but_some_catch_up_nothing_is_refused_for_nothing(state: KafkaState) -> None:
+def test_replicas_that_are_catching_up_cause_no_needless_refusal(state: KafkaState) -> None:
     facts = gate_facts(state)
     for gone in SETS:
         ok = evaluate(facts, {name(n) for n in gone}).verdict is Permission.OK
@@ -329,7 +329,7 @@ def test_where_all_is_well_but_some_catch_up_nothing_is_refused_for_nothing(stat
         assert ok == (free and not mends)
 
 
-def test_millions_of_replicas_are_judged_in_seconds() -> None:
+def test_millions_of_replicas_are_evaluated_in_seconds() -> None:
     """933,000 partitions on 100 brokers: 2.8 million replicas."""
     partitions = tuple(
         Partition(id=n, leader=r[0], replicas=r, isr=r)

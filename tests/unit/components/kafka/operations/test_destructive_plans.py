@@ -1,4 +1,4 @@
-"""The plans and gates of what loses something: elections, aborts of transactions, deletions of offsets."""
+"""Plans and gates of unclean elections, transaction aborts and offset deletions."""
 
 from __future__ import annotations
 
@@ -126,7 +126,7 @@ def test_an_empty_list_of_partitions_is_not_all_of_them() -> None:
     ("replicas", "epoch", "refused"),
     [((4, 2, 3), 5, False), ((4, 2, 3), 7, True), ((4, 2, 3), 0, True), ((3, 4, 2), 6, False), ((3, 4, 2), 7, True)],
 )
-def test_a_partition_that_was_led_again_and_lost_again_is_planned_anew(
+def test_a_partition_that_was_led_again_and_lost_again_is_planned_again(
     replicas: tuple[int, ...], epoch: int, refused: bool
 ) -> None:
     def at(replicas: tuple[int, ...], epoch: int) -> KafkaView:

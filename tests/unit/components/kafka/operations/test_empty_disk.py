@@ -1,4 +1,4 @@
-"""A server that could come to lead is started only if its logs are on its disk."""
+"""A server that could become leader starts only if its logs are on its disk."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The board of a Kafka cluster, with a coordinator that is plain data."""
+"""The job marker of a Kafka cluster, tested against a fake coordinator."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class Coordinator:
 
 
 @pytest.mark.parametrize("must", [True, False])
-def test_who_is_done_leaves_the_group_once_its_coordinator_has_loaded_it(
+def test_a_finished_job_leaves_the_group_once_its_coordinator_has_loaded_it(
     must: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A restart ends with elections, which give the group another coordinator."""
@@ -54,7 +54,7 @@ def test_who_is_done_leaves_the_group_once_its_coordinator_has_loaded_it(
     assert ours.holder() is None
 
 
-def test_a_silent_broker_is_asked_last_in_the_next_round(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unresponsive_broker_is_asked_last_in_the_next_round(monkeypatch: pytest.MonkeyPatch) -> None:
     coordinator, asked = Coordinator(), []
 
     def connected(broker: Any, deadline: float) -> Coordinator:

@@ -1,4 +1,4 @@
-"""From where a consumer group is to go on: what a place means, and who is refused."""
+"""Resetting consumer group offsets: positions, plans and refusals."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def planned(to: str, *topics: str, now: GroupOffsets = NOW) -> dict[str, int]:
         ("100", {"orders-0": 100, "orders-1": 100}),
     ],
 )
-def test_a_place_is_an_offset_inside_the_log_of_each_partition_that_the_group_reads(
+def test_a_position_is_an_offset_inside_the_log_of_each_partition_that_the_group_reads(
     to: str, offsets: dict[str, int]
 ) -> None:
     assert planned(to) == offsets
@@ -81,7 +81,7 @@ def test_topics_and_partitions_may_be_named_that_the_group_has_not_read() -> Non
         ("2027-12-24T08:00", "orders", "in the future"),
     ],
 )
-def test_what_is_not_there_is_named(to: str, topic: str, told: str) -> None:
+def test_an_invalid_position_is_explained(to: str, topic: str, told: str) -> None:
     with pytest.raises(UsageError) as found:
         planned(to, topic)
     assert told in f"{found.value.message} {found.value.hint}"
@@ -96,7 +96,7 @@ def test_a_group_with_members_is_refused_and_one_without_offsets_is_no_group_to_
         planned("earliest", now=replace(NOW, group=None, committed={}))
 
 
-def test_the_plan_counts_what_is_read_again_and_skipped_and_can_be_taken_back() -> None:
+def test_the_plan_counts_what_is_read_again_and_skipped_and_can_be_undone() -> None:
     (target,) = reset_targets("billing", Position.parse("60", AT), ("orders-0", "orders-1", "orders-2"), NOW)
     assert target.note == (
         "3 partitions: reads 10 records again, skips 10 records, 1 partition had no offset. "
@@ -114,14 +114,14 @@ def test_a_job_of_yesterday_sets_no_offset_whose_record_is_deleted_by_now() -> N
         clamp_to_logs(old, NOW.topics, {"orders-0": 10, "orders-2": 10}, NOW.ends)
 
 
-def test_offsets_of_partitions_that_are_gone_are_no_leader_that_does_not_answer() -> None:
+def test_offsets_of_deleted_partitions_are_not_mistaken_for_an_unresponsive_leader() -> None:
     fewer = replace(NOW, topics={"orders": 1})
     assert planned("earliest", now=fewer) == {"orders-0": 10}
     with pytest.raises(UsageError, match="deleted"):
         planned("earliest", now=replace(NOW, topics={"clicks": 1}))
 
 
-def test_the_plan_says_what_nobody_would_notice() -> None:
+def test_the_plan_notes_easily_missed_effects() -> None:
     """A wrong name makes a new group; Flink is no member of its group, and does not read what is committed."""
 
     def note(group: Group | None) -> str:
@@ -149,7 +149,7 @@ def test_an_undo_leaves_alone_what_is_there_already() -> None:
     ("then", "id", "offset", "is_anew"),
     [("a", "b", 5, True), ("a", "a", 500, False), ("", "b", 5, False), ("a", "", 5, False), ("", "", 500, True)],
 )
-def test_an_undo_leaves_out_only_a_topic_that_was_made_anew(then: str, id: str, offset: int, is_anew: bool) -> None:
+def test_an_undo_leaves_out_only_a_topic_that_was_recreated(then: str, id: str, offset: int, is_anew: bool) -> None:
     logs: Any = {"starts": {"t-0": 0, "u-0": 0}, "ends": {"t-0": 9, "u-0": 9}}
     now = GroupOffsets(group=None, committed={}, topics={"t": 1, "u": 1}, topic_ids={"t": id}, **logs)
     found = undo_targets("billing", {"t-0": offset, "u-0": 9}, {"t": then}, now)

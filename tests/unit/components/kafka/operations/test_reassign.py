@@ -1,4 +1,4 @@
-"""Moves of replicas, purely: batches, how far they have come, slots, throttles, the gate, the way back."""
+"""Reassignments: batches, progress, slots, throttles, the gate and undo."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def test_batches_hold_every_move_once_within_their_limits(found: list[PartitionM
         ((1, 2), None, "foreign"),
     ],
 )
-def test_how_far_a_move_has_come_is_told_by_the_replicas(
+def test_move_progress_is_derived_from_the_replicas(
     replicas: tuple[int, ...], flying: tuple[tuple[int, ...], tuple[int, ...]] | None, phase: str
 ) -> None:
     inflight = (Reassignment(partition="t-0", adding=flying[0], removing=flying[1]),) if flying else ()
@@ -180,7 +180,7 @@ def test_a_star_stays_and_a_default_rate_is_overridden() -> None:
     assert throttle.settings(state(), [reordered], 10) == ()
 
 
-def test_the_rate_grows_by_steps_and_is_halved_when_somebody_suffers() -> None:
+def test_the_rate_grows_by_steps_and_is_halved_on_overload() -> None:
     fine = throttle.Signals(response_s=0.01, usual_response_s=0.01)
     assert throttle.adapt(20_000_000, fine)[0] == 30_000_000
     assert throttle.adapt(throttle.MAX_BYTES_PER_S, fine)[0] == throttle.MAX_BYTES_PER_S
@@ -198,7 +198,7 @@ def test_the_rate_grows_by_steps_and_is_halved_when_somebody_suffers() -> None:
     assert throttle.adapt(20_000_000, throttle.Signals(delay_s=0.5, usual_delay_s=0.2))[0] == 30_000_000
 
 
-def test_the_wait_for_in_sync_replicas_is_looked_at_where_there_are_others_and_evenly() -> None:
+def test_replication_delay_is_sampled_evenly_on_replicated_partitions() -> None:
     many = tuple(Partition(id=n, leader=1 + n % 3, replicas=(1, 2, 3), isr=(1, 2, 3)) for n in range(900))
     alone = Partition(id=900, leader=1, replicas=(1, 2, 3), isr=(1,))
     found = sample_partitions(state(topics=(Topic(name="t", partitions=(*many, alone)),)), [1, 2, 1, 4])
@@ -241,7 +241,7 @@ BEGUN = tuple(LogDir(broker=n, path="/d", total_bytes=1000, usable_bytes=200, re
         ({"topics": at((4, 2, 3)), "log_dirs": FULL}, None, None, None),
     ],
 )
-def test_the_gate_names_what_is_in_the_way(
+def test_the_gate_names_each_obstacle(
     changes: dict[str, Any], rule: str | None, verdict: str | None, object: str | None
 ) -> None:
     found = obstacles(state(**changes), [MOVE], watermark=0.85)
@@ -255,7 +255,7 @@ def test_every_rule_of_the_gate_is_documented() -> None:
     assert [rule for rule in RULES if f"| `{rule}` |" not in page] == []
 
 
-def test_targets_come_in_batches_and_the_way_back_undoes_them() -> None:
+def test_targets_come_in_batches_and_the_rollback_undoes_them() -> None:
     reordered = PartitionMove(partition="t-1", old=(1, 2), new=(2, 1), size_bytes=5)
     targets = move_targets("prod", [MOVE, reordered], MoveLimits(batch_moves=1))
     assert [t.acts for t in targets] == [("gate", "throttle", "move", "unthrottle"), ("gate", "move"), ("elect",)]
@@ -296,7 +296,7 @@ def directories(current: dict[str, str], future: dict[str, str]) -> tuple[LogDir
         ({}, {}, "gone"),
     ],
 )
-def test_how_far_a_move_between_directories_has_come_is_told_by_what_they_hold(
+def test_directory_move_progress_is_derived_from_their_replicas(
     current: dict[str, str], future: dict[str, str], phase: str
 ) -> None:
     move = DirMove(partition="t-0", broker=1, source="/a", target="/b", size_bytes=1)
@@ -311,7 +311,7 @@ def test_how_far_a_move_between_directories_has_come_is_told_by_what_they_hold(
     )
 
 
-def test_directories_that_are_not_known_are_not_taken_for_done() -> None:
+def test_directories_that_are_not_known_are_not_mistaken_for_done() -> None:
     with pytest.raises(StateUnknown):
         dir_phases(state(log_dirs=None), DirBatch(broker=1, throttle="none", slots=1, dirs={}))
 
@@ -336,11 +336,11 @@ def sized(size_bytes: int) -> tuple[LogDir, ...]:
         ({"reassignments": None}, "the replica assignments cannot be read"),
     ],
 )
-def test_saved_moves_are_held_against_the_cluster(changes: dict[str, Any], expected: str | None) -> None:
+def test_saved_moves_are_compared_with_the_cluster(changes: dict[str, Any], expected: str | None) -> None:
     assert list(outdated_moves(state(**changes), [MOVE], {1})) == ([expected] if expected else [])
 
 
-def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
+def test_saved_moves_between_directories_are_compared_with_the_cluster() -> None:
     def outdated(source: str, target: str) -> list[str]:
         move = DirMove(partition="t-0", broker=1, source=source, target=target, size_bytes=100)
         (one,) = dir_targets("prod", [move], throttle="none", slots=1)
@@ -374,7 +374,7 @@ def test_a_resumed_move_drops_no_replica_that_somebody_has_added() -> None:
 TO_B = DirBatch(broker=1, throttle="none", slots=1, dirs={"t-0": dirs.StoredDirMove(source="/a", target="/b", bytes=1)})
 
 
-def test_a_replica_on_a_failed_disk_is_not_taken_for_deleted() -> None:
+def test_a_replica_on_a_failed_disk_is_not_mistaken_for_deleted() -> None:
     failed, other = LogDir(broker=1, path="/a", error="KAFKA_STORAGE_ERROR"), LogDir(broker=1, path="/b")
     with pytest.raises(OperationFailed, match="went offline: /a"):
         dir_progress(state(log_dirs=(failed, other)), TO_B)

@@ -1,4 +1,4 @@
-"""Who goes when, where leaderships go, and when a server is whole again: pure functions of a state."""
+"""Rolling restarts: order, leadership moves and recovery."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back() -> None:
     assert found[0].acts == ("restart", "elect-preferred")
 
 
-def test_what_clients_will_notice_is_told_with_numbers() -> None:
+def test_the_plan_quantifies_the_effect_on_clients() -> None:
     found = restart.consequences(of(4, ORDERS, topic("tmp", (4,)), minimum={"orders": 3, "tmp": 1}), ALL, "restart")
     text = "; ".join(found)
     assert "leadership of 5 partitions moves" in text
@@ -72,7 +72,7 @@ def test_what_clients_will_notice_is_told_with_numbers() -> None:
     assert restart.consequences(of(4, ORDERS), ALL, "start") == ()
 
 
-def test_who_is_down_is_named_with_why() -> None:
+def test_down_servers_are_named_with_the_reason() -> None:
     assert restart.down(of(4, ORDERS)) == {}
     assert restart.down(of(4, ORDERS, fenced=(4,))) == {name(4): "it responds, but is fenced"}
     assert restart.down(of(4, ORDERS, silent=(3,))) == {name(3): "no answer to ApiVersions"}
@@ -99,7 +99,7 @@ def test_a_leadership_does_not_go_to_one_that_leaves_as_well_nor_out_of_sync_nor
     assert leaders.moves_away(of(4, ORDERS, fenced=(2,)), 1).after == {"orders-0": (3, 1, 2)}
 
 
-def test_where_only_such_are_left_one_that_leaves_gets_it_for_the_time_being() -> None:
+def test_a_leaving_broker_leads_temporarily_if_no_other_can() -> None:
     assert leaders.moves_away(of(4, topic("a", (1, 2))), 1, {1, 2}).after == {"a-0": (2, 1)}
 
 
@@ -168,12 +168,12 @@ def waits(found: KafkaView, number: int, before: dict[str, Any] | None = None) -
     return progress.waiting_for
 
 
-def test_a_server_is_whole_when_it_serves_and_all_its_replicas_are_in_sync() -> None:
+def test_a_server_is_recovered_when_it_serves_and_all_its_replicas_are_in_sync() -> None:
     assert waits(of(4, ORDERS), 4) == ""
     assert waits(of(4, ORDERS, **APART), 12) == ""
 
 
-def test_what_is_missing_is_named() -> None:
+def test_recovery_names_what_it_waits_for() -> None:
     behind = topic("orders", ((2, 3, 4), (2, 3)), (4, 1, 2))
     assert "to respond: connection refused" in waits(of(4, ORDERS, refused=(4,)), 4)
     assert "registered" in waits(of(4, ORDERS, unregistered=(4,)), 4)
@@ -186,7 +186,7 @@ def test_what_is_missing_is_named() -> None:
     assert waits(of(4, behind), 2) == "", "what another lacks is not its own"
 
 
-def test_a_controller_that_lags_is_not_whole() -> None:
+def test_a_controller_that_lags_is_not_recovered() -> None:
     assert "behind in the metadata log" in waits(of(4, ORDERS, lags={12: 9000}, **APART), 12)
     assert "unknown to the active controller" in waits(of(4, ORDERS, lags={12: None}, **APART), 12)
 

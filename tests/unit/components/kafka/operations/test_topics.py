@@ -1,4 +1,4 @@
-"""The file of topics: what it may say, how it differs from a cluster, and what the gate says of a change."""
+"""The topics file: parsing, differences and the gate."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def rules(
     return [r.rule for r in plan.change_obstacles(target.acts[-1], step_arguments(target, plan.Change), now or then)]
 
 
-def test_what_is_written_is_read_as_the_same() -> None:
+def test_a_topics_file_round_trips() -> None:
     settings = {
         "retention.ms": "-1", "segment.ms": "90001", "delete.retention.ms": DAY, "retention.bytes": str(3 * 2**30),
         "flush.ms": "9223372036854775807", "preallocate": "false", "message.format.version": "2.10", "x": "",
@@ -68,7 +68,7 @@ def test_a_brokers_own_spelling_is_no_difference() -> None:
     )
 
 
-def test_what_would_take_something_away_is_told_and_left() -> None:
+def test_destructive_differences_are_reported_but_not_applied() -> None:
     wanted, now = {"t": TopicSpec(partitions=2, replicas=2)}, {"t": live({"segment.ms": DAY}), "other": live()}
     assert [d.what for d in differences(wanted, now) if d.left] == ["partitions", "replicas", "segment.ms"]
     assert plan.apply_targets(wanted, now, ()) == ()
@@ -101,7 +101,7 @@ def test_other_topics_are_a_difference_only_where_the_file_is_meant_to_have_all(
         ({"cleanup.policy": "compact,delete"}, {"cleanup.policy": "compact"}, False),
     ],
 )
-def test_a_setting_that_lets_records_go_is_a_risk(own: dict[str, str], settings: Any, loses: bool) -> None:
+def test_a_setting_that_deletes_records_is_a_risk(own: dict[str, str], settings: Any, loses: bool) -> None:
     assert rules(settings, live(own)) == rules(settings, live(own, records=None)) == ["KAFKA_TOPIC_RETENTION"] * loses
     assert rules(settings, live(own, records=0)) == []
 

@@ -1,4 +1,4 @@
-"""Snapshots of Kafka's metadata as data: their form, what differs between two, and the plan of a restore."""
+"""Metadata snapshots: file format, differences and restore plans."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ contents = st.dictionaries(st.text(max_size=8), json_values, max_size=3)
 
 @settings(max_examples=examples(60))
 @given(st.dictionaries(st.sampled_from(PARTS), contents, max_size=3), st.text(max_size=8))
-def test_what_is_written_is_read_again_and_is_the_same_bytes(parts: dict[str, Any], note: str) -> None:
+def test_a_snapshot_round_trips_to_the_same_bytes(parts: dict[str, Any], note: str) -> None:
     before = Metadata(cluster="prod", cluster_id="c", taken_at=AT, parts=parts, unread={"acls": note}, notes=(note,))
     data = dumps(before)
     assert loads(data) == before
@@ -47,7 +47,7 @@ def test_what_is_written_is_read_again_and_is_the_same_bytes(parts: dict[str, An
     assert dumps(turned) == data
 
 
-def test_a_long_one_is_compressed_always_to_the_same_bytes() -> None:
+def test_a_large_snapshot_compresses_deterministically() -> None:
     long = metadata(topics={f"topic-{n}": topic((1, 2, 3), (2, 3, 1)) for n in range(5000)})
     data = dumps(long)
     assert is_compressed(data)
@@ -59,12 +59,12 @@ def test_a_long_one_is_compressed_always_to_the_same_bytes() -> None:
 @pytest.mark.parametrize(
     "data", [b"", b"{}", b"[1]", b"\x1f\x8bxx", b'{"bdops_kafka_metadata": 9}', b'{"bdops_kafka_metadata": 1}']
 )
-def test_what_is_no_snapshot_is_told(data: bytes) -> None:
+def test_invalid_snapshot_data_is_rejected(data: bytes) -> None:
     with pytest.raises(ValueError, match=r"snapshot|Expecting"):
         loads(data)
 
 
-def test_half_a_file_is_no_snapshot() -> None:
+def test_a_truncated_file_is_rejected() -> None:
     for data in (dumps(metadata()), dumps(metadata(topics={f"t{n}": topic((1,)) for n in range(9000)}))):
         with pytest.raises(ValueError):
             loads(data[: len(data) // 2])
@@ -201,7 +201,7 @@ def test_throttles_of_moves_long_over_are_not_brought_back() -> None:
     assert restore_test.restore_differences(snapshot, had) == ()
 
 
-def test_a_snapshot_of_another_cluster_is_told() -> None:
+def test_a_snapshot_of_another_cluster_is_reported() -> None:
     found = planned(replace(metadata(), cluster="old", cluster_id="z"), metadata())
     assert found.notes == ("the snapshot is of another cluster: old, z",)
 
@@ -242,7 +242,7 @@ def test_acls_and_quotas_are_added_and_go_only_when_named() -> None:
     assert named["quotas 1"][1]["changes"] == {"producer_byte_rate": None}
 
 
-def test_offsets_of_stopped_groups_are_set_and_those_at_work_are_left() -> None:
+def test_offsets_of_stopped_groups_are_set_and_those_with_members_are_left() -> None:
     snapshot = metadata(
         topics={"a": topic((1,), (1,))},
         groups={
@@ -264,7 +264,7 @@ def test_offsets_of_stopped_groups_are_set_and_those_at_work_are_left() -> None:
     assert any("idle a-1" in n for n in found.notes)
 
 
-def test_offsets_in_a_topic_that_was_made_anew_go_by_time() -> None:
+def test_offsets_in_a_topic_that_was_recreated_go_by_time() -> None:
     snapshot = metadata(topics={"a": topic((1,), (1,))}, groups={"g": group(a_0=(5, 900, 10), a_1=(10, None, 10))})
     live = metadata(topics={"a": topic((1,), (1,), id="another")})
     wish = Selection()
@@ -290,7 +290,7 @@ def test_groups_begin_at_the_start_of_a_topic_that_the_restore_makes() -> None:
         assert any("g a-0" in n for n in told.notes)
 
 
-def test_what_the_cluster_has_must_be_known() -> None:
+def test_a_restore_needs_the_current_metadata() -> None:
     snapshot = metadata()
     live = metadata(unread={"acls": "silent"})
     with pytest.raises(StateUnknown, match="silent"):
@@ -308,7 +308,7 @@ def test_what_the_cluster_has_must_be_known() -> None:
         ("brokers/4", "config=broker/*"),
     ],
 )
-def test_what_a_partial_snapshot_lacks_is_not_taken_for_new_and_deleted(unread: str, delete: str) -> None:
+def test_what_a_partial_snapshot_lacks_is_not_mistaken_for_new_and_deleted(unread: str, delete: str) -> None:
     """Where it was allowed that something could not be read, all that the cluster has seems to have come since."""
     snapshot = metadata(unread={unread: "silent"})
     live = metadata(
@@ -323,7 +323,7 @@ def test_what_a_partial_snapshot_lacks_is_not_taken_for_new_and_deleted(unread: 
     assert planned(snapshot, live, delete=Deletions.parse([other])).work
 
 
-def test_what_no_snapshot_brings_back_is_told() -> None:
+def test_unrestorable_items_get_a_note() -> None:
     snapshot = metadata(
         scram_users={"alice": ["SCRAM-SHA-512"]},
         features={"metadata.version": 30},
@@ -390,7 +390,7 @@ def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
         ("configs", [{"type": 32, "name": "g", "changes": {"k": None}}], "resources"),
     ],
 )
-def test_what_was_not_read_is_not_taken_for_gone(kind: str, items: Any, unread: str) -> None:
+def test_what_was_not_read_is_not_mistaken_for_gone(kind: str, items: Any, unread: str) -> None:
     args = {"kind": kind, "items": items}
     assert execute.step_progress(metadata(), **args).done
     assert execute.step_progress(metadata(unread={"brokers/9": "down", "groups/g": "slow"}), **args).done
@@ -409,7 +409,7 @@ def test_a_topic_that_somebody_made_meanwhile_in_another_form_stops_the_job() ->
 # -- drills ------------------------------------------------------------------------------------------------------
 
 
-def test_a_lone_broker_that_has_it_all_does_not_differ_and_one_that_lacks_something_does() -> None:
+def test_a_single_broker_that_has_it_all_does_not_differ_and_one_that_lacks_something_does() -> None:
     snapshot = metadata(
         topics={"a": topic((1, 2), (2, 3), k="v"), "__inner": topic((1,), internal=True)}, acls={acl_text(ACL): ACL}
     )
@@ -435,7 +435,7 @@ def test_too_much_for_a_small_broker_is_refused_and_a_part_of_it_is_not() -> Non
     assert len(restore_test.select_topics(large, "t1*").part("topics")) == 11
 
 
-def test_each_piece_of_work_is_a_step_after_the_one_before() -> None:
+def test_restore_steps_run_in_order() -> None:
     found = planned(metadata(topics={"orders": topic((1, 2))}), metadata(topics={}))
     proposal = restore_proposal("nightly-1", "/backup", found)
     assert [t.rank for t in proposal.targets] == list(range(1, len(found.work) + 1))
@@ -444,7 +444,7 @@ def test_each_piece_of_work_is_a_step_after_the_one_before() -> None:
     assert proposal.notes == found.notes
 
 
-def test_a_wish_names_parts_and_a_way_that_there_are() -> None:
+def test_a_selection_accepts_only_known_parts_and_offset_modes() -> None:
     assert parse_selection(None, None, "auto", ()) == Selection()
     assert parse_selection(["acls", "topics"], "o*", "none", ()).parts == ("topics", "acls")
     for part, offsets in ((["leaders"], "auto"), (None, "newest")):

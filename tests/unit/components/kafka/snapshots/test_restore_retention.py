@@ -1,4 +1,4 @@
-"""A restore of settings deletes no records unless it is told to."""
+"""A restore of settings deletes no records unless `--delete` allows it."""
 
 from __future__ import annotations
 

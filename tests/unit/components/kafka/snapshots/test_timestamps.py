@@ -1,4 +1,4 @@
-"""The time of the record at an offset, found by asking which offset a time has."""
+"""Finding a record's timestamp from its offset."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_a_record_that_is_there_has_its_own_time(log: Log, of_equals: int, data:
 
 
 @given(logs(), st.data())
-def test_whoever_begins_at_the_time_misses_nothing(log: Log, data: st.DataObject) -> None:
+def test_a_consumer_that_seeks_to_the_timestamp_misses_nothing(log: Log, data: st.DataObject) -> None:
     """Also where the record at the offset was compacted away."""
     offset = data.draw(st.integers(log[0][0], log[-1][0]))
     broker = Broker({"a-0": log})
@@ -81,7 +81,7 @@ def test_times_that_go_backwards_still_lead_to_the_offset_or_before_it(times: li
         assert first[0] <= offset
 
 
-def test_many_partitions_take_as_many_questions_as_one_and_few() -> None:
+def test_many_partitions_take_as_few_requests_as_one() -> None:
     week_ms, records = 7 * 86_400_000, 100_000
     log = [(n, 1_700_000_000_000 + n * week_ms // records) for n in range(0, records, 100)]
     broker = Broker({f"a-{n}": log for n in range(8)})
@@ -91,7 +91,7 @@ def test_many_partitions_take_as_many_questions_as_one_and_few() -> None:
     assert broker.asked <= 8
 
 
-def test_what_is_not_found_in_time_and_what_does_not_answer_is_left_out() -> None:
+def test_timed_out_and_unanswered_lookups_are_omitted() -> None:
     log = [(n, n * n * 1000) for n in range(10_000)]
     broker = Broker({"a-0": log})
     assert find_timestamps({"a-0": 777, "b-0": 5}, broker.last(), broker.ask, 2) == {}

@@ -1,4 +1,4 @@
-"""Lag as time, and the members of a group, as they are shown."""
+"""The display of lag as time, and of group members."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_the_rate_does_not_depend_on_where_the_commits_fall(phase: int) -> None:
     assert read_per_s([(t, (t + phase) // 5 * 500) for t in range(13)]) == 100
 
 
-def test_commits_that_end_are_not_taken_for_a_rate_that_lasts() -> None:
+def test_commits_that_end_are_not_mistaken_for_a_rate_that_lasts() -> None:
     assert read_per_s([(t, min(t, 3) * 100) for t in range(16)]) == 20
 
 

@@ -1,4 +1,4 @@
-"""The lists, from saved states."""
+"""The list commands, run on saved states."""
 
 from __future__ import annotations
 

@@ -111,7 +111,7 @@ def test_a_compact_file_is_sorted_by_number_and_keeps_all_that_it_says(tmp_path:
 
 @quick
 @given(found=layouts(dead=True))
-def test_what_is_written_compactly_reads_as_it_was(tmp_path: Path, found: Layout) -> None:
+def test_a_compact_file_round_trips(tmp_path: Path, found: Layout) -> None:
     out = io.BytesIO()
     write_compact(found, out)
     (tmp_path / "compact.json").write_bytes(out.getvalue())
@@ -165,9 +165,7 @@ def change(path: str, value: Any) -> dict[str, Any]:
         ("topics.0.busy", [4], "there is no partition 4"),
     ],
 )
-def test_what_is_wrong_in_a_compact_file_is_told_with_its_place(
-    path: str, value: Any, said: str, tmp_path: Path
-) -> None:
+def test_errors_in_a_compact_file_name_their_location(path: str, value: Any, said: str, tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match=said) as caught:
         read(tmp_path, change(path, value))
     assert caught.value.code == "STATE_INVALID"
@@ -303,7 +301,7 @@ def test_racks_come_from_a_file_and_brokers_from_options(tmp_path: Path) -> None
         assert caught.value.where in (str(path), f"{path}:1")
 
 
-def test_a_file_of_racks_brings_no_broker_to_life(tmp_path: Path) -> None:
+def test_a_racks_file_does_not_mark_a_dead_broker_live(tmp_path: Path) -> None:
     state = cluster(2, topic("t", [1, 2], [2, 9]), racks={1: "a"})
     rows = read_brokers(write(tmp_path / "racks.yaml", "2: b\n7: b\n9: c\n"))
     brokers = layout_from_state(state, brokers=rows).layout.nodes
@@ -366,7 +364,7 @@ def damaged_files(draw: st.DrawFn) -> str | bytes:
 
 @settings(parent=quick, max_examples=examples(300))
 @given(content=damaged_files())
-def test_whatever_is_in_a_file_it_is_read_or_refused(tmp_path: Path, content: str | bytes) -> None:
+def test_any_file_is_either_read_or_rejected(tmp_path: Path, content: str | bytes) -> None:
     path = tmp_path / "file"
     path.write_bytes(content if isinstance(content, bytes) else content.encode("utf-8", "surrogatepass"))
     where, rows = str(path), [[0]]

@@ -80,7 +80,7 @@ def test_leaders_are_as_even_as_they_can_be_with_the_fewest_changes(
 
 @some
 @given(small.cases())
-def test_rows_that_nobody_touches_keep_their_order(case: tuple[Layout, Request]) -> None:
+def test_unchanged_rows_keep_their_order(case: tuple[Layout, Request]) -> None:
     layout, request = case
     request = replace(request, balance=())
     placed = place_leaders(layout, layout.copies, request)
@@ -120,7 +120,7 @@ def _ring(brokers: int, rows: int, leader_of: list[int], rates: list[float] | No
 
 @some
 @given(st.integers(4, 9), st.data())
-def test_after_the_loss_of_a_broker_its_leads_are_spread_as_evenly_as_the_seconds_permit(
+def test_after_the_loss_of_a_broker_its_leads_are_spread_as_evenly_as_second_replicas_permit(
     brokers: int, data: st.DataObject
 ) -> None:
     rows = brokers * data.draw(st.integers(2, 6))
@@ -211,7 +211,7 @@ def test_a_part_of_the_classes_ends_in_the_same_optimum(monkeypatch: pytest.Monk
 
 @some
 @given(st.integers(3, 6), st.data())
-def test_seconds_are_the_best_of_all_for_their_leaders(brokers: int, data: st.DataObject) -> None:
+def test_second_replicas_are_optimal_for_their_leaders(brokers: int, data: st.DataObject) -> None:
     rows = data.draw(st.integers(3, 9))
     replicas = np.array([data.draw(st.permutations(range(brokers)))[:3] for _ in range(rows)], dtype=np.int16)
     layout = replace(_ring(brokers, rows, [0] * rows), copies=replicas, leader=replicas[:, 0].copy())

@@ -1,4 +1,4 @@
-"""What a request may ask for, what fits a budget, and what the files and words about a plan say."""
+"""Request validation, budgets, plan files and explanations."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def planned(found: Layout, request: Request) -> Any:
         (Request(balance=("count",), tolerance={"count": -0.1}), "a tolerance of -0.1"),
     ],
 )
-def test_what_cannot_be_is_refused_with_what_stands_against_it(request_: Request, said: str) -> None:
+def test_an_impossible_request_is_refused_with_the_reason(request_: Request, said: str) -> None:
     with pytest.raises(UsageError, match=said) as caught:
         propose(layout({"t": [[1, 2], [2, 3]]}), request_)
     assert caught.value.hint
@@ -134,7 +134,7 @@ def test_a_budget_is_used_for_the_most_even_plan_that_it_affords(budget: int) ->
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-def test_more_bytes_never_make_a_worse_plan_where_bytes_are_evened_out(seed: int) -> None:
+def test_more_bytes_never_make_a_worse_plan_where_bytes_are_balanced(seed: int) -> None:
     random = np.random.default_rng(seed)
     rows = [random.choice(8, 2, replace=False, p=np.arange(8) / 28).tolist() for _ in range(400)]
     found = layout({"t": rows}, sizes={"t": (random.pareto(1.5, 400) * 1000).astype(int).tolist()}, brokers=range(8))
@@ -205,7 +205,7 @@ def plan(tmp_path: Path) -> PlanFile:
     return read_plan(tmp_path / "plan.json")
 
 
-def test_a_plan_file_holds_the_request_the_figures_and_the_way_back(plan: PlanFile) -> None:
+def test_a_plan_file_holds_the_request_the_figures_and_the_rollback(plan: PlanFile) -> None:
     assert plan.request["drain"] == [1]
     assert plan.content["layout_digest"] == layout_digest(EXAMPLE)
     assert plan.figures["moved_replicas"] == sum(len(m.added) for m in plan.moves) == 5
@@ -228,7 +228,7 @@ def test_the_same_layout_gives_the_same_file_and_another_one_another_digest(tmp_
     assert layout_digest(other) != layout_digest(EXAMPLE)
 
 
-def test_the_way_back_leads_back(tmp_path: Path) -> None:
+def test_the_rollback_restores_the_layout(tmp_path: Path) -> None:
     found = planned(EXAMPLE, COUNT)
     rollback = write_reassignment(found, tmp_path / "moves.json")
     assert rollback == tmp_path / "moves-rollback.json"
@@ -286,7 +286,7 @@ def test_a_crowded_rack_a_full_broker_and_a_factor_are_given_as_reasons(tmp_path
     assert "broker 2 is down" in explained(with_a_dead_one, Request(factors={0: 1}), "t-0")
 
 
-def test_what_is_not_in_a_plan_says_so_and_what_is_no_partition_is_refused(plan: PlanFile) -> None:
+def test_explain_handles_unchanged_partitions_and_invalid_names(plan: PlanFile) -> None:
     assert "not in the plan" in explain(plan, "zzz-0").summary
     with pytest.raises(UsageError, match="not a partition"):
         explain(plan, "orders")

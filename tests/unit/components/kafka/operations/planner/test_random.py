@@ -54,7 +54,7 @@ def done(found: Layout, plan: Solution) -> Layout:
 
 @settings(max_examples=examples(120), deadline=None, suppress_health_check=list(HealthCheck))
 @given(data=st.data())
-def test_a_plan_of_anything_is_good_and_its_second_is_empty(tmp_path: Path, data: st.DataObject) -> None:
+def test_a_random_plan_is_valid_and_a_second_plan_is_empty(tmp_path: Path, data: st.DataObject) -> None:
     found = data.draw(layouts(most_brokers=7, most_rows=15, dead=True))
     rates = data.draw(st.lists(st.floats(0, 100), min_size=len(found), max_size=len(found)))
     found = replace(found, bytes_in=np.array(rates))
