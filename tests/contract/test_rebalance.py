@@ -181,8 +181,8 @@ def test_every_option_maps_to_a_field_with_a_default() -> None:
     taken: list[PlanOptions] = []
 
     @with_options(frozenset({"balance", "frontier", "slots", "watermark", "max_move"}))
-    def plan(asked: PlanOptions) -> None:
-        taken.append(asked)
+    def plan(options: PlanOptions) -> None:
+        taken.append(options)
 
     app = typer.Typer()
     app.command()(plan)

@@ -54,7 +54,7 @@ def _check_throttles(state: KafkaState, limits: Limits) -> Verdict:
     else:
         severity, summary = Severity.WARNING, f"{count} set although no replica is moving"
     findings = (
-        Finding(f"{s.entity} {s.key}", severity, f"throttle left set to {_format_value(s)}", s.blames) for s in settings
+        Finding(f"{s.entity} {s.key}", severity, f"throttle set to {_format_value(s)}", s.blames) for s in settings
     )
     return Verdict(summary, (*findings, *unavailable), metrics)
 

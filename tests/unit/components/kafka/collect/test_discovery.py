@@ -17,14 +17,14 @@ from bdops.inventory.discovered import SeedAddress, seed_instance
 def test_a_controller_that_is_no_known_broker_is_in_doubt(
     monkeypatch: pytest.MonkeyPatch, controller: str, doubtful: bool
 ) -> None:
-    """Brokers tell their names at the listener that is asked, and the controllers have those of another."""
+    """Brokers advertise one host name on the queried listener, and the controllers use another."""
     connection = SimpleNamespace(by_zookeeper=False, requests=frozenset({ApiKey.DescribeQuorum}), close=lambda: None)
-    questions = MagicMock()
-    questions.described_cluster.return_value = ("id", (Broker(id=1, host="b1", port=9092),))
-    questions.own_number.return_value = 1
-    questions.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
+    queries = MagicMock()
+    queries.describe_cluster.return_value = ("id", (Broker(id=1, host="b1", port=9092),))
+    queries.fetch_broker_id.return_value = 1
+    queries.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
     monkeypatch.setattr(discovery, "connect_instance", lambda *_: connection)
-    monkeypatch.setattr(discovery, "questions", questions)
+    monkeypatch.setattr(discovery, "queries", queries)
     found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
     assert len(found.servers) == 1 + doubtful
     assert (discovery.BOOTSTRAP_NOTE in found.notes) == doubtful

@@ -187,8 +187,8 @@ def test_the_rate_grows_by_steps_and_is_halved_on_overload() -> None:
     for signals, evidence in (
         (throttle.Signals(shrunk=("t-1",)), "t-1"),
         (throttle.Signals(response_s=0.4, usual_response_s=0.1), "brokers respond in 400 ms"),
-        (throttle.Signals(delay_s=0.7, usual_delay_s=0.2), "records wait"),
-        (throttle.Signals(delay_s=0.7), "records wait"),
+        (throttle.Signals(delay_s=0.7, usual_delay_s=0.2), "replication delays"),
+        (throttle.Signals(delay_s=0.7), "replication delays"),
     ):
         rate, why = throttle.adapt(20_000_000, signals)
         assert rate == 10_000_000

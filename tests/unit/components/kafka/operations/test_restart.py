@@ -176,14 +176,14 @@ def test_a_server_is_recovered_when_it_serves_and_all_its_replicas_are_in_sync()
 def test_recovery_names_what_it_waits_for() -> None:
     behind = topic("orders", ((2, 3, 4), (2, 3)), (4, 1, 2))
     assert "to respond: connection refused" in waits(of(4, ORDERS, refused=(4,)), 4)
-    assert "registered" in waits(of(4, ORDERS, unregistered=(4,)), 4)
+    assert "to register" in waits(of(4, ORDERS, unregistered=(4,)), 4)
     assert "unfenced" in waits(of(4, ORDERS, fenced=(4,)), 4)
-    assert "a controller leads" in waits(of(4, ORDERS, leader=None), 4)
-    assert "behind in the metadata log: 9 s behind" in waits(of(4, ORDERS, lags={4: 9000}), 4)
-    assert "1 of its 2 replicas are in sync; orders-0" in waits(of(4, behind), 4)
-    assert "log directories are told" in waits(of(4, ORDERS, volumes=None), 4)
-    assert "its replicas are in sync: not read" in waits(without(of(4, ORDERS), "topics"), 4)
-    assert waits(of(4, behind), 2) == "", "what another lacks is not its own"
+    assert "an active controller" in waits(of(4, ORDERS, leader=None), 4)
+    assert "9 s behind in the metadata log" in waits(of(4, ORDERS, lags={4: 9000}), 4)
+    assert "1 of 2 partitions to rejoin the ISR: orders-0" in waits(of(4, behind), 4)
+    assert "the list of log directories" in waits(of(4, ORDERS, volumes=None), 4)
+    assert "the ISR of its partitions: not read" in waits(without(of(4, ORDERS), "topics"), 4)
+    assert waits(of(4, behind), 2) == "", "another broker's lag does not count"
 
 
 def test_a_controller_that_lags_is_not_recovered() -> None:

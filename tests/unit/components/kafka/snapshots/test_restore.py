@@ -162,7 +162,7 @@ def test_a_topic_that_is_gone_comes_back_where_it_was_or_where_there_is_room() -
         "factor": 1,
         "configs": {"retention.ms": "1"},
     }
-    assert any("placed anew" in note for note in lone.notes)
+    assert any("assigned to other brokers" in note for note in lone.notes)
 
 
 def test_a_topic_that_lacks_partitions_gets_them_and_keeps_what_it_has_more() -> None:
@@ -171,7 +171,7 @@ def test_a_topic_that_lacks_partitions_gets_them_and_keeps_what_it_has_more() ->
     found = planned(snapshot, live)
     assert work(found) == {"add-partitions 1": {"a": {"from": 1, "to": 3, "assignment": [[2, 3], [3, 1]]}}}
     assert any("more partitions" in n and "b" in n for n in found.notes)
-    assert any("elsewhere" in n and "a" in n for n in found.notes)
+    assert any("not moved" in n and "a" in n for n in found.notes)
 
 
 def test_configs_go_back_with_their_previous_values_and_go_away_only_when_named() -> None:
@@ -183,7 +183,7 @@ def test_configs_go_back_with_their_previous_values_and_go_away_only_when_named(
         {"type": 4, "name": "", "changes": {"x": "1"}, "previous": {"x": None}},
     ]
     assert any("topic/a/extra" in n for n in found.notes)
-    assert any("not there any more: 9" in n for n in found.notes)
+    assert any("no longer exist: 9" in n for n in found.notes)
     named = planned(snapshot, live, delete=Deletions.parse(["config=topic/a/*"]))
     assert work(named)["configs 1"][0]["changes"] == {"k": "old", "extra": None}
 
@@ -203,7 +203,7 @@ def test_throttles_of_moves_long_over_are_not_brought_back() -> None:
 
 def test_a_snapshot_of_another_cluster_is_reported() -> None:
     found = planned(replace(metadata(), cluster="old", cluster_id="z"), metadata())
-    assert found.notes == ("the snapshot is of another cluster: old, z",)
+    assert found.notes == ("the snapshot is from another cluster: old, z",)
 
 
 def test_topics_are_deleted_only_by_name_last_and_never_what_the_snapshot_has() -> None:
@@ -236,7 +236,7 @@ def test_acls_and_quotas_are_added_and_go_only_when_named() -> None:
         ],
         "create-acls 1": [ACL],
     }
-    assert sum("left (--delete" in n for n in found.notes) == 2
+    assert sum("kept (--delete" in n for n in found.notes) == 2
     named = work(planned(snapshot, live, delete=Deletions.parse(["acl=deny User:bob*", "quota=user bob"])))
     assert named["delete-acls 1"] == [other]
     assert named["quotas 1"][1]["changes"] == {"producer_byte_rate": None}
@@ -260,7 +260,7 @@ def test_offsets_of_stopped_groups_are_set_and_those_with_members_are_left() -> 
         "offsets 1": {"group": "gone", "offsets": {"a-0": 3}, "previous": {"a-0": None}},
         "offsets 2": {"group": "idle", "offsets": {"a-0": 5}, "previous": {"a-0": 9}},
     }, "below the log's start is its start, beyond its end is nowhere"
-    assert any("with members" in n and "busy" in n for n in found.notes)
+    assert any("with active members" in n and "busy" in n for n in found.notes)
     assert any("idle a-1" in n for n in found.notes)
 
 
