@@ -61,5 +61,5 @@ def observed(lab: Lab, clients: list[str]) -> Iterator[job_control.Observed]:
 
 def assert_nothing_is_left(lab: Lab) -> None:
     """Assert that no override, action or lease remains. An unreleased lease expires within a minute."""
-    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).active_overrides
     lab.wait("leases to be gone", lambda: not job_control.remains(lab), 70)
