@@ -45,7 +45,7 @@ def connection_of(host: str, variables: Mapping[str, Any], note: Note) -> tuple[
 def _ssh_section(variables: Mapping[str, Any], own_names: tuple[str | None, ...], note: Note) -> dict[str, Any]:
     ssh: dict[str, Any] = {}
     for key in _ARGUMENTS:
-        ssh |= _of_arguments(key, str(variables.get(key, "")), note)
+        ssh |= _parse_ssh_arguments(key, str(variables.get(key, "")), note)
     ssh |= {field: _typed(field, variables[key]) for key, field in _FIELDS.items() if key in variables}
     if ssh.get("jump", "").rpartition("@")[2].partition(":")[0] in own_names:
         del ssh["jump"]  # This host is the bastion.
@@ -89,7 +89,7 @@ def _parsed(arguments: str) -> tuple[list[tuple[str, str]], list[str]]:
     return options, words
 
 
-def _of_arguments(key: str, arguments: str, note: Note) -> dict[str, Any]:
+def _parse_ssh_arguments(key: str, arguments: str, note: Note) -> dict[str, Any]:
     try:
         options, _ = _parsed(arguments)
     except ValueError:

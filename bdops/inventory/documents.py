@@ -175,7 +175,7 @@ class LimitsDoc(Doc):
     """The critical limit. Null disables it."""
 
     @model_validator(mode="after")
-    def _of_one_unit(self) -> LimitsDoc:
+    def _require_same_unit(self) -> LimitsDoc:
         _require_one_unit(self.warning, self.critical)
         return self
 

@@ -189,7 +189,9 @@ def validate_report(inventory: Inventory, now: datetime) -> Report:
         }
         for cluster in inventory.clusters
     ]
-    mutes = {mute for cluster in inventory.clusters for mute in (*cluster.mutes, *_of_all(cluster.deployments))}
+    mutes = {
+        mute for cluster in inventory.clusters for mute in (*cluster.mutes, *_deployment_mutes(cluster.deployments))
+    }
     over = sorted(f"{m.check} {m.object} (until {m.until:%Y-%m-%d})" for m in mutes if m.until <= now)
     note = f"; {plural(len(over), 'mute')} over: {', '.join(over)}" if over else ""
     columns = (Column("cluster"), Column("hosts"), Column("components", title="components (instances)"))
@@ -200,7 +202,7 @@ def validate_report(inventory: Inventory, now: datetime) -> Report:
     )
 
 
-def _of_all(deployments: Sequence[Deployment]) -> list[Mute]:
+def _deployment_mutes(deployments: Sequence[Deployment]) -> list[Mute]:
     return [mute for deployment in deployments for mute in deployment.mutes]
 
 

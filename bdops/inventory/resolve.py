@@ -25,7 +25,7 @@ from bdops.inventory.validation import SettingsReader, bad_ssh_secrets
 from bdops.plugin.component import ComponentSettings
 from bdops.transport.ssh.config import settings_of
 
-_OF_HOSTS = ("work_dir",)
+_HOST_SETTINGS = ("work_dir",)
 """The host settings that a cluster can set for all its hosts."""
 _ADDRESS = re.compile(r"[A-Za-z0-9_:][A-Za-z0-9_.:%\-]*")
 _WORK_DIR = re.compile(r"(/[^/{}\x00-\x1f]+)+")
@@ -69,7 +69,10 @@ def resolve_cluster(
             )
         )
     origins.layers[name] = {
-        "host": (Layer("default", {"work_dir": WORK_DIR}), Layer(f"cluster {name}", set_fields(doc, _OF_HOSTS), path)),
+        "host": (
+            Layer("default", {"work_dir": WORK_DIR}),
+            Layer(f"cluster {name}", set_fields(doc, _HOST_SETTINGS), path),
+        ),
         "ssh": (Layer(f"cluster {name}", set_fields(doc.ssh), (*path, "ssh")),),
         "service": (Layer(f"cluster {name}", set_fields(doc.service), (*path, "service")),),
         "vars": (Layer(f"cluster {name}", doc.vars, (*path, "vars")),),
@@ -113,13 +116,13 @@ def _hosts(
                 problems.add(at, f"the cluster has more than {MAX_HOSTS} hosts")
                 return tuple(hosts), sections, False
             sections[name] = (key, section)
-            configured = _of_ssh_config(name, section, doc, at, problems)
+            configured = _read_ssh_config(name, section, doc, at, problems)
             host = _host(name, section, doc, configured, at, problems)
             hosts.append(host)
             at_config = (*(at if section.ssh.config else path[:-1]), "ssh", "config")
             values = set_fields(section, ("address", "rack", "update_domain", "work_dir", "groups"))
             values |= {key: getattr(host, key) for key in ("address", "work_dir") if key in values}
-            said_of_all = {key: _of_host(value, name) for key, value in set_fields(doc, _OF_HOSTS).items()}
+            said_of_all = {key: _host_work_dir(value, name) for key, value in set_fields(doc, _HOST_SETTINGS).items()}
             origins.hosts[f"{cluster}/{name}"] = {
                 "host": (
                     Layer("default", {"address": name, "work_dir": WORK_DIR}),
@@ -164,7 +167,7 @@ def _host(
             f"{address!r} is not a host name or an IP address",
             hint="only {name} is filled in: address: '{name}.example.com'",
         )
-    work_dir = _of_host(section.work_dir or doc.work_dir or WORK_DIR, name)
+    work_dir = _host_work_dir(section.work_dir or doc.work_dir or WORK_DIR, name)
     if not _WORK_DIR.fullmatch(work_dir) or ".." in work_dir.split("/"):
         problems.add(
             (*(at if section.work_dir else at[:-2]), "work_dir"),
@@ -188,7 +191,7 @@ def _host(
     )
 
 
-def _of_ssh_config(
+def _read_ssh_config(
     name: str, section: documents.HostDoc, doc: documents.ClusterDoc, at: Sequence[str], problems: Problems
 ) -> dict[str, Any]:
     """Return what the inventory's ssh_config file, if any, sets for this host's address."""
@@ -203,7 +206,7 @@ def _of_ssh_config(
         return {}
 
 
-def _of_host(work_dir: str, name: str) -> str:
+def _host_work_dir(work_dir: str, name: str) -> str:
     return work_dir.replace("{host}", name).rstrip("/")
 
 

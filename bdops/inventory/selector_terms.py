@@ -87,9 +87,9 @@ def hosts_matching(expression: str, hosts: Sequence[Host]) -> tuple[str, ...]:
 
     def match(body: str) -> Sequence[str]:
         if body.startswith("@"):
-            return _of_attribute(body[1:], "group", {host.name: host.groups for host in hosts})
+            return _hosts_with(body[1:], "group", {host.name: host.groups for host in hosts})
         if body.startswith("rack:"):
-            return _of_attribute(body[5:], "rack", {host.name: (host.rack,) if host.rack else () for host in hosts})
+            return _hosts_with(body[5:], "rack", {host.name: (host.rack,) if host.rack else () for host in hosts})
         if is_glob(body):
             found = names_matching(body, names)
             if not found:
@@ -104,7 +104,7 @@ def hosts_matching(expression: str, hosts: Sequence[Host]) -> tuple[str, ...]:
     return combine(parse_terms(expression), names, match)
 
 
-def _of_attribute(pattern: str, what: str, values: dict[str, tuple[str, ...]]) -> tuple[str, ...]:
+def _hosts_with(pattern: str, what: str, values: dict[str, tuple[str, ...]]) -> tuple[str, ...]:
     known = sorted({value for each in values.values() for value in each})
     wanted = frozenset(names_matching(pattern, known))
     if not wanted:

@@ -66,8 +66,8 @@ def validate_model(model: type[D], data: dict[str, Any], problems: Problems) -> 
     return None
 
 
-_OF_ANSIBLE = "If the file is Ansible's, run `bdops inventory import-ansible FILE`"
-_STARTER = f"begin with `version: 1` and `clusters:`; inventory/three-hosts.yaml is an example. {_OF_ANSIBLE}"
+_ANSIBLE_HINT = "If the file is Ansible's, run `bdops inventory import-ansible FILE`"
+_STARTER = f"begin with `version: 1` and `clusters:`; inventory/three-hosts.yaml is an example. {_ANSIBLE_HINT}"
 
 
 class SettingsReader:
@@ -189,7 +189,7 @@ def _describe(
 
 _REQUIRED_HINTS = {
     "version": "add `version: 1` at the top",
-    "clusters": f"add `clusters:` with a cluster's name below it. {_OF_ANSIBLE}",
+    "clusters": f"add `clusters:` with a cluster's name below it. {_ANSIBLE_HINT}",
     "hosts": "add `hosts:` with a range such as `node[1-3]: {}`",
     "until": "a mute ends: add `until: 2026-12-31`",
     "reason": "a mute says why: add `reason: ...`",

@@ -115,7 +115,7 @@ def test_a_znode_that_may_be_its_own_stops_the_job(optional_lab: Lab, optional_b
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("role", [METASTORE, SERVER])
-def test_a_server_that_hangs_is_passed_over(optional_lab: Lab, optional_bdops: Bdops, role: str) -> None:
+def test_a_hung_server_is_skipped(optional_lab: Lab, optional_bdops: Bdops, role: str) -> None:
     files = ("--files",) if role == SERVER else ()
     optional_lab.pause(role, hive.HOSTS[role][0])
     try:
@@ -182,7 +182,7 @@ def test_a_statement_without_an_answer_points_to_the_check(optional_lab: Lab) ->
     assert "bdops hive check" in (failed.value.hint or "")
 
 
-def test_a_kill_that_was_planned_for_a_query_that_has_finished_says_so(
+def test_a_kill_reports_that_the_query_had_finished(
     server: Server, optional_bdops: Bdops, eventually, tmp_path: Path
 ) -> None:
     def sleepers() -> list[str]:

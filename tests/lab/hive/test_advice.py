@@ -50,7 +50,7 @@ def hive(real: Hive) -> Iterator[Recorded]:
 
 @pytest.mark.parametrize(("rule", "text"), [*BAD.items(), *MORE_BAD.items()])
 def test_a_bad_query_is_found_and_its_new_form_is_proved(hive: Recorded, rule: str, text: str) -> None:
-    tips = advised(hive, text, 1 << 20 if rule == "NEWEST_BY_SUBQUERY" else 1 << 30).tips
+    tips = advised(hive, text, 1 << 20 if rule == "NEWEST_BY_SUBQUERY" else 1 << 30).suggestions
     (tip,) = (tip for tip in tips if tip.problem.rule == rule)
     print(rule, tip.proof)
     has_new_form = rule in ("NEWEST_BY_SUBQUERY", "OR_OVER_PARTITIONS", "HIDDEN_FILTER", "NEARLY_BROADCAST")
@@ -66,14 +66,14 @@ def test_a_bad_query_is_found_and_its_new_form_is_proved(hive: Recorded, rule: s
     ],
 )
 def test_an_or_keeps_the_rows_of_both_sides(real: Hive, condition: str, within_bytes: int, rows: int) -> None:
-    (tip,) = advised(real, f"SELECT e.id, code FROM shop.events e WHERE {condition}", within_bytes).tips
+    (tip,) = advised(real, f"SELECT e.id, code FROM shop.events e WHERE {condition}", within_bytes).suggestions
     assert tip.proof
     assert (tip.proof.verdict, tip.proof.result_rows) == ("proved", rows)
 
 
 @pytest.mark.parametrize("text", NOT_REWRITTEN)
 def test_a_rewrite_that_could_change_the_rows_is_held_back(hive: Recorded, text: str) -> None:
-    (held,) = (tip.problem for tip in advised(hive, text, None).tips if tip.problem.rule == "HIDDEN_FILTER")
+    (held,) = (tip.problem for tip in advised(hive, text, None).suggestions if tip.problem.rule == "HIDDEN_FILTER")
     assert (held.statements, "does not rewrite" in held.remedy) == ((), True)
 
 
@@ -82,7 +82,7 @@ def test_a_rewrite_that_could_change_the_rows_is_held_back(hive: Recorded, text:
 )
 def test_an_or_over_a_join_is_rewritten(real: Hive, join: str) -> None:
     text = f"SELECT e.id, c.name FROM {join} ON e.country = c.country WHERE {BY_DAY}"
-    (tip,) = (tip for tip in advised(real, text).tips if tip.problem.rule == "OR_OVER_JOIN")
+    (tip,) = (tip for tip in advised(real, text).suggestions if tip.problem.rule == "OR_OVER_JOIN")
     print("OR_OVER_JOIN", tip.proof)
     assert tip.proof
     assert (tip.proof.verdict, tip.proof.result_rows > 0) == ("proved", True)
@@ -90,7 +90,9 @@ def test_an_or_over_a_join_is_rewritten(real: Hive, join: str) -> None:
 
 def test_an_or_in_brackets_of_its_own_is_rewritten_too(real: Hive) -> None:
     where = f"{BY_DAY} OR (e.ds = '2026-01-03' AND e.code <> c.name)"
-    tips = advised(real, f"SELECT e.id FROM events e JOIN countries c ON e.country = c.country WHERE {where}").tips
+    tips = advised(
+        real, f"SELECT e.id FROM events e JOIN countries c ON e.country = c.country WHERE {where}"
+    ).suggestions
     assert [tip.proof and tip.proof.verdict for tip in tips if tip.problem.rule == "OR_OVER_JOIN"] == ["proved"]
 
 
@@ -105,13 +107,13 @@ def test_an_or_in_brackets_of_its_own_is_rewritten_too(real: Hive) -> None:
     ids=["Hive drops the OR", "a seed", "rewrite_reads_shared_files", "all are named"],
 )
 def test_an_or_over_a_join_stays_where_rows_would_change_or_nothing_is_saved(real: Hive, rest: str) -> None:
-    tips = advised(real, f"SELECT count(*) FROM events e {rest}", None).tips
+    tips = advised(real, f"SELECT count(*) FROM events e {rest}", None).suggestions
     assert [tip.problem.statements for tip in tips if tip.problem.rule in ("ALL_PARTITIONS", "OR_OVER_JOIN")] == [()]
 
 
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_gets_no_advice(hive: Recorded, text: str) -> None:
-    assert advised(hive, text).tips == ()
+    assert advised(hive, text).suggestions == ()
 
 
 @pytest.mark.parametrize("rule", ["SMALL_FILES", "TEXT_FORMAT", "COUNT_BY_SCAN", "NOT_SORTED", "NO_BLOOM_FILTER"])
@@ -136,7 +138,7 @@ def test_statistics_halve_what_a_join_sends(real: Hive, owner: Owner, rule: str,
     old = owner.measured(text)
     owner.run(*problem_of(real, rule, text).statements)
     assert compared(rule, old, owner.measured(text)).verdict == "proved"
-    assert advised(real, text, None).tips == ()
+    assert advised(real, text, None).suggestions == ()
 
 
 def test_no_broadcast_is_advised_by_a_guess(real: Hive, owner: Owner) -> None:
@@ -149,7 +151,7 @@ def test_no_broadcast_is_advised_by_a_guess(real: Hive, owner: Owner) -> None:
     def rules(table: str, settings: dict[str, str]) -> set[str]:
         found = analyze(real, Statement(name="q", text=text.format(table), database="shop", settings=settings))
         assert found
-        return {tip.problem.rule for tip in found.tips}
+        return {tip.problem.rule for tip in found.suggestions}
 
     off = {"hive.auto.convert.join": "false", "hive.auto.convert.join.noconditionaltask.size": "100000000"}
     assert ["SWITCHED_OFF" in rules(table, off) for table in ("users", "uncounted")] == [True, False]
@@ -175,7 +177,7 @@ def test_views_that_could_end_the_server_are_not_sent(owner: Owner, optional_bdo
     assert optional_bdops("hive", "advise", "SELECT x FROM shop.grows2 WHERE x = 'a'").returncode == 0
 
 
-def test_a_compaction_halves_what_is_read(
+def test_a_compaction_halves_the_bytes_read(
     real: Hive, owner: Owner, optional_bdops: Bdops, eventually: Callable[..., Any]
 ) -> None:
     text = BAD["NOT_COMPACTED"].replace("accounts", owner.twin("accounts"))
@@ -207,7 +209,7 @@ def test_fewer_partitions_are_fewer_files_and_bytes(real: Hive, owner: Owner) ->
     assert proof.verdict == "proved"
 
 
-def test_nulls_beside_the_join_do_not_halve_the_work_where_half_are_null(real: Hive, owner: Owner) -> None:
+def test_separating_nulls_from_the_join_does_not_halve_the_work_if_half_are_null(real: Hive, owner: Owner) -> None:
     text = BAD["SKEWED_KEY"]
     followed = (
         "SELECT max(x), max(y) FROM (SELECT a.code x, b.code y FROM orders a LEFT JOIN orders b ON a.user_id = b.id"
@@ -225,14 +227,16 @@ def test_nulls_beside_the_join_do_not_halve_the_work_where_half_are_null(real: H
         ("SORT_OF_ALL", MORE_BAD["SORT_OF_ALL"] + " LIMIT 100"),
     ],
 )
-def test_advice_that_changes_the_result_is_no_proved_gain(real: Hive, owner: Owner, rule: str, followed: str) -> None:
+def test_advice_that_changes_the_result_is_not_a_proved_gain(
+    real: Hive, owner: Owner, rule: str, followed: str
+) -> None:
     text = (MORE_BAD | BAD)[rule]
     assert compared(rule, owner.measured(text), owner.measured(followed)).verdict == "results differ"
     problem = problem_of(real, rule, text)
     assert (problem.statements, problem.gain) == ((), "none proved: the remedy may change the result")
 
 
-def test_a_limit_in_place_of_a_window_halves_what_is_shuffled(real: Hive, owner: Owner) -> None:
+def test_a_limit_instead_of_a_window_halves_the_shuffle(real: Hive, owner: Owner) -> None:
     numbered = "SELECT id, amount, row_number() OVER (ORDER BY amount DESC, id) n FROM orders"
     text = f"SELECT id, amount FROM ({numbered}) r WHERE n <= 10"
     followed = "SELECT id, amount FROM orders ORDER BY amount DESC, id LIMIT 10"
@@ -249,14 +253,14 @@ def test_a_cast_in_a_join_saves_nothing_and_is_only_a_note(real: Hive, owner: Ow
     assert any("join_as_doubles" in note for note in advised(real, text, None).notes)
 
 
-def test_keys_are_counted_beside_a_function_that_may_not_run(optional_bdops: Bdops) -> None:
+def test_keys_are_counted_despite_a_function_that_may_not_run(optional_bdops: Bdops) -> None:
     text = BAD["SKEWED_KEY"].replace("a.code", "reflect('java.lang.System', 'getProperty', a.code)")
     done = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", timeout_s=400)
     assert "SKEWED_KEY" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize(("key", "is_told"), [("abs(a.id)", True), ("a.id", False)])
-def test_a_key_that_is_not_counted_is_told(real: Hive, key: str, is_told: bool) -> None:
+def test_an_uncounted_key_is_reported(real: Hive, key: str, is_told: bool) -> None:
     text = f"SELECT max(a.code), max(a.country), max(b.code) FROM orders a LEFT JOIN events b ON {key} = b.id"
     notes = advised(real, text).notes
     assert any("join_key_not_counted" in note for note in notes) == is_told, notes
@@ -326,7 +330,7 @@ def fix(bdops: Bdops, table: str) -> str:
     return " ".join(done.stderr.split())
 
 
-def test_fix_analyzes_a_table_and_only_when_it_is_told_to(optional_bdops: Bdops, owner: Owner) -> None:
+def test_fix_analyzes_a_table_only_on_request(optional_bdops: Bdops, owner: Owner) -> None:
     table = f"shop.{owner.twin('visits')}"
     assert optional_bdops("hive", "tables", table, "--fix").returncode == 2
     assert problems(optional_bdops, table) == {(table, "NO_STATISTICS")}

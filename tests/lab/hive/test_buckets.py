@@ -31,7 +31,7 @@ def test_the_rows_are_really_missed_and_a_copy_has_them(optional_bdops: Bdops, o
     assert (found_by_lookups(owner, "anew"), noted(optional_bdops, "anew")) == (4, "")
 
 
-def test_files_with_the_hash_of_hive_2_fit_only_a_table_that_says_so(optional_bdops: Bdops, owner: Owner) -> None:
+def test_files_with_the_hive_2_hash_fit_only_a_table_that_declares_it(optional_bdops: Bdops, owner: Owner) -> None:
     create(owner, "of_two", "'bucketing_version'='1'")
     create(owner, "of_four")
     owner.run(f"INSERT INTO of_two {ROWS}")
@@ -72,7 +72,7 @@ def test_files_that_an_overwrite_has_replaced_do_not_count(optional_bdops: Bdops
         ("string", "TBLPROPERTIES ('serialization.null.format'='')", "if(i < 9, '', string(i))"),
     ],
 )
-def test_a_value_that_is_read_with_another_hash_is_not_judged(
+def test_a_value_with_another_hash_is_not_checked(
     optional_bdops: Bdops, owner: Owner, kind: str, stored: str, value: str
 ) -> None:
     owner.run(

@@ -1,4 +1,4 @@
-"""What `hive tables` says of how tables are declared, and that it is true on a real Hive."""
+"""The notes of `hive tables` on table definitions are true on a real Hive."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ORC = "org.apache.hadoop.hive.ql.io.orc.Orc"
 SHOP = f"{servers.WAREHOUSE_URI}/external/shop.db"
 
 
-def test_the_statement_for_a_wrong_serde_mends_the_table(optional_bdops: Bdops, owner: Owner) -> None:
+def test_the_statement_for_a_wrong_serde_repairs_the_table(optional_bdops: Bdops, owner: Owner) -> None:
     name, formats = owner.own("misread"), f"INPUTFORMAT '{ORC}InputFormat' OUTPUTFORMAT '{ORC}OutputFormat'"
     owner.run(f"CREATE EXTERNAL TABLE {name} (id bigint) STORED AS {formats} LOCATION '{SHOP}/tiny'")
     with pytest.raises(StatementFailed, match="ClassCastException"):
@@ -63,7 +63,7 @@ def test_a_delimiter_may_be_given_by_its_code(
     assert (owner.measured("SELECT s FROM coded").rows == (("x",),)) == is_read
 
 
-def test_a_drop_takes_the_rows_of_a_table_in_the_same_folder(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_drop_takes_the_rows_of_a_table_in_the_same_directory(optional_bdops: Bdops, owner: Owner) -> None:
     first, second = owner.own("shared_a"), owner.own("shared_b")
     owner.run(
         f"CREATE TABLE {first} AS SELECT 1 id", f"CREATE EXTERNAL TABLE {second} (id int) LOCATION '{SHOP}/{first}'"
@@ -75,7 +75,7 @@ def test_a_drop_takes_the_rows_of_a_table_in_the_same_folder(optional_bdops: Bdo
     assert owner.server.execute(f"SELECT id FROM {second}").rows == ()
 
 
-def test_old_columns_are_found_between_mended_partitions(optional_bdops: Bdops, owner: Owner) -> None:
+def test_old_columns_are_found_between_repaired_partitions(optional_bdops: Bdops, owner: Owner) -> None:
     # https://twblogs.net/a/5cbeb9b1bd9eee3aed781f0e
     name = owner.own("widened")
     owner.run(

@@ -123,7 +123,7 @@ def test_a_dump_reaches_no_other_database(server: Server, dump: Dump) -> None:
     assert (sql(source, "SELECT count(*) FROM tools.calls"), "EXTENSION - dblink " in left_out) == ("0", True)
 
 
-def test_a_policy_hides_no_row_from_the_drill(server: Server, dump: Dump) -> None:
+def test_a_policy_hides_no_row_from_the_restore_test(server: Server, dump: Dump) -> None:
     file = dump('ALTER TABLE "DBS" ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY')
     assert sql(restored(server, file).database, 'SELECT count(*) FROM "DBS"') == "1"
 

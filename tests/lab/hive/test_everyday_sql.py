@@ -36,8 +36,8 @@ STAR = "SELECT 1 FROM tiny t, orders o, users, days, (SELECT 1 n) k WHERE t.id =
         "count(DISTINCT code), count(DISTINCT amount), count(DISTINCT country) FROM orders WHERE id = 5",
     ],
 )
-def test_few_rows_are_no_finding(real: Hive, text: str) -> None:
-    assert [tip.problem.rule for tip in advised(real, f"SELECT {text}", None).tips] == []
+def test_few_rows_give_no_finding(real: Hive, text: str) -> None:
+    assert [tip.problem.rule for tip in advised(real, f"SELECT {text}", None).suggestions] == []
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_a_note_comes_only_where_it_applies(
 def test_a_hidden_filter_is_seen_from_above(real: Hive, owner: Owner, text: str, helps: bool) -> None:
     owner.run("CREATE OR REPLACE VIEW swapped (code, id) AS SELECT id, code FROM orders")
     owner.undo.callback(owner.run, "DROP VIEW swapped")
-    tips = [tip for tip in advised(real, text, 2**30).tips if tip.problem.rule == "HIDDEN_FILTER"]
+    tips = [tip for tip in advised(real, text, 2**30).suggestions if tip.problem.rule == "HIDDEN_FILTER"]
     assert [tip.proof and tip.proof.verdict for tip in tips] == ["proved"] * helps
 
 
@@ -129,7 +129,7 @@ def test_a_count_from_statistics_does_not_lack_its_partitions(real: Hive, owner:
     assert lacking == [False, True]
 
 
-def test_what_is_said_of_a_warehouses_queries_is_true(real: Hive) -> None:
+def test_notes_on_warehouse_queries_are_true(real: Hive) -> None:
     hive = Recorded({}, real)
     said = {text: printed(hive, text, "shop") for text in CASES}
     if os.environ.get("BDOPS_RECORD"):

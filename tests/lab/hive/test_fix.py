@@ -1,4 +1,4 @@
-"""`hive tables --fix`, night after night, beside tables that it cannot mend."""
+"""Repeated runs of `hive tables --fix` on a warehouse with tables that it cannot fix."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ def test_no_compaction_follows_a_failure_in_local_mode(optional_bdops: Bdops, ow
     assert "has just failed" in done["data"]["failed"][1]["why"]
 
 
-def test_the_count_stays_right_beside_partitions_of_text(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
+def test_the_count_stays_right_with_text_partitions(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
     (file := tmp_path / "rows").write_text("1\n2\n")
     owner.run(
         f"CREATE TABLE {owner.own('nightly_mixed')} (id int) PARTITIONED BY (p int) STORED AS TEXTFILE"
@@ -142,7 +142,7 @@ def test_the_count_stays_right_beside_partitions_of_text(optional_bdops: Bdops, 
     assert "not analyzed" in said[0]
 
 
-def test_odd_tables_are_mended_once(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
+def test_unusual_tables_are_fixed_once(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
     schema = '{"type":"record","name":"r","fields":[{"name":"id","type":"int"},{"name":"n","type":"null"}]}'
     columns = [f"a_column_with_a_long_name_{n}" for n in range(20)]
     (folder := tmp_path / "csv").mkdir()
@@ -196,7 +196,7 @@ def twelve_loads(owner: Owner, tables: dict[str, str]) -> None:
     owner.run(*[f"FROM (SELECT 1 id) one {inserts}"] * 12)
 
 
-def test_the_plan_warns_of_a_table_with_folders_for_its_skew(optional_bdops: Bdops, owner: Owner) -> None:
+def test_the_plan_warns_of_a_table_with_directories_for_its_skew(optional_bdops: Bdops, owner: Owner) -> None:
     owner.run(
         f"CREATE TABLE {owner.own('nightly_skewed')} (id int) SKEWED BY (id) ON (1) STORED AS DIRECTORIES "
         "STORED AS ORC TBLPROPERTIES ('transactional'='true', 'transactional_properties'='insert_only')"
@@ -204,9 +204,7 @@ def test_the_plan_warns_of_a_table_with_folders_for_its_skew(optional_bdops: Bdo
     assert "STORED AS DIRECTORIES" in optional_bdops("hive", "compact", "shop.nightly_skewed", "--dry-run").stdout
 
 
-def test_tables_that_hive_compacts_badly_are_mended_or_left_out(
-    optional_bdops: Bdops, owner: Owner, eventually
-) -> None:
+def test_tables_that_hive_compacts_badly_are_fixed_or_skipped(optional_bdops: Bdops, owner: Owner, eventually) -> None:
     """Hive keeps the old number of files of the first two, and fails each major compaction of the others."""
     full = "STORED AS ORC TBLPROPERTIES ('transactional'='true', 'no_auto_compaction'='true')"
     appended = full.replace(")", ", 'transactional_properties'='insert_only')")

@@ -21,13 +21,13 @@ __all__ = ["owner"]
 pytestmark = pytest.mark.thorough
 
 
-def test_the_lab_has_nothing_odd_in_its_folders(optional_bdops: Bdops) -> None:
+def test_the_lab_warehouse_has_no_stray_files(optional_bdops: Bdops) -> None:
     said = noted(optional_bdops, "shop")
     assert "folder" not in said
     assert "unfinished" not in said
 
 
-def test_a_union_leaves_subfolders_and_a_copy_has_none(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_union_leaves_subdirectories_and_a_copy_has_none(optional_bdops: Bdops, owner: Owner) -> None:
     name, _ = owner.own("both_sides"), owner.own("both_sides_new")
     owner.run(f"CREATE EXTERNAL TABLE {name} STORED AS ORC AS SELECT id FROM tiny UNION ALL SELECT user_id FROM tiny")
     assert "HIVE_UNION_SUBDIR_1, HIVE_UNION_SUBDIR_2" in noted(optional_bdops, f"shop.{name}")
@@ -50,7 +50,7 @@ def test_all_keys_are_compared(optional_bdops: Bdops, owner: Owner) -> None:
     assert "no query reads: s=a/d=3." in said
 
 
-def test_folders_and_partitions_are_compared(optional_bdops: Bdops, owner: Owner) -> None:
+def test_directories_and_partitions_are_compared(optional_bdops: Bdops, owner: Owner) -> None:
     name = owner.own("by_hand")
     owner.run(
         f"CREATE EXTERNAL TABLE {name} (id int) PARTITIONED BY (ds string)",
@@ -81,7 +81,7 @@ def test_folders_and_partitions_are_compared(optional_bdops: Bdops, owner: Owner
         owner.run(f"MSCK REPAIR TABLE {name}")
 
 
-def test_a_folder_that_is_gone_is_not_called_empty(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_directory_that_is_gone_is_not_called_empty(optional_bdops: Bdops, owner: Owner) -> None:
     name = owner.own("moved")
     owner.run(f"CREATE EXTERNAL TABLE {name} (id int)")
     warehouse.folder(owner.lab, name).rmdir()
@@ -106,7 +106,7 @@ def test_small_files_in_one_base_wait_for_no_compaction(optional_bdops: Bdops, o
     assert "NOT_COMPACTED" in rules()
 
 
-def test_no_analyze_is_offered_for_a_partition_without_a_folder(optional_bdops: Bdops, owner: Owner) -> None:
+def test_no_analyze_is_offered_for_a_partition_without_a_directory(optional_bdops: Bdops, owner: Owner) -> None:
     owner.run(
         f"CREATE EXTERNAL TABLE {owner.own('holed')} (id int) PARTITIONED BY (p int)",
         "ALTER TABLE holed ADD PARTITION (p=1) LOCATION 'one'",
@@ -130,7 +130,7 @@ def test_what_a_partition_reads_is_not_called_unread(optional_bdops: Bdops, owne
 
 
 @pytest.mark.parametrize(("name", "asks"), [("rows.csv", False), ("rows.gz", True)])
-def test_gzip_is_no_question_where_the_files_were_seen(
+def test_gzip_is_not_mentioned_if_the_files_were_listed(
     optional_bdops: Bdops, owner: Owner, name: str, asks: bool
 ) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('texts')} (s string)")

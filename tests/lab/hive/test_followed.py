@@ -1,4 +1,4 @@
-"""Somebody does just what `hive tables` says, on an odd table."""
+"""Following the advice of `hive tables` literally keeps the rows of unusual tables."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from bdops.components.hive.lab.servers import WAREHOUSE_URI
 from tests.conftest import Bdops
 from tests.support.hive.lab.acid import fetched
 from tests.support.hive.lab.session import Owner, owner, real
-from tests.support.hive.lab.table_cases import made, test_a_shared_folder_is_seen_in_any_partition
+from tests.support.hive.lab.table_cases import made, test_a_shared_directory_is_seen_in_any_partition
 from tests.support.hive.recorded import printed
 
-__all__ = ["owner", "real", "test_a_shared_folder_is_seen_in_any_partition"]
+__all__ = ["owner", "real", "test_a_shared_directory_is_seen_in_any_partition"]
 
 pytestmark = pytest.mark.thorough
 
@@ -133,7 +133,7 @@ def test_a_struct_with_keywords_is_added_to_a_partition(optional_bdops: Bdops, o
 
 
 @pytest.mark.parametrize(("keys", "above"), [("m int", ""), ("y int, m int", "y=2026/")])
-def test_folders_with_leading_zeros_are_their_partitions(
+def test_directories_with_leading_zeros_are_their_partitions(
     optional_bdops: Bdops, owner: Owner, keys: str, above: str
 ) -> None:
     made(owner, f"(id int) PARTITIONED BY ({keys})", f"{above}m=01", f"{above}m=02")
@@ -141,7 +141,7 @@ def test_folders_with_leading_zeros_are_their_partitions(
     assert (ids(owner), told(optional_bdops)["notes"]) == ([0, 1], [])
 
 
-def test_no_partition_without_a_folder_is_analyzed(optional_bdops: Bdops, owner: Owner) -> None:
+def test_no_partition_without_a_directory_is_analyzed(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", *(f"m={n}" for n in range(9)))
     owner.run("MSCK REPAIR TABLE odd", "ANALYZE TABLE odd COMPUTE STATISTICS NOSCAN")
     for n in range(8):
@@ -266,7 +266,7 @@ def test_an_optimizer_that_is_off_before_the_script_is_seen(owner: Owner, real: 
     assert "NOT IN can lose rows" in printed(real, text, "shop")
 
 
-def test_new_data_must_stay_outside_a_partition_on_the_tables_folder(
+def test_new_data_must_stay_outside_a_partition_on_the_tables_directory(
     optional_bdops: Bdops, owner: Owner, real: Hive
 ) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "", "m=2")
@@ -312,7 +312,7 @@ def test_the_old_table_is_dropped_and_the_new_one_keeps_its_rows(optional_bdops:
     assert ids(owner, "odd_new") == [0, 1]
 
 
-def test_a_partition_in_the_folder_of_a_failed_write_is_read(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_partition_in_the_directory_of_a_failed_write_is_read(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "_temporary/0/m=1")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{ODD}/_temporary/0/m=1'")
     said = " ".join(told(optional_bdops)["notes"])
@@ -332,7 +332,7 @@ def test_partitions_that_were_not_looked_at_are_not_called_gone(optional_bdops: 
     assert ("did not check: m=5" in said, "drop the partition" in said) == (True, False)
 
 
-def test_an_empty_folder_whose_name_is_padded_is_not_gone(optional_bdops: Bdops, owner: Owner) -> None:
+def test_an_empty_directory_whose_name_is_padded_is_not_gone(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (c char(3))")
     owner.run("ALTER TABLE odd ADD PARTITION (c='US')")
     assert "is gone" not in " ".join(told(optional_bdops)["notes"])

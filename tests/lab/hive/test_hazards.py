@@ -41,7 +41,9 @@ def test_a_constant_changes_the_rows(real: Hive, owner: Owner, text: str, forms:
     sound, broken = map(text.format, forms)
     rows = set(owner.measured(sound).rows)
     assert set(owner.measured(broken).rows) != rows
-    (held,) = (tip.problem for tip in advised(real, sound, None).tips if "does not rewrite" in tip.problem.remedy)
+    (held,) = (
+        tip.problem for tip in advised(real, sound, None).suggestions if "does not rewrite" in tip.problem.remedy
+    )
     assert not held.statements
     assert [remedy in query_notes(real, one) for one in (broken, sound)] == [True, False]
     if remedy.startswith("SET"):
@@ -127,7 +129,7 @@ ROWS_OF_A_NUMBER = "LATERAL VIEW explode(split(space(cast(id % 3 AS int)), ' '))
         (f"SELECT x FROM ({ONE_SIDED.format('t.id', 500)}) s {ROWS_OF_A_NUMBER}", "generates rows with `space`", "ok"),
     ],
 )
-def test_a_proof_tries_the_way_round(optional_bdops: Bdops, text: str, outcome: str, status: str) -> None:
+def test_a_proof_tries_the_workaround(optional_bdops: Bdops, text: str, outcome: str, status: str) -> None:
     told = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", "-o", "json", timeout_s=600).json
     said = " ".join(told["data"]["queries"][0]["notes"])
     assert (outcome in said, told["status"], "no rewrite of its own" in said) == (True, status, False), told
@@ -140,13 +142,15 @@ def test_a_set_that_hive_refuses_shows_nothing(real: Hive) -> None:
     found = workarounds.outcome(
         real, examine.build_context(real, query), "hive.security.authorization.manager", 1 << 30
     )
-    assert (found.said.startswith("bdops could not test that"), found.is_shown) == (True, False), found
+    assert (found.text.startswith("bdops could not test that"), found.is_shown) == (True, False), found
 
 
 @pytest.mark.parametrize(
     ("value", "outcome"), [("rand()", "because rand can"), ("reflect('java.util.UUID', 'randomUUID')", "code of")]
 )
-def test_chance_in_a_view_is_no_fault_of_hive(optional_bdops: Bdops, owner: Owner, value: str, outcome: str) -> None:
+def test_nondeterminism_in_a_view_is_not_blamed_on_hive(
+    optional_bdops: Bdops, owner: Owner, value: str, outcome: str
+) -> None:
     owner.undo.callback(owner.run, "DROP VIEW IF EXISTS by_chance")
     owner.run(f"CREATE TABLE {owner.own('words')} STORED AS ORC AS SELECT 'axb' s")
     owner.run(f"CREATE VIEW by_chance AS SELECT s, {value} r FROM words")

@@ -42,7 +42,7 @@ from tests.support.hive.lab.queue_cases import (
     test_statements_wait_for_a_thread,
 )
 from tests.support.hive.lab.session import Owner, advised, owner, problems, real
-from tests.support.hive.lab.table_cases import test_a_shared_folder_is_seen_in_any_partition
+from tests.support.hive.lab.table_cases import test_a_shared_directory_is_seen_in_any_partition
 from tests.support.hive.queries import BAD, GOOD
 
 __all__ = [
@@ -57,7 +57,7 @@ __all__ = [
     "test_a_moved_partition_keeps_its_updates",
     "test_a_range_of_strings_in_parquet",
     "test_a_second_copy_with_partitions_leaves_the_first_alone",
-    "test_a_shared_folder_is_seen_in_any_partition",
+    "test_a_shared_directory_is_seen_in_any_partition",
     "test_a_snapshot_is_proved_and_a_damaged_one_is_not",
     "test_altered_buckets_are_noted",
     "test_an_added_column_is_noted_where_it_can_read_as_null",
@@ -90,18 +90,18 @@ def optional_lab(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]
 
 @pytest.mark.parametrize("rule", [rule for rule in BAD if rule not in NOT_HERE])
 def test_a_bad_query_is_found(real: Hive, rule: str) -> None:
-    assert rule in [tip.problem.rule for tip in advised(real, BAD[rule]).tips if tip.stands]
+    assert rule in [tip.problem.rule for tip in advised(real, BAD[rule]).suggestions if tip.stands]
 
 
 def test_good_queries_get_no_advice(real: Hive) -> None:
-    assert [text for text in GOOD if "> (SELECT" not in text and advised(real, text, None).tips] == []
+    assert [text for text in GOOD if "> (SELECT" not in text and advised(real, text, None).suggestions] == []
 
 
 def test_tables_are_found_through_a_view_and_a_shared_alias(real: Hive, owner: Owner) -> None:
     owner.run("CREATE OR REPLACE VIEW lines_seen AS SELECT * FROM raw r")
     owner.undo.callback(owner.run, "DROP VIEW lines_seen")
     text = " UNION ALL ".join(f"SELECT sum(amount) s FROM {name} a" for name in ("lines_seen", "clicks", "events"))
-    found = {tip.problem.rule for tip in advised(real, text, None).tips}
+    found = {tip.problem.rule for tip in advised(real, text, None).suggestions}
     assert found == {"TEXT_FORMAT", "SMALL_FILES", "ALL_PARTITIONS"}
 
 
@@ -138,7 +138,7 @@ def test_a_count_stays_right_after_fix(optional_bdops: Bdops, owner: Owner, kind
 def test_no_setting_is_advised_that_loses_rows_of_parquet(real: Hive, owner: Owner) -> None:
     table = owner.own("padded")
     owner.run(f"CREATE TABLE {table} STORED AS PARQUET AS SELECT id, cast('ab' AS char(5)) c FROM orders")
-    assert not advised(real, f"SELECT id FROM {table} WHERE id + 1 = 13 AND c = 'ab'", None).tips
+    assert not advised(real, f"SELECT id FROM {table} WHERE id + 1 = 13 AND c = 'ab'", None).suggestions
 
 
 def test_an_error_comes_without_its_stack(owner: Owner) -> None:
@@ -167,7 +167,7 @@ def test_the_indexes_are_advised_only_where_they_keep_the_rows(
         *(f"INSERT INTO rough PARTITION (p = {p}) SELECT id, 0, 'ab' FROM {numbers(120_000)}" for p in (7, 8)),
     )
     text = f"SELECT count(*) FROM rough WHERE id + 1 = 8 AND {condition}"
-    assert (INDEX_FILTER in str(advised(real, text, None).tips)) == is_safe
+    assert (INDEX_FILTER in str(advised(real, text, None).suggestions)) == is_safe
     off, on = (real.run(text.replace("+ 1 = 8", "= 7"), {INDEX_FILTER: one}).rows for one in ("false", "true"))
     assert (off == on) == is_safe
 

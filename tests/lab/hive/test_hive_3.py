@@ -49,7 +49,7 @@ from tests.support.hive.lab.queue_cases import (
 from tests.support.hive.lab.session import Owner, advised, owner, problems, real
 from tests.support.hive.lab.table_cases import (
     test_a_delta_that_the_metastore_does_not_know_is_seen,
-    test_a_shared_folder_is_seen_in_any_partition,
+    test_a_shared_directory_is_seen_in_any_partition,
     test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction,
 )
 
@@ -68,7 +68,7 @@ __all__ = [
     "test_a_query_is_listed_and_killed",
     "test_a_range_of_strings_in_parquet",
     "test_a_second_copy_with_partitions_leaves_the_first_alone",
-    "test_a_shared_folder_is_seen_in_any_partition",
+    "test_a_shared_directory_is_seen_in_any_partition",
     "test_a_snapshot_is_proved_and_a_damaged_one_is_not",
     "test_altered_buckets_are_noted",
     "test_an_added_column_is_noted_where_it_can_read_as_null",
@@ -107,7 +107,7 @@ def test_an_insert_still_works_after_fix(optional_bdops: Bdops, owner: Owner) ->
     owner.run(f"INSERT INTO {table} VALUES (1, 1, 'a', 1, 'de')")
 
 
-def test_markers_are_no_small_files_and_a_compaction_ends_the_problem(optional_bdops: Bdops, owner: Owner) -> None:
+def test_markers_are_not_small_files_and_a_compaction_ends_the_problem(optional_bdops: Bdops, owner: Owner) -> None:
     table = f"shop.{owner.own('marked')}"
     owner.run(f"CREATE TABLE {table} (id int) STORED AS ORC TBLPROPERTIES ({BY_HAND})")
     for is_many in (False, True):
@@ -117,7 +117,7 @@ def test_markers_are_no_small_files_and_a_compaction_ends_the_problem(optional_b
     assert (table, "NOT_COMPACTED") not in problems(optional_bdops, table)
 
 
-def test_a_compaction_that_hive_skips_is_no_success(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_skipped_compaction_is_not_a_success(optional_bdops: Bdops, owner: Owner) -> None:
     table = f"shop.{owner.own('in_order')}"
     owner.run(
         f"CREATE TABLE {table} (id int) CLUSTERED BY (id) SORTED BY (id) INTO 1 BUCKETS STORED AS ORC"
@@ -130,7 +130,7 @@ def test_a_compaction_that_hive_skips_is_no_success(optional_bdops: Bdops, owner
     assert "merged none of the 2 deltas" in " ".join((done.stderr + done.stdout).split())
 
 
-def test_a_page_that_hides_other_users_is_not_taken_for_empty(optional_lab: Lab, optional_bdops: Bdops) -> None:
+def test_a_page_that_hides_other_users_is_not_treated_as_empty(optional_lab: Lab, optional_bdops: Bdops) -> None:
     def restart(settings: dict[str, bool]) -> None:
         servers.write_site(optional_lab, SERVER, "node4", settings)
         optional_lab.kill(SERVER, "node4")
@@ -144,13 +144,15 @@ def test_a_page_that_hides_other_users_is_not_taken_for_empty(optional_lab: Lab,
         restart({})
 
 
-def test_a_sort_of_a_few_groups_is_no_finding(real: Hive) -> None:
-    assert not advised(real, "SELECT country, sum(amount) total FROM orders GROUP BY country ORDER BY total", None).tips
+def test_a_sort_of_a_few_groups_gives_no_finding(real: Hive) -> None:
+    assert not advised(
+        real, "SELECT country, sum(amount) total FROM orders GROUP BY country ORDER BY total", None
+    ).suggestions
 
 
 @pytest.mark.parametrize("within_bytes", [None, 1 << 30])
-def test_a_lookup_that_no_index_helps_is_no_finding(real: Hive, within_bytes: int | None) -> None:
-    assert not advised(real, "SELECT sum(amount) FROM orders WHERE country = 'de'", within_bytes).tips
+def test_a_lookup_that_no_index_helps_gives_no_finding(real: Hive, within_bytes: int | None) -> None:
+    assert not advised(real, "SELECT sum(amount) FROM orders WHERE country = 'de'", within_bytes).suggestions
 
 
 @pytest.mark.parametrize(
@@ -172,7 +174,7 @@ def test_the_indexes_are_advised_only_where_they_keep_the_rows(
     owner.run(f"CREATE TABLE {owner.own('rough')} STORED AS ORC AS SELECT id, {value} v FROM {numbers(120_000)}")
     text = f"SELECT count(*) FROM rough WHERE id + 1 = 8 AND v {condition}"
     found = advised(real, text, None)
-    assert (bool(found.tips), "keep_indexes_off" in str(found.notes)) == (is_safe, not is_safe)
+    assert (bool(found.suggestions), "keep_indexes_off" in str(found.notes)) == (is_safe, not is_safe)
     off, on = (real.run(text, {CACHE: "false", INDEX_FILTER: one}).rows for one in ("false", "true"))
     assert (off == on) == is_safe
 
@@ -182,7 +184,7 @@ def test_no_broadcast_is_advised_for_decimal_keys_of_two_scales(real: Hive, owne
         rows = f"SELECT cast(id AS decimal({kind})) m FROM {numbers(count)}"
         owner.run(f"CREATE TABLE {owner.own(name)} STORED AS ORC AS {rows}")
     text = "SELECT count(b.m) FROM cents a JOIN finer b ON a.m = b.m"
-    (held,) = (tip.problem for tip in advised(real, text, None).tips if tip.problem.rule == "NEARLY_BROADCAST")
+    (held,) = (tip.problem for tip in advised(real, text, None).suggestions if tip.problem.rule == "NEARLY_BROADCAST")
     assert (held.statements, "broadcast_decimal_scale" in held.remedy) == ((), True)
     conf = {CACHE: "false", BROADCAST_LIMIT: "40000000"}
     assert [real.run(text, conf | {VECTORIZED: one}).rows == ((120_000,),) for one in ("true", "false")] == [

@@ -79,7 +79,7 @@ def test_the_heap_is_what_jstat_shows(optional_lab: Lab, tmp_path: Path, collect
     assert 80e6 < (process.heap.old_max_bytes or 0) < 135e6
 
 
-def test_the_database_tells_its_connections_and_a_long_statement(optional_lab: Lab, eventually) -> None:
+def test_the_database_reports_its_connections_and_a_long_statement(optional_lab: Lab, eventually) -> None:
     settings = optional_lab.deployment("hive").settings.database
     with ThreadPoolExecutor() as pool:
         pool.submit(database.rows, settings, "SELECT 'a token' AS word, pg_sleep(13)", timeout_s=60)

@@ -66,7 +66,7 @@ def test_the_files_of_a_converted_table_are_merged(optional_bdops: Bdops, owner:
     assert owner.measured("SELECT count(id + 1) FROM converted").rows == ((3000,),)
 
 
-def test_a_folder_that_cannot_be_listed_is_not_called_clean(optional_bdops: Bdops, owner: Owner) -> None:
+def test_a_directory_that_cannot_be_listed_is_not_called_clean(optional_bdops: Bdops, owner: Owner) -> None:
     put(owner, "unlisted", "default", "000000_0")
     argv = ("hive", "compact", "shop.unlisted", "--partition", "d=a}b", "--dry-run", *GO)
     done = optional_bdops(*argv)
@@ -190,7 +190,7 @@ def test_deltas_behind_an_open_write_are_not_called_compacted(
 
 
 @pytest.mark.parametrize(("is_held", "code", "words"), [(True, 7, "merged none of"), (False, 0, "nothing to merge")])
-def test_the_cleaning_of_an_aborted_delta_is_no_compaction(
+def test_cleaning_an_aborted_delta_is_not_a_compaction(
     optional_bdops: Bdops, owner: Owner, eventually: Callable[..., Any], is_held: bool, code: int, words: str
 ) -> None:
     rows = "INSERT INTO shop.aborted SELECT {} FROM (SELECT explode(array(0, 1)) AS n) t".format
@@ -211,7 +211,7 @@ def test_the_cleaning_of_an_aborted_delta_is_no_compaction(
     assert (done.returncode, words in done.stderr) == (code, True), done.stderr
 
 
-def test_a_minor_compaction_mends_deletes_after_fewer_buckets(
+def test_a_minor_compaction_repairs_deletes_after_fewer_buckets(
     optional_bdops: Bdops, owner: Owner, tmp_path: Path
 ) -> None:
     rows = "INSERT INTO fewer SELECT {} + n FROM (SELECT explode(array(1, 2, 3, 4, 5, 6)) AS n) t".format
@@ -258,7 +258,7 @@ def test_a_condition_on_a_bucket_column_is_not_rewritten(real: Hive, owner: Owne
     assert (problem.statements, "misses rows" in problem.remedy) == ((), True)
 
 
-def test_a_proof_says_that_it_does_not_cover_the_writing(optional_bdops: Bdops, tmp_path: Path) -> None:
+def test_a_proof_reports_that_it_does_not_cover_the_write(optional_bdops: Bdops, tmp_path: Path) -> None:
     (old := tmp_path / "old.sql").write_text("INSERT INTO shop.tiny SELECT * FROM shop.tiny")
     new = old.read_text().replace("INTO", "OVERWRITE TABLE")
     done = optional_bdops("hive", "advise", new, "--against", str(old), "--prove", timeout_s=300)
@@ -272,7 +272,7 @@ def test_the_newest_partition_is_not_filled_in_after_a_write(optional_bdops: Bdo
 
 
 @pytest.mark.parametrize(("below", "code"), [("", 5), ("/p=1", 5), ("/p=10", 0), ("_2", 0)])
-def test_a_folder_that_another_table_uses_is_not_compacted(
+def test_a_directory_that_another_table_uses_is_not_compacted(
     optional_bdops: Bdops, owner: Owner, below: str, code: int
 ) -> None:
     argv = filled(owner, "int", "1")
@@ -283,7 +283,7 @@ def test_a_folder_that_another_table_uses_is_not_compacted(
     assert (done.returncode, "shop.sharer" in done.stderr) == (code, bool(code)), done.stderr
 
 
-def test_tables_that_were_not_read_are_told(real: Hive) -> None:
+def test_unread_tables_are_reported(real: Hive) -> None:
     assert not locations(real.metastore, "shop").unread
     some = locations(real.metastore, "shop", at_most=2, parts=0)
     assert (len(some.folders), some.unread["shop"]) == (2, "bdops reads 2 tables at most")
@@ -310,7 +310,7 @@ def test_a_column_that_was_widened_keeps_its_values(
     ],
     ids=["nested", "charset", "csv"],
 )
-def test_sound_values_that_a_compaction_changes(
+def test_valid_values_that_a_compaction_changes(
     optional_bdops: Bdops, owner: Owner, kind: str, stored: str, value: str
 ) -> None:
     owner.run(
@@ -326,7 +326,7 @@ def test_sound_values_that_a_compaction_changes(
 
 
 @pytest.mark.parametrize("table", ["keyed", "guest", "reader"])
-def test_a_partition_around_the_folder_would_lose_its_rows(
+def test_a_partition_around_the_directory_would_lose_its_rows(
     optional_bdops: Bdops, owner: Owner, real: Hive, table: str
 ) -> None:
     argv = filled(owner, "int", "1")

@@ -50,7 +50,7 @@ def test_the_partitions_are_those_of_the_whole_statement(
     found = analyze(real, Statement(name="q", text=source + INSERTS, database="shop"))
     assert found
     assert found.partitions == len(inputs(real, source + INSERTS, {})["shop.events"]) == partitions
-    assert ("SHARED_FROM" in [tip.problem.rule for tip in found.tips]) is (partitions > 2)
+    assert ("SHARED_FROM" in [tip.problem.rule for tip in found.suggestions]) is (partitions > 2)
 
 
 def test_conditions_inside_the_from_save_work_and_write_the_same(targets: Owner) -> None:
@@ -93,7 +93,7 @@ def test_an_insert_without_a_where_is_warned_where_it_loses_rows(
     assert found
     targets.run(*filter(None, (before.rstrip(";"), text)))
     ((rows,),) = targets.measured("SELECT count(id) FROM first_day").rows
-    assert (rows < ROWS, found.is_doubted) == (loses, loses), found.notes
+    assert (rows < ROWS, found.may_be_wrong) == (loses, loses), found.notes
 
 
 def test_statistics_answer_no_insert(real: Hive, targets: Owner) -> None:
@@ -128,7 +128,7 @@ def test_a_merge_that_only_inserts_skips_partitions_by_its_condition(real: Hive,
     assert len(inputs(real, text, {})["shop.events"]) == 1
 
 
-def test_strict_mode_is_told_where_it_refuses_the_inserts_together(real: Hive, targets: Owner) -> None:
+def test_strict_mode_is_reported_if_it_rejects_the_combined_inserts(real: Hive, targets: Owner) -> None:
     settings = {"hive.strict.checks.no.partition.filter": "true"}
     text = f"FROM (SELECT * FROM events) e{INSERTS}"
     found = analyze(real, Statement(name="q", text=text, database="shop", settings=settings))
@@ -154,4 +154,4 @@ def test_rand_above_a_join_is_named_without_the_optimizer(real: Hive) -> None:
     text = "SELECT e.id FROM events e JOIN users u ON e.user_id = u.user_id WHERE e.ds = '2026-01-01' AND rand() > 0.5"
     found = analyze(real, Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"}))
     assert found
-    assert any("depends on rand()" in tip.problem.what for tip in found.tips), found
+    assert any("depends on rand()" in tip.problem.what for tip in found.suggestions), found

@@ -234,7 +234,7 @@ def test_a_dump_that_fails_leaves_no_file(snapshot: Hive, tmp_path: Path, change
     assert [file.name for file in (tmp_path / "kept").iterdir()] == ["one.json"]
 
 
-def test_tls_that_is_asked_for_is_not_left_out(reader: Database) -> None:
+def test_requested_tls_is_not_skipped(reader: Database) -> None:
     with pytest.raises(BdopsError, match=r"SSL|TLS"):
         client.run(replace(reader, tls=Tls()), "SELECT 1", timeout_s=30)
     with pytest.raises(BdopsError, match=r"SSL|TLS"):

@@ -93,7 +93,9 @@ def test_code_in_a_dump_is_not_run_by_a_superuser(sql: Any, snapshot: Snapshot, 
     assert (done.returncode, proof.exists(), "not restored" in done.stdout + done.stderr) == (0, False, True)
 
 
-def test_the_name_of_a_schema_is_no_command_in_another_encoding(sql: Any, snapshot: Snapshot, tmp_path: Path) -> None:
+def test_a_schema_name_cannot_become_a_command_in_another_encoding(
+    sql: Any, snapshot: Snapshot, tmp_path: Path
+) -> None:
     proof = Path(tempfile.gettempdir(), f"proof{os.getpid()}")  # A name has 63 bytes at most.
     sql(f"""
         CREATE SCHEMA x; CREATE FUNCTION x.trap(int) RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
@@ -106,7 +108,7 @@ def test_the_name_of_a_schema_is_no_command_in_another_encoding(sql: Any, snapsh
     assert (snapshot("drill").returncode, proof.exists()) == (1, False)
 
 
-def test_a_table_of_the_metastore_that_cannot_be_restored_fails_the_drill(sql: Any, snapshot: Snapshot) -> None:
+def test_a_metastore_table_that_cannot_be_restored_fails_the_restore_test(sql: Any, snapshot: Snapshot) -> None:
     sql(f"""
         CREATE FUNCTION at_home() RETURNS boolean LANGUAGE sql AS $$ SELECT current_database() = '{NAME}' $$;
         ALTER TABLE "SERDES" ADD CHECK (at_home());
@@ -117,7 +119,7 @@ def test_a_table_of_the_metastore_that_cannot_be_restored_fails_the_drill(sql: A
 
 
 @pytest.mark.parametrize("sql", ["LATIN1"], indirect=True)
-def test_the_schema_of_the_metastore_is_counted_and_drilled(sql: Any, snapshot: Snapshot, tmp_path: Path) -> None:
+def test_the_metastore_schema_is_counted_and_restored(sql: Any, snapshot: Snapshot, tmp_path: Path) -> None:
     tables = int(sql('SELECT count(*) FROM "TBLS"'))
     sql(f"""
         ALTER SCHEMA public RENAME TO "Hive.Meta"; ALTER DATABASE {NAME} SET search_path = "Hive.Meta";
@@ -201,7 +203,7 @@ def test_a_schema_that_cannot_be_dumped_gets_its_grant(optional_lab: Lab, sql: A
     assert "pg_read_all_data" in (refused.value.hint or "")
 
 
-def test_a_stale_copy_of_the_tables_is_not_judged(optional_lab: Lab, sql: Any) -> None:
+def test_a_stale_copy_of_the_tables_is_ignored(optional_lab: Lab, sql: Any) -> None:
     sql("""
         ALTER SCHEMA public RENAME TO hms; CREATE SCHEMA public;
         CREATE TABLE "DBS" (); CREATE TABLE "VERSION" AS SELECT '1.2.0' AS "SCHEMA_VERSION";

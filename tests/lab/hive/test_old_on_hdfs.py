@@ -10,18 +10,18 @@ import pytest
 from bdops.lab.lab import Lab
 from tests.support.hive.lab.hdfs_cases import (
     far,
-    test_a_folder_that_hive_may_not_read_is_not_empty,
-    test_a_namenode_on_standby_is_no_deleted_folder,
-    test_a_sound_table_has_no_note_and_is_compacted,
+    test_a_directory_that_hive_may_not_read_is_not_empty,
+    test_a_healthy_table_has_no_note_and_is_compacted,
+    test_a_standby_namenode_is_not_a_deleted_directory,
     test_advice_counts_no_staging_files,
 )
 from tests.support.labs import own_lab
 
 __all__ = [
     "far",
-    "test_a_folder_that_hive_may_not_read_is_not_empty",
-    "test_a_namenode_on_standby_is_no_deleted_folder",
-    "test_a_sound_table_has_no_note_and_is_compacted",
+    "test_a_directory_that_hive_may_not_read_is_not_empty",
+    "test_a_healthy_table_has_no_note_and_is_compacted",
+    "test_a_standby_namenode_is_not_a_deleted_directory",
     "test_advice_counts_no_staging_files",
 ]
 

@@ -15,18 +15,18 @@ from tests.support.hive.lab.hdfs_cases import (
     hadoop,
     on_standby,
     tables,
-    test_a_folder_that_hive_may_not_read_is_not_empty,
-    test_a_namenode_on_standby_is_no_deleted_folder,
-    test_a_sound_table_has_no_note_and_is_compacted,
+    test_a_directory_that_hive_may_not_read_is_not_empty,
+    test_a_healthy_table_has_no_note_and_is_compacted,
+    test_a_standby_namenode_is_not_a_deleted_directory,
     test_advice_counts_no_staging_files,
     two_deltas,
 )
 
 __all__ = [
     "far",
-    "test_a_folder_that_hive_may_not_read_is_not_empty",
-    "test_a_namenode_on_standby_is_no_deleted_folder",
-    "test_a_sound_table_has_no_note_and_is_compacted",
+    "test_a_directory_that_hive_may_not_read_is_not_empty",
+    "test_a_healthy_table_has_no_note_and_is_compacted",
+    "test_a_standby_namenode_is_not_a_deleted_directory",
     "test_advice_counts_no_staging_files",
 ]
 
@@ -35,7 +35,7 @@ pytestmark = [pytest.mark.lab("hive", "hdfs"), pytest.mark.thorough]
 ADMIN = "org.apache.hadoop.hdfs.tools.DFSAdmin"
 
 
-def test_a_folder_is_shared_through_another_address(optional_bdops: Bdops, far: Far) -> None:
+def test_a_directory_is_shared_through_another_address(optional_bdops: Bdops, far: Far) -> None:
     argv = two_deltas(far)
     far.run(
         "CREATE EXTERNAL TABLE u (id int) PARTITIONED BY (p int)",
@@ -46,7 +46,7 @@ def test_a_folder_is_shared_through_another_address(optional_bdops: Bdops, far: 
     assert "A DROP, a TRUNCATE" in tables(optional_bdops).stdout
 
 
-def test_msck_is_not_advised_for_a_folder_that_is_read_by_another_address(optional_bdops: Bdops, far: Far) -> None:
+def test_msck_is_not_advised_for_a_directory_that_is_read_by_another_address(optional_bdops: Bdops, far: Far) -> None:
     far.run(
         "CREATE EXTERNAL TABLE t (id int) PARTITIONED BY (p string)",
         "INSERT INTO t VALUES (1, 'b')",
@@ -80,7 +80,7 @@ def test_a_partition_out_of_reach_does_not_hide_the_others(optional_bdops: Bdops
 @pytest.mark.parametrize(
     ("fault", "cure", "says"),
     [
-        ("-setSpaceQuota 100k /far", "-clrSpaceQuota /far", "whole block"),
+        ("-setSpaceQuota 100k /far", "-clrSpaceQuota /far", "full block"),
         ("-safemode enter", "-safemode leave", "safe mode"),
     ],
 )

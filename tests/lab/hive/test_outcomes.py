@@ -1,4 +1,4 @@
-"""What `hive compact` says of a compaction is what Hive did."""
+"""`hive compact` reports what Hive actually did."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def test_an_aborted_delta_that_stays_is_not_left_behind(optional_bdops: Bdops, o
     assert (code, "undone is compacted" in said) == (0, False), said
 
 
-def test_old_deltas_beside_a_merged_one_wait_for_no_compaction(optional_bdops: Bdops, owner: Owner) -> None:
+def test_old_deltas_next_to_a_merged_one_need_no_compaction(optional_bdops: Bdops, owner: Owner) -> None:
     put(owner, "kept", "insert_only", "000000_0", loads=12).unlink()
     owner.run("ALTER TABLE kept DROP PARTITION (d!='1')", "ALTER TABLE kept SET TBLPROPERTIES ('no_cleanup'='true')")
     code, said = compacted(optional_bdops, "shop.kept", "--partition", "d=1", "--minor")

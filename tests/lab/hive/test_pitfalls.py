@@ -1,4 +1,4 @@
-"""Each note on a pitfall is true on a real Hive: what it says to write gives other rows, and gets no such note."""
+"""Each pitfall note is true on a real Hive: its suggested form returns other rows, and gets no such note."""
 
 from __future__ import annotations
 

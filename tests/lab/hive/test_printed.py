@@ -34,10 +34,10 @@ def test_the_copy_for_a_lookup_finds_an_old_date(real: Hive, owner: Owner, kind:
     rows = f"SELECT n, cast({day} AS {kind}) dt FROM {numbers(120_000)}"
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} STORED AS ORC AS {rows}")
     owner.own("printed_new")
-    (found,) = advised(real, "SELECT n FROM printed WHERE dt = '2026-01-05'").tips
+    (found,) = advised(real, "SELECT n FROM printed WHERE dt = '2026-01-05'").suggestions
     owner.run(*found.problem.statements)
     assert owner.measured("SELECT n FROM printed_new WHERE dt = '0001-01-01'").rows == ((77,),)
-    assert not advised(real, "SELECT n FROM printed_new WHERE dt = '2026-01-05'").tips
+    assert not advised(real, "SELECT n FROM printed_new WHERE dt = '2026-01-05'").suggestions
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_a_rewrite_keeps_the_rows(
         LARGE,
     )
     text = f"SELECT * FROM printed WHERE {condition}"
-    forms = [tip.problem.statements[-1] for tip in advised(real, text, None).tips if tip.problem.statements]
+    forms = [tip.problem.statements[-1] for tip in advised(real, text, None).suggestions if tip.problem.statements]
     forms = [form for form in forms if form.startswith("SELECT")]
     assert [sorted(owner.measured(form).rows) for form in forms] == [sorted(owner.measured(text).rows)] * is_rewritten
 
@@ -161,7 +161,7 @@ def test_an_index_of_another_column_is_noted(optional_bdops: Bdops, owner: Owner
         ("int", "-2", False),
     ],
 )
-def test_the_note_tells_whether_msck_fails(
+def test_the_note_predicts_whether_msck_fails(
     optional_bdops: Bdops, owner: Owner, tmp_path: Path, key: str, value: str, fails: bool
 ) -> None:
     for one in ("1", value):
@@ -184,7 +184,7 @@ def test_the_note_tells_whether_msck_fails(
         ("a=1/_SUCCESS", None),
     ],
 )
-def test_what_lies_between_the_keys_is_told(
+def test_files_between_partition_levels_are_reported(
     optional_bdops: Bdops, owner: Owner, tmp_path: Path, stray: str, says: str | None
 ) -> None:
     (tmp_path / "a=1/b=1/c=1").mkdir(parents=True)
@@ -202,7 +202,7 @@ def test_what_lies_between_the_keys_is_told(
     assert owner.server.execute("SHOW PARTITIONS printed").rows == (("a=1/b=1/c=1",),)
 
 
-def test_a_file_that_a_partition_reads_is_no_stray(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
+def test_a_file_that_a_partition_reads_is_not_a_stray(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
     (tmp_path / "a=1").mkdir()
     (tmp_path / "a=1/rows").write_text("1\n")
     owner.run(
@@ -212,7 +212,7 @@ def test_a_file_that_a_partition_reads_is_no_stray(optional_bdops: Bdops, owner:
     assert "no query reads" not in said(optional_bdops, "tables", "shop.printed", "--problems", "--files")
 
 
-def test_a_load_from_the_tables_own_folder_loses_it(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
+def test_a_load_from_the_tables_own_directory_loses_it(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
     (folder := tmp_path / "t").mkdir()
     for name in ("new", "old"):
         (folder / name).write_text("1\n")
@@ -254,7 +254,7 @@ def test_a_partition_gets_the_format_of_its_files_again(
     assert table_notes(optional_bdops, "printed") == []
 
 
-def test_a_copy_does_not_lie_in_another_table(real: Hive, owner: Owner) -> None:
+def test_a_copy_is_not_placed_inside_another_table(real: Hive, owner: Owner) -> None:
     for name in ("`printed/x`", "`printed/x_new`"):
         owner.undo.callback(owner.run, f"DROP TABLE IF EXISTS {name}")
         owner.undo.callback(owner.run, f"ALTER TABLE {name} SET TBLPROPERTIES ('external.table.purge'='true')")
@@ -269,6 +269,6 @@ def test_a_copy_does_not_lie_in_another_table(real: Hive, owner: Owner) -> None:
 
 
 @pytest.mark.parametrize(("column", "words"), [("`a,b` int", "prints no copy"), ("s struct<userId:int>", "lower case")])
-def test_the_remedy_tells_of_names_that_a_copy_does_not_keep(real: Hive, owner: Owner, column: str, words: str) -> None:
+def test_the_remedy_names_fields_that_a_copy_renames(real: Hive, owner: Owner, column: str, words: str) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} ({column})")
     assert words in with_reason("Write a copy.", real.table("shop.printed", ()))

@@ -1,4 +1,4 @@
-"""Statements that a real Hive refuses get their cause, and compile once that is mended."""
+"""Statements that a real Hive rejects get their cause, and compile once that is fixed."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_each_refusal_gets_its_cause(optional_bdops: Bdops, owner: Owner, tmp_pa
     assert [row for row, case in zip(failed, told, strict=True) if case["says"] not in row] == []
 
 
-def test_hive_refuses_the_writes_that_bdops_says_it_will(owner: Owner) -> None:
+def test_hive_rejects_the_writes_that_bdops_predicts(owner: Owner) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('t')} (id bigint, code string)")
     for text, why in WRITES.items():
         with pytest.raises(StatementFailed) if why else nullcontext():

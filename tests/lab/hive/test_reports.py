@@ -125,13 +125,13 @@ def test_an_error_has_its_place_in_the_query(optional_bdops: Bdops, gap: str, pl
     assert (f"Line {place} " in said, "[at: nowhere > 1]" in said) == (True, True), said
 
 
-def test_an_error_after_a_stand_in_has_its_words_and_no_place(optional_bdops: Bdops) -> None:
+def test_an_error_after_a_substitution_has_its_text_and_no_position(optional_bdops: Bdops) -> None:
     done = optional_bdops("hive", "advise", "SELECT own_udf(id) FROM tiny WHERE nowhere > 1 ", "--database", "shop")
     said = " ".join(done.stderr.split())
     assert ("[at: nowhere > 1]" in said, "Line" in said.partition("stand-in")[2]) == (True, False), said
 
 
-def test_the_partition_for_null_is_taken_for_a_late_day(optional_bdops: Bdops, owner: Owner) -> None:
+def test_the_null_partition_sorts_after_all_dates(optional_bdops: Bdops, owner: Owner) -> None:
     table = owner.own("undated")
     owner.run(
         f"CREATE EXTERNAL TABLE {table} (id int) PARTITIONED BY (ds string) STORED AS ORC",
@@ -176,7 +176,7 @@ def test_a_trial_of_a_function_doubts_only_rows_that_are_surely_used(real: Hive,
     ):
         found = advised(real, f"SELECT {rest}", most_bytes)
         told = [words in note if words else note for note in found.notes if "`cast(" in note]
-        assert (told, found.is_doubted) == ([True] if words else [], False), found.notes
+        assert (told, found.may_be_wrong) == ([True] if words else [], False), found.notes
 
 
 def test_an_insert_is_called_refused_only_where_hive_refuses_it(optional_bdops: Bdops, owner: Owner) -> None:

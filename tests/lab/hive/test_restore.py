@@ -1,4 +1,4 @@
-"""The steps of docs/hive.md for a restore of the metastore's database, and what it says of the time after."""
+"""The steps in docs/hive.md for restoring the metastore's database and repairing tables afterwards."""
 
 from __future__ import annotations
 

@@ -50,5 +50,5 @@ def test_it_is_given_only_where_it_keeps_the_rows(real: Hive, advice: str, safe:
         ),
     ],
 )
-def test_it_says_how_the_rows_can_change(real: Hive, text: str, warning: str) -> None:
+def test_the_advice_explains_how_the_rows_can_change(real: Hive, text: str, warning: str) -> None:
     assert warning in printed(real, text, "shop")

@@ -54,7 +54,7 @@ def test_a_misfit_is_named(
 
 
 @pytest.mark.parametrize("file", ["rows", "rows.gz"])
-def test_padding_and_packing_are_no_fields(optional_bdops: Bdops, owner: Owner, file: str) -> None:
+def test_padding_and_compression_are_not_extra_fields(optional_bdops: Bdops, owner: Owner, file: str) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('misfit')} (name string, price double) {CSV}")
     content = "".join(f"Ærø 東京,{n}.5000\r\n" for n in range(500)).encode()
     (warehouse.folder(owner.lab, "misfit") / file).write_bytes(gzip.compress(content) if "." in file else content)
@@ -73,7 +73,7 @@ def test_what_hive_wrote_has_lost_nothing(optional_bdops: Bdops, owner: Owner, n
     assert not noted(optional_bdops, "shop.misfit")
 
 
-def test_sound_tables_get_no_note(optional_bdops: Bdops) -> None:
+def test_healthy_tables_get_no_note(optional_bdops: Bdops) -> None:
     assert not noted(optional_bdops, "shop")
 
 

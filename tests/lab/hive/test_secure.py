@@ -221,7 +221,7 @@ def wrong_logins(lab: Lab) -> list[tuple[dict[str, Any], str]]:
     ]
 
 
-def test_a_wrong_login_is_told_and_no_server_is_down_for_it(site: Site) -> None:
+def test_a_wrong_login_is_reported_and_no_server_counts_as_down(site: Site) -> None:
     for wrong, said in wrong_logins(site.lab):
         checked = site.bdops("hive", "check", every=wrong)
         assert (checked.returncode, said in " ".join(checked.stdout.split())) == (3, True), (wrong, checked.stdout)

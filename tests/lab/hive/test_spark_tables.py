@@ -1,4 +1,4 @@
-"""Tables as Spark 4.0.1 registers them: their files are counted, and Hive is not asked to mend them."""
+"""For tables that Spark 4.0.1 registers, bdops counts the files and suggests no Hive statement."""
 
 from __future__ import annotations
 

@@ -39,7 +39,7 @@ def test_a_minor_compaction_merges_the_deltas_and_writes_no_base(optional_lab: L
         assert sorted(server.execute("SELECT id FROM few_deltas").rows) == [(1,), (2,)]
 
 
-def test_a_proof_is_told_in_json(optional_bdops: Bdops) -> None:
+def test_a_proof_is_reported_in_json(optional_bdops: Bdops) -> None:
     argv = ("hive", "advise", BAD["HIDDEN_FILTER"], "--database", "shop", "--prove", "-o", "json")
     done = optional_bdops(*argv, "--timeout", "120s", timeout_s=600)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -1,4 +1,4 @@
-"""Checks under the real trouble that they are for, where the lab has no fault for it."""
+"""Checks under real load, for conditions that the lab has no fault for."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_a_server_that_does_nothing_but_collect_garbage(optional_lab: Lab, event
         collecting.result()
 
 
-def test_mistakes_in_ddl_are_no_failures_of_the_server(owner: Owner) -> None:
+def test_ddl_mistakes_are_not_server_failures(owner: Owner) -> None:
     table = owner.own("mistaken")
     owner.run(*["SELECT 1"] * 25, create := f"CREATE EXTERNAL TABLE {table} (id int) PARTITIONED BY (d int)")
     owner.run(add := f"ALTER TABLE {table} ADD PARTITION (d=1)")
@@ -61,7 +61,7 @@ def test_mistakes_in_ddl_are_no_failures_of_the_server(owner: Owner) -> None:
     assert (found.severity, "hive.failures.recent" in found.causes) == (Severity.OK, False), found.summary
 
 
-def test_the_transaction_that_holds_the_cleaner_is_told_by_its_id(owner: Owner, eventually) -> None:
+def test_the_transaction_that_blocks_the_cleaner_is_named_by_id(owner: Owner, eventually) -> None:
     def waiting() -> HiveState | None:
         state = read_state(owner.lab.deployment("hive"), timeout_s=60)
         return state if any(c.table == f"shop.{table}" and c.cleaned_after for c in state.compactions or ()) else None

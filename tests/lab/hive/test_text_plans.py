@@ -38,7 +38,7 @@ def both(real: Hive, text: str) -> tuple[Plan, Plan]:
 
 
 @pytest.mark.parametrize("text", [*BAD.values(), *MORE_BAD.values(), *GOOD, LINE_BREAKS])
-def test_the_text_tells_what_the_json_does(real: Hive, text: str) -> None:
+def test_the_text_plan_agrees_with_the_json_plan(real: Hive, text: str) -> None:
     of_text, of_json = both(real, text)
     assert of_text == of_json
 

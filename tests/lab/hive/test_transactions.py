@@ -1,4 +1,4 @@
-"""What bdops says of real transactions and compactions is true."""
+"""bdops reports real transactions and compactions correctly."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.advisor.tables import fix
+from bdops.components.hive.checks.acid import diagnose_transaction
+from bdops.components.hive.checks.statements import diagnose_lock_wait
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
 from bdops.components.hive.collect.collector import read_state
-from bdops.components.hive.facts import waits
 from bdops.components.hive.lab import servers
 from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER
@@ -56,13 +57,15 @@ def test_the_holder_of_a_lock_is_named_and_not_who_waits(owner: Owner, eventuall
     waiter, holder = sorted(running, key=lambda query: query.sql)
     (lock,) = (lock for lock in state.locks if lock.table == "shop.held" and not lock.waits)
     (transaction,) = (one for one in state.transactions.oldest if one.id == lock.transaction)
-    assert f"kill {holder.id}" in str(waits.owner_of(state, transaction))
-    assert holder.id in str(waits.behind_a_lock(state, waiter))
-    assert waits.behind_a_lock(state, holder) is None
+    assert f"kill {holder.id}" in str(diagnose_transaction(state, transaction)[0].render().command)
+    waiting = diagnose_lock_wait(state, waiter)
+    assert waiting
+    assert holder.id in waiting.render().text
+    assert diagnose_lock_wait(state, holder) is None
 
 
 @pytest.mark.parametrize("endings", [("",), ("_v0000001", "_v0000002")])
-def test_two_folders_for_one_write_are_not_compacted(
+def test_two_directories_for_one_write_are_not_compacted(
     optional_bdops: Bdops, owner: Owner, endings: tuple[str, ...]
 ) -> None:
     argv = filled(owner, "int", "1")
@@ -246,7 +249,7 @@ def test_a_saved_analyze_outlasts_a_write_and_passes_over_a_dropped_table(
     assert "dropped or renamed" in said[0]
 
 
-def test_an_unknown_column_ends_the_search_for_stand_ins(optional_bdops: Bdops, owner: Owner) -> None:
+def test_an_unknown_column_ends_the_search_for_substitutes(optional_bdops: Bdops, owner: Owner) -> None:
     with Metastore(servers.instance(owner.lab, METASTORE, servers.HOSTS[METASTORE][0]), timeout_s=60) as metastore:
         before = metastore.newest_transaction()
         done = optional_bdops("hive", "advise", "SELECT f1(id), f2(id), f3(id), f4(id), nope FROM shop.orders")

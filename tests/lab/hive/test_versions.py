@@ -71,7 +71,7 @@ def test_a_subquery_above_a_view_is_named_as_the_cause(real: Hive, owner: Owner)
     owner.undo.callback(owner.run, "DROP VIEW IF EXISTS all_events")
     owner.run("CREATE VIEW all_events AS SELECT * FROM events")
     text = "SELECT sum(amount) FROM all_events WHERE ds = (SELECT max(ds) FROM all_events)"
-    assert any("a subquery gives the value" in tip.problem.what for tip in advised(real, text, None).tips)
+    assert any("a subquery gives the value" in tip.problem.what for tip in advised(real, text, None).suggestions)
 
 
 def test_other_rows_fail_a_merge_request(against: Against) -> None:
@@ -102,7 +102,7 @@ def test_an_insert_writes_nothing(against: Against, owner: Owner) -> None:
     assert owner.server.execute("SELECT id FROM kept").rows == ()
 
 
-def test_nulls_beside_a_join_halve_its_bytes_where_most_keys_are_null(
+def test_separating_nulls_from_a_join_halves_its_bytes_if_most_keys_are_null(
     against: Against, real: Hive, owner: Owner
 ) -> None:
     made = "SELECT if(id % 10 = 0, id, NULL) ref, concat(code, md5(code), sha1(code)) code FROM orders"

@@ -61,7 +61,7 @@ BROADCASTS = (
 def problems(hive: Recorded, text: str, settings: dict[str, str]) -> dict[str, Problem]:
     found = analyze(hive, Statement(name="q", text=text, database="plans", settings=settings))
     assert found
-    return {tip.problem.rule: tip.problem for tip in found.tips}
+    return {tip.problem.rule: tip.problem for tip in found.suggestions}
 
 
 @pytest.mark.parametrize(("text", "switch", "is_wrong"), QUERIES)

@@ -40,4 +40,4 @@ CASES = {
     ),
     "SELECT n FROM tiny LATERAL VIEW explode(array(7, 30)) t AS n": ("reads", "lateral_view_drops_rows"),
 }
-"""Each with words that are said of it, and words that are not."""
+"""Each query, with text that the advice must contain and text that it must not."""

@@ -149,7 +149,7 @@ def test_ini_values_are_python_literals_or_text(text: str, value: Any) -> None:
     assert ini_value(text) == value
 
 
-def test_secrets_and_vaults_are_left_out_and_said_to_be(tmp_path: Path) -> None:
+def test_secrets_and_vault_values_are_omitted_with_a_note(tmp_path: Path) -> None:
     text = """
 all:
   vars: {ansible_become_password: hunter2}
@@ -178,7 +178,7 @@ def test_a_templated_address_is_kept_as_text_with_a_note(tmp_path: Path) -> None
     assert notes == ["n1: ansible_host is a Jinja template; it is kept as text under vars"]
 
 
-def test_variables_beside_the_inventory_count(tmp_path: Path) -> None:
+def test_variable_files_next_to_the_inventory_apply(tmp_path: Path) -> None:
     (tmp_path / "group_vars" / "web").mkdir(parents=True)
     (tmp_path / "host_vars").mkdir()
     (tmp_path / "group_vars" / "all.yml").write_text("dc: us\n")
@@ -202,7 +202,7 @@ def test_obvious_groups_become_components_and_others_comments(tmp_path: Path) ->
 
 
 @pytest.mark.parametrize("group", ["e", "hdf", "web"])
-def test_a_group_that_is_a_part_of_a_name_is_no_component(group: str, tmp_path: Path) -> None:
+def test_a_group_that_is_part_of_a_name_is_not_a_component(group: str, tmp_path: Path) -> None:
     """HDF is Hortonworks DataFlow, which has no HDFS."""
     _, written, _ = imported(tmp_path, "h.ini", f"[{group}]\nn1\n")
     assert "components:" not in written
@@ -233,7 +233,9 @@ def test_a_group_of_a_whole_distribution_does_not_say_which_part_its_hosts_play(
         ("h.py", "#!/usr/bin/python\n", "is not run", ""),
     ],
 )
-def test_what_is_no_inventory_is_an_error(name: str, text: str, message: str, line: str, tmp_path: Path) -> None:
+def test_a_file_that_is_not_an_inventory_is_an_error(
+    name: str, text: str, message: str, line: str, tmp_path: Path
+) -> None:
     (tmp_path / name).write_text(text)
     with pytest.raises(ConfigError, match=message) as caught:
         import_inventory(tmp_path / name, "site")

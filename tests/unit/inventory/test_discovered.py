@@ -92,7 +92,7 @@ def test_how_a_server_is_named(text: str, host: str, port: int | None, tls: bool
 
 
 @pytest.mark.parametrize("text", ["", ":9092", "kafka1:x", "https://"])
-def test_what_is_no_address(text: str) -> None:
+def test_an_invalid_address_is_rejected(text: str) -> None:
     with pytest.raises(UsageError, match="expected HOST:PORT"):
         SeedAddress.of("kafka", text)
 
@@ -143,7 +143,7 @@ def test_a_member_that_listens_on_every_address_has_its_own() -> None:
     assert zk_member(Member(id=3, address="0.0.0.0:2888:3888", client="0.0.0.0:2181"), server).address == "zk3"
 
 
-def test_members_tell_the_port_without_tls() -> None:
+def test_members_report_the_port_without_tls() -> None:
     server = seed_instance(SeedAddress.of("zk", "https://zk1:2281"), {})
     member = Member(id=1, address="zk1:2888:3888", client="0.0.0.0:2181")
     assert zk_member(member, server).settings["client_port"] == 2281
@@ -168,7 +168,7 @@ def test_servers_that_share_a_host_are_all_there(tmp_path: Path) -> None:
     assert [(i.host.address, i.settings.port) for i in es.instances] == [("k1.x", 1), ("k1.x", 2)]
 
 
-def test_what_is_written_is_valid_and_has_the_tls_that_was_asked_with(
+def test_the_written_inventory_is_valid_and_keeps_the_given_tls(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     answer = [DiscoveredServer(address="es1", roles=("data",), settings={"port": 9200})]

@@ -44,14 +44,14 @@ def test_a_standby_resourcemanager_leads_to_the_nodes_of_the_active_one() -> Non
     assert "rack: r1" in text
 
 
-def test_a_resourcemanager_alone_is_where_it_was_asked_and_nodes_that_are_not_told_are_noted() -> None:
+def test_a_lone_resourcemanager_keeps_its_address_and_unlisted_nodes_are_noted() -> None:
     alone = {"hostname": "0.0.0.0", "admin.address": "${yarn.resourcemanager.hostname}:8141"}
     section, text = found("yarn", {"info": {}, "conf": conf(alone)})
     manager = section["roles"]["resourcemanager"]
     assert (manager["hosts"], manager["admin_port"], "listed the nodes" in text) == (HERE, 8141, True)
 
 
-def test_flink_tells_its_taskmanagers_and_not_its_standbys() -> None:
+def test_flink_reports_its_taskmanagers_but_not_its_standbys() -> None:
     section, text = found("flink", {"config": ANSWERS["jobmanager config"], "taskmanagers": ANSWERS["taskmanagers"]})
     assert (section["roles"]["jobmanager"]["hosts"], "add them" in text) == (HERE, True)
     assert "127.164." in section["roles"]["taskmanager"]["hosts"]
@@ -60,7 +60,7 @@ def test_flink_tells_its_taskmanagers_and_not_its_standbys() -> None:
         found("flink", {"config": on_yarn, "taskmanagers": ANSWERS["taskmanagers"]})
 
 
-def test_trino_s_coordinator_tells_its_workers_that_need_no_tls_and_a_worker_nothing(tmp_path: Path) -> None:
+def test_the_trino_coordinator_reports_workers_without_tls_and_a_worker_reports_nothing(tmp_path: Path) -> None:
     columns = [{"name": name} for name in ("node_id", "http_uri", "node_version", "coordinator", "state")]
     rows = [[f"id{n}", f"http://node{n}:8780", "476", n == 1, "inactive" if n == 4 else "active"] for n in (1, 2, 3, 4)]
     info = {"nodeVersion": {"version": "476"}, "coordinator": True}

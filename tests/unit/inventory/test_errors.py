@@ -276,7 +276,7 @@ def test_a_secret_in_clear_text_is_refused_and_not_repeated(text: str, tmp_path:
         assert "hunter2" not in f"{error.message} {error.hint} {error.where}"
 
 
-def test_a_secret_in_clear_text_is_told_the_forms_of_a_reference(tmp_path: Path) -> None:
+def test_a_plain_text_secret_gets_the_forms_of_a_reference(tmp_path: Path) -> None:
     (error,) = errors_of(tmp_path, HEAD + "    ssh: {password: hunter2}\n")
     assert "{file: PATH}, {env: NAME}, {keyring: SERVICE/USER} or {command:" in error.message
 
@@ -300,7 +300,7 @@ clusters:
     assert "b/queue/y (controller_port) and a/queue/x (controller_port, by default)" in error.message
 
 
-def test_a_folder_without_inventories_and_a_missing_file_are_errors(tmp_path: Path) -> None:
+def test_a_directory_without_inventories_and_a_missing_file_are_errors(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match=r"no \*\.yaml"):
         load_inventory(tmp_path, SETTINGS)
     with pytest.raises(ConfigError, match="no such inventory"):
@@ -308,7 +308,7 @@ def test_a_folder_without_inventories_and_a_missing_file_are_errors(tmp_path: Pa
 
 
 @pytest.mark.parametrize("work_dir", ["relative", "~/x", "/a/../b", "/a/{name}", "/"])
-def test_a_work_dir_that_is_no_absolute_path_is_told_once(tmp_path: Path, work_dir: str) -> None:
+def test_a_relative_work_dir_is_reported_once(tmp_path: Path, work_dir: str) -> None:
     (error,) = errors_of(tmp_path, f'clusters:\n  c:\n    work_dir: "{work_dir}"\n    hosts: {{"n[1-9]": {{}}}}\n')
     assert "is not an absolute path" in error.message
     assert error.where is not None

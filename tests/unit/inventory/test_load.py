@@ -133,7 +133,7 @@ def test_checks_of_the_component_override_those_of_the_cluster(tmp_path: Path) -
     assert queue.mutes[0].until == datetime(2026, 12, 1, tzinfo=UTC)
 
 
-def test_hosts_of_a_component_may_say_what_is_particular_to_each(tmp_path: Path) -> None:
+def test_hosts_of_a_component_may_have_their_own_settings(tmp_path: Path) -> None:
     text = """
 clusters:
   c:
@@ -175,7 +175,7 @@ clusters:
     assert hosts("n* &n[2-3]") == ["n2", "n3"]
 
 
-def test_a_folder_is_read_together(tmp_path: Path) -> None:
+def test_a_directory_is_read_together(tmp_path: Path) -> None:
     (tmp_path / "a.yaml").write_text("clusters: {a: {hosts: {x: {}}}}")
     (tmp_path / "b.yml").write_text("clusters: {b: {hosts: {x: {}}}}")
     (tmp_path / "notes.txt").write_text(": not read")
@@ -193,7 +193,7 @@ clusters:
     assert [(h.rack, h.vars) for h in hosts] == [("r1", {"x": 1}), ("r2", {"x": 1})]
 
 
-def test_words_that_are_booleans_in_old_yaml_stay_text(tmp_path: Path) -> None:
+def test_yaml_1_1_booleans_stay_text(tmp_path: Path) -> None:
     text = "clusters: {c: {hosts: {a: {rack: no, vars: {t: 22:30, mode: 0644, on: yes}}}}}"
     host = load(tmp_path, text).clusters[0].hosts[0]
     assert (host.rack, host.vars) == ("no", {"t": "22:30", "mode": "0644", "on": "yes"})

@@ -65,7 +65,7 @@ def test_a_value_names_its_line_and_what_it_overrode(words: str, tmp_path: Path)
         ("prod vars.a", 1, "5"),
     ],
 )
-def test_every_level_can_be_asked(words: str, value: object, where: str, tmp_path: Path) -> None:
+def test_every_level_can_be_explained(words: str, value: object, where: str, tmp_path: Path) -> None:
     assert explained(tmp_path, words)[:2] == (value, where)
 
 
@@ -107,7 +107,7 @@ def test_a_host_may_be_called_like_a_component(tmp_path: Path) -> None:
     assert explain_report(origins, "c/queue port").facts["value"] == 7
 
 
-def test_secrets_are_shown_as_references_and_what_looks_like_one_is_hidden(tmp_path: Path) -> None:
+def test_secrets_are_shown_as_references_and_likely_secrets_are_hidden(tmp_path: Path) -> None:
     inventory = load(tmp_path, TEXT)
     report = show_report(inventory, None, None)
     shown = json.dumps([dict(report.facts), [list(table.rows) for table in report.tables]])
@@ -171,7 +171,7 @@ def test_a_bad_mute_is_found_by_its_pattern(tmp_path: Path) -> None:
         require_known_checks(load(tmp_path, text), KNOWN)
 
 
-def test_a_mute_is_not_taken_for_an_error_of_shape(tmp_path: Path) -> None:
+def test_a_mute_is_not_mistaken_for_a_structural_error(tmp_path: Path) -> None:
     (error,) = errors_of(tmp_path, "clusters: {c: {hosts: {a: {}}, mutes: [{chek: X, until: 2030-01-01, reason: r}]}}")[
         :1
     ]

@@ -1,4 +1,4 @@
-"""Secrets by reference: each source, and what is said when it does not give one."""
+"""Secret references: each source, and its error when it has no secret."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def test_a_file_without_a_usable_secret_is_an_error(content: bytes, tmp_path: Pa
         reveal(SecretRef(file=secret_file(tmp_path, content)))
 
 
-def test_a_missing_file_a_folder_and_a_pipe_are_errors(tmp_path: Path) -> None:
+def test_a_missing_file_a_directory_and_a_pipe_are_errors(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="No such file") as caught:
         reveal(SecretRef(file=str(tmp_path / "absent")))
     assert caught.value.where == str(tmp_path / "absent")
@@ -58,7 +58,7 @@ def test_a_missing_file_a_folder_and_a_pipe_are_errors(tmp_path: Path) -> None:
         reveal(SecretRef(file=str(tmp_path / "pipe")))
 
 
-def test_the_environment_gives_a_secret_or_says_what_to_export(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_environment_supplies_a_secret_or_the_error_names_the_variable(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BDOPS_TEST_SECRET", "s3")
     assert reveal(SecretRef(env="BDOPS_TEST_SECRET")) == "s3"
     monkeypatch.delenv("BDOPS_TEST_SECRET")
@@ -83,7 +83,7 @@ def test_a_command_gives_what_it_prints() -> None:
         ("import sys; sys.stdout.buffer.write(bytes([255]))", "not UTF-8"),
     ],
 )
-def test_a_command_that_fails_says_how_and_never_what_it_printed(program: str, message: str) -> None:
+def test_a_failed_command_is_reported_without_its_output(program: str, message: str) -> None:
     with pytest.raises(ConfigError, match=message) as caught:
         reveal(SecretRef(command=(sys.executable, "-c", program)))
     assert "hunter2" not in f"{caught.value.message} {caught.value.hint} {caught.value.where}"

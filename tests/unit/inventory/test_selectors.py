@@ -93,16 +93,14 @@ def test_no_selector_is_everything(inventory: Inventory, selector: str | None) -
         ("no;de", "cannot be part", "a selector is like"),
     ],
 )
-def test_a_selector_that_cannot_be_meant_says_why(
-    inventory: Inventory, selector: str, message: str, hint: str | None
-) -> None:
+def test_an_invalid_selector_is_explained(inventory: Inventory, selector: str, message: str, hint: str | None) -> None:
     with pytest.raises(UsageError) as caught:
         select(inventory, selector)
     assert message in caught.value.message
     assert hint is None or hint in (caught.value.hint or "")
 
 
-def test_a_word_that_is_a_cluster_and_a_component_must_be_said_whole(tmp_path: Path) -> None:
+def test_a_name_of_both_a_cluster_and_a_component_needs_a_full_path(tmp_path: Path) -> None:
     text = """
 clusters:
   queue: {hosts: {a: {}}, components: {store: {hosts: a}}}
@@ -164,7 +162,7 @@ def chosen(given_terms: list[Term]) -> set[str]:
 
 
 @given(terms, st.randoms())
-def test_the_order_of_the_words_does_not_matter(found: list[Term], random: object) -> None:
+def test_the_order_of_the_terms_does_not_matter(found: list[Term], random: object) -> None:
     shuffled = list(found)
     random.shuffle(shuffled)  # type: ignore[attr-defined]
     assert chosen(found) == chosen(shuffled)
@@ -186,7 +184,7 @@ def test_a_list_is_the_union(found: list[str]) -> None:
 
 
 @given(terms)
-def test_what_is_selected_keeps_the_order_of_the_inventory(found: list[Term]) -> None:
+def test_a_selection_keeps_the_inventory_order(found: list[Term]) -> None:
     result = combine(found, UNIVERSE, WORDS.__getitem__)
     assert list(result) == [x for x in UNIVERSE if x in result]
 

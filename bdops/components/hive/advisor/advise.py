@@ -30,7 +30,7 @@ from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.advisor.prove import NotRun, Proof, Prover
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.advisor.tables.facts import Table
-from bdops.components.hive.advisor.tables.note import Note, suggestions
+from bdops.components.hive.advisor.tables.note import Note, suggested_changes
 from bdops.components.hive.advisor.tables.problems import Problem, copy_notes, is_outgrown
 from bdops.components.hive.client.server import StatementFailed
 
@@ -52,17 +52,17 @@ class Suggestion:
 class Analysis:
     """The analysis of one statement.
 
-    `tips` are sorted by the work that they save. `partitions`, `files` and `size_bytes` are what the query reads, and
+    `suggestions` are sorted by the work saved. `partitions`, `files` and `size_bytes` are what the query reads, and
     `all_partitions` is what its tables have. `scanned_bytes` is per table, respects a LIMIT and counts every scan; it
     is complete if `is_sized`. `stops_at` is the row count of a LIMIT that ends the scans early, or 0.
 
     `notes` warn of wrong results and say what was not examined. `not_proved` is why a requested proof is missing.
-    `is_doubted` means that a note says the result may be wrong, `has_other_rows` that a test run showed a setting to
+    `may_be_wrong` means that a note says the result may be wrong, `has_other_rows` that a test run showed a setting to
     change it, and `is_refused` that Hive will reject the INSERT or CREATE.
     """
 
     statement: Statement
-    tips: tuple[Suggestion, ...] = ()
+    suggestions: tuple[Suggestion, ...] = ()
     partitions: int = 0
     all_partitions: int = 0
     files: int = 0
@@ -73,7 +73,7 @@ class Analysis:
     inlined: frozenset[str] = frozenset()
     notes: tuple[str, ...] = ()
     not_proved: str | None = None
-    is_doubted: bool = False
+    may_be_wrong: bool = False
     has_other_rows: bool = False
     is_refused: bool = False
 
@@ -98,9 +98,9 @@ def analyze(
     notes = [*(f"{MAY_BE_WRONG} {loss}" for loss in shared.losses), *shared.notes]
     notes += (note for speed in speeds for note in speed.notes)
     for ctx, speed, result in zip(contexts, speeds, checked, strict=True):
-        notes += (*ctx.query.stands_for, *facts.of_tables(ctx), *result.notes, *facts.of_plan(ctx))
-        notes += _unexamined(ctx, analysis.tips, speed, is_proving=is_proving)
-    notes += _risks_of_advice(contexts, analysis.tips, notes)
+        notes += (*ctx.query.stands_for, *facts.table_notes(ctx), *result.notes, *facts.plan_notes(ctx))
+        notes += _unexamined(ctx, analysis.suggestions, speed, is_proving=is_proving)
+    notes += _risks_of_suggestions(contexts, analysis.suggestions, notes)
     notes += _closing_notes(contexts, analysis, checked, is_proving=is_proving)
     if repeats and prove_within_bytes is not None:
         notes[:0] = (note for ctx in contexts for note in prove.repeated_keys(hive, ctx, prove_within_bytes))
@@ -130,35 +130,43 @@ def _measure_input(
 def _summarize(
     analysis: Analysis, shared: multi_insert.CombinedInserts, speeds: Sequence[_Speed], checked: Sequence[_Result]
 ) -> Analysis:
-    tips = dict.fromkeys((*(tip for speed in speeds for tip in speed.tips), *map(Suggestion, shared.problems)))
+    suggestions = dict.fromkeys(
+        (*(suggestion for speed in speeds for suggestion in speed.suggestions), *map(Suggestion, shared.problems))
+    )
     return replace(
         analysis,
-        tips=tuple(sorted(tips, key=lambda tip: (not tip.stands, -tip.problem.cost_bytes))),
-        is_doubted=bool(shared.losses) or any(result.is_doubted for result in checked),
+        suggestions=tuple(
+            sorted(suggestions, key=lambda suggestion: (not suggestion.stands, -suggestion.problem.cost_bytes))
+        ),
+        may_be_wrong=bool(shared.losses) or any(result.may_be_wrong for result in checked),
         has_other_rows=any(result.is_shown for result in checked),
         not_proved=next((speed.not_proved for speed in speeds if speed.not_proved), None),
     )
 
 
-def _risks_of_advice(contexts: Sequence[QueryContext], tips: Sequence[Suggestion], notes: Sequence[str]) -> list[str]:
+def _risks_of_suggestions(
+    contexts: Sequence[QueryContext], suggestions: Sequence[Suggestion], notes: Sequence[str]
+) -> list[str]:
     """Warn of what can go wrong if the user adds the clauses, or writes the copies, that bdops has suggested."""
-    suggested = suggestions(notes).union(*(tip.problem.suggests for tip in tips))
+    suggested = suggested_changes(notes).union(*(suggestion.problem.suggests for suggestion in suggestions))
     risks = [note for ctx in contexts for note in optimizer.cautions(ctx, suggested)]
     if "UNION ALL" in suggested:
         risks += (note for ctx in contexts for note in writing.subfolders(ctx))
-    return [*risks, *copy_notes([tip.problem for tip in tips if tip.stands], notes)]
+    return [*risks, *copy_notes([suggestion.problem for suggestion in suggestions if suggestion.stands], notes)]
 
 
 def _closing_notes(
     contexts: Sequence[QueryContext], analysis: Analysis, checked: Sequence[_Result], *, is_proving: bool
 ) -> Iterator[str]:
-    was_tested = any(result.was_tried for result in checked) or any(tip.proof for tip in analysis.tips)
+    was_tested = any(result.was_tried for result in checked) or any(
+        suggestion.proof for suggestion in analysis.suggestions
+    )
     if is_proving and not was_tested and not analysis.not_proved:
         yield Note("nothing_to_prove")
-    if any(tip.stands for tip in analysis.tips):
+    if any(suggestion.stands for suggestion in analysis.suggestions):
         return
     calls = [call for ctx in contexts for call in conversions.calls(ctx) if not call.compares]
-    if calls and not is_proving and not analysis.is_doubted:
+    if calls and not is_proving and not analysis.may_be_wrong:
         yield Note("conversion_needs_prove", call=calls[0])
     yield from _below_thresholds([table for ctx in contexts for table in ctx.scanned])
 
@@ -167,7 +175,7 @@ def _closing_notes(
 class _Speed:
     """The findings on the speed of one SELECT, and the notes from its test runs."""
 
-    tips: tuple[Suggestion, ...]
+    suggestions: tuple[Suggestion, ...]
     notes: tuple[str, ...]
     not_proved: str | None
 
@@ -179,14 +187,14 @@ def _check_speed(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None) 
     if prove_within_bytes is not None and prove.needs_a_run(ctx, flaws):
         proofs, counted, not_proved = _run_proofs(hive, ctx, flaws, prove_within_bytes)
     proved = {n for n, proof in proofs.items() if proof.verdict == "proved"}
-    tips = [
+    suggestions = [
         Suggestion(flaw.problem, proofs.get(n)) for n, flaw in enumerate(flaws) if n in proved or flaw not in guesses
     ]
-    tips += [Suggestion(item) for item in counted if isinstance(item, Problem)]
+    suggestions += [Suggestion(item) for item in counted if isinstance(item, Problem)]
     notes = [item for item in counted if isinstance(item, str)]
     if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in ctx.tables.values()):
         notes.append(Note("no_counters"))
-    return _Speed(tips=tuple(tips), notes=tuple(notes), not_proved=not_proved)
+    return _Speed(suggestions=tuple(suggestions), notes=tuple(notes), not_proved=not_proved)
 
 
 def _run_proofs(
@@ -215,7 +223,7 @@ class _Result:
     """The notes on the result of one SELECT. `was_tried` means that a test run tried the SET of a hazard."""
 
     notes: tuple[str, ...]
-    is_doubted: bool
+    may_be_wrong: bool
     was_tried: bool
     is_shown: bool
 
@@ -233,7 +241,7 @@ def _check_result(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None)
         outcomes = {switch: workarounds.outcome(hive, ctx, switch, prove_within_bytes) for switch in switches}
 
     def with_outcome(note: Hazard | str) -> str:
-        return f"{note} {outcomes[note.switch].said}" if outcomes and isinstance(note, Hazard) else str(note)
+        return f"{note} {outcomes[note.switch].text}" if outcomes and isinstance(note, Hazard) else str(note)
 
     notes = (
         *writing.refusals(ctx),
@@ -251,17 +259,19 @@ def _check_result(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None)
         *writing.union_subfolders(ctx),
     )
     is_shown = any(outcome.is_shown for outcome in outcomes.values())
-    return _Result(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
+    return _Result(notes=notes, may_be_wrong=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
 
 
-def _unexamined(ctx: QueryContext, tips: Sequence[Suggestion], speed: _Speed, *, is_proving: bool) -> Iterator[str]:
+def _unexamined(
+    ctx: QueryContext, suggestions: Sequence[Suggestion], speed: _Speed, *, is_proving: bool
+) -> Iterator[str]:
     """Name the rules that could not be evaluated, because they count rows."""
     if not is_proving:
         if not ctx.query.unsure and prove.needs_a_run(ctx, ()):
             yield Note("skew_needs_prove")
         return
     is_counted = not speed.not_proved and keys.are_all_counted(ctx)
-    if not is_counted and not any(tip.problem.rule == "SKEWED_KEY" for tip in tips):
+    if not is_counted and not any(suggestion.problem.rule == "SKEWED_KEY" for suggestion in suggestions):
         yield from keys.uncounted(ctx)
 
 

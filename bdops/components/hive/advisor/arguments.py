@@ -30,8 +30,15 @@ Point = tuple[float, float]
 
 
 def notes(text: str) -> Iterator[str]:
-    special = {"st_polygon": _of_polygon, "get_json_object": _of_path, "substr": _of_length, "substring": _of_length}
-    found = (special[name](args) if name in special else _of_second(name, args) for name, args in _calls(text))
+    special = {
+        "st_polygon": _check_polygon,
+        "get_json_object": _check_json_path,
+        "substr": _check_length,
+        "substring": _check_length,
+    }
+    found = (
+        special[name](args) if name in special else _check_second_argument(name, args) for name, args in _calls(text)
+    )
     yield from dict.fromkeys(filter(None, found))
 
 
@@ -53,7 +60,7 @@ def _calls(text: str) -> Iterator[tuple[str, list[str]]]:
             opened[-1][1][-1] += word
 
 
-def _of_second(name: str, args: Sequence[str]) -> str | None:
+def _check_second_argument(name: str, args: Sequence[str]) -> str | None:
     if len(args) < 2 or not (quoted := re.fullmatch(r"""['"]([^'"\\$]+)['"]""", args[1])):
         return None
     value = quoted[1]
@@ -72,13 +79,13 @@ def _of_second(name: str, args: Sequence[str]) -> str | None:
     return None
 
 
-def _of_length(args: Sequence[str]) -> str | None:
+def _check_length(args: Sequence[str]) -> str | None:
     if len(args) == 3 and re.fullmatch(r"-[1-9]\d*", args[2]):
         return Note("substr_negative_length", length=args[2])
     return None
 
 
-def _of_path(args: Sequence[str]) -> str | None:
+def _check_json_path(args: Sequence[str]) -> str | None:
     path = re.fullmatch(r"""(['"])(\$[.[].*)\1""", args[-1])
     if path and not _PLAIN_PATH.fullmatch(path[2]):
         return Note("json_path_misread", path=args[-1])
@@ -92,7 +99,7 @@ def _zones() -> frozenset[str]:
     return known if "US/Eastern" in known else frozenset()
 
 
-def _of_polygon(args: Sequence[str]) -> str | None:
+def _check_polygon(args: Sequence[str]) -> str | None:
     if len(args) % 2 or len(args) > 2 * _MOST_CORNERS or not all(map(_NUMBER.fullmatch, args)):
         return None
     corners = [(float(x), float(y)) for x, y in zip(args[::2], args[1::2], strict=True)]

@@ -30,7 +30,7 @@ class BatchResult:
     that `pairs` and the totals do not cover.
     """
 
-    advices: Sequence[Analysis]
+    analyses: Sequence[Analysis]
     old: Sequence[Analysis] | None
     failed: Mapping[str, str]
     changes: Sequence[Change] = ()
@@ -63,13 +63,13 @@ def analyze_batch(
     if batch.is_inline and not new and not failed:
         hint = "Give a statement that reads a table, without EXPLAIN. To diagnose an error, use `bdops hive log FILE`."
         raise UsageError("the SQL contains no SELECT", hint=hint)
-    new = list(with_withheld(new))
+    new = list(note_withheld_settings(new))
     if old is None or older is None:
-        return BatchResult(advices=new, old=None, failed=failed)
+        return BatchResult(analyses=new, old=None, failed=failed)
     old, new = growth.counted_once(old), growth.counted_once(new)
     pairs = growth.pairs(old, new) if old and not failed else []
     unmeasured = growth.unmeasured(older, given, new)
-    return BatchResult(advices=new, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
+    return BatchResult(analyses=new, old=old, failed=failed, changes=changed, pairs=pairs, unmeasured=unmeasured)
 
 
 def _parse(script: Script, request: Request) -> list[Statement]:
@@ -146,10 +146,10 @@ class _Batch:
         return refusals.next_step(error.message, statement)
 
 
-def with_withheld(advices: Sequence[Analysis]) -> Iterator[Analysis]:
+def note_withheld_settings(analyses: Sequence[Analysis]) -> Iterator[Analysis]:
     """Add a note for each setting that was withheld from Hive, at the first statement that it affects."""
     reported: set[str] = set()
-    for result in advices:
+    for result in analyses:
         new = sorted(result.statement.withheld - reported)
         reported.update(new)
         note = Note("settings_withheld", settings=format_list(new, len(new)))

@@ -61,11 +61,11 @@ def why_not_sent(query: Query, view_text: Callable[[str], str]) -> str | None:
 
 def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
     withs = dict(withs)
-    for one in getattr(node, "ctes", ()):
-        size = _size(one.this, withs, named)
-        renamed = zip(one.alias_column_names, getattr(one.this, "named_selects", ()), strict=False)
+    for cte in getattr(node, "ctes", ()):
+        size = _size(cte.this, withs, named)
+        renamed = zip(cte.alias_column_names, getattr(cte.this, "named_selects", ()), strict=False)
         terms = Counter({**size.terms, **{new: size.terms[old] for new, old in renamed}})
-        withs[one.alias] = _Size(scans=size.scans, terms=terms, tested=size.tested)
+        withs[cte.alias] = _Size(scans=size.scans, terms=terms, tested=size.tested)
     if isinstance(node, exp.Subquery):
         # sqlglot attaches parenthesized joins to their first table.
         joins = () if isinstance(node.this, exp.Select) else node.this.args.get("joins") or ()
@@ -73,7 +73,7 @@ def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
     if isinstance(node, exp.SetOperation):
         return _together([_size(side, withs, named) for side in _sides(node)])
     if isinstance(node, exp.Select):
-        return _of_select(node, withs, named)
+        return _select_size(node, withs, named)
     if not isinstance(node, exp.Table):
         return _Size()
     return withs[node.name] if not node.db and node.name in withs else named(node)
@@ -99,12 +99,12 @@ def _own(node: exp.Expr) -> Iterator[exp.Expr]:
     return node.walk(prune=lambda one: isinstance(one, exp.Query))
 
 
-def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:
+def _select_size(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:
     joins = select.args.get("joins") or ()
     sources = [clause.this for clause in (select.args.get("from_"), *joins) if clause]
     below = [(source.alias_or_name, _size(source, withs, named)) for source in sources]
     conditions = [clause for clause in (select.args.get("where"), *(join.args.get("on") for join in joins)) if clause]
-    parts = (part for one in (*select.selects, *conditions) for part in _own(one))
+    parts = (part for item in (*select.selects, *conditions) for part in _own(item))
     subqueries = (_size(part, withs, named) for part in parts if isinstance(part, exp.Query))
     inner = _together([*(size for _, size in below), *subqueries])
     gained = (sum(n - 1 for n in _terms_in(condition, below)) for condition in conditions)

@@ -38,7 +38,7 @@ def compare(hive: Hive, old: QueryContext, new: QueryContext, most_bytes: int) -
                 f"and {MOST_PARTITIONS} partitions would not show the difference. Restrict both to fewer "
                 "partitions with a WHERE"
             )
-        if _fixes_a_key(tables[name], table) and any((*hazards.of_query(old), *hazards.of_query(new))):
+        if _fixes_a_key(tables[name], table) and any((*hazards.rewrite_hazards(old), *hazards.rewrite_hazards(new))):
             raise NotRun(
                 f"in the part of {name} that fits into --read-at-most and {MOST_PARTITIONS} partitions, a key "
                 "has only one value. With totals or an anti join, Hive can then get both results wrong. "

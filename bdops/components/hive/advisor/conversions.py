@@ -126,7 +126,7 @@ def _around(query: Query, column: exp.Column) -> tuple[str, str] | None:
 
 
 def _in_functions(node: exp.Expr) -> Iterator[exp.Column]:
-    return (column for one in node.find_all(exp.Func) for column in one.find_all(exp.Column))
+    return (column for function in node.find_all(exp.Func) for column in function.find_all(exp.Column))
 
 
 def trials(hive: Hive, ctx: QueryContext, most_bytes: int) -> Trials:

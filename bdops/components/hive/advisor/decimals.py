@@ -104,15 +104,15 @@ def _factors(node: exp.Expr) -> list[exp.Expr]:
 
 def _divided_first(scope: Scope, select: Select) -> Iterator[str]:
     """Skip percentages, rounded results, and quotients of two integers, whose product could overflow."""
-    for one in scope.find_all(exp.Mul):
-        quotient, factor = one.left.unnest(), one.right.unnest()
+    for product in scope.find_all(exp.Mul):
+        quotient, factor = product.left.unnest(), product.right.unnest()
         if not isinstance(quotient, exp.Div) or _divides_evenly(quotient.right) or _HUNDREDS.fullmatch(factor.sql()):
             continue
         dividend, divisor, by = (size(select, node) for node in (quotient.left, quotient.right, factor))
-        rounds = isinstance(one.find_ancestor(exp.Round, exp.Floor, exp.Ceil), exp.Round)
-        is_rounded = any(places < _LEAST_PLACES and (places or rounds) for places in islice(_wanted_places(one), 1))
+        rounds = isinstance(product.find_ancestor(exp.Round, exp.Floor, exp.Ceil), exp.Round)
+        is_rounded = any(places < _LEAST_PLACES and (places or rounds) for places in islice(_wanted_places(product), 1))
         if dividend and divisor and by and dividend[1] and not is_rounded:
-            yield Note("division_before_multiplication", product=one.sql("hive"))
+            yield Note("division_before_multiplication", product=product.sql("hive"))
 
 
 def _multiplied_texts(select: Select) -> Iterator[str]:
@@ -120,14 +120,14 @@ def _multiplied_texts(select: Select) -> Iterator[str]:
 
     Cents are the exception: a cast to an integer truncates 1998.99... to 1998.
     """
-    for one in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
-        factors = _factors(one)
+    for product in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
+        factors = _factors(product)
         text = next((own for own in map(select.origin, factors) if own and own.is_text), None)
         others = [factor for factor in factors if not factor.is_int]
-        is_cut = isinstance(one.parent, exp.Cast) and one.parent.to.is_type(*exp.DataType.INTEGER_TYPES)
+        is_cut = isinstance(product.parent, exp.Cast) and product.parent.to.is_type(*exp.DataType.INTEGER_TYPES)
         makes_cents = is_cut and any(factor.sql() == "100" for factor in factors)
-        if text and (others[1:] or makes_cents) and not one.find_ancestor(exp.Predicate):
-            yield Note("string_arithmetic", column=text.column, product=one.sql("hive"))
+        if text and (others[1:] or makes_cents) and not product.find_ancestor(exp.Predicate):
+            yield Note("string_arithmetic", column=text.column, product=product.sql("hive"))
 
 
 def _widened_floats(select: Select) -> Iterator[str]:
@@ -140,14 +140,16 @@ def _widened_floats(select: Select) -> Iterator[str]:
 
 def _rounded_first(select: Select) -> Iterator[str]:
     """Check percentages that are selected unchanged or as a string."""
-    for one in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
-        around = one.find_ancestor(exp.Round, exp.Floor, exp.Ceil, exp.Cast, exp.NumberToStr, exp.Predicate, exp.Select)
+    for product in (node for value in select.tree.expressions for node in find_all_in_scope(value, exp.Mul)):
+        around = product.find_ancestor(
+            exp.Round, exp.Floor, exp.Ceil, exp.Cast, exp.NumberToStr, exp.Predicate, exp.Select
+        )
         if around is not select.tree and not (isinstance(around, exp.Cast) and around.is_type("text", "varchar")):
             continue
-        for rounded, factor in permutations((one.left.unnest(), one.right.unnest())):
+        for rounded, factor in permutations((product.left.unnest(), product.right.unnest())):
             places = rounded.args.get("decimals") if isinstance(rounded, exp.Round) else None
             if places and places.name != "0" and factor.name in ("100", "1000") and _is_double(select, rounded.this):
-                yield Note("round_before_multiplication", product=one.sql("hive"))
+                yield Note("round_before_multiplication", product=product.sql("hive"))
 
 
 def _is_double(select: Select, node: exp.Expr) -> bool:

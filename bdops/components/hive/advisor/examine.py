@@ -127,7 +127,7 @@ def settings_of(query: Query) -> dict[str, str]:
     return {**query.statement.settings, CACHE: "false", **scanning}
 
 
-def _said(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]:
+def _explain_lines(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]:
     before = " ".join(("EXPLAIN", *how.split(), ""))
     try:
         return [row[0] or "" for row in hive.run(before + text, conf).rows]
@@ -142,39 +142,41 @@ def _said(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]
 def _formatted(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> str | None:
     """Run EXPLAIN FORMATTED. Return None if only the plain EXPLAIN shows the real plan (see `text_plan`)."""
     try:
-        message = "".join(_said(hive, f"FORMATTED {how}", text, conf))
+        message = "".join(_explain_lines(hive, f"FORMATTED {how}", text, conf))
     except StatementFailed as e:
         if e.code == "HIVE_STATEMENT_LATE":
             raise
         return None  # Some queries need the optimizer. If the query is invalid, the plain EXPLAIN reports that.
     if '"cboInfo":"Plan not optimized by CBO."' in message:  # Hive also reports this if it has proved the result empty.
         with suppress(StatementFailed):
-            if "Plan optimized by CBO." in _said(hive, "", text, {**conf, "hive.explain.user": "true"}):
+            if "Plan optimized by CBO." in _explain_lines(hive, "", text, {**conf, "hive.explain.user": "true"}):
                 return None
     return None if '"cboInfo":"Plan not optimized by CBO due to missing statistics' in message else message
 
 
-def _odd(error: Exception) -> StatementFailed:
+def _unexpected_plan(error: Exception) -> StatementFailed:
     return StatementFailed(f"bdops cannot parse the output of EXPLAIN: {error!r}", code="HIVE_PLAN_UNKNOWN")
 
 
 def inputs(hive: Hive, text: str, conf: Mapping[str, str]) -> dict[str, tuple[str, ...]]:
     """Return the tables and partitions that a SELECT would read. Raises StatementFailed."""
     try:
-        return inputs_in("".join(_said(hive, "DEPENDENCY", text, conf)))
+        return inputs_in("".join(_explain_lines(hive, "DEPENDENCY", text, conf)))
     except (ValueError, KeyError) as e:
-        raise _odd(e) from None
+        raise _unexpected_plan(e) from None
 
 
 def plan(hive: Hive, text: str, conf: Mapping[str, str], of: tuple[Query, Mapping[str, Table]] | None = None) -> Plan:
     """Return the plan of a SELECT. On Hive 2, scans get table names only if `of` is given. Raises StatementFailed."""
     try:
         message = json.loads(_formatted(hive, "", text, conf) or "{}")
-        stages = message["STAGE PLANS"] if message else text_plan.stages(_said(hive, "", text, {**conf, **AS_TEXT}))
+        stages = (
+            message["STAGE PLANS"] if message else text_plan.stages(_explain_lines(hive, "", text, {**conf, **AS_TEXT}))
+        )
         reported = old_plan.completed(stages, *of) if of and old_plan.is_old(stages) else plan_of(stages)
         return replace(reported, without_cbo=without_cbo(message.get("cboInfo", "")))
     except (ValueError, KeyError) as e:
-        raise _odd(e) from None
+        raise _unexpected_plan(e) from None
 
 
 def build_context(hive: Hive, query: Query) -> QueryContext:
@@ -182,7 +184,7 @@ def build_context(hive: Hive, query: Query) -> QueryContext:
     hive.run(statements.use(query.statement.database), {})
     conf = settings_of(query)
     query, read = taken(hive, query, conf)
-    query = reading.with_tables_made_anew(query, read)
+    query = reading.with_recreated_tables(query, read)
     tables = {name: hive.table(name, parts) for name, parts in read.items()}
     if conf.get(BY_POSITION, "").lower() == "true":
         tables = {
@@ -228,7 +230,7 @@ def _wrong_decimals(hive: Hive, ctx: QueryContext, text: str, conf: Mapping[str,
         conf = {**conf, "hive.fetch.task.conversion": "none"}
     try:
         asked = ("VECTORIZATION EXPRESSION", reading.with_values(ctx.query, text))
-        message = _formatted(hive, *asked, conf) or "\n".join(_said(hive, *asked, {**conf, **AS_TEXT}))
+        message = _formatted(hive, *asked, conf) or "\n".join(_explain_lines(hive, *asked, {**conf, **AS_TEXT}))
     except (StatementFailed, UsageError):
         return None
     return plan_hazards.wrong_decimals(message)
@@ -317,19 +319,19 @@ def _with_implied_keys(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
     if found.problem.rule != "ALL_PARTITIONS" or ctx.query.stands_for:
         return found
     name = found.problem.table
-    for one in (
+    for implied in (
         candidate
         for candidate in rewrites.implied_keys(ctx.query, ctx.tables)
         if candidate.origin.table.full_name == name
     ):
         with suppress(StatementFailed):
-            left = inputs(hive, edited(ctx.query.text, (one.edit,)), settings_of(ctx.query)).get(name, ())
-            if 2 * len(left) <= len(one.origin.table.parts):
+            left = inputs(hive, edited(ctx.query.text, (implied.edit,)), settings_of(ctx.query)).get(name, ())
+            if 2 * len(left) <= len(implied.origin.table.parts):
                 remedy = (
                     "Each side of the OR names partitions. Repeat those conditions separately, and Hive reads "
                     f"{len(left)}."
                 )
-                return Issue(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (one.edit,))
+                return Issue(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (implied.edit,))
     return found
 
 
@@ -343,7 +345,7 @@ def _checked(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
         return hazards.held(
             found, f"Hive returned no plan for the rewrite: {e.message}. Compare the rows of both forms."
         )
-    why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.of_other(ctx, other))
+    why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.rewrite_notes(ctx, other))
     return hazards.held(found, why) if why else found
 
 
@@ -354,16 +356,16 @@ def _switched_off(hive: Hive, ctx: QueryContext) -> Iterator[Issue]:
         is_better = any(then * 2 <= now > 0 for now, then in zip(_costs(ctx.plan), _costs(other), strict=True))
         if key.startswith("hive.auto.convert.join") and has_guessed_sizes(ctx):
             continue
-        if is_better and not hazards.needs_off(ctx, key, other) and not any(plan_hazards.of_other(ctx, other)):
+        if is_better and not hazards.needs_off(ctx, key, other) and not any(plan_hazards.rewrite_notes(ctx, other)):
             yield switches.finding(ctx, key)
 
 
-def _costs(one: Plan) -> tuple[int, ...]:
+def _costs(candidate: Plan) -> tuple[int, ...]:
     return (
-        one.sent_bytes,
-        one.shuffle_joins,
-        sum(flow.rows for flow in one.flows if flow.kind == "one task"),
-        sum(scan.rows for scan in one.scans if not scan.pruned_late),
+        candidate.sent_bytes,
+        candidate.shuffle_joins,
+        sum(flow.rows for flow in candidate.flows if flow.kind == "one task"),
+        sum(scan.rows for scan in candidate.scans if not scan.pruned_late),
     )
 
 

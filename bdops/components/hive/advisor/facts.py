@@ -10,12 +10,12 @@ from bdops.components.hive.advisor import partitions, rules
 from bdops.components.hive.advisor.context import QueryContext
 from bdops.components.hive.advisor.tables.facts import Table
 from bdops.components.hive.advisor.tables.note import Note
+from bdops.components.hive.advisor.tables.notes import foreign_table_notes
 from bdops.components.hive.advisor.tables.notes import notes as notes_on
-from bdops.components.hive.advisor.tables.notes import of_foreign
 from bdops.core.units import format_list
 
 
-def of_tables(ctx: QueryContext) -> Iterator[str]:
+def table_notes(ctx: QueryContext) -> Iterator[str]:
     for table in ctx.tables.values():
         yield from _unexamined_table(ctx, table)
     for table in (table for table in ctx.scanned if table.parts):
@@ -32,7 +32,7 @@ def _unexamined_table(ctx: QueryContext, table: Table) -> Iterator[str]:
     # Hive 4 lists no partitions for an aggregate that it answers from their statistics.
     is_answered = ctx.plan.without_tasks and not ctx.plan.scans and ctx.query.tree.find(exp.AggFunc)
     if table.format == "other" and not table.is_countable:
-        yield from of_foreign(table)
+        yield from foreign_table_notes(table)
         if table.iceberg:
             yield Note("iceberg_files_not_checked", table=table.full_name)
         else:
@@ -43,7 +43,7 @@ def _unexamined_table(ctx: QueryContext, table: Table) -> Iterator[str]:
         yield Note("spark_table_not_checked", table=table.full_name)
 
 
-def of_plan(ctx: QueryContext) -> Iterator[str]:
+def plan_notes(ctx: QueryContext) -> Iterator[str]:
     plan = ctx.plan
     if plan.wrong_decimals is None:
         yield Note("decimals_not_checked")

@@ -56,11 +56,11 @@ class Pair:
         return own.is_much and (own.old_bytes > 0 or own.new_bytes >= _MATTERS * whole.old_bytes)
 
 
-def counted_once(advices: Iterable[Analysis]) -> list[Analysis]:
+def counted_once(analyses: Iterable[Analysis]) -> list[Analysis]:
     """Subtract the bytes of substitutes for the script's own tables, which count where the table is created."""
     paid: dict[str, Counter[str]] = {}
     found = []
-    for advice in advices:
+    for advice in analyses:
         own = advice.scanned_bytes - sum((paid[text] for text in advice.inlined if text in paid), Counter[str]())
         if not is_view(advice.statement):
             paid[advice.statement.text] = own
@@ -75,15 +75,17 @@ def total(old: Sequence[Analysis], new: Sequence[Analysis]) -> Growth:
 
 def old_findings(new: Sequence[Analysis], paired: Iterable[Pair]) -> int:
     """Count the findings that the old version of the statement, or of one that it inlines, also had."""
-    had = {pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.tips} for pair in paired}
+    had = {
+        pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.suggestions} for pair in paired
+    }
     return sum(
         any(
-            (tip.problem.rule, tip.problem.table) in had.get(text, ())
+            (suggestion.problem.rule, suggestion.problem.table) in had.get(text, ())
             for text in (candidate.statement.text, *candidate.inlined)
         )
         for candidate in new
-        for tip in candidate.tips
-        if tip.stands
+        for suggestion in candidate.suggestions
+        if suggestion.stands
     )
 
 
@@ -127,23 +129,23 @@ class _Marks:
         return common + _ALIKE / 2 * bool(self.reads & other.reads) + 2 * bool(self.writes & other.writes)
 
 
-def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Analysis]) -> list[str]:
+def unmeasured(old: Sequence[Statement], new: Sequence[Statement], analyses: Sequence[Analysis]) -> list[str]:
     """Name the new statements that may read more than is counted. An included file can change under the same name."""
     changed = only_in(new, old)
     uncounted = [
-        *(analysis.statement for analysis in advices if not analysis.is_sized),
+        *(analysis.statement for analysis in analyses if not analysis.is_sized),
         *(statement for statement in new if INCLUDE.match(statement.text)),
         *(statement for statement in changed if _UNMEASURED.match(_wording(statement))),
-        *_affected_by_views(old, new, advices),
+        *_affected_by_views(old, new, analyses),
     ]
     return list(dict.fromkeys(statement.name for statement in uncounted))
 
 
 def _affected_by_views(
-    old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Analysis]
+    old: Sequence[Statement], new: Sequence[Statement], analyses: Sequence[Analysis]
 ) -> list[Statement]:
     """Return the changed views that were not inlined, and their readers. Hive explains those with its current view."""
-    inlined = {text for analysis in advices for text in analysis.inlined}
+    inlined = {text for analysis in analyses for text in analysis.inlined}
     views = [statement for statement in only_in(new, old) if is_view(statement) and statement.text not in inlined]
     names, known = ({name for statement in group for name in _targets(statement)} for group in (views, old))
     return [

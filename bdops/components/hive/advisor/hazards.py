@@ -24,7 +24,7 @@ _MICROSECONDS = re.compile(r":\d\d\.\d{3}0*[1-9]")
 
 def guarded(ctx: QueryContext, found: list[Issue]) -> list[Issue]:
     """Drop the rewrites of all findings if a rewrite could change this query's result."""
-    if not any(flaw.edits for flaw in found) or not (why := " ".join(of_query(ctx))):
+    if not any(flaw.edits for flaw in found) or not (why := " ".join(rewrite_hazards(ctx))):
         return found
     return [held(candidate, why) if candidate.edits else candidate for candidate in found]
 
@@ -52,7 +52,7 @@ def _unparsed_words(ctx: QueryContext) -> set[str]:
     return {word.lower() for text in texts for word in sql.WORD.findall(text)}
 
 
-def of_query(ctx: QueryContext) -> Iterator[str]:
+def rewrite_hazards(ctx: QueryContext) -> Iterator[str]:
     """Yield each hazard with its workaround. Hive propagates constants through subqueries, joins and views."""
     trees, words = lineage.trees(ctx.query, ctx.tables), _unparsed_words(ctx)
     if any(tree.find(*sql.TOTALS) for tree in trees) or words & {"rollup", "cube", "sets"}:
@@ -112,7 +112,12 @@ def filled_totals(select: Select) -> Iterator[str]:
         return
 
     def columns(*nodes: exp.Expr) -> set[tuple[str, str]]:
-        plain = (one for node in nodes for one in node.find_all(exp.Column) if not one.find_ancestor(exp.AggFunc))
+        plain = (
+            function
+            for node in nodes
+            for function in node.find_all(exp.Column)
+            if not function.find_ancestor(exp.AggFunc)
+        )
         return {(select.alias_of(candidate), candidate.name) for candidate in plain}
 
     for column in sql.fixed_columns(tree.args.get("where")):

@@ -71,7 +71,7 @@ def shuffled(ctx: QueryContext) -> list[Key]:
     """Return the keys by which rows of a large table are shuffled."""
     found: list[Key] = []
     for scope in sql.scopes(ctx.query):
-        for key in (*_of_joins(ctx, scope), *_of_one_source(ctx, scope), *_of_groups(ctx, scope)):
+        for key in (*_join_keys(ctx, scope), *_single_source_keys(ctx, scope), *_group_keys(ctx, scope)):
             # The count may read fewer partitions than the query.
             by_partition = len(key.table.parts) > 1 and any(column.is_key for column in key.columns)
             if rules.is_large(key.table) and not by_partition and key not in found and not _is_narrowed(ctx, key):
@@ -145,7 +145,7 @@ def _joins(
             yield join, pairs, rest
 
 
-def _of_joins(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
+def _join_keys(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     select = scope.expression
     for join, pairs, rest in _joins(ctx, scope) if ctx.plan.shuffle_joins else ():
         first, joined = select.args["from_"].alias_or_name, join.alias_or_name
@@ -199,7 +199,7 @@ def _is_shuffled(ctx: QueryContext, key: Key) -> bool:
     return any(flow.tables == (key.table.full_name,) and names <= set(re.findall(r"\w+", flow.keys)) for flow in flows)
 
 
-def _of_one_source(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
+def _single_source_keys(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     select = scope.expression
     if not _keeps_rows(select) or not any(flow.kind == "shuffle" for flow in ctx.plan.flows):
         return
@@ -216,7 +216,7 @@ def _of_one_source(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
             yield replace(key, work="gets")
 
 
-def _of_groups(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
+def _group_keys(ctx: QueryContext, scope: Scope) -> Iterator[Key]:
     """Yield group keys only if all values reach the reducer. Mappers pre-aggregate sums and counts."""
     select = scope.expression
     group = select.args.get("group")

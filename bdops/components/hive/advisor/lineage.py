@@ -115,7 +115,7 @@ class Select:
         """Return the `Column.sides` of any expression."""
         if node.find(exp.AggFunc, exp.Window, exp.Select):
             return frozenset()
-        columns = [self._whole(one) for one in node.find_all(exp.Column)]
+        columns = [self._whole(function) for function in node.find_all(exp.Column)]
         joined = set(map(self.alias_of, columns)) - {lateral.alias for lateral in self.tree.args.get("laterals") or ()}
         each = [self._column(column).sides for column in columns]
         return frozenset().union(*each) if all(each) and len(joined) <= 1 else frozenset()

@@ -19,7 +19,7 @@ NARROW_RANGE = 0.01
 FEW_MATCHES = 0.001
 
 
-def _of_large_table(ctx: QueryContext, scope: Scope, node: exp.Expr) -> Origin | None:
+def _large_table_column(ctx: QueryContext, scope: Scope, node: exp.Expr) -> Origin | None:
     origin = sql.origin(ctx.query, scope, node, ctx.tables)
     return origin if origin and not origin.is_key and rules.is_large(origin.table) and origin.table.has_files else None
 
@@ -30,7 +30,7 @@ def conditions(ctx: QueryContext) -> Iterator[tuple[Origin, str, bool]]:
         for condition in sql.conditions(scope.expression.args.get("where")):
             if not isinstance(condition, exp.EQ | exp.In | exp.Between):
                 continue
-            origin = _of_large_table(ctx, scope, condition.this)
+            origin = _large_table_column(ctx, scope, condition.this)
             plain = all(
                 isinstance(value, exp.Literal) for value in condition.iter_expressions() if value is not condition.this
             )

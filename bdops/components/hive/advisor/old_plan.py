@@ -76,5 +76,5 @@ def _columns(scan: Mapping[str, Any], table: Table | None) -> Collection[str]:
 
 def _aliases(query: Query, tables: Mapping[str, Table]) -> Iterator[tuple[str, str]]:
     """Yield each alias in the query and its views, with the table's full name."""
-    for one in (node for tree in lineage.trees(query, tables) for node in tree.find_all(exp.Table)):
-        yield one.alias_or_name.lower(), f"{one.db or query.statement.database}.{one.name}".lower()
+    for select in (node for tree in lineage.trees(query, tables) for node in tree.find_all(exp.Table)):
+        yield select.alias_or_name.lower(), f"{select.db or query.statement.database}.{select.name}".lower()

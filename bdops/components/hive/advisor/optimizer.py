@@ -36,7 +36,7 @@ def skipped_by_optimizer(ctx: QueryContext) -> str:
 
 def risk(ctx: QueryContext) -> str | None:
     """Describe what can go wrong with this query while the optimizer is off."""
-    by_indexes = (lost := _of_indexes(ctx)) and f"{lost}, unless you also `SET {INDEX_FILTER}=false`"
+    by_indexes = (lost := _index_risk(ctx)) and f"{lost}, unless you also `SET {INDEX_FILTER}=false`"
     return ", and ".join(filter(None, (risk_of_subqueries(ctx), by_indexes))) or None
 
 
@@ -51,7 +51,7 @@ def risk_of_subqueries(ctx: QueryContext) -> str | None:
     return None
 
 
-def _of_indexes(ctx: QueryContext) -> str | None:
+def _index_risk(ctx: QueryContext) -> str | None:
     origin = next(indexes.mistyped(ctx.query, ctx.tables), None) if ctx.uses_indexes else None
     if not origin:
         return None
@@ -82,7 +82,7 @@ def wrong_rows(ctx: QueryContext) -> Iterator[str]:
 
 def missing_rows(ctx: QueryContext) -> Iterator[Hazard]:
     """Like `wrong_rows`, but less certain: `code = 1` loses rows only if some string is, for example, '01'."""
-    if not ctx.uses_cbo and (lost := _of_indexes(ctx)):
+    if not ctx.uses_cbo and (lost := _index_risk(ctx)):
         yield Hazard(Note("index_without_optimizer", reason=_why_off(ctx), risk=lost), INDEX_FILTER)
 
 

@@ -204,8 +204,10 @@ def _asks_for_values(tree: exp.Query) -> bool:
 
 def _by_time(bare: list[_Use], table: Table) -> Cause | None:
     keys = ", ".join(table.keys)
-    for one in (candidate for use in bare for candidate in use.on_columns if not candidate.find_ancestor(exp.Join)):
-        for name in (column.name for column in one.find_all(exp.Column)):
+    for condition in (
+        candidate for use in bare for candidate in use.on_columns if not candidate.find_ancestor(exp.Join)
+    ):
+        for name in (column.name for column in condition.find_all(exp.Column)):
             if table.columns.get(name, "").startswith(("timestamp", "date")) or name.endswith(_TIME_WORDS):
                 return Cause(
                     f"its condition is on {name}, and the partitions are by {keys}",

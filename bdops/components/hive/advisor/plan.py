@@ -118,7 +118,7 @@ class Counters:
 def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
     """Parse EXPLAIN DEPENDENCY into each `database.table` and the partitions read from it. Raises ValueError."""
     text = json.loads(dependency)
-    found: dict[str, list[str]] = {one["tablename"].replace("@", "."): [] for one in text["input_tables"]}
+    found: dict[str, list[str]] = {entry["tablename"].replace("@", "."): [] for entry in text["input_tables"]}
     for entry in text["input_partitions"]:
         database, table, partition = entry["partitionName"].split("@", 2)
         found.setdefault(f"{database}.{table}", []).append(partition)

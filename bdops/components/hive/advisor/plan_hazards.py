@@ -110,7 +110,7 @@ def are_possible(ctx: QueryContext) -> bool:
     return by_buckets or any(_misread(ctx)) or uses_decimals(ctx) or _has_or_after_outer_join(ctx)
 
 
-def of_other(ctx: QueryContext, other: Plan) -> Iterator[str]:
+def rewrite_notes(ctx: QueryContext, other: Plan) -> Iterator[str]:
     """Yield the hazards of another plan. One that both plans have counts too, because it may affect other values."""
     yield from map(str, notes(replace(ctx, plan=other)))
     broadcasts_more = other.shuffle_joins < ctx.plan.shuffle_joins

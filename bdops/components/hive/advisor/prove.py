@@ -300,7 +300,7 @@ class Prover:
                     else f" Its readers need `SET {INDEX_FILTER}=true`. {indexes.ONLY_HERE}"
                 )
                 yield replace(problem, remedy=problem.remedy + also)
-        yield from filter(None, self._of_keys())
+        yield from filter(None, self._key_findings())
 
     def first_rows(self, origin: Origin, values: str, count: int) -> Sequence[tuple[Any, ...]]:
         """Select these values from the first rows in which a string column is not empty."""
@@ -309,7 +309,7 @@ class Prover:
             f"SELECT {values} {source} AND {statements.quoted(origin.column)} <> '' LIMIT {count}", {}
         ).rows
 
-    def _of_keys(self) -> Iterator[Problem | str | None]:
+    def _key_findings(self) -> Iterator[Problem | str | None]:
         counted = [(key, self.counted(key)) for key in keys.shuffled(self._seen)]
         paired = []
         for key, (most, rows, values) in counted:

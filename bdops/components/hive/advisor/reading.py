@@ -201,7 +201,7 @@ def made_by_script(query: Query, error: str) -> str | None:
     return name if name in query.statement.made else None
 
 
-def with_tables_made_anew(query: Query, tables: Iterable[str]) -> Query:
+def with_recreated_tables(query: Query, tables: Iterable[str]) -> Query:
     """Mark the query if the script recreates or shadows one of these tables, whose columns may then differ."""
     for name in tables:
         database, _, short = name.partition(".")

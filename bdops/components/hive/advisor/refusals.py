@@ -109,16 +109,21 @@ def cause(error: str, text: str) -> str | None:
         return None
     if "ParseException" in error:
         found = [match for match in sql.WORD.finditer(text) if match[1]]
-        words = _Words(tuple(match[1].lower() for match in found), sum(one.end() <= start for one in found))
-        causes = (*_of_signs(error, words), *_of_names(words), *_of_dialects(words), *_of_clauses(error, words))
+        words = _Words(tuple(match[1].lower() for match in found), sum(word.end() <= start for word in found))
+        causes = (
+            *_diagnose_punctuation(error, words),
+            *_diagnose_names(words),
+            *_diagnose_dialect(words),
+            *_diagnose_clauses(error, words),
+        )
         return next(iter(causes), None)
     column = _column_at(text, start)
     if not (column and (select := column.parent_select)):
         return None
     if "[Error 10025]" in error:
-        return _of_groups(column, select)
+        return _diagnose_grouping(column, select)
     missing = _NO_COLUMN.search(error)
-    return next(_of_column(column, select, missing[1].lower(), missing[2] or ""), None) if missing else None
+    return next(_diagnose_column(column, select, missing[1].lower(), missing[2] or ""), None) if missing else None
 
 
 def _start(error: str, text: str) -> int | None:
@@ -131,7 +136,7 @@ def _start(error: str, text: str) -> int | None:
     return start if (rest.startswith(shown[1].split()[0]) if shown else "<EOF>" in error and not rest) else None
 
 
-def _of_signs(error: str, words: _Words) -> Iterator[str]:
+def _diagnose_punctuation(error: str, words: _Words) -> Iterator[str]:
     odd = _unsupported_character(error, words)
     if odd == "#":
         yield "A comment begins with `--` in Hive, not with `#`"
@@ -164,7 +169,7 @@ def _ends_a_list(words: _Words, n: int) -> bool:
     return words[n] in ("", ")", ",") or (words[n] in _CLAUSES and words[n + 1] not in _AFTER_A_NAME)
 
 
-def _of_names(words: _Words) -> Iterator[str]:
+def _diagnose_names(words: _Words) -> Iterator[str]:
     for n in (0, -1, 1):
         word, last, then = words[n], words[n - 1], words[n + 1]
         if word.startswith("_") and not then.startswith("'"):  # _utf8'a' is a string literal.
@@ -177,7 +182,7 @@ def _of_names(words: _Words) -> Iterator[str]:
             yield f"Hive reads {word} as a string. Put a name into backticks"
 
 
-def _of_dialects(words: _Words) -> Iterator[str]:
+def _diagnose_dialect(words: _Words) -> Iterator[str]:
     near = " ".join("''" if words[n].startswith(("'", '"', "`")) else words[n] for n in range(-2, 3))
     yield from (text for pattern, text in _FOREIGN.items() if re.search(pattern, near))
     for n in (0, -1):
@@ -185,7 +190,7 @@ def _of_dialects(words: _Words) -> Iterator[str]:
             yield f"Hive has no type {words[n].upper()}. Use {_OTHER_TYPES[words[n]]}"
 
 
-def _of_clauses(error: str, words: _Words) -> Iterator[str]:
+def _diagnose_clauses(error: str, words: _Words) -> Iterator[str]:
     now, last = words[0], words.clause
     if "in subquery source" in error and words[-1] == ")":
         yield "A subquery in FROM needs an alias after its `)`: a name without quotes that is no reserved word"
@@ -211,7 +216,7 @@ def _column_at(text: str, start: int) -> exp.Column | None:
     return next((column for column in columns if any(part.meta.get("start") == start for part in column.parts)), None)
 
 
-def _of_groups(column: exp.Column, select: exp.Select) -> str | None:
+def _diagnose_grouping(column: exp.Column, select: exp.Select) -> str | None:
     group = select.args.get("group")
     if group and any(expression.is_int for expression in group.expressions):
         return (
@@ -221,7 +226,7 @@ def _of_groups(column: exp.Column, select: exp.Select) -> str | None:
     return None
 
 
-def _of_column(column: exp.Column, select: exp.Select, name: str, possible: str) -> Iterator[str]:
+def _diagnose_column(column: exp.Column, select: exp.Select, name: str, possible: str) -> Iterator[str]:
     """`name` is the part of the column that Hive does not know. `possible` lists the names that it does know."""
     if "." in name == column.name and name.rpartition(".")[2] in possible.split(", "):
         yield (
@@ -234,7 +239,7 @@ def _of_column(column: exp.Column, select: exp.Select, name: str, possible: str)
         yield "A window function is evaluated after that clause. Select it in a subquery, and use its alias outside"
     if name != column.name:
         sources = find_all_in_scope(select, exp.Table, exp.Subquery, exp.Lateral)
-        yield from _of_qualifier(name, [source for source in sources if source.alias_or_name], clause)
+        yield from _diagnose_qualifier(name, [source for source in sources if source.alias_or_name], clause)
     else:
         yield from _similar_names(column, select, clause, possible)
         yield from _out_of_scope(column, select, clause)
@@ -268,10 +273,10 @@ def _out_of_scope(column: exp.Column, select: exp.Select, clause: str) -> Iterat
 
 def _holds(part: object, node: exp.Expr) -> bool:
     parts = part if isinstance(part, list) else [part]
-    return any(one is node for each in parts if isinstance(each, exp.Expr) for one in each.walk())
+    return any(part is node for each in parts if isinstance(each, exp.Expr) for part in each.walk())
 
 
-def _of_qualifier(name: str, sources: Sequence[exp.Expr], clause: str) -> Iterator[str]:
+def _diagnose_qualifier(name: str, sources: Sequence[exp.Expr], clause: str) -> Iterator[str]:
     tables = [source for source in sources if isinstance(source, exp.Table)]
     names = [source.alias_or_name for source in sources]
     if name in names:

@@ -29,8 +29,8 @@ NOT_PROVED = "To compare the rows after a change, use --file NEW --against OLD -
 
 def report(found: BatchResult) -> Report:
     """Summarize the analyses. A new finding, changed rows, a rejected statement or much more input is a warning."""
-    advices, failed = found.advices, found.failed
-    count = sum(tip.stands for advice in advices for tip in advice.tips)
+    advices, failed = found.analyses, found.failed
+    count = sum(suggestion.stands for advice in advices for suggestion in advice.suggestions)
     result_warnings = list(_result_warnings(advices))
     known = old_findings(advices, found.pairs) if found.old is not None else 0
     topic, unchanged = " on speed" if result_warnings else "", f" ({known} as before)" if known else ""
@@ -53,19 +53,19 @@ def report(found: BatchResult) -> Report:
 
 
 def _status(found: BatchResult, whole: Growth | None, *, has_findings: bool) -> Status:
-    if found.failed or any(item.not_proved for item in (*found.advices, *found.changes)):
+    if found.failed or any(item.not_proved for item in (*found.analyses, *found.changes)):
         return "unknown"
     has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
-    is_wrong = any(advice.has_other_rows or advice.is_refused for advice in found.advices)
+    is_wrong = any(advice.has_other_rows or advice.is_refused for advice in found.analyses)
     return "warning" if has_findings or has_grown or is_wrong else "ok"
 
 
-def _result_warnings(advices: Sequence[Analysis]) -> Iterator[str]:
-    if refused := [advice.statement.name for advice in advices if advice.is_refused]:
+def _result_warnings(analyses: Sequence[Analysis]) -> Iterator[str]:
+    if refused := [advice.statement.name for advice in analyses if advice.is_refused]:
         yield f"Hive will refuse {format_list(refused, 3)}"
-    if wrong := [advice.statement.name for advice in advices if advice.has_other_rows]:
+    if wrong := [advice.statement.name for advice in analyses if advice.has_other_rows]:
         yield f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes"
-    if doubted := [advice.statement.name for advice in advices if advice.is_doubted and not advice.has_other_rows]:
+    if doubted := [advice.statement.name for advice in analyses if advice.may_be_wrong and not advice.has_other_rows]:
         yield f"the rows of {format_list(doubted, 3)} may be wrong: read the notes"
 
 
@@ -104,31 +104,31 @@ def _reads(growth: Growth) -> str:
     return f"reads {format_size(growth.new_bytes)}, and read {format_size(growth.old_bytes)} before"
 
 
-def _pair(one: Pair) -> dict[str, Any]:
-    names = {"new": one.new.statement.name, "old": one.old.statement.name}
-    return {**names, **asdict(one.growth), "times_as_much": one.growth.times}
+def _pair(pair: Pair) -> dict[str, Any]:
+    names = {"new": pair.new.statement.name, "old": pair.old.statement.name}
+    return {**names, **asdict(pair.growth), "times_as_much": pair.growth.times}
 
 
 def _as_data(proof: Proof | None) -> dict[str, Any] | None:
     return {**asdict(proof), "gain": proof.gain, "verdict": proof.verdict} if proof else None
 
 
-def _statements(tip: Suggestion) -> tuple[str, ...]:
-    return tip.problem.statements if tip.stands else ()
+def _statements(suggestion: Suggestion) -> tuple[str, ...]:
+    return suggestion.problem.statements if suggestion.stands else ()
 
 
-def tables(advices: Sequence[Analysis]) -> tuple[Table, ...]:
+def tables(analyses: Sequence[Analysis]) -> tuple[Table, ...]:
     """Return the tables `findings`, `withdrawn` (findings that a test run refuted) and `queries`."""
 
-    def row(one: Analysis, tip: Suggestion) -> dict[str, Any]:
-        problem, proof = tip.problem, tip.proof
+    def row(one: Analysis, suggestion: Suggestion) -> dict[str, Any]:
+        problem, proof = suggestion.problem, suggestion.proof
         return {
             "rule": problem.rule,
             "query": one.statement.name,
             "table": problem.table,
             "what": problem.what,
             "remedy": problem.remedy,
-            "statements": list(_statements(tip)),
+            "statements": list(_statements(suggestion)),
             "commands": list(problem.commands),
             "cost_bytes": problem.cost_bytes,
             "usual_gain": problem.gain,
@@ -136,7 +136,7 @@ def tables(advices: Sequence[Analysis]) -> tuple[Table, ...]:
         }
 
     columns = tuple(map(Column, ("rule", "query", "table", "what")))
-    rows = [(tip.stands, row(advice, tip)) for advice in advices for tip in advice.tips]
+    rows = [(suggestion.stands, row(advice, suggestion)) for advice in analyses for suggestion in advice.suggestions]
     queries = [
         {
             "query": advice.statement.name,
@@ -144,10 +144,10 @@ def tables(advices: Sequence[Analysis]) -> tuple[Table, ...]:
             "files": advice.files,
             "bytes": advice.size_bytes,
             "notes": list(advice.notes),
-            "rows_may_be_wrong": advice.is_doubted or advice.has_other_rows,
+            "rows_may_be_wrong": advice.may_be_wrong or advice.has_other_rows,
             "not_proved": advice.not_proved,
         }
-        for advice in advices
+        for advice in analyses
     ]
     return (
         Table(name="findings", columns=columns, rows=[row for stands, row in rows if stands]),
@@ -156,10 +156,10 @@ def tables(advices: Sequence[Analysis]) -> tuple[Table, ...]:
     )
 
 
-def lines(*advices: Analysis) -> Iterator[tuple[str, bool]]:
+def lines(*analyses: Analysis) -> Iterator[tuple[str, bool]]:
     """Yield each line with whether it is SQL, which must not be wrapped. Repeated notes are abbreviated."""
     first: dict[str, str] = {}
-    for advice in advices:
+    for advice in analyses:
         yield from _findings(advice)
         yield from ((f"  note: {note}", False) for note in advice.notes if note not in first)
         if again := [note for note in advice.notes if note in first]:
@@ -180,31 +180,31 @@ def change_lines(changes: Sequence[Change]) -> Iterator[tuple[str, bool]]:
             yield "  Only their SELECTs were compared. They differ in where or how the rows are written", False
 
 
-def _findings(one: Analysis) -> Iterator[tuple[str, bool]]:
+def _findings(analysis: Analysis) -> Iterator[tuple[str, bool]]:
     partitions = (
-        f" in {one.partitions:,} of {plural(max(one.all_partitions, one.partitions), 'partition')}"
-        if one.partitions
+        f" in {analysis.partitions:,} of {plural(max(analysis.all_partitions, analysis.partitions), 'partition')}"
+        if analysis.partitions
         else ""
     )
-    verb = "reads" if one.is_sized else "reads at least"
-    reads = f"{verb} {plural(one.files, 'file')}{partitions}, {format_size(one.size_bytes)}"
-    uncounted = "reads no file" if one.is_sized else "how much it reads is not known"
-    uncounted = f"stops at its LIMIT of {one.stops_at:,}" if one.stops_at else uncounted
-    yield f"{one.statement.name}: {reads if one.files else uncounted}", False
-    for tip in one.tips:
-        problem = tip.problem
+    verb = "reads" if analysis.is_sized else "reads at least"
+    reads = f"{verb} {plural(analysis.files, 'file')}{partitions}, {format_size(analysis.size_bytes)}"
+    uncounted = "reads no file" if analysis.is_sized else "how much it reads is not known"
+    uncounted = f"stops at its LIMIT of {analysis.stops_at:,}" if analysis.stops_at else uncounted
+    yield f"{analysis.statement.name}: {reads if analysis.files else uncounted}", False
+    for suggestion in analysis.suggestions:
+        problem = suggestion.problem
         yield f"  {problem.rule} {problem.table}: {problem.what}", False
-        yield f"    {problem.remedy if tip.stands else 'Withdrawn: the test run refuted the rewrite.'}", False
-        for statement in _statements(tip):
+        yield f"    {problem.remedy if suggestion.stands else 'Withdrawn: the test run refuted the rewrite.'}", False
+        for statement in _statements(suggestion):
             # A trailing comment would swallow the semicolon.
             yield f"      {statement}" + ("\n      ;" if "--" in statement.rpartition("\n")[2] else ";"), True
-        if sum(statement.startswith("SET ") for statement in _statements(tip)) > 1:
+        if sum(statement.startswith("SET ") for statement in _statements(suggestion)) > 1:
             yield "    Run these in a separate session, because their SETs last until it ends.", False
         yield from ((f"      {command}", True) for command in problem.commands)
-        reported = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]
+        reported = _proof(suggestion.proof) if suggestion.proof else [f"gain: {problem.gain}"]
         yield from ((f"    {line}", False) for line in reported)
-    if one.not_proved:
-        yield f"  not proved: {one.not_proved}", False
+    if analysis.not_proved:
+        yield f"  not proved: {analysis.not_proved}", False
 
 
 def _proof(proof: Proof) -> Iterator[str]:

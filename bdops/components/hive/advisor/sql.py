@@ -231,7 +231,7 @@ def _apart(before: str, after: str) -> str:
 
 def span(query: Query, node: exp.Expr) -> tuple[int, int] | None:
     """Locate a condition or subquery in the text, as the shortest piece that parses to it."""
-    marks = [(one.meta["start"], one.meta["end"]) for one in node.walk() if "start" in one.meta]
+    marks = [(part.meta["start"], part.meta["end"]) for part in node.walk() if "start" in part.meta]
     if not marks:
         return None
     tokens = _tokens_kept(query.text)

@@ -164,7 +164,7 @@ class Moment:
 def slow_steps(lines: Sequence[str]) -> list[Match]:
     """Return each kind of step that took a minute or more, with its count and newest line."""
     lines = [line for line in lines if not _NO_NUMBER.search(line)]
-    found = [*_phases(lines), *_vertices(lines), *(vertex for run in _runs(lines) for vertex in _of_run(run))]
+    found = [*_phases(lines), *_vertices(lines), *(vertex for run in _runs(lines) for vertex in _run_waits(run))]
     found = found or list(_longest_vertex(lines))
     by_advice: dict[str, list[tuple[Wait, str]]] = defaultdict(list)
     for wait, line in found:
@@ -226,7 +226,7 @@ def _runs(lines: Sequence[str]) -> Iterator[list[str]]:
     yield from by_thread.values()
 
 
-def _of_run(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
+def _run_waits(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     moments = list(_moments(run))
     jobs: dict[str, list[Moment]] = defaultdict(list)
     for moment in moments:
@@ -284,21 +284,21 @@ def _moments(run: Sequence[str]) -> Iterator[Moment]:
             name, mapped, reduced = stage[1], int(stage[2]), int(stage[3])
             mappers, reducers = counts_of.get(name, (0, 0))
             if mapped < 100:
-                wait = _of_mappers(name, mapped, mappers, ran=mapped > 0 or "Cumulative CPU" in line)
+                wait = _mapper_wait(name, mapped, mappers, ran=mapped > 0 or "Cumulative CPU" in line)
             else:
-                wait = _of_reducers(name, reduced, reducers)
+                wait = _reducer_wait(name, reduced, reducers)
             is_done = mapped == 100 and (reduced == 100 or not (reduced or reducers))
             yield Moment(_time_of(line), wait, line, f"{name} {starts[name]}", is_done)
         elif row := _IN_TABLE.search(line):
             table.append(Vertex(row[1], *map(int, row.groups()[1:])))
         elif table and (elapsed := _ELAPSED.search(line)):
-            yield Moment(int(elapsed[1]), _of_tez(table), line, f"table {starts['']}", _all_done(table))
+            yield Moment(int(elapsed[1]), _tez_wait(table), line, f"table {starts['']}", _all_done(table))
             table = []
         elif reported := _IN_LINE.findall(line):
             vertices = [
                 Vertex(name, int(total or -1), *(int(n or 0) for n in counts)) for name, *counts, total in reported
             ]
-            yield Moment(_time_of(line), _of_tez(vertices), line, f"line {starts['']}", _all_done(vertices))
+            yield Moment(_time_of(line), _tez_wait(vertices), line, f"line {starts['']}", _all_done(vertices))
 
 
 def _time_of(line: str) -> float | None:
@@ -315,14 +315,14 @@ def _all_done(vertices: Sequence[Vertex]) -> bool:
     return ended and all(vertex.done == vertex.total for vertex in counted)
 
 
-def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
+def _tez_wait(vertices: Sequence[Vertex]) -> Wait | None:
     left = [] if _all_done(vertices) else [vertex for vertex in vertices if vertex.done != vertex.total]
     # Reducers start early and wait for their input. Among concurrent vertices, the busiest counts.
     at_work = sorted((v for v in left if v.running), key=lambda v: (not v.reads, not (v.reads or v.done), -v.running))
     if at_work:
         if _are_mappers_starved(vertices, left):
             return Wait("mappers were due, and none ran", NO_ROOM)
-        return _of_vertex(at_work[0], sum(candidate.running for candidate in left))
+        return _vertex_wait(at_work[0], sum(candidate.running for candidate in left))
     if any(candidate.failed for candidate in left):
         return Wait("tasks failed, and were tried again", RETRIES)
     maps = [candidate for candidate in left if candidate.reads]
@@ -336,25 +336,29 @@ def _are_mappers_starved(vertices: Sequence[Vertex], unfinished: Sequence[Vertex
     return not has_begun and any(vertex.reads and vertex.total > 0 for vertex in unfinished)
 
 
-def _of_vertex(one: Vertex, all_running: int) -> Wait | None:
-    reads, left = one.reads, one.total - one.done
-    if one.done and left == one.running and left <= max(1, one.total // 20):
-        return Wait(f"{one.name} waited for the last of its {one.total:,} tasks", LAST_MAPPERS if reads else SKEW)
-    if left == one.running and left * 3 <= one.done:
-        what = f"{one.name} waited for the last {left:,} of its {one.total:,} tasks"
+def _vertex_wait(vertex: Vertex, all_running: int) -> Wait | None:
+    reads, left = vertex.reads, vertex.total - vertex.done
+    if vertex.done and left == vertex.running and left <= max(1, vertex.total // 20):
+        return Wait(f"{vertex.name} waited for the last of its {vertex.total:,} tasks", LAST_MAPPERS if reads else SKEW)
+    if left == vertex.running and left * 3 <= vertex.done:
+        what = f"{vertex.name} waited for the last {left:,} of its {vertex.total:,} tasks"
         return Wait(what, LAST_MAPPERS if reads else SKEW, STILL_S)
-    if one.failed >= max(one.done, 1):
-        return Wait(f"tasks of {one.name} failed, and were tried again", RETRIES)
-    if one.total <= FEW_TASKS:
+    if vertex.failed >= max(vertex.done, 1):
+        return Wait(f"tasks of {vertex.name} failed, and were tried again", RETRIES)
+    if vertex.total <= FEW_TASKS:
         grouping = "`tez.grouping.min-size` and `tez.grouping.max-size`"
-        few = FEW_MAPPERS.format(setting=_MAP_SPLIT if one.name.startswith("Stage") else grouping)
-        return Wait(f"{one.name} worked with only {plural(one.total, 'task')}", few if reads else FEW_REDUCERS)
+        few = FEW_MAPPERS.format(setting=_MAP_SPLIT if vertex.name.startswith("Stage") else grouping)
+        return Wait(f"{vertex.name} worked with only {plural(vertex.total, 'task')}", few if reads else FEW_REDUCERS)
     if all_running <= FEW_TASKS and left > 3 * all_running:
-        return Wait(f"few of the {one.total:,} tasks of {one.name} ran at a time", NO_ROOM)
-    return Wait(f"{one.name} went through {one.total:,} tasks", TOO_MANY) if reads and one.total >= MANY_TASKS else None
+        return Wait(f"few of the {vertex.total:,} tasks of {vertex.name} ran at a time", NO_ROOM)
+    return (
+        Wait(f"{vertex.name} went through {vertex.total:,} tasks", TOO_MANY)
+        if reads and vertex.total >= MANY_TASKS
+        else None
+    )
 
 
-def _of_mappers(name: str, percent: int, mappers: int, *, ran: bool) -> Wait | None:
+def _mapper_wait(name: str, percent: int, mappers: int, *, ran: bool) -> Wait | None:
     """`mappers` is 0 if unknown. A mapper that reads several files may show 0% until it ends."""
     few = FEW_MAPPERS.format(setting=_MAP_SPLIT)
     if 0 < mappers <= FEW_TASKS:
@@ -371,7 +375,7 @@ def _of_mappers(name: str, percent: int, mappers: int, *, ran: bool) -> Wait | N
     return Wait(f"{name} stood at map = {percent}%", f"{EARLY_REDUCERS}. If some mappers run: {LAST_MAPPERS}", STILL_S)
 
 
-def _of_reducers(name: str, percent: int, reducers: int) -> Wait | None:
+def _reducer_wait(name: str, percent: int, reducers: int) -> Wait | None:
     """A reducer spends its first third copying, and the last of hundreds is rounded away.
 
     `reducers` may be unknown (0).

@@ -19,7 +19,7 @@ from bdops.core.units import plural
 class Outcome:
     """`is_shown` means that the SET changed the result, and nothing else can have."""
 
-    said: str
+    text: str
     is_shown: bool = False
 
 

@@ -69,13 +69,13 @@ def columns_to_fill(query: sql.Query, target: Table) -> tuple[dict[str, str], st
 
 def refusals(ctx: QueryContext) -> Iterator[str]:
     """Yield at most one reason why Hive will reject a writing statement. bdops never sends it to EXPLAIN."""
-    if why := next(_of_head(ctx), None) or _of_change(ctx):
+    if why := next(_target_refusals(ctx), None) or _change_refusal(ctx):
         yield Note("statement_rejected", verb=ctx.query.head.split()[0].upper(), why=why)
     else:
-        yield from _of_columns(ctx)
+        yield from _column_refusals(ctx)
 
 
-def _of_change(ctx: QueryContext) -> str | None:
+def _change_refusal(ctx: QueryContext) -> str | None:
     """Check UPDATE, DELETE and MERGE. Tables with a storage handler have their own rules."""
     statement = ctx.query.statement
     words = " ".join(sql.words_of(statement.text))
@@ -91,7 +91,7 @@ def _of_change(ctx: QueryContext) -> str | None:
     return f"{table.full_name} {kind}. Copy it into a managed ORC table with 'transactional'='true', and change that"
 
 
-def _of_head(ctx: QueryContext) -> Iterator[str]:
+def _target_refusals(ctx: QueryContext) -> Iterator[str]:
     query, target = ctx.query, ctx.target
     head = " ".join(sql.words_of(query.head))
     if re.match(r"insert overwrite (?!table |local |directory )", head):
@@ -131,7 +131,7 @@ def _joined_columns(tree: exp.Select) -> Iterator[tuple[exp.Column, exp.Column]]
             yield test.left, test.right
 
 
-def _of_columns(ctx: QueryContext) -> Iterator[str]:
+def _column_refusals(ctx: QueryContext) -> Iterator[str]:
     """Check an INSERT against its target's columns, if the metastore certainly has them."""
     query, target = ctx.query, ctx.target
     if not target or not target.has_files or target.may_lose_types or target.spark_format:

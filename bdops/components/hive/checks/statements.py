@@ -142,6 +142,9 @@ def _diagnose_stage(state: HiveState, server: Server, query: Query, stage: str) 
 def diagnose_lock_wait(state: HiveState, query: Query) -> Advice | None:
     """Name the lock for which a statement waits, or may be waiting."""
     if lock := waits.asked_lock(state, query):
+        holder = next((other for other in state.locks or () if other.id == lock.blocked_by), None)
+        if lock.query and holder:
+            return Advice("hive.query.waits_for_lock_holder", table=lock.table, holder=waits.lock_named(holder))
         if lock.query:
             return Advice("hive.query.waits_for_lock", table=lock.table)
         return Advice("hive.query.user_waits_for_lock", table=lock.table, user=query.user)

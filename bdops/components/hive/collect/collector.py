@@ -273,18 +273,18 @@ def _canary(instance: Instance, timeout_s: float) -> dict[str, Any]:
     """Return the fields of a Server that come from its client port."""
     try:
         if METASTORE in instance.roles:
-            return _of_metastore(instance, timeout_s)
+            return _probe_metastore(instance, timeout_s)
         with Connection(instance, timeout_s=timeout_s) as connection:
             return {"canary_ms": _ms(connection.list_default_database), "version": connection.version()}
     except BdopsError as e:
         return {"failure": failure_of(e), "error": parse.one_line(e.message)}
 
 
-def _of_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
+def _probe_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
     enough, ends = time.monotonic() + timeout_s / 3, time.monotonic() + timeout_s
     with Metastore(instance, timeout_s=timeout_s) as metastore:
 
-        def told(name: str, *args: str) -> str | None:
+        def optional_call(name: str, *args: str) -> str | None:
             with suppress(CallFailed):  # Older versions lack some calls, and hide some settings.
                 return str(metastore.call(name, *args))
             return None
@@ -296,13 +296,13 @@ def _of_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
         keys = [key for key in METASTORE_CONF if key.startswith("hive.") or not metastore.before_3]
         found = {
             "canary_ms": statistics.median(times),
-            "version": "2.x or older" if metastore.before_3 else told("getVersion"),
+            "version": "2.x or older" if metastore.before_3 else optional_call("getVersion"),
         }
         conf = {}
         for key in keys:
             if time.monotonic() + max(times) / 1000 > ends:  # A slow metastore must not be reported as down.
                 return found | {"conf_is_late": True}
-            conf[key] = told("get_config_value", key, "")
+            conf[key] = optional_call("get_config_value", key, "")
         return found | {"conf": {key: value for key, value in conf.items() if value}}
 
 

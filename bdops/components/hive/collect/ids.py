@@ -89,14 +89,14 @@ def _selects(names: Mapping[str, str], *, is_mysql: bool) -> Iterator[str]:
     def column(table: str, name: str) -> str:
         return f'"{name.lower() if names[table].islower() else name}"'
 
-    def beside(counter: str, table: str, key: str) -> str:
+    def compare_with_table(counter: str, table: str, key: str) -> str:
         key = column(table, key)
         # With `c.next_id` in its WHERE, MySQL would read the whole table.
         first = f'SELECT min({key}) FROM "{names[table]}" WHERE {key} >= (SELECT max(next_id) FROM ({counter}) n)'
         taken = f'CASE WHEN (SELECT max({key}) FROM "{names[table]}") >= c.next_id THEN ({first}) END'
         return f"""SELECT name, '{table}' AS "table", n AS "rows", next_id, ({taken}) AS taken FROM ({counter}) c"""
 
-    def beside_the_past(counter: str) -> Iterator[str]:
+    def compare_with_history(counter: str) -> Iterator[str]:
         for table in sorted(PAST.keys() & names.keys()):
             some = f'SELECT {column(table, PAST[table])} AS id FROM "{names[table]}" LIMIT {SAMPLE}'
             highest = f"(SELECT max(id) AS taken FROM ({some}) s) h"
@@ -105,17 +105,17 @@ def _selects(names: Mapping[str, str], *, is_mysql: bool) -> Iterator[str]:
     for name, (value, table, key) in ONE_ROW.items():
         if name in names and table in names:
             own = f"""SELECT '{name}' AS name, count(*) AS n, max({column(name, value)}) AS next_id"""
-            yield beside(f'{own} FROM "{names[name]}"', table, key)
+            yield compare_with_table(f'{own} FROM "{names[name]}"', table, key)
             if table == "TXNS":
-                yield from beside_the_past(f'{own} FROM "{names[name]}"')
+                yield from compare_with_history(f'{own} FROM "{names[name]}"')
     for name, (table, key) in SEQUENCES.items():
         if "SEQUENCE_TABLE" in names and table in names:
             own = f"""SELECT '{name} in SEQUENCE_TABLE' AS name, 1 AS n, "NEXT_VAL" AS next_id"""
             row = f"""("SEQUENCE_NAME" = 'org.apache.hadoop.hive.metastore.model.{name}')"""
-            yield beside(f'{own} FROM "{names["SEQUENCE_TABLE"]}" WHERE {row}', table, key)
+            yield compare_with_table(f'{own} FROM "{names["SEQUENCE_TABLE"]}" WHERE {row}', table, key)
     if not is_mysql and names.get("TXNS") == "TXNS" and "NEXT_TXN_ID" not in names:
-        yield beside(TXN_SEQUENCE, "TXNS", "TXN_ID")
-        yield from beside_the_past(TXN_SEQUENCE)
+        yield compare_with_table(TXN_SEQUENCE, "TXNS", "TXN_ID")
+        yield from compare_with_history(TXN_SEQUENCE)
     if "NEXT_WRITE_ID" in names and "TXN_TO_WRITE_ID" in names:
         select = re.sub(r'"\w+"', lambda m: column("NEXT_WRITE_ID", m[0].strip('"')), WRITE_IDS)
         keys = (column("TXN_TO_WRITE_ID", key) for key in ("T2W_DATABASE", "T2W_TABLE"))
@@ -131,14 +131,14 @@ def read_disagreements(metastores: Sequence[Instance], timeout_s: float) -> tupl
             metastore.name: stack.enter_context(Metastore(metastore, timeout_s=timeout_s)) for metastore in metastores
         }
 
-        def sights() -> dict[str, Reading]:
+        def read_all() -> dict[str, Reading]:
             return {name: _read(metastore) for name, metastore in opened.items()}
 
-        first = sights()
-        if not disagreements(first, first) or not disagreements(first, sights()):
+        first = read_all()
+        if not disagreements(first, first) or not disagreements(first, read_all()):
             return ()
         time.sleep(LAG_S)
-        return disagreements(first, sights())
+        return disagreements(first, read_all())
 
 
 def _read(metastore: Metastore) -> Reading:

@@ -131,12 +131,12 @@ def _show(session: Session, found: BatchResult, *, detailed_exitcode: bool) -> N
     if session.output == "table":
         session.doing(None)
         page = TextWriter(sys.stdout)
-        for line, is_sql in (*reports.lines(*found.advices), *reports.change_lines(found.changes)):
+        for line, is_sql in (*reports.lines(*found.analyses), *reports.change_lines(found.changes)):
             if is_sql:
                 print(Verbatim(escaped(line, lines=True)))  # The user runs this text, so no literal may be hidden.
             else:
                 page.line(sanitize(line, lines=True))
-        if found.old is None and any(advice.tips or advice.is_doubted for advice in found.advices):
+        if found.old is None and any(advice.suggestions or advice.may_be_wrong for advice in found.analyses):
             page.line(reports.NOT_PROVED)
         report = replace(report, tables=report.tables[-1:] if found.failed else ())
     session.show(report)

@@ -33,7 +33,7 @@ def _named_servers(session: Session, selector: str | None, file: Path | None, *m
     if file:
         return session.state("hive", None, file)
     named = session.selection("hive", selector)
-    return lists.of_servers(session.state("hive", named.deployment.name, None, SERVERS | {*more}), named.names)
+    return lists.only_servers(session.state("hive", named.deployment.name, None, SERVERS | {*more}), named.names)
 
 
 @app.command(reads=True)

@@ -283,6 +283,9 @@ hive.query.user_waits_for_lock:
 hive.query.waits_for_lock:
   text: The statement is waiting for a lock on {table}. Find the holder with `SHOW LOCKS` and let it finish.
   warning: If you kill the holder, its write may be left half done.
+hive.query.waits_for_lock_holder:
+  text: The statement is waiting for a lock on {table}, behind {holder}. Let the holder finish.
+  warning: If you kill the holder, its write may be left half done.
 hive.query.waits_for_thread:
   text: All `hive.server2.async.exec.threads` of {server} are busy. If the running statements make progress, raise that setting or add a server.
   command: [bdops, hive, queries]

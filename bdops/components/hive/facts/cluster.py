@@ -218,8 +218,8 @@ def idle_times(server: Server) -> list[float | None]:
     running = [query for query in server.queries or () if query.runs]
     ids, users = {query.session for query in running}, {query.user for query in running}
 
-    def is_at_work(one: Session) -> bool:
-        return one.id in ids if one.id else bool(one.operations) and one.user in users
+    def is_at_work(session: Session) -> bool:
+        return session.id in ids if session.id else bool(session.operations) and session.user in users
 
     return [0 if is_at_work(session) else session.idle_s for session in server.sessions or ()]
 

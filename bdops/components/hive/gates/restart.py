@@ -284,12 +284,12 @@ def _addresses(server: Server) -> set[str]:
     return {name for name in server.names if is_ip(name.rpartition(":")[0])}
 
 
-def _same_server(one: Server, other: Server) -> str | None:
+def _same_server(server: Server, other: Server) -> str | None:
     """Return why two inventory entries seem to be one server or one load balancer. Metastores report no process."""
     remedy = "name each server once, by its own address"
-    if one.metrics.process and one.metrics.process == other.metrics.process:
+    if server.metrics.process and server.metrics.process == other.metrics.process:
         return f"its web port leads to the same process as that of {other.short}: {remedy}"
-    if (addresses := _addresses(one)) and addresses == _addresses(other):
+    if (addresses := _addresses(server)) and addresses == _addresses(other):
         return f"it is at {min(addresses)}, and so is {other.short}: {remedy}"
     return None
 

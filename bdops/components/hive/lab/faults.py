@@ -87,8 +87,8 @@ def _host(lab: Lab, target: str | None, role: str) -> str:
 
 def _hold_sessions(lab: Lab, host: str, count: int) -> None:
     lab.start_helper(HOLDER, "bdops.components.hive.lab.holder", lab.name, host, str(count))
-    one = hive.instance(lab, SERVER, host)
-    lab.wait("the sessions", lambda: len(read_web(one, 20, ("sessions",)).get("sessions", ())) >= count, 180)
+    instance = hive.instance(lab, SERVER, host)
+    lab.wait("the sessions", lambda: len(read_web(instance, 20, ("sessions",)).get("sessions", ())) >= count, 180)
 
 
 def _znodes(lab: Lab, host: str) -> list[str]:

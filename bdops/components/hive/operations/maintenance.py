@@ -386,7 +386,7 @@ def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
     its = [
         entry for entry in entries if (entry.poolName or DEFAULT_POOL) == pool and entry.state not in parse.NOT_TRIED
     ]
-    return pool, max((entry.start or 0 for entry in its), default=0), any(one.state == "working" for one in its)
+    return pool, max((entry.start or 0 for entry in its), default=0), any(entry.state == "working" for entry in its)
 
 
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:

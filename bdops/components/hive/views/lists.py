@@ -76,7 +76,7 @@ def status(state: HiveState) -> Report:
     )
 
 
-def of_servers(state: HiveState, names: Collection[str]) -> HiveState:
+def only_servers(state: HiveState, names: Collection[str]) -> HiveState:
     """Keep only these servers. Raises UsageError if none of them is a HiveServer2."""
     kept = tuple(s for s in _servers(state) if s.name in names)
     if len(kept) < len(_servers(state)) and not any(s.role == SERVER for s in kept):

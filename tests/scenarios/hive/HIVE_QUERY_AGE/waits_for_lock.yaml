@@ -85,7 +85,7 @@ checks:
     severity: warning
     objects: [root_20270108122418_16d8606a-f168-4354-b22a-f0207cd39463, root_20270108122420_be91e7af-a0d8-487a-aecf-521410f3cb9a,
       root_20270108122422_1a5cad5d-9f88-4cc9-886c-a7f903ba09fc]
-    causes: [hive.query.waits_for_lock]
+    causes: [hive.query.waits_for_lock_holder]
   HIVE_LOCKS:
     severity: warning
     objects: [ck.l]

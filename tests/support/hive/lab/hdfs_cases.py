@@ -66,7 +66,7 @@ def two_deltas(far: Far) -> tuple[str, ...]:
     return ("hive", "compact", "far.t", "--partition", "p=1", "--yes")
 
 
-def test_a_sound_table_has_no_note_and_is_compacted(optional_bdops: Bdops, far: Far) -> None:
+def test_a_healthy_table_has_no_note_and_is_compacted(optional_bdops: Bdops, far: Far) -> None:
     argv = two_deltas(far)
     told = tables(optional_bdops)
     assert (told.returncode, "note:" in told.stdout) == (0, False), told.stdout
@@ -85,7 +85,7 @@ def on_standby(lab: Lab) -> Iterator[None]:
         hadoop(lab, HA_ADMIN, "-failover", second, first)
 
 
-def test_a_namenode_on_standby_is_no_deleted_folder(optional_bdops: Bdops, optional_lab: Lab, far: Far) -> None:
+def test_a_standby_namenode_is_not_a_deleted_directory(optional_bdops: Bdops, optional_lab: Lab, far: Far) -> None:
     argv = two_deltas(far)
     far.run(
         f"CREATE EXTERNAL TABLE u (id int) PARTITIONED BY (p int) LOCATION '{WAREHOUSE_URI}/far'",
@@ -117,7 +117,7 @@ def test_advice_counts_no_staging_files(optional_bdops: Bdops, far: Far, in_subf
     assert "1 file," in optional_bdops("hive", "advise", "SELECT * FROM far.t").stdout
 
 
-def test_a_folder_that_hive_may_not_read_is_not_empty(optional_bdops: Bdops, far: Far) -> None:
+def test_a_directory_that_hive_may_not_read_is_not_empty(optional_bdops: Bdops, far: Far) -> None:
     far.run(f"CREATE EXTERNAL TABLE t (id int) LOCATION '{far.rpc}/e/t'")
     assert "external_table_without_files" in tables(optional_bdops).stdout
     far.run("INSERT INTO t VALUES (1)", f"dfs -chmod 300 {far.rpc}/e/t")

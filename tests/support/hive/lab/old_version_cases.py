@@ -53,7 +53,7 @@ def test_a_second_copy_with_partitions_leaves_the_first_alone(optional_lab: Lab,
 
 @pytest.mark.parametrize(("rule", "condition"), [("SWITCHED_OFF", "id = 123456"), ("HIDDEN_FILTER", "id + 1 = 123457")])
 def test_a_lookup_gets_the_setting_that_it_needs(real: Hive, rule: str, condition: str) -> None:
-    (tip,) = advised(real, f"SELECT code FROM orders WHERE {condition}").tips
+    (tip,) = advised(real, f"SELECT code FROM orders WHERE {condition}").suggestions
     assert (tip.problem.rule, tip.proof and tip.proof.verdict) == (rule, "proved")
 
 
@@ -132,7 +132,7 @@ def test_a_range_of_strings_in_parquet(real: Hive, owner: Owner) -> None:
     owner.run(f"CREATE TABLE {owner.own('rough')} STORED AS PARQUET AS {rows}")
     text = "SELECT count(*) FROM rough WHERE id + 1 = 14 AND s >= 'm'"
     is_kept = real.run(text.replace("+ 1 = 14", "= 13"), {INDEX_FILTER: "true"}).rows == ((1,),)
-    assert (INDEX_FILTER in str(advised(real, text, None).tips)) == is_kept
+    assert (INDEX_FILTER in str(advised(real, text, None).suggestions)) == is_kept
 
 
 @pytest.mark.parametrize("stored_as", ["ORC", "PARQUET", "TEXTFILE"])

@@ -84,7 +84,7 @@ def advised(hive: Hive, text: str, within_bytes: int | None = 1 << 30) -> Analys
 
 
 def problem_of(hive: Hive, rule: str, text: str) -> Problem:
-    (problem,) = (tip.problem for tip in advised(hive, text).tips if tip.problem.rule == rule)
+    (problem,) = (tip.problem for tip in advised(hive, text).suggestions if tip.problem.rule == rule)
     return problem
 
 

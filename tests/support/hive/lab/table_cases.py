@@ -23,7 +23,7 @@ def made(owner: Owner, definition: str, *folders: str) -> None:
 
 
 @pytest.mark.parametrize("folder", ["odd/m=2", "odd/m=2/in", "odd_beside", "apart"])
-def test_a_shared_folder_is_seen_in_any_partition(owner: Owner, real: Hive, folder: str) -> None:
+def test_a_shared_directory_is_seen_in_any_partition(owner: Owner, real: Hive, folder: str) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)")
     table = real.table("shop.odd", ())
     inner = f"{table.database_location}/{folder}"

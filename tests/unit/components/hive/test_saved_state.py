@@ -189,7 +189,7 @@ def test_a_drain_waits_for_open_statements_and_recent_sessions_alone() -> None:
     assert restart.remaining_work(sessions, 60).count == 3
 
 
-def test_queries_are_read_as_hive_4_tells_them() -> None:
+def test_queries_are_parsed_from_the_hive_4_format() -> None:
     queries = parse.queries(json.loads((DATA / "historical.txt").read_text()))
     assert [q.sql for q in queries if "Table not found" in (q.error or "")] == ["select * from nope"]
     assert parse.one_line("TBLPROPERTIES ('hive.sql.dbcp.password'='a b')").endswith("password'=***)")
@@ -202,7 +202,7 @@ def test_failures_in_a_row_count_over_what_the_initiator_left_out() -> None:
     assert (newest.state, newest.failures, newest.error) == ("did not initiate", 2, "failed")
 
 
-def test_a_dump_tells_its_rows_and_versions() -> None:
+def test_a_dump_reports_its_rows_and_versions() -> None:
     script = (
         b'COPY public."DBS" ("DB_ID") FROM stdin;\n1\n2\n\\.\n'
         b'COPY public."VERSION" ("VER_ID", "SCHEMA_VERSION") FROM stdin;\n1\t4.0.0\n\\.\n'
@@ -238,7 +238,7 @@ ENTRIES = entries_in(
 
 
 @pytest.mark.parametrize(("told", "taken"), [("LATIN1", "LATIN1"), ("SJIS", "UTF8"), ("X'; SELECT '", "UTF8")])
-def test_a_drill_takes_only_an_encoding_that_a_database_can_have(told: str, taken: str) -> None:
+def test_a_restore_test_uses_only_a_valid_database_encoding(told: str, taken: str) -> None:
     assert encoding_of(f"SET client_encoding = '{told}';\n") == taken
 
 
@@ -269,20 +269,20 @@ def test_a_name_in_a_dump_passes_for_no_command_and_no_option() -> None:
     assert "&" not in driver(Database(address="db"), told, ()).url
 
 
-def test_a_kill_that_comes_too_late_says_what_became_of_the_query() -> None:
+def test_a_late_kill_reports_how_the_query_ended() -> None:
     runs, finished = (Query(id="q", state=state) for state in ("RUNNING", "FINISHED"))
     assert (kill.ended_by_itself("q", [runs], []), kill.ended_by_itself("q", None, [])) == (None, None)
     assert "what it wrote stays" in str(kill.ended_by_itself("q", [], [finished]))
     assert "may have finished" in str(kill.ended_by_itself("q", [], []))
 
 
-def test_queries_are_those_of_the_named_servers_and_none_is_not_told_by_dead_ones() -> None:
+def test_queries_come_from_the_named_servers_and_dead_ones_report_none() -> None:
     state = changed(HEALTHY, S3, S4, queries=(Query(id="q", state="RUNNING"),))
-    assert [row["server"] for row in lists.queries(lists.of_servers(state, [S4])).tables[0].rows] == [
+    assert [row["server"] for row in lists.queries(lists.only_servers(state, [S4])).tables[0].rows] == [
         "node4/hiveserver2"
     ]
     with pytest.raises(UsageError):
-        lists.of_servers(state, [M1])
+        lists.only_servers(state, [M1])
     assert "down: node3" in lists.queries(changed(state, S3, **GONE)).summary
     with pytest.raises(StateUnknown):
         lists.sessions(changed(state, S3, S4, **GONE))

@@ -173,7 +173,7 @@ def left_behind(before: Folder, after: Folder, *, minor: bool) -> int:
         return 0
     if minor and sorted(delta.name.partition("_")[0] for delta in left) == ["delete", "delta"]:
         return 0  # Hive merges only deltas of the same kind.
-    return len({delta.name for delta in left} & {one.name for one in before.unmerged})
+    return len({delta.name for delta in left} & {folder.name for folder in before.unmerged})
 
 
 def has_merged(before: Folder, after: Folder) -> bool:

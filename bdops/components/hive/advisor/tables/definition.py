@@ -43,7 +43,7 @@ def notes(table: Table) -> Iterator[str]:
             statement=statements.set_serde(table, SERDES[table.format]),
         ).followed_by(
             "JSON or quoted CSV needs its own SerDe instead." if table.format == "text" else None,
-            f"If Hive refuses that, {declare_anew(table)}." if "Orc" in table.serde else None,
+            f"If Hive refuses that, {redeclare(table)}." if "Orc" in table.serde else None,
         )
     if table.format == "text" and re.match(r"(?i)utf[-_]?(?:16|32)", table.charset):
         yield Note("wide_charset", table=table.full_name, charset=table.charset)
@@ -61,7 +61,7 @@ def notes(table: Table) -> Iterator[str]:
     yield from _values(table)
 
 
-def declare_anew(table: Table, how: str = "") -> str:
+def redeclare(table: Table, how: str = "") -> str:
     """Return the advice to read the files through another table, with its pitfalls. `how` starts with a space."""
     text = f"declare a new external table{how} on its directory{', and add its partitions' * bool(table.keys)}"
     if not table.deletes:
@@ -198,7 +198,7 @@ def _values(table: Table) -> Iterator[str]:
         yield Note("decimal_key_misread", keys=format_list(keys), table=table.full_name)
     columns = zip(*map(values_of, table.partitions), strict=False)
     for (key, kind), column in zip(table.keys.items(), columns, strict=False):
-        if odd := _odd_values(kind, sorted(set(column) - {NULL_PARTITION})):
+        if odd := _irregular_values(kind, sorted(set(column) - {NULL_PARTITION})):
             yield Note("irregular_key_values", key=key, table=table.full_name, problem=odd)
 
 
@@ -206,18 +206,18 @@ def _is_number(kind: str) -> bool:
     return kind.endswith(("int", "float", "double")) or kind.startswith("decimal")
 
 
-def _odd_values(kind: str, values: list[str]) -> str | None:
+def _irregular_values(kind: str, values: list[str]) -> str | None:
     padded = [value for value in values if value != value.strip() or _QUOTED.fullmatch(value)]
     if padded and not kind.startswith("char"):
         return f"has values in quotes, or with blanks at an end, such as {padded[0]!r}"
-    if _is_number(kind) and (problem := _odd_numbers(kind, values)):
+    if _is_number(kind) and (problem := _irregular_numbers(kind, values)):
         return problem
     if nulls := [value for value in values if value in ("null", "NULL", r"\N")]:
         return f"has the text {nulls[0]!r}, which IS NULL does not find"
-    return _odd_dates(kind, values)
+    return _irregular_dates(kind, values)
 
 
-def _odd_numbers(kind: str, values: list[str]) -> str | None:
+def _irregular_numbers(kind: str, values: list[str]) -> str | None:
     if kind.endswith("int") and (texts := [value for value in values if not re.fullmatch(r"-?[0-9]+", value)]):
         return f"is a number, and has values such as {texts[0]!r}"
     numbers = [value for value in values if re.fullmatch(r"-?[0-9]+(?:\.[0-9]*)?", value)]
@@ -226,7 +226,7 @@ def _odd_numbers(kind: str, values: list[str]) -> str | None:
     return f"has one number in two spellings, such as {twice[0]} and {twice[1]}" if twice else None
 
 
-def _odd_dates(kind: str, values: list[str]) -> str | None:
+def _irregular_dates(kind: str, values: list[str]) -> str | None:
     # Hive writes fractional seconds only if there are any.
     forms = {re.sub(r"\d", "0", value.partition(".")[0] if kind == "timestamp" else value): value for value in values}
     if all(map(_DAY.fullmatch, values)) and len(forms) > 1:

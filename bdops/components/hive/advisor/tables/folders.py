@@ -7,7 +7,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence, Se
 from dataclasses import replace
 
 from bdops.components.hive.advisor.tables import deltas, files, statements
-from bdops.components.hive.advisor.tables.definition import declare_anew
+from bdops.components.hive.advisor.tables.definition import redeclare
 from bdops.components.hive.advisor.tables.facts import BITS, NULL_PARTITION, Part, Table, values_of
 from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from bdops.components.hive.advisor.tables.note import Note
@@ -258,7 +258,7 @@ def _msck_problems(table: Table, top: Folder, new: Sequence[str]) -> Iterator[st
     if twins := _one_number_twice(table, new):
         yield (
             f"But {format_list(twins, 3)} are one partition to Hive, so MSCK fails or misses one. "
-            f"To read them all, {declare_anew(table, ' with STRING keys')}."
+            f"To read them all, {redeclare(table, ' with STRING keys')}."
         )
         return
     nulls = [f"{key}={NULL_PARTITION}" for key, kind in table.keys.items() if kind.endswith("int")]

@@ -68,7 +68,7 @@ class Folder:
     def read(self) -> tuple[int, int] | None:
         """The count and size of the files that queries read, or None if some are in subdirectories."""
         seen = [entry for entry in self.entries if not entry.is_hidden]
-        return None if any(entry.is_folder for entry in seen) else (len(seen), sum(one.size_bytes for one in seen))
+        return None if any(entry.is_folder for entry in seen) else (len(seen), sum(entry.size_bytes for entry in seen))
 
     @property
     def is_one_write(self) -> bool:

@@ -29,7 +29,7 @@ class Note(str):
     def followed_by(self, *sentences: str | None) -> Note:
         """Return the same note with further sentences."""
         note = str.__new__(Note, " ".join(filter(None, (self, *sentences))))
-        note.id, note.suggests = self.id, self.suggests | suggestions(sentences)
+        note.id, note.suggests = self.id, self.suggests | suggested_changes(sentences)
         return note
 
     def __deepcopy__(self, memo: object) -> Note:
@@ -37,7 +37,7 @@ class Note(str):
         return self
 
 
-def suggestions(notes: Iterable[str | None]) -> frozenset[str]:
+def suggested_changes(notes: Iterable[str | None]) -> frozenset[str]:
     """Return everything that these notes tell the user to add."""
     return frozenset().union(*(note.suggests for note in notes if isinstance(note, Note)))
 

@@ -38,7 +38,7 @@ def notes(table: Table) -> Iterator[str]:
     if gone := [part for part in table.parts if part.unreadable]:
         yield _gone(table, *gone)
     if not table.has_files:
-        yield from of_foreign(table)
+        yield from foreign_table_notes(table)
         return
     if table.holds_its_database:
         yield Note("table_contains_database", table=table.full_name, location=table.location)
@@ -82,7 +82,7 @@ def _partition_sizes(table: Table) -> Iterator[str]:
         yield Note("many_empty_partitions", count=len(empty), table=table.full_name)
 
 
-def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:
+def missing_column_statistics(found: Sequence[problems.Problem]) -> Iterator[str]:
     """Yield one note for all `no_column_statistics` problems, because a warehouse may have hundreds."""
     if found:
         yield Note(
@@ -92,7 +92,7 @@ def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:
         )
 
 
-def of_lost_comments(names: Sequence[str]) -> Iterator[str]:
+def lost_comment_notes(names: Sequence[str]) -> Iterator[str]:
     """Yield one note for all tables with `lost_comments`, because they share the cause."""
     if names:
         yield Note("lost_comments", tables=format_list(names, 3))
@@ -133,7 +133,7 @@ def _locations(table: Table) -> Iterator[str]:
         yield note.followed_by(condition if table.before_4 else None)
 
 
-def of_foreign(table: Table) -> Iterator[str]:
+def foreign_table_notes(table: Table) -> Iterator[str]:
     """Check a table that another program manages. These notes never suggest a Hive statement."""
     if table.iceberg:
         yield from iceberg.notes(table.full_name, table.iceberg)
@@ -203,7 +203,7 @@ def _old_columns(table: Table) -> Iterator[str]:
     if table.format != "avro" and any(
         _NO_TYPE in columns.values() for columns in (table.columns, *table.other_columns.values())
     ):
-        yield Note("column_types_lost", table=table.full_name, repair=definition.declare_anew(table))
+        yield Note("column_types_lost", table=table.full_name, repair=definition.redeclare(table))
     alike: dict[tuple[tuple[str, str], ...], list[str]] = {}
     for name, own in table.other_columns.items():
         alike.setdefault(tuple(own.items()), []).append(name)
@@ -234,11 +234,9 @@ def _column_differences(table: Table, name: str, own: Mapping[str, str]) -> Iter
 
 def _missing_columns(table: Table, part: Part, columns: Sequence[str]) -> str:
     if table.may_lose_types:
-        repair = (
-            f"{definition.declare_anew(table)}. With this SerDe, an ALTER of columns can leave the table unreadable"
-        )
+        repair = f"{definition.redeclare(table)}. With this SerDe, an ALTER of columns can leave the table unreadable"
     elif not statements.can_name(table, part):
-        repair = f"{definition.declare_anew(table)}. No ALTER can name this partition"
+        repair = f"{definition.redeclare(table)}. No ALTER can name this partition"
     else:
         repair = f"run this for it and each similar partition: {statements.add_columns(table, part, columns)}"
     return (

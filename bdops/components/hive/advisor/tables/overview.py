@@ -13,7 +13,12 @@ from bdops.components.hive.advisor.tables import catalog, collect
 from bdops.components.hive.advisor.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.advisor.tables.facts import Table
 from bdops.components.hive.advisor.tables.note import Note
-from bdops.components.hive.advisor.tables.notes import called_empty, notes, of_lost_comments, of_uncounted_columns
+from bdops.components.hive.advisor.tables.notes import (
+    called_empty,
+    lost_comment_notes,
+    missing_column_statistics,
+    notes,
+)
 from bdops.components.hive.advisor.tables.paths import address_of
 from bdops.components.hive.advisor.tables.problems import (
     FILE_COST_BYTES,
@@ -139,11 +144,11 @@ def _overview(
         homes.extend(homes_of(table))
         garbled += [table.full_name] * table.lost_comments
     found.notes[:0] = shared_folders(homes)
-    found.notes += of_lost_comments(garbled)
+    found.notes += lost_comment_notes(garbled)
     if columns:
         found.problems += uncounted
     else:
-        found.notes += of_uncounted_columns(ranked(uncounted))
+        found.notes += missing_column_statistics(ranked(uncounted))
     found.notes += list(copy_notes(found.problems, found.notes))
     found.problems = ranked(found.problems)
     return found

@@ -11,7 +11,7 @@ from statistics import median
 
 from bdops.components.hive.advisor.tables import compaction, statements
 from bdops.components.hive.advisor.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
-from bdops.components.hive.advisor.tables.note import MANUAL_COPY, Note, suggestions
+from bdops.components.hive.advisor.tables.note import MANUAL_COPY, Note, suggested_changes
 from bdops.components.hive.advisor.tables.paths import is_snapshot
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
@@ -115,7 +115,7 @@ def problems(table: Table) -> list[Problem]:
 def copy_notes(found: Sequence[Problem], notes: Iterable[str] = ()) -> Iterator[str]:
     """Warn of the risks of the copies that these problems and notes suggest. Copies of one table share a name."""
     by_hand = any(MANUAL_COPY in problem.suggests for problem in found if not (problem.statements or problem.commands))
-    if by_hand or MANUAL_COPY in suggestions(notes):
+    if by_hand or MANUAL_COPY in suggested_changes(notes):
         yield Note("manual_copy")
     texts = {(candidate.table, text) for candidate in found for text in candidate.statements}
     copies = [name + made[1] for name, text in texts if (made := _MAKES_A_COPY.match(text))]

@@ -11,7 +11,7 @@ from itertools import dropwhile, pairwise
 from typing import Any
 
 from bdops.components.hive.advisor.tables import statements
-from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE, declare_anew
+from bdops.components.hive.advisor.tables.definition import PLAIN_SERDE, redeclare
 from bdops.components.hive.advisor.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
 from bdops.components.hive.advisor.tables.note import Note
 from bdops.components.hive.checks.verdicts import diagnose_error
@@ -70,17 +70,17 @@ def failure(table: Table, part: Part, error: str) -> str:
 def notes(table: Table, part: Part, names: Sequence[str], rows: Sequence[Sequence[Any]]) -> Iterator[Note]:
     """Check the column `names` and `rows` that `SELECT *` returned."""
     columns = _columns(table, names, rows)
-    found = [*_misreadings(table, part, columns), *_of_strings(columns)] or [*_with_delimiter(columns)]
+    found = [*_misreadings(table, part, columns), *_check_strings(columns)] or [*_with_delimiter(columns)]
     storage = table.other_storage.get(part.name, table.storage)
-    found = found or [*_of_empty_rows(columns, storage)]
-    found += (*_of_booleans(columns, table, storage), *_of_nested_maps(columns, table.columns, storage))
+    found = found or [*_check_empty_rows(columns, storage)]
+    found += (*_check_booleans(columns, table, storage), *_check_nested_maps(columns, table.columns, storage))
     found += (
-        *_of_renamed(columns, storage),
-        *_of_blanks(columns),
-        *_of_padding(columns, table.columns),
-        *_of_question_marks(columns),
-        *_of_writers(columns, storage),
-        *_of_times(columns, table.columns),
+        *_check_renamed(columns, storage),
+        *_check_blanks(columns),
+        *_check_padding(columns, table.columns),
+        *_check_question_marks(columns),
+        *_check_writers(columns, storage),
+        *_check_times(columns, table.columns),
     )
     for text in found:
         options = [key for key in table.table_options if key in text.suggests]
@@ -103,7 +103,7 @@ def _misreadings(table: Table, part: Part, columns: Columns) -> list[Note]:
         return []
     storage = table.other_storage.get(part.name, table.storage)
     kind = "json" if "json" in storage.serde.lower() else table.spark_format or storage.format
-    found = list(_of_text(columns, table, storage)) if kind == "text" else []
+    found = list(_check_text(columns, table, storage)) if kind == "text" else []
     if not found and (empty := list(_only_null(columns, table.columns))):
         is_regex = storage.serde.endswith("RegexSerDe")
         has_time = kind == "json" and any(table.columns.get(name) == "timestamp" for name in empty)
@@ -137,14 +137,14 @@ def _name(table: Table, part: Part) -> str:
     return f"{table.full_name} {part.name}".strip()
 
 
-def _of_strings(columns: Columns) -> Iterator[Note]:
+def _check_strings(columns: Columns) -> Iterator[Note]:
     if spelled := [name for name, values in columns.items() if any(value in _FOR_NULL for value in values)]:
         yield Note("null_as_word", columns=format_list(spelled, 3))
     if broken := [name for name, values in columns.items() if any(isinstance(v, str) and "\n" in v for v in values)]:
         yield Note("values_with_line_breaks", columns=format_list(broken, 3))
 
 
-def _of_empty_rows(columns: Columns, storage: Storage) -> Iterator[Note]:
+def _check_empty_rows(columns: Columns, storage: Storage) -> Iterator[Note]:
     """An empty text line reads as '' in a first string column. With a single column, that is a valid value."""
     if "json" in storage.serde.lower() or (storage.format == "text" and len(columns) > 1):
         rows = zip(*columns.values(), strict=True)
@@ -155,22 +155,22 @@ def _of_empty_rows(columns: Columns, storage: Storage) -> Iterator[Note]:
                 yield Note("empty_lines", rows=plural(empty, "row"))
 
 
-def _of_booleans(columns: Columns, table: Table, storage: Storage) -> Iterator[Note]:
+def _check_booleans(columns: Columns, table: Table, storage: Storage) -> Iterator[Note]:
     """PostgreSQL exports t and f, and MySQL 1 and 0."""
     empty = [name for name, values in columns.items() if 2 * values.count(None) > len(values)]
     flags = [name for name in empty if table.columns.get(name) == "boolean"]
-    if flags and storage.serde == PLAIN_SERDE and not any(_of_text(columns, table, storage)):
+    if flags and storage.serde == PLAIN_SERDE and not any(_check_text(columns, table, storage)):
         yield Note("boolean_spelling", columns=format_list(flags, 3))
 
 
-def _of_nested_maps(columns: Columns, types: Mapping[str, str], storage: Storage) -> Iterator[Note]:
+def _check_nested_maps(columns: Columns, types: Mapping[str, str], storage: Storage) -> Iterator[Note]:
     for name, values in columns.items() if storage.serde == PLAIN_SERDE else ():
         is_nested = re.match(r"map<[^<]*,array<", types.get(name, ""))
         if is_nested and 2 * sum(":null" in str(value) for value in values) > len(values):
             yield Note("array_inside_map", name=name)
 
 
-def _of_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
+def _check_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
     """Old files are read first. A column that was added later is not followed by a filled one."""
     names = list(columns) if storage.format == "parquet" else []
     for n, name in enumerate(names):
@@ -181,12 +181,12 @@ def _of_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
             return
 
 
-def _of_blanks(columns: Columns) -> Iterator[Note]:
+def _check_blanks(columns: Columns) -> Iterator[Note]:
     if blank := [name for name, values in columns.items() if None not in values and values.count("") >= ROWS // 10]:
         yield Note("empty_strings", columns=format_list(blank, 3))
 
 
-def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
+def _check_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
     """Detect padding from another system's CHAR. Hive ignores trailing spaces only in its own CHAR type."""
 
     def is_padded(values: Sequence[Any]) -> bool:
@@ -199,14 +199,14 @@ def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
         yield Note("padded_values", columns=format_list(names, 3))
 
 
-def _of_question_marks(columns: Columns) -> Iterator[Note]:
+def _check_question_marks(columns: Columns) -> Iterator[Note]:
     """One such value may mean "unknown", but values of several lengths were once words."""
     for name, values in columns.items():
         if len({value for value in values if isinstance(value, str) and re.fullmatch(r"\?\?[? ]*", value)}) > 1:
             yield Note("question_marks", name=name)
 
 
-def _of_writers(columns: Columns, storage: Storage) -> Iterator[Note]:
+def _check_writers(columns: Columns, storage: Storage) -> Iterator[Note]:
     """Detect loader bugs that show in the values themselves."""
 
     def having(pattern: str) -> list[str]:
@@ -231,7 +231,7 @@ def _with_delimiter(columns: Columns) -> Iterator[Note]:
         yield Note("default_delimiter_in_values", columns=format_list(split, 3))
 
 
-def _of_times(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
+def _check_times(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
     """1970-01-01 is exempt, because it stands for "unknown" or for a time without a date."""
     for name in (name for name in columns if types.get(name, "").startswith("timestamp")):
         days = {str(value)[:10] for value in columns[name] if value is not None}
@@ -239,7 +239,7 @@ def _of_times(columns: Columns, types: Mapping[str, str]) -> Iterator[Note]:
             yield Note("times_in_1970", name=name)
 
 
-def _of_text(columns: Columns, table: Table, storage: Storage) -> Iterator[Note]:
+def _check_text(columns: Columns, table: Table, storage: Storage) -> Iterator[Note]:
     # Hive returns an array, map or struct as JSON, with commas and quotes that are not in the file.
     nested = {name for name, kind in table.columns.items() if kind.startswith(("array", "map", "struct", "uniontype"))}
     texts = {name: [v for v in values if isinstance(v, str) and name not in nested] for name, values in columns.items()}
@@ -288,7 +288,7 @@ def _quoted_values(texts: Columns, table: Table, storage: Storage) -> Iterator[N
         yield Note(
             "quoted_csv_with_plain_serde",
             columns=format_list(quoted, 3),
-            repair=declare_anew(table, " with OpenCSVSerde"),
+            repair=redeclare(table, " with OpenCSVSerde"),
             separator=separator,
         )
 

@@ -57,7 +57,7 @@ def test_what_multiplies_is_named(text: str, said: str) -> None:
     ],
     ids=count(),
 )
-def test_what_is_only_long_is_sent(text: str) -> None:
+def test_a_query_that_is_merely_long_is_sent(text: str) -> None:
     assert not why(text)
 
 

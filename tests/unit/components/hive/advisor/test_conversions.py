@@ -1,4 +1,4 @@
-"""Which calls `--prove` tries, and what it says of them. test_reports runs them on a real Hive."""
+"""The function calls that `--prove` tries, and their notes. The lab's test_reports.py runs them on a real Hive."""
 
 from __future__ import annotations
 

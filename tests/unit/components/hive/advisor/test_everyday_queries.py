@@ -127,7 +127,7 @@ def test_the_cause_is_named(hive: Hive, text: str, words: str) -> None:
 
 
 @pytest.mark.parametrize(("text", "words"), NOT_SAID)
-def test_what_is_not_known_is_not_said(hive: Hive, text: str, words: str) -> None:
+def test_unknown_facts_are_not_claimed(hive: Hive, text: str, words: str) -> None:
     assert words not in printed(hive, text)
 
 

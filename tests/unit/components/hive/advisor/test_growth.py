@@ -41,7 +41,7 @@ def test_a_large_statement_does_not_hide_one_that_grew(new: list[str], grown: st
         ]
         for texts in ([LARGE, DAY], new)
     )
-    told = reports.report(BatchResult(advices=after, old=before, failed={}, pairs=growth.pairs(before, after)))
+    told = reports.report(BatchResult(analyses=after, old=before, failed={}, pairs=growth.pairs(before, after)))
     assert (told.status, grown in str(told.summary)) == ("warning" if grown else "ok", True)
 
 
@@ -57,11 +57,11 @@ def test_a_large_statement_does_not_hide_one_that_grew(new: list[str], grown: st
         ("CREATE VIEW v AS SELECT a FROM t", False),
     ],
 )
-def test_what_is_not_counted_is_named(text: str, named: bool) -> None:
+def test_uncounted_tables_are_named(text: str, named: bool) -> None:
     assert growth.unmeasured([], statements(text), []) == ["f:1"] * named
 
 
-def test_the_name_of_an_included_file_is_no_query() -> None:
+def test_the_name_of_an_included_file_is_not_a_query() -> None:
     assert [
         len(reading.queries_of(statement)) for statement in statements(f"source from.sql;\n!run from.sql\n{DAY}")
     ] == [0, 0, 1]
@@ -87,5 +87,5 @@ def test_the_database_of_a_running_query_is_a_guess(name: str, notes: int) -> No
 @pytest.mark.parametrize("is_refused", [True, False])
 def test_an_insert_that_hive_will_refuse_is_a_warning(is_refused: bool) -> None:
     one = Analysis(statement=Statement(name="q", text="", database="d"), is_refused=is_refused)
-    told = reports.report(BatchResult(advices=[one], old=None, failed={}))
+    told = reports.report(BatchResult(analyses=[one], old=None, failed={}))
     assert (told.status == "warning", str(told.summary).startswith("Hive will refuse q")) == (is_refused, is_refused)

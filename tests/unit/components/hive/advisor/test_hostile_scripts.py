@@ -126,21 +126,21 @@ def test_a_word_in_quotes_or_in_a_comment_makes_no_query(text: str) -> None:
     assert not reading.queries_of(last(text))
 
 
-def test_a_rewrite_says_that_it_is_for_one_value_of_a_variable() -> None:
-    (tip,) = advised(Warehouse(), "SET hivevar:n=2; SELECT i FROM t WHERE i + 1 = ${n}").tips
+def test_a_rewrite_notes_that_it_holds_for_one_value_of_a_variable() -> None:
+    (tip,) = advised(Warehouse(), "SET hivevar:n=2; SELECT i FROM t WHERE i + 1 = ${n}").suggestions
     assert "only for the value that ${n} has now" in tip.problem.remedy
 
 
 @pytest.mark.parametrize("text", NOT_AS_WRITTEN)
 def test_no_statement_is_printed_that_bdops_has_made_up(text: str) -> None:
     found = advised(kept(), text, "shop")
-    assert not any(tip.problem.statements for tip in found.tips)
+    assert not any(tip.problem.statements for tip in found.suggestions)
     assert NOT_AS_WRITTEN[text] in "\n".join(line for line, _ in reports.lines(found))
 
 
 @pytest.mark.parametrize("made", ["TABLE IF NOT EXISTS t", "TABLE other.t"])
 def test_a_table_that_the_script_leaves_as_it_is_gets_its_rewrite(made: str) -> None:
-    (tip,) = advised(Warehouse(), f"CREATE {made} (i int); {QUERY}").tips
+    (tip,) = advised(Warehouse(), f"CREATE {made} (i int); {QUERY}").suggestions
     assert tip.problem.statements
 
 
@@ -151,10 +151,10 @@ def test_no_rows_of_a_part_of_the_data_prove_nothing() -> None:
 
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_gets_no_finding_by_a_guess(text: str) -> None:
-    assert not advised(kept(), text, "shop").tips
+    assert not advised(kept(), text, "shop").suggestions
 
 
 @pytest.mark.parametrize(("text", "database"), [("SELECT '\udcff'", "d"), ("SELECT 1", "d\udcff")], ids=["sql", "name"])
-def test_what_is_not_utf_8_is_refused_in_words(text: str, database: str) -> None:
+def test_input_that_is_not_utf_8_is_rejected(text: str, database: str) -> None:
     with pytest.raises(UsageError, match="not UTF-8"):
         advised(Warehouse(), text, database)

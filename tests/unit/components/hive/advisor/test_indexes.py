@@ -24,7 +24,7 @@ TABLES = [Table(database="db", name="t", format="orc", columns=COLUMNS, keys={"p
         ("(price > 1.0D)", ["price"]),
     ],
 )
-def test_a_column_is_judged_by_its_own_values(condition: str, names: list[str]) -> None:
+def test_a_column_is_checked_by_its_own_values(condition: str, names: list[str]) -> None:
     assert list(indexes.missing_columns([condition], TABLES)) == names
 
 

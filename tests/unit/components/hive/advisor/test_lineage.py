@@ -170,12 +170,12 @@ def test_a_switch_that_may_keep_the_rows_right_stays_off() -> None:
 
 
 @pytest.mark.parametrize("is_view", [True, False])
-def test_what_cannot_be_parsed_is_judged_by_its_words(is_view: bool) -> None:
+def test_an_unparsed_query_is_checked_by_its_tokens(is_view: bool) -> None:
     def judged(rest: str) -> tuple[bool, bool]:
         text = f"SELECT id, _UTF8 'cube' x FROM d.t {rest}"
         assert sql.tree_of(text) is None
         seen = explained("SELECT id FROM v", text) if is_view else explained(text)
-        return any(hazards.of_query(seen)), hazards.needs_off(seen, "hive.cbo.enable", Plan())
+        return any(hazards.rewrite_hazards(seen)), hazards.needs_off(seen, "hive.cbo.enable", Plan())
 
     rests = ("", "GROUP BY id WITH ROLLUP", "LATERAL VIEW explode(array(1)) e AS y")
     assert list(map(judged, rests)) == [(False, False), (True, False), (False, True)]
@@ -199,7 +199,7 @@ def test_a_condition_on_the_left_of_an_anti_join_gets_one_note() -> None:
         ("SELECT n FROM (SELECT 1 n {}) u", "UNION ALL SELECT id FROM t", ""),
     ],
 )
-def test_what_is_never_null(text: str, nullable: str, never: str) -> None:
+def test_expressions_that_are_never_null(text: str, nullable: str, never: str) -> None:
     both = (explained(text.format(one)) for one in (nullable, never))
     assert [len(lineage.nullable(one.query, one.tables, one.query.tree.expressions)) for one in both] == [1, 0]
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from string import Formatter
 
 from bdops.components import hive
-from bdops.components.hive.advisor.tables.note import MANUAL_COPY, Note, read_notes, suggestions
+from bdops.components.hive.advisor.tables.note import MANUAL_COPY, Note, read_notes, suggested_changes
 
 NODES = [node for path in Path(hive.__file__).parent.rglob("*.py") for node in ast.walk(ast.parse(path.read_text()))]
 
@@ -30,7 +30,7 @@ def test_each_note_is_used() -> None:
 def test_a_note_keeps_the_suggestions_of_a_note_that_follows_it() -> None:
     first = Note("no_rows_needed", table="d.t")
     both = first.followed_by(None, Note("originals_lost_by_compaction", table="d.t", why="a reason"))
-    assert (both.id, suggestions([first]), suggestions([both])) == (first.id, set(), {MANUAL_COPY})
+    assert (both.id, suggested_changes([first]), suggested_changes([both])) == (first.id, set(), {MANUAL_COPY})
 
 
 def test_a_note_is_serialized_as_its_text() -> None:

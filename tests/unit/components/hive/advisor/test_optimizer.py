@@ -33,7 +33,7 @@ def test_the_indexes_need_the_optimizer_for_a_constant_of_another_type(text: str
     off = [replace(one, uses_cbo=False) for one in on]
     assert [any(optimizer.missing_rows(one)) for one in (*off, *on)] == [True, False, False, False]
     assert [any(optimizer.cautions(one, ["DISTRIBUTE BY"])) for one in (*on, *off)] == [True, False, False, False]
-    assert [any(hazards.of_query(one)) for one in (*off, *on)] == [True, False, False, False]
+    assert [any(hazards.rewrite_hazards(one)) for one in (*off, *on)] == [True, False, False, False]
     assert [INDEX_FILTER in optimizer.turned_off(one) for one in on] == [True, False]
     unindexed = [replace(one, uses_indexes=False) for one in off]
     assert [hazards.needs_off(one, INDEX_FILTER, Plan()) for one in unindexed] == [True, False]
@@ -47,7 +47,7 @@ def test_the_indexes_need_the_optimizer_for_a_constant_of_another_type(text: str
         ("rank() OVER (DISTRIBUTE BY code SORT BY id) FROM t ORDER BY 1", ""),
     ],
 )
-def test_hive_3_does_not_tell_why_so_the_text_does(text: str, why: str) -> None:
+def test_on_hive_3_the_reason_comes_from_the_query_text(text: str, why: str) -> None:
     seen = explained(f"SELECT {text}")
     old = replace(seen, tables={name: replace(table, before_4=True) for name, table in seen.tables.items()})
     assert (optimizer.skipped_by_optimizer(old), optimizer.skipped_by_optimizer(seen)) == (why, "")

@@ -49,7 +49,7 @@ def noted(text: str) -> list[str]:
         (r"split(s, '{}\s') FROM t", "", "\\"),
     ],
 )
-def test_only_the_odd_form_gets_a_note(text: str, odd: str, sound: str) -> None:
+def test_only_the_risky_form_gets_a_note(text: str, odd: str, sound: str) -> None:
     assert [len(noted(f"SELECT {text.format(one)}")) for one in (odd, sound)] == [1, 0]
 
 

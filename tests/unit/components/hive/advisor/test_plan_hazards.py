@@ -92,7 +92,7 @@ def test_decimal_keys_of_two_scales_are_named(mode: str, size: str, count: int) 
 
 def test_a_time_that_hive_3_may_cut_holds_a_rewrite() -> None:
     texts = (f"SELECT v FROM t WHERE v = '2020-01-01 10:00:00.123{rest}'" for rest in ("456", "000"))
-    assert [any(hazards.of_query(on_hive_3(Plan(), "timestamp", text))) for text in texts] == [True, False]
+    assert [any(hazards.rewrite_hazards(on_hive_3(Plan(), "timestamp", text))) for text in texts] == [True, False]
 
 
 @pytest.mark.parametrize(("kind", "names"), [("parquet", ["p"]), ("orc", [])])
@@ -103,4 +103,4 @@ def test_hive_2_looks_for_a_partition_key_in_parquet(kind: str, names: list[str]
 
 def test_a_fault_that_both_plans_have_holds_the_new_one() -> None:
     seen = on_hive_3(Plan(wrong_decimals=True), "decimal(10,2)")
-    assert any(plan_hazards.of_other(seen, seen.plan))
+    assert any(plan_hazards.rewrite_notes(seen, seen.plan))

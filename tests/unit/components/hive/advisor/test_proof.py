@@ -1,4 +1,4 @@
-"""What `--prove` refuses to run, and how a run is judged."""
+"""The queries that `--prove` refuses to run, and how it evaluates a run."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def advised(hive: Warehouse, text: str, within_bytes: int | None = 10 * MIB) -> 
 
 def test_only_a_proof_runs_a_query_and_never_the_part_that_writes() -> None:
     hive = Warehouse()
-    (tip,) = advised(hive, f"INSERT INTO x {QUERY}", None).tips
+    (tip,) = advised(hive, f"INSERT INTO x {QUERY}", None).suggestions
     assert (tip.problem.statements, hive.ran) == (("INSERT INTO x SELECT i FROM t WHERE i = 1",), ())
     advised(hive, f"INSERT INTO x {QUERY}")
     assert [text.strip() for text in hive.ran] == [QUERY, "SELECT i FROM t WHERE i = 1"]
@@ -46,7 +46,7 @@ PARTITIONED = replace(TABLE, keys={"ds": "int"}, partitions=NAMES, parts=tuple(r
         (Warehouse(one=replace(TABLE, view_text="SELECT reflect('a', 'b')")), QUERY, "(reflect)"),
     ],
 )
-def test_what_is_large_or_could_write_is_not_run(hive: Warehouse, text: str, why: str) -> None:
+def test_a_large_or_writing_query_is_not_run(hive: Warehouse, text: str, why: str) -> None:
     assert why in (advised(hive, text).not_proved or "")
     assert hive.ran == ()
 
@@ -67,7 +67,7 @@ def test_advice_must_halve_the_work(rows: int | None, equal: bool | None, verdic
     assert (proof.verdict, Suggestion(problem, proof).stands) == (verdict, stands)
 
 
-def test_no_proof_where_hive_does_not_tell_where_its_tasks_run() -> None:
+def test_no_proof_if_hive_does_not_report_where_tasks_run() -> None:
     hive = Recorded({"SET -v {}": {"failed": "Insufficient privileges to execute SET"}})
     with pytest.raises(NotRun, match="does not report"):
         refuse_local_mode(hive)

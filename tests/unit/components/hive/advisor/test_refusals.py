@@ -14,7 +14,7 @@ from tests.support.hive.refusals import CASES, WRITES
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["says"] or "not told")
-def test_the_statement_tells_the_cause(case: dict[str, Any]) -> None:
+def test_the_statement_reveals_the_cause(case: dict[str, Any]) -> None:
     said = refusals.next_step(case["error"], sql.Statement(name="q", text=case["sql"], database="d"))
     assert (
         case["says"] in (said or "")
@@ -31,12 +31,12 @@ def test_the_statement_tells_the_cause(case: dict[str, Any]) -> None:
         "ParseException line 1:7 cannot recognize input in definition of VIEW v [at: date, id FROM t]",
     ],
 )
-def test_a_place_in_another_text_tells_nothing(error: str) -> None:
+def test_a_position_in_another_text_is_ignored(error: str) -> None:
     assert refusals.cause(error, "SELECT date, id FROM t") is None
 
 
 @pytest.mark.parametrize(("text", "why"), WRITES.items())
-def test_the_words_before_a_select_are_checked(text: str, why: str | None) -> None:
+def test_the_clauses_before_a_select_are_checked(text: str, why: str | None) -> None:
     seen = explained(text)
     said = " ".join(writing.refusals(replace(seen, target=seen.tables["d.t"] if " t " in seen.query.head else None)))
     assert why in said if why else not said

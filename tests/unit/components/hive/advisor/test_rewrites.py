@@ -140,7 +140,7 @@ def test_no_split_where_a_number_does_not_fit_the_key(kind: str, partition: str,
     assert any(rewrites.split_ors(query(f"SELECT * FROM t WHERE i = 1 OR ds = {value}"), tables)) == splits
 
 
-def test_a_name_that_only_looks_like_the_table_is_left_alone() -> None:
+def test_a_name_that_only_resembles_the_table_is_kept() -> None:
     for text in (
         "WITH T AS (SELECT f AS i FROM d.t) SELECT * FROM t WHERE i + 1 = 2",
         "SELECT * FROM (SELECT f AS i FROM t) t WHERE t.i + 1 = 2",
@@ -244,7 +244,7 @@ def test_hive_gets_only_the_part_that_reads(text: str, read: str) -> None:
         "DELETE FROM t; DROP TABLE t",
     ],
 )
-def test_what_is_not_surely_a_select_is_refused(text: str) -> None:
+def test_anything_that_may_not_be_a_select_is_rejected(text: str) -> None:
     with pytest.raises(UsageError):
         query(text)
 
@@ -259,7 +259,7 @@ def test_a_script_chooses_its_database_and_harmless_settings() -> None:
     assert not reading.queries_of(drop)
 
 
-def test_a_proof_is_held_to_some_partitions_wherever_the_table_stands() -> None:
+def test_a_proof_is_restricted_to_some_partitions_wherever_the_table_appears() -> None:
     text = "SELECT * FROM t LEFT JOIN d.`t` x ON t.i = x.i WHERE t.s IN (SELECT s FROM t)"
     some = "(SELECT * FROM `d`.`t` WHERE (`ds`='1') OR (`ds`='it\\'s'))"
     assert sql.edited(text, prove.narrowing(query(text), TABLES)) == (

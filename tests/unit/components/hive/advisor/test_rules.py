@@ -27,19 +27,19 @@ def advised(text: str, within_bytes: int | None = None) -> Analysis:
 
 @pytest.mark.parametrize(("rule", "text"), [*BAD.items(), *MORE_BAD.items()])
 def test_a_bad_query_gets_its_finding_and_no_other(rule: str, text: str) -> None:
-    tips = advised(text, 1 << 30 if rule in BY_A_RUN else None).tips
+    tips = advised(text, 1 << 30 if rule in BY_A_RUN else None).suggestions
     assert [tip.problem.rule for tip in tips if tip.stands] == [rule]
 
 
 @pytest.mark.parametrize("text", NOT_REWRITTEN)
 def test_a_rewrite_that_could_change_the_rows_is_held_back(text: str) -> None:
-    (held,) = (tip.problem for tip in advised(text).tips if tip.problem.rule == "HIDDEN_FILTER")
+    (held,) = (tip.problem for tip in advised(text).suggestions if tip.problem.rule == "HIDDEN_FILTER")
     assert (held.statements, "does not rewrite" in held.remedy) == ((), True)
 
 
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_gets_none(text: str) -> None:
-    assert advised(text).tips == ()
+    assert advised(text).suggestions == ()
 
 
 @pytest.mark.parametrize(
@@ -57,7 +57,7 @@ def test_a_proof_is_read_from_hives_log(rule: str, within_bytes: int, said: str)
     assert any(said in line for line, _ in reports.lines(advised(BAD[rule], within_bytes)))
 
 
-def test_a_change_that_reads_more_is_told() -> None:
+def test_a_change_that_reads_more_is_reported() -> None:
     assert growth.total([advised(GOOD[0])], [advised(MORE_BAD["ALL_PARTITIONS"])]).times == pytest.approx(30, abs=1)
 
 
@@ -69,7 +69,7 @@ def test_a_script_gets_a_note_once() -> None:
     assert said[-1].startswith("  as noted for q: ")
 
 
-def test_the_counts_of_a_key_that_is_no_finding_are_told() -> None:
+def test_counts_of_a_key_without_a_finding_are_reported() -> None:
     (count,) = (key for key in KEPT if key.startswith("SELECT max(n)") and "GROUP BY `user_id`" in key)
     milder = Recorded({**KEPT, count: {**KEPT[count], "rows": [[900, 300_000, 5000]]}})
     said = recorded.printed(milder, BAD["SKEWED_KEY"], "shop", 1 << 30)
@@ -99,7 +99,7 @@ def test_old_indexes_are_advised_only_if_all_conditions_are_safe(rule: str, kind
     on = replace(seen, tables=tables, plan=replace(seen.plan, conditions=("(v < 9)",)))
     off = replace(on, uses_indexes=False)
     assert any(one.settings for one in (*rules.findings(off), *lookups.unused_indexes(off))) == (kind == "int")
-    assert ["indexes_lose_rows" in " ".join(facts.of_plan(one)) for one in (on, off)] == [kind == "double", False]
+    assert ["indexes_lose_rows" in " ".join(facts.plan_notes(one)) for one in (on, off)] == [kind == "double", False]
 
 
 def test_a_table_of_unknown_size_does_not_count_as_empty(monkeypatch: pytest.MonkeyPatch) -> None:

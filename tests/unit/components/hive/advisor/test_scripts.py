@@ -87,19 +87,19 @@ def said(text: str) -> str:
 
 
 @pytest.mark.parametrize("text", TOLD)
-def test_a_statement_is_told_its_cause(text: str) -> None:
+def test_a_statement_gets_its_cause(text: str) -> None:
     assert TOLD[text] in said(text)
 
 
 @pytest.mark.parametrize("text", PARTITIONS)
-def test_nobody_is_told_to_add_a_condition_that_does_not_help(text: str) -> None:
+def test_no_useless_condition_is_suggested(text: str) -> None:
     assert "ALL_PARTITIONS" in said(text)
     assert "If it needs only some" not in said(text)
 
 
 @pytest.mark.parametrize("text", NO_FINDING)
 def test_what_only_looks_slow_gets_no_finding(text: str) -> None:
-    assert not advised(text, kept()).tips
+    assert not advised(text, kept()).suggestions
     assert "DISTINCT aggregates" not in said(text)
 
 
@@ -108,14 +108,14 @@ def test_a_good_query_gets_few_notes(text: str) -> None:
     assert len(advised(text, Recorded(recorded.load()), database="shop").notes) <= 3
 
 
-def test_hive_was_asked_for_nothing_but_plans_of_what_reads() -> None:
+def test_hive_is_asked_only_for_plans_of_reads() -> None:
     asked = [key.split() for key in kept().kept if not key.startswith("told.")]
     assert {words[0] for words in asked} == {"USE", "SET", "EXPLAIN"}
     assert {words[2] for words in asked if words[0] == "EXPLAIN"} == {"SELECT", "WITH", "FROM"}
     assert not {"INSERT", "UPDATE", "DELETE", "MERGE", "CREATE"} & {word for words in asked for word in words}
 
 
-def test_a_stand_in_is_never_run() -> None:
+def test_a_substitute_is_never_run() -> None:
     assert advised(UNSURE, hive := kept(), 1 << 30).not_proved
     assert not hive.ran
 

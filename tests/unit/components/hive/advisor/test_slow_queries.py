@@ -1,7 +1,4 @@
-"""Slow queries and costly tables that people told of in public, each built small on a real Hive 4.0.1.
-
-The data file has what that Hive answered.
-"""
+"""Slow queries and costly tables from public reports, with answers recorded from Hive 4.0.1."""
 
 from __future__ import annotations
 
@@ -55,7 +52,7 @@ def last_counted(one: Table, files: int, size_bytes: int) -> Table:
 
 
 @pytest.mark.parametrize("text", TOLD)
-def test_a_slow_query_is_told_its_cause(text: str) -> None:
+def test_a_slow_query_gets_its_cause(text: str) -> None:
     assert TOLD[text] in said(text)
 
 
@@ -64,11 +61,11 @@ def test_a_run_finds_the_null_keys() -> None:
 
 
 @pytest.mark.parametrize("text", GOOD)
-def test_a_good_query_of_the_same_shape_is_told_none_of_it(text: str) -> None:
+def test_a_good_query_of_the_same_shape_gets_no_advice(text: str) -> None:
     assert not [one for one in (IN_ON, "gain:", "NOSCAN") if one in said(text)]
 
 
-def test_partitions_that_were_added_over_their_files_are_not_taken_for_empty() -> None:
+def test_partitions_added_over_existing_files_are_not_treated_as_empty() -> None:
     added = table(3710, format="text", files=0, size_bytes=0, rows=0)
     assert [seen(added).rows[0][name] for name in ("files", "bytes", "rows")] == [None, None, None]
     assert "ANALYZE TABLE `d`.`t` COMPUTE STATISTICS NOSCAN" in notes(added)
@@ -99,5 +96,5 @@ def test_a_table_that_hive_never_compacts_is_named() -> None:
         replace(table(30), parts=(*table(29).parts, Part(name="ds=29", files=0, size_bytes=0, rows=0, accurate=True))),
     ],
 )
-def test_a_sound_table_gets_no_note(sound: Table) -> None:
+def test_a_healthy_table_gets_no_note(sound: Table) -> None:
     assert not notes(sound)

@@ -22,8 +22,6 @@ from tests.support.hive.tables import notes, table
 
 FILE = DATA / "room-and-keys-4.0.1.json.gz"
 TEXT_KEY = "SELECT t1.id, t2.sname, t3.uname FROM t1 LEFT JOIN t2 ON t1.sid = t2.sid LEFT JOIN t3 ON t1.uid = t3.uid"
-REFILL = "INSERT INTO traffic PARTITION (dt='2') SELECT point_name, cuid, device, app, ts FROM traffic WHERE dt='1' "
-SCATTERS = "which rows lie together"
 TOLD = {
     # http://ddrv.cn/a/246884
     TEXT_KEY: "join_as_doubles",
@@ -45,11 +43,6 @@ PROVED = {
 NOT_SKEWED = (
     TEXT_KEY.replace("LEFT JOIN t2", "JOIN t2"),
     "SELECT max(t1.id), max(t3.uname) FROM t1 JOIN t3 ON t1.uid = t3.uid",
-)
-NOT_SCATTERED = (
-    REFILL + "DISTRIBUTE BY point_name SORT BY point_name, cuid",
-    REFILL,
-    "INSERT INTO dim SELECT * FROM dim_new DISTRIBUTE BY cold",
 )
 HARDLY = "hardly compressed"
 TABLES = {
@@ -83,7 +76,7 @@ def stored(name: str) -> Table:
 
 
 @pytest.mark.parametrize("text", TOLD)
-def test_a_query_is_told_its_cause(text: str) -> None:
+def test_a_query_gets_its_cause(text: str) -> None:
     assert TOLD[text] in said(text)
 
 
@@ -93,17 +86,12 @@ def test_a_frequent_key_is_counted_as_the_join_sees_it(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", NOT_SKEWED)
-def test_rows_that_may_not_reach_the_shuffle_are_no_skew(text: str) -> None:
+def test_rows_that_may_not_reach_the_shuffle_are_not_skew(text: str) -> None:
     assert "SKEWED_KEY" not in said(text, 1 << 30)
 
 
-@pytest.mark.parametrize("text", NOT_SCATTERED)
-def test_rows_that_are_sorted_or_left_in_order_or_text_get_no_word_on_room(text: str) -> None:
-    assert SCATTERS not in said(text)
-
-
 @pytest.mark.parametrize("name", TABLES)
-def test_a_costly_table_is_told_its_cause(name: str) -> None:
+def test_a_costly_table_gets_its_cause(name: str) -> None:
     assert TABLES[name] in notes(stored(name))
 
 
@@ -112,7 +100,7 @@ def test_a_well_packed_table_gets_no_note(name: str) -> None:
     assert not notes(stored(name))
 
 
-def test_longer_rows_or_old_statistics_are_no_wasted_room() -> None:
+def test_longer_rows_or_old_statistics_are_not_wasted_space() -> None:
     traffic = stored("traffic")
     small, large = traffic.parts
     for other in (replace(large, raw_bytes=11 * (large.raw_bytes or 0)), replace(large, accurate=False)):
@@ -120,7 +108,7 @@ def test_longer_rows_or_old_statistics_are_no_wasted_room() -> None:
 
 
 @pytest.mark.parametrize("raw_bytes", [None, 0, 1000, 20 * MIB])
-def test_a_raw_size_that_is_no_size_of_parquet_says_nothing(raw_bytes: int | None) -> None:
+def test_an_implausible_parquet_raw_size_is_ignored(raw_bytes: int | None) -> None:
     assert HARDLY not in notes(table(format="parquet", raw_bytes=raw_bytes))
 
 

@@ -41,11 +41,11 @@ def test_a_long_wait_is_named_and_a_short_one_is_not(progress: str, words: str) 
 
 
 @pytest.mark.parametrize("progress", ["Map 1: 30(+40)/80", "Map 1: 80/80", "Stage-1 map = 100%,  reduce = 0%"])
-def test_work_that_is_spread_or_done_is_no_wait(progress: str) -> None:
+def test_spread_or_finished_work_is_not_a_wait(progress: str) -> None:
     assert told(lasting(progress)) == ""
 
 
-def test_one_reducer_is_not_taken_for_a_frequent_key() -> None:
+def test_one_reducer_is_not_mistaken_for_a_frequent_key() -> None:
     job = "Hadoop job information for Stage-1: number of mappers: 9; number of reducers: 1"
     assert "only 1 reducer" in told([job, *lasting("Stage-1 map = 100%,  reduce = 99%")])
 

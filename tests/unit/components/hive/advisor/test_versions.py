@@ -35,7 +35,7 @@ def test_only_a_checked_change_passes(old: str, new: str, seen: dict[str, Any], 
     counters = counters_in((), 0)
     proof = Proof(**{"old": counters, "new": counters, "equal": True, "result_rows": 1, "on": ALL_DATA, **seen})
     change = versions.change(explained(old).query, explained(new).query, proof)
-    assert reports.report(BatchResult(advices=[], old=[], failed={}, changes=[change])).status == status
+    assert reports.report(BatchResult(analyses=[], old=[], failed={}, changes=[change])).status == status
     assert words in " ".join(line for line, _ in reports.change_lines([change]))
 
 

@@ -1,4 +1,4 @@
-"""What was said wrongly of public warehouses' SQL. tests/lab/hive/test_everyday_sql.py records the answers."""
+"""Notes on SQL from public warehouses. tests/lab/hive/test_everyday_sql.py records the answers."""
 
 from __future__ import annotations
 
@@ -10,6 +10,6 @@ from tests.support.hive.warehouse_sql import CASES, FILE
 
 
 @pytest.mark.parametrize(("text", "words"), CASES.items())
-def test_what_is_said_is_true_of_this_query(text: str, words: tuple[str, str]) -> None:
+def test_the_notes_are_true_of_this_query(text: str, words: tuple[str, str]) -> None:
     said = printed(Recorded(recorded.load(FILE)), text, "shop")
     assert (words[0] in said, words[1] in said) == (True, False), said

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive.advisor.advise import Analysis
-from bdops.components.hive.advisor.batch import with_withheld
+from bdops.components.hive.advisor.batch import note_withheld_settings
 from bdops.components.hive.advisor.script import statements
 
 FORMAT = "SET hive.input.format=org.apache.hadoop.hive.ql.io.HiveInputFormat;"
@@ -13,7 +13,7 @@ FORMAT = "SET hive.input.format=org.apache.hadoop.hive.ql.io.HiveInputFormat;"
 
 def notes(script: str) -> list[str]:
     advices = [Analysis(statement=statement) for statement in statements(script, database="shop", name="q")]
-    return [" ".join(one.notes) for one in with_withheld(advices)]
+    return [" ".join(one.notes) for one in note_withheld_settings(advices)]
 
 
 def test_each_is_named_once_where_it_first_holds() -> None:

@@ -35,7 +35,7 @@ def test_the_wait_for_its_client_makes_no_statement_slow(sql: str, runtime: int 
     assert ("hive.query.took_long" in result(state, "HIVE_QUERY_AGE").causes) == is_slow
 
 
-def test_an_open_result_is_told() -> None:
+def test_an_open_result_is_reported() -> None:
     state = changed(HEALTHY, S4, queries=told("FINISHED", runtime=259))
     assert "1 open result" in lists.queries(state).summary
     assert "FINISHED after 259 ms. The result is still open" in named_work(state, "q")[0].said
@@ -50,7 +50,7 @@ def test_a_statement_whose_client_has_left_does_not_run() -> None:
     assert "RUNNING" not in [row["state"] for row in lists.queries(state, ended=True).tables[0].rows]
 
 
-def test_one_error_does_not_speak_for_those_that_are_not_told() -> None:
+def test_one_error_is_not_attributed_to_unreported_ones() -> None:
     history = told("ERROR", endTime=NOW_MS) * 3 + told("ERROR", "AlreadyExistsException", endTime=NOW_MS)
     said = result(changed(HEALTHY, S4, history=history), "HIVE_QUERIES_FAILING").summary
     assert "3 without an error message (see the log), 1 with: AlreadyExists" in said

@@ -39,7 +39,7 @@ def test_ids_that_are_far_ahead_matter_only_for_transactions(table: str, taken: 
 
 
 @pytest.mark.parametrize(("own", "severity"), [(2, Severity.OK), (20, Severity.WARNING)])
-def test_a_replica_that_only_others_read_is_no_fault(own: int, severity: Severity) -> None:
+def test_a_replica_that_only_others_read_is_not_a_fault(own: int, severity: Severity) -> None:
     load = DatabaseLoad(in_use=True, read_only=True, own_sessions=own, clients={"reports from 10.9.9.9": 30})
     found = result(replace(HEALTHY, database_load=load), "HIVE_DATABASE")
     assert (found.severity, "read-only" in found.summary) == (severity, True)
@@ -65,7 +65,7 @@ def test_a_missing_right_is_known_in_a_metastore_that_runs() -> None:
         ("hive.metastore.warehouse.dir", "/w /w /w /x", True),
     ],
 )
-def test_another_spelling_is_no_other_setting(key: str, values: str, differ: bool) -> None:
+def test_another_spelling_is_the_same_setting(key: str, values: str, differ: bool) -> None:
     pairs = zip(HEALTHY.servers or (), values.split(), strict=True)
     state = replace(HEALTHY, servers=tuple(replace(one, conf={key: value}) for one, value in pairs))
     assert bool(result(state, "HIVE_SERVERS_DIFFER").objects) == differ

@@ -65,7 +65,7 @@ def compacting(state: HiveState, transaction: int | None, minutes: int = 60) -> 
         pytest.param(compacting(silent_for(20, {}), None), None, id="Hive 3"),
     ],
 )
-def test_a_worker_on_an_unknown_host_is_judged_by_its_transaction(state: HiveState, cause: str | None) -> None:
+def test_a_worker_on_an_unknown_host_is_evaluated_by_its_transaction(state: HiveState, cause: str | None) -> None:
     (compaction,) = state.compactions or ()
     assert getattr(waits.lost_worker(state, compaction), "id", None) == cause
 

@@ -84,7 +84,7 @@ def test_advice_to_edit_the_database_has_a_warning(fields: dict[str, object], co
     assert (advice.id, bool(advice.warning)) == (cause, True)
 
 
-def test_a_writer_is_not_taken_for_a_compaction_that_began_with_it() -> None:
+def test_a_writer_is_not_mistaken_for_a_compaction_that_began_with_it() -> None:
     (open_one,) = OLD.oldest
     state = replace(WRITING, compactions=(Compaction(table="a.b", state="failed", started_at=open_one.started_at),))
     assert diagnose_transaction(state, open_one) == []

@@ -40,7 +40,7 @@ def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
         (None, "", True),
     ],
 )
-def test_a_plan_tells_that_sessions_of_hive_2_keep_a_dead_connection(version: str, manager: str, is_told: bool) -> None:
+def test_a_plan_warns_that_hive_2_sessions_keep_a_dead_connection(version: str, manager: str, is_told: bool) -> None:
     state = changed(HEALTHY, S3, S4, version=version, conf={cluster.TXN_MANAGER: manager} if manager else {})
     said = [" ".join(restart.consequences(state, [one], "restart", 60)) for one in (M1, S3)]
     assert ["`SELECT 1`" in one for one in said] == [is_told, False]

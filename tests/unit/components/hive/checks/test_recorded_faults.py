@@ -1,4 +1,4 @@
-"""States that were saved from the lab while it really had a trouble, and some that only look alike."""
+"""States that were saved from the lab during real faults, and healthy ones that resemble them."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def test_why_links_a_real_symptom_to_its_cause(name: str, symptom: str, cause: s
     assert cause in {because.code for problem in explained for because in problem.because}
 
 
-def test_a_server_that_only_waits_for_a_slow_metastore_is_not_taken_for_down() -> None:
+def test_a_server_that_waits_for_a_slow_metastore_is_not_down() -> None:
     answer = evaluate(gate_facts(saved("slow-database")), {"prod/hive/node3/hiveserver2"})
     assert answer.verdict is Permission.UNKNOWN
 
@@ -91,7 +91,7 @@ def aged(state: HiveState, by_s: float) -> HiveState:
     return replace(state, servers=tuple(servers), taken_at=state.taken_at + timedelta(seconds=by_s))
 
 
-def test_the_list_of_queries_tells_who_waits_for_a_lock() -> None:
+def test_the_query_list_shows_who_waits_for_a_lock() -> None:
     rows = lists.queries(saved("drop-waits-for-a-reader")).tables[0].rows
     assert [row["stage"] for row in rows] == [stages.RUNNING, *[waits.FOR_A_LOCK] * 3]
 
@@ -105,7 +105,7 @@ def test_why_leads_from_a_waiting_statement_to_the_holder_of_the_lock() -> None:
 
 
 @pytest.mark.parametrize(("stage", "is_told"), [("compiled", True), ("executing", False)])
-def test_a_wait_in_zookeeper_is_told_before_it_is_an_alarm(stage: Any, is_told: bool) -> None:
+def test_a_wait_in_zookeeper_is_reported_before_it_is_an_alarm(stage: Any, is_told: bool) -> None:
     lock = ZooKeeperLock(znode="/z/db/sales/LOCK-EXCLUSIVE-0", table="db.sales", acquired_at=NOW - timedelta(minutes=1))
     query = Query(id="q", state="RUNNING", stage=stage, sql="SELECT * FROM db.sales", elapsed_s=20)
     state = replace(changed(HEALTHY, S4, queries=(query,)), zookeeper_locks=(lock,))
@@ -114,7 +114,7 @@ def test_a_wait_in_zookeeper_is_told_before_it_is_an_alarm(stage: Any, is_told: 
     assert (lists.queries(state).tables[0].rows[0]["stage"] == waits.MAYBE_FOR_A_LOCK) is is_told
 
 
-def test_a_statement_at_work_is_not_taken_for_the_waiter_of_its_user() -> None:
+def test_a_running_statement_is_not_mistaken_for_the_waiter_of_its_user() -> None:
     state = replace(HEALTHY, locks=(Lock(id=2, table="db.sales", waits=True, user="etl"),))
     query = Query(id="q", state="RUNNING", stage="executing", user="etl", sql="SELECT * FROM db.sales")
     assert not waits.may_wait_for_lock(state, query)
@@ -150,7 +150,7 @@ def test_a_transaction_that_began_during_a_compaction_blocks_the_cleaner(cleaned
         ({"last_full_s": 40, "since_full_s": 6000}, Severity.OK),
     ],
 )
-def test_a_heap_is_judged_by_its_last_full_collection(fields: dict[str, object], severity: Severity) -> None:
+def test_a_heap_is_evaluated_by_its_last_full_collection(fields: dict[str, object], severity: Severity) -> None:
     assert result(measured(**fields), "HIVE_HEAP").severity is severity
 
 
@@ -185,7 +185,7 @@ def test_a_cleaner_that_goes_by_write_ids_blames_no_other_transaction() -> None:
         ('MetaException(message:duplicate key value: Key ("TBL_ID")=(12) already exists.)', Severity.CRITICAL),
     ],
 )
-def test_an_id_that_exists_is_no_mistake_of_the_user(error: str, severity: Severity) -> None:
+def test_a_duplicate_id_is_not_a_user_error(error: str, severity: Severity) -> None:
     state = failing(f"FAILED: Execution Error, return code 40000 from org.apache.hadoop.hive.ql.ddl.DDLTask. {error}")
     assert result(state, "HIVE_QUERIES_FAILING").severity is severity
 
@@ -206,7 +206,7 @@ def test_a_shared_lock_keeps_only_writers_of_its_table_waiting(sql: str, in_line
     assert result(state, "HIVE_LOCKS").severity is severity
 
 
-def test_one_slow_metastore_beside_a_fast_one_does_not_excuse_a_silent_server() -> None:
+def test_one_slow_metastore_and_one_fast_one_do_not_excuse_a_silent_server() -> None:
     state = changed(changed(HEALTHY, M1, canary_ms=1100), S4, **HANGS)
     assert result(state, "HIVE_SERVER_DOWN").cause == "hive.server.hangs"
 

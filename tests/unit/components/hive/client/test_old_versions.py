@@ -29,7 +29,7 @@ def test_a_cell_without_an_end_is_read() -> None:
     assert list(row.values()) == ["SELECT '<b>'", "tez", "/query_page?operationId=7"]
 
 
-def test_a_page_that_is_cut_short_is_no_shorter_list() -> None:
+def test_a_truncated_page_is_not_a_shorter_list() -> None:
     with pytest.raises(ValueError, match="cut short"):
         html_status.tables(OPEN)
 
@@ -55,7 +55,7 @@ def test_only_a_transactional_table_gets_statistics_of_columns() -> None:
     assert "FOR COLUMNS" in statements.analyze(replace(TABLE, transactional=True), Part())
 
 
-def test_a_copy_is_external_by_its_property_or_has_a_folder_of_its_own() -> None:
+def test_a_copy_is_external_by_its_property_or_has_a_directory_of_its_own() -> None:
     create = statements.copy(TABLE)[-1]
     assert create.startswith("CREATE TABLE")
     assert "'EXTERNAL'='TRUE'" in create
@@ -78,7 +78,7 @@ def folder(names: str) -> Folder:
         ("delta_3_3_v9 delete_delta_3_3_v9", True, 3),
     ],
 )
-def test_a_new_write_is_no_merge(more: str, merged: bool, left: int) -> None:
+def test_a_new_write_is_not_a_merge(more: str, merged: bool, left: int) -> None:
     before = "base_1 delta_2_2_0 delta_3_3_0 delete_delta_3_3_0"
     after = folder(f"{before} {more}")
     assert (compaction.has_merged(folder(before), after), len(after.unmerged)) == (merged, left)
@@ -105,7 +105,7 @@ def test_fix_leaves_statistics_that_could_spoil_a_count(major: int, external: bo
     assert any("does not analyze d.t" in line for line in fix.left_alone(problems.problems(table), 9)) == is_left
 
 
-def test_counts_of_other_folders_are_left_out() -> None:
+def test_counts_of_other_directories_are_left_out() -> None:
     rows = [(f"   1   2   30 hdfs:/d/{path}",) for path in ("t/delta_1_1", "t/delta_2_2", "t2/a")]
     assert (listing.counts_in(rows, "hdfs:/d/t"), listing.counts_in(rows, "hdfs:/d/u")) == ((4, 60), None)
 

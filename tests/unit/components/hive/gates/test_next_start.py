@@ -154,11 +154,11 @@ def verdict_with(database: DatabaseState, file: SiteFile = FILE, versions: tuple
         ("Connection refused", "ok"),
     ],
 )
-def test_a_refusal_in_another_language_is_no_yes(error: str, verdict: str) -> None:
+def test_a_refusal_in_another_language_is_not_treated_as_success(error: str, verdict: str) -> None:
     assert verdict_with(DatabaseState(where="db", failure="error", error=error), replace(FILE, login="same")) == verdict
 
 
-def test_a_schema_that_the_metastore_does_not_use_says_nothing_of_its_start() -> None:
+def test_an_unused_schema_does_not_affect_the_next_start() -> None:
     file = parse_site_file(
         FILE, site_xml({URL: "jdbc:postgresql://localhost/metastore?currentSchema=hms"}), Database(), None
     )
@@ -171,11 +171,11 @@ def test_the_role_of_another_program_holds_no_stop() -> None:
     assert [verdict_with(role, replace(FILE, login="same")) for role in roles] == ["refuse", "ok"]
 
 
-def test_a_metastore_that_was_too_slow_to_tell_its_settings_is_not_stopped() -> None:
+def test_a_metastore_that_was_too_slow_to_report_its_settings_is_not_stopped() -> None:
     assert evaluate(gate_facts(changed(HEALTHY, M2, conf_is_late=True)), [M2]).verdict.value == "unknown"
 
 
-def test_a_namespace_that_is_not_there_is_no_reason_to_restart() -> None:
+def test_a_missing_namespace_does_not_call_for_a_restart() -> None:
     states = (replace(HEALTHY, discovery=Discovery(path="/hs2", exists=is_there)) for is_there in (True, False))
     assert [found(state)["SERVER_UNREGISTERED"] for state in states] == ["critical", "unknown"]
 

@@ -48,12 +48,12 @@ def test_no_other_server_is_taken_out(names: str, registered: str, own: str, ans
         ("node4.dc2.example:10000", (), False),
     ],
 )
-def test_a_short_name_is_no_proof(address: str, leads_to: tuple[str, ...], is_own: bool) -> None:
+def test_a_short_name_does_not_prove_ownership(address: str, leads_to: tuple[str, ...], is_own: bool) -> None:
     server = Server(name=S4, role="hiveserver2", names=("node4:10000", "10.0.0.4:10000"))
     assert cluster.owns_znode(server, f"serverUri={address};version=4", lambda _: leads_to) is is_own
 
 
-def test_a_server_that_waits_for_a_metastore_is_not_taken_for_down() -> None:
+def test_a_server_that_waits_for_a_metastore_is_not_down() -> None:
     state = changed(changed(HEALTHY, S3, S4, **HANGS), S4, queries=None)
     assert verdict(state, S3) == "ok"
     state = changed(state, M2, **HANGS)

@@ -87,7 +87,7 @@ def test_no_initiator_restarts_while_a_compaction_can_begin_on_its_host(
     assert [(found.verdict, found.instances) for found in gate_facts(state).obstacles] == expected
 
 
-def test_a_metastore_is_not_started_beside_a_running_compaction() -> None:
+def test_a_metastore_is_not_started_during_a_compaction_on_its_host() -> None:
     state = changed(replace(SHARED, compactions=(WORKING,)), M1, **GONE)
     assert [loss.rule for loss in losses.started_metastore(state, server(state, M1))] == ["HIVE_COMPACTING"]
     elsewhere = replace(state, compactions=(replace(WORKING, worker="node4-61"),))

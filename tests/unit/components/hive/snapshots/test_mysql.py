@@ -37,7 +37,7 @@ def test_rows_are_counted_in_one_line_and_in_many(before_a_row: str) -> None:
     assert told.outside_transaction == ("NOTIFICATION_SEQUENCE",)
 
 
-def test_a_file_that_is_cut_short_is_no_dump(tmp_path: Path) -> None:
+def test_a_truncated_file_is_not_a_dump(tmp_path: Path) -> None:
     (file := tmp_path / "dump").write_bytes(gzip.compress(DUMP.encode())[:-9])
     with pytest.raises(OperationFailed, match="cannot be read"):
         read_contents(file, Database(kind="mysql", address="db"))
@@ -55,12 +55,12 @@ def test_a_file_that_is_cut_short_is_no_dump(tmp_path: Path) -> None:
         ("", OperationFailed),
     ],
 )
-def test_a_refused_login_is_not_taken_for_a_database_that_is_down(said: str, kind: type) -> None:
+def test_a_refused_login_does_not_mean_that_the_database_is_down(said: str, kind: type) -> None:
     error = failure(Database(kind="mysql"), "mysql", said)
     assert (type(error), error.where) == (kind, "localhost:3306")
 
 
-def test_each_maker_has_its_own_words_for_tls() -> None:
+def test_each_vendor_has_its_own_tls_options() -> None:
     tls = Tls(ca="ca.pem", verify_name=False)
     assert tls_options(tls, mariadb=False) == ["--ssl-mode=VERIFY_CA", "--ssl-ca=ca.pem"]
     assert tls_options(tls, mariadb=True) == ["--ssl", "--ssl-verify-server-cert", "--ssl-ca=ca.pem"]

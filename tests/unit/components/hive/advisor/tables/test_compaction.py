@@ -52,13 +52,13 @@ def test_no_file_is_to_be_moved_into_a_transactional_partition(transactional: bo
 
 
 @pytest.mark.parametrize("not_compared", [True, False])
-def test_a_partition_whose_format_is_not_told_is_not_called_safe(not_compared: bool) -> None:
+def test_a_partition_of_unknown_format_is_not_called_safe(not_compared: bool) -> None:
     table = replace(behind("int", "1"), insert_only=True, not_compared=not_compared)
     assert any(compaction.lost_rows(table, table.parts[0])) is not_compared
 
 
 @pytest.mark.parametrize(("on_disk", "is_lost"), [((3, 900), True), ((0, 0), False)])
-def test_an_empty_listing_of_a_folder_with_files_is_no_answer(on_disk: tuple[int, int], is_lost: bool) -> None:
+def test_an_empty_listing_of_a_directory_with_files_is_not_trusted(on_disk: tuple[int, int], is_lost: bool) -> None:
     assert listing.is_lost(listing.Folder(location="/t", entries=()), Part(on_disk=on_disk)) is is_lost
 
 
@@ -78,7 +78,7 @@ def test_the_foreign_files_of_a_delta(own: str, foreign: str) -> None:
 
 
 @pytest.mark.parametrize("old_hash", [True, False])
-def test_the_buckets_of_hive_2_are_not_hashed_anew(old_hash: bool) -> None:
+def test_hive_2_buckets_are_not_rehashed(old_hash: bool) -> None:
     table = replace(behind("int", "1"), insert_only=True, bucket_columns=("id",), old_hash=old_hash)
     assert any(compaction.lost_rows(table, table.parts[0])) is old_hash
 
@@ -119,7 +119,7 @@ def test_a_column_is_cut_where_its_new_type_holds_less(old: str, new: str, is_cu
     assert bool(cut_columns(altered, Part(name="p=1"))) == is_cut
 
 
-def test_a_partition_in_the_folder_of_another_table_is_shared() -> None:
+def test_a_partition_in_the_directory_of_another_table_is_shared() -> None:
     moved = Table(database="d", name="t", format="orc", location="/w/t", moved={"p=1": "/w/u/p=1"})
     assert sharers(moved, Part(name="p=1"), {"d.t": "/w/t", "d.u": "/w/u", "d.v": "/w/u2"}) == ["d.u"]
 

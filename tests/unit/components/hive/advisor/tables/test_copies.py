@@ -37,8 +37,8 @@ def test_a_decimal_key_is_read_row_by_row(size: str, is_misread: bool) -> None:
     seen = QueryContext(query=query, plan=Plan(), tables={"d.t": table})
     assert plan_hazards.are_possible(seen) == is_misread
     scans = [Scan(table="d.t", column_statistics=None, pruned_late=False, row_by_row=one) for one in (False, True)]
-    assert not any(plan_hazards.of_other(seen, Plan(scans=(scans[0],), without_tasks=True)))
-    assert [any(plan_hazards.of_other(seen, Plan(scans=(scan,)))) for scan in scans] == [is_misread, False]
+    assert not any(plan_hazards.rewrite_notes(seen, Plan(scans=(scans[0],), without_tasks=True)))
+    assert [any(plan_hazards.rewrite_notes(seen, Plan(scans=(scan,)))) for scan in scans] == [is_misread, False]
 
 
 @pytest.mark.parametrize(("kind", "is_lost"), [("boolean", True), ("varchar(25)", True), ("varchar(26)", False)])
@@ -128,7 +128,7 @@ def test_a_union_gets_no_copy() -> None:
     assert not statements.copy(replace(TABLE, columns={"v": "uniontype<int,string>"}))
 
 
-def test_a_remedy_says_which_partitions_were_not_checked() -> None:
+def test_a_remedy_names_the_unchecked_partitions() -> None:
     table = replace(TABLE, format="text", keys={"m": "int"}, partitions=("m=1",), parts=(Part(name="m=1"),))
     assert not statements.copy(replace(table, not_compared=True))
     assert "hive tables d.t --problems" in problems.with_reason("", replace(table, partitions=("m=1", "m=2")))
@@ -137,7 +137,7 @@ def test_a_remedy_says_which_partitions_were_not_checked() -> None:
     assert "own value for field.delim" in problems.with_reason("", replace(table, table_options={"field.delim": "\1"}))
 
 
-def test_folders_are_shared_however_they_are_spelled() -> None:
+def test_directories_are_shared_however_they_are_spelled() -> None:
     locations = {"a": "hdfs://n:8020/t/1", "b": "hdfs://n/t/1-x", "c": "hdfs://n/t/1/x/", "d": "hdfs://n/t/10"}
     assert sharing(locations) == ("a", "c")
 
@@ -147,11 +147,11 @@ def test_shared_partitions_get_no_compaction_and_no_rewrite() -> None:
     table = replace(TABLE, transactional=True, keys={"m": "int"}, parts=parts, sharing=("m=1", "m=2"))
     assert [one.parts for one in problems.not_compacted(table)] == [("m=3",)]
     (query,) = reading.queries_of(Statement(name="q", text="SELECT * FROM t", database="d"))
-    (why,) = hazards.of_query(QueryContext(query=query, plan=Plan(), tables={"d.t": table}))
+    (why,) = hazards.rewrite_hazards(QueryContext(query=query, plan=Plan(), tables={"d.t": table}))
     assert "hive tables d.t --problems" in why, "only that knows the safe way for a transactional table"
 
 
-def test_a_partition_is_compared_by_its_real_folder() -> None:
+def test_a_partition_is_compared_by_its_real_directory() -> None:
     locations = {"d.t": "/t", "d.t/m=1": "/t/old", "d.u/m=5": "/t/old", "d.u/m=6": "/t/m=1"}
     table = replace(TABLE, location="/t", moved={"m=1": "/t/old"})
     assert compaction.sharers(table, Part(name="m=1"), locations) == ["d.u/m=5"]

@@ -13,7 +13,7 @@ from bdops.components.hive.advisor.tables.notes import notes
 from tests.support.hive.listings import AT, BY_DAY, FLAT, folder
 
 
-def test_a_listing_has_only_the_lines_of_its_own_folder() -> None:
+def test_a_listing_has_only_the_lines_of_its_own_directory() -> None:
     lines = (
         "Found 3 items",
         "drwxrwx---+  - etl Domain Users    0 2026-01-05 20:00 hdfs://ns1/wh/t/.hive-staging_1",
@@ -39,7 +39,7 @@ def test_msck_takes_over_only_a_table_of_hive_4_without_writes(last: int, before
 
 
 @pytest.mark.parametrize("name", ["base_0000005_v0000090/", "delta_0000001_0000005_v0000090/"])
-def test_an_unknown_folder_that_has_older_rows_too_is_not_moved_away(name: str) -> None:
+def test_an_unknown_directory_that_has_older_rows_too_is_not_moved_away(name: str) -> None:
     assert "move them out" not in str(deltas.unknown_writes(FLAT, folder(name), 4))
     assert "move them out" in str(deltas.unknown_writes(FLAT, folder("delta_0000005_0000005_0000/"), 4))
 
@@ -60,7 +60,7 @@ def test_sizes_are_without_replicas() -> None:
 @pytest.mark.parametrize(
     "location", ["", "-R", "hdfs://a/b\nc", "hdfs://a/b' c", "hdfs://a/*", "hdfs://a/${x}", "hdfs://a/b\\c"]
 )
-def test_an_odd_location_is_not_given_to_dfs(location: str) -> None:
+def test_an_unsafe_location_is_not_passed_to_dfs(location: str) -> None:
     assert statements.list_folder(location) is None
     assert statements.measure(location, ["_temporary"]) is None
 
@@ -95,12 +95,12 @@ def test_the_files_of_a_table(table: Table, files: Folder, words: str | None) ->
         (folder(), "s3a://elsewhere/2", None),
     ],
 )
-def test_the_folders_of_partitions(top: Folder, last_at: str, words: str | None) -> None:
+def test_the_directories_of_partitions(top: Folder, last_at: str, words: str | None) -> None:
     said = " ".join(folders.notes(BY_DAY, top, folder(at=last_at)))
     assert words in said if words else not said
 
 
-def test_the_markers_of_a_transactional_table_are_no_old_files() -> None:
+def test_markers_of_a_transactional_table_are_not_old_files() -> None:
     part = Part(files=1, size_bytes=777, rows=8, accurate=True, on_disk=(2, 778))
     assert not list(notes(replace(FLAT, format="orc", transactional=True, parts=(part,))))
 
@@ -112,7 +112,7 @@ def test_very_many_empty_partitions_are_named() -> None:
     assert "1,500 partitions of shop.t empty" in " ".join(notes(table))
 
 
-def test_a_folder_may_have_a_blank_in_its_name() -> None:
+def test_a_directory_may_have_a_blank_in_its_name() -> None:
     assert statements.measure("hdfs://a/b c", ["x", "y"]) == "dfs -du -s 'hdfs://a/b c/x' 'hdfs://a/b c/y'"
     assert listing.bytes_in([("4  12  hdfs://a/b c/x",)], "hdfs://a/b c") == 4
 

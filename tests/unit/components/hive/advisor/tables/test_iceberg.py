@@ -28,5 +28,5 @@ def test_what_has_piled_up_is_named(size: int, deletes: int, snapshots: int, wor
 
 
 @pytest.mark.parametrize("summary", ["", "null", "{}", '{"total-data-files":"1'])
-def test_totals_that_are_not_told_are_not_zero(summary: str) -> None:
+def test_unreported_totals_are_not_zero(summary: str) -> None:
     assert totals_of({"current-snapshot-summary": summary, "snapshot-count": "1", "numFiles": "900"}) is None

@@ -59,7 +59,7 @@ def test_a_header_costs_a_row_of_each_block(skips: bool, files: int | None, mib:
 
 
 @pytest.mark.parametrize("refused", [True, False])
-def test_a_count_of_files_says_what_it_leaves_out(refused: bool) -> None:
+def test_a_file_count_names_what_it_excludes(refused: bool) -> None:
     # https://github.com/apache/spark/pull/15819
     found = overview.Overview(unlisted=["shop.t"] if refused else [])
     for report in (overview.problems_report(found, 10), overview.tables_report(found)):
@@ -126,7 +126,7 @@ def test_other_changes_of_columns_get_no_statement(old: dict[str, str], kind: st
     assert "ADD COLUMNS" not in note
 
 
-def test_columns_that_do_no_harm_or_are_not_told_get_no_note() -> None:
+def test_harmless_or_unreported_columns_get_no_note() -> None:
     assert noted({}) == noted(None) == noted({"dt=1": {}}) == noted({"dt=1": {"id": "int"}}, "orc") == ""
 
 
@@ -152,7 +152,7 @@ def test_other_copies_split_nothing() -> None:
     assert not warned("CREATE TABLE t AS SELECT address FROM people", column="int")
 
 
-def test_a_load_loses_the_folder_of_a_partition() -> None:
+def test_a_load_loses_the_directory_of_a_partition() -> None:
     # https://wsa.jianshu.io/p/14ef2b09671f
     told = " ".join(folders.notes(BY_DAY, folder("ds=1/"), None))
     assert "partitions_without_directory" in told

@@ -121,7 +121,7 @@ def test_a_connection_that_breaks_ends_the_command(warehouse: Warehouse, tables)
     assert (done.returncode != 0, done.stdout) == (True, "")
 
 
-def test_fix_says_that_it_does_not_merge_small_files_and_what_to_run(tables) -> None:
+def test_fix_explains_that_it_does_not_merge_small_files(tables) -> None:
     done = tables("--fix", "--yes")
     print(done.stdout, done.stderr)
     said = " ".join(done.stderr.split())

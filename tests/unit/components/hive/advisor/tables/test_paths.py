@@ -33,7 +33,7 @@ def at(location: str, moved: str = "") -> Table:
         ("s3a://b/t", "s3a://c/t/p=1", []),
     ],
 )
-def test_a_folder_is_shared_surely_or_perhaps_or_not(home: str, other: str, conditions: list[bool]) -> None:
+def test_a_directory_is_shared_surely_or_perhaps_or_not(home: str, other: str, conditions: list[bool]) -> None:
     notes = shared_folders([Home("d.t", home, deletes=True), Home("d.u", other, deletes=False)])
     for said in (notes, compaction.sharers(at(home), PART, {"d.u": other})):
         assert ["are one HDFS" in one for one in said] == conditions
@@ -47,7 +47,7 @@ def test_a_partition_shares_with_its_sibling_and_not_with_its_table() -> None:
 
 
 @pytest.mark.parametrize(("moved", "may_be_sound"), [("hdfs://nn/t/p=1", True), ("hdfs://nn/t/old", False)])
-def test_a_refusal_says_when_only_the_address_differs(moved: str, may_be_sound: bool) -> None:
+def test_a_refusal_mentions_when_only_the_address_differs(moved: str, may_be_sound: bool) -> None:
     (why,) = compaction.unread_writes(at("hdfs://ns/t", moved), PART)
     assert ("no write is hidden" in why) == may_be_sound
 
@@ -58,7 +58,7 @@ def test_analyze_cannot_write_in_a_snapshot(below: str, is_advised: bool) -> Non
     assert any(problems.no_statistics(table)) == is_advised
 
 
-def test_only_partitions_in_reach_are_mended_and_no_copy_is_printed() -> None:
+def test_only_reachable_partitions_are_fixed_and_no_copy_is_printed() -> None:
     parts = tuple(Part(name=f"p={p}", files=500, size_bytes=5000) for p in (1, 2))
     table = replace(at("hdfs://ns/t", "hdfs://old/t"), transactional=False, keys={"p": "int"}, parts=parts)
     found = problems.problems(table.without(["hdfs://old"]))
@@ -72,19 +72,19 @@ def test_only_partitions_in_reach_are_mended_and_no_copy_is_printed() -> None:
 
 
 @pytest.mark.parametrize(("name", "may_drop"), [("p=2", True), ("p=02", False)])
-def test_a_drop_goes_by_the_names_of_partitions_and_not_of_folders(name: str, may_drop: bool) -> None:
+def test_a_drop_goes_by_the_names_of_partitions_and_not_of_directories(name: str, may_drop: bool) -> None:
     table = replace(at("hdfs://ns/t"), keys={"p": "int"}, partitions=("p=1", name))
     top = Folder(location=table.location, entries=(Entry(name="p=02", is_folder=True, size_bytes=0, changed=""),))
     (note,) = folders.notes(folders.by_folders(table, {name: "p=02"}, {"p=02"}), top, None)
     assert ("or drop the partition" in note) == may_drop
 
 
-def test_a_location_that_is_not_told_is_not_the_usual_one() -> None:
+def test_an_unreported_location_is_not_the_default_one() -> None:
     table = replace(at("hdfs://ns/t"), parts=(PART, Part(name="p=2")), unlocated=frozenset({"p=2"}))
     assert folders.placed(table) == {"p=1": "p=1"}
 
 
-def test_many_partitions_on_the_folders_of_another_table_get_one_note() -> None:
+def test_many_partitions_on_the_directories_of_another_table_get_one_note() -> None:
     homes = [Home(f"d.{name}/p={p}", f"hdfs://ns/x/{p}", deletes=name == "t") for name in "tu" for p in range(9)]
     assert len(list(shared_folders(homes))) == 1
 

@@ -51,7 +51,7 @@ def test_the_problems_of_a_table(case: str) -> None:
 
 
 @pytest.mark.parametrize(("location", "copied"), [("hdfs://a/d/t", True), ("hdfs://a/d/", False), ("hdfs://a", False)])
-def test_no_copy_is_put_into_the_folder_of_its_table(location: str, copied: bool) -> None:
+def test_no_copy_is_put_into_the_directory_of_its_table(location: str, copied: bool) -> None:
     (found,) = problems(replace(table(files=200), location=location, database_location="hdfs://a/d"))
     assert bool(found.statements) == copied
 
@@ -63,7 +63,7 @@ def test_one_huge_partition_is_named() -> None:
     assert (found.rule, found.what.split()[0], found.gain) == ("SKEWED_PARTITION", "ds=x", "not measured")
 
 
-def test_only_so_many_partitions_are_mended_at_once() -> None:
+def test_a_fix_covers_a_limited_number_of_partitions() -> None:
     (found,) = problems(table(150, rows=None))
     assert len(found.statements) == len(found.parts) == MOST_STATEMENTS
     assert found.statements[0] == "ANALYZE TABLE `d`.`t` PARTITION (`ds`='0') COMPUTE STATISTICS FOR COLUMNS"
@@ -84,7 +84,7 @@ def test_two_copies_of_one_name_are_pointed_out() -> None:
     assert not any(copy_notes([rewritten]))
 
 
-def test_folders_that_are_gone_share_one_note() -> None:
+def test_directories_that_are_gone_share_one_note() -> None:
     (said,) = (note for note in notes(table(30, unreadable=True)) if "is gone" in note)
     assert "ds=1, ds=2" in said
 
@@ -110,7 +110,7 @@ def test_the_columns_of_the_newest_partition_are_analyzed() -> None:
     assert ("ds=364" in found.parts, len(found.parts)) == (True, MOST_STATEMENTS)
 
 
-def test_one_plain_partition_does_not_tell_that_none_is_gzip() -> None:
+def test_one_plain_partition_does_not_rule_out_gzip() -> None:
     text = table(3, format="text")
     (found,) = problems(replace(text, parts=(*text.parts[:-1], replace(text.parts[-1], splittable=True))))
     assert "gzip" in found.remedy

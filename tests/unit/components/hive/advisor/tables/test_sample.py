@@ -56,7 +56,7 @@ def test_the_note_names_the_misfit_and_no_value(rows: list[tuple[Any, ...]], wor
     assert "secret" not in said
 
 
-def test_the_commas_of_a_struct_are_no_delimiter() -> None:
+def test_commas_in_a_struct_are_not_delimiters() -> None:
     nested = replace(TEXT, columns={"a": "struct<x:int,y:int>", "b": "string"})
     assert "field.delim" not in " ".join(sample.notes(nested, TEXT.parts[0], ("a", "b"), [('{"x":1,"y":2}', None)]))
 

@@ -27,7 +27,9 @@ def keyed(kind: str, *values: str, **facts: Any) -> Table:
         ("int", {"name": "order"}, "bdops hive compact d.order --minor --partition p=1"),
     ],
 )
-def test_a_minor_compaction_stands_in_for_one_that_fails(kind: str, facts: dict[str, Any], command: str) -> None:
+def test_a_minor_compaction_replaces_a_major_one_that_would_fail(
+    kind: str, facts: dict[str, Any], command: str
+) -> None:
     (found,) = problems.not_compacted(keyed(kind, "1", transactional=True, **facts))
     assert found.commands == (command,)
 
