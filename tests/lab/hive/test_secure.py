@@ -223,9 +223,9 @@ def wrong_logins(lab: Lab) -> list[tuple[dict[str, Any], str]]:
 
 def test_a_wrong_login_is_reported_and_no_server_counts_as_down(site: Site) -> None:
     for wrong, said in wrong_logins(site.lab):
-        checked = site.bdops("hive", "check", every=wrong)
+        checked = site.bdops("hive", "check", "-v", every=wrong)
         assert (checked.returncode, said in " ".join(checked.stdout.split())) == (3, True), (wrong, checked.stdout)
-        assert "common cause: rack" not in checked.stdout
+        assert "/rack:" not in checked.stdout
         assert "UNKNOWN" in site.bdops("hive", "can-stop", "node3", every=wrong).stdout
 
 

@@ -3702,3 +3702,52 @@
   - create table days stored as orc as select n ds, n % 100 mon from nums where n < 1000
   query: set hive.cbo.enable=false; set hive.auto.convert.join.noconditionaltask.size=500000; select sum(quantity) from sales s, returns r, days d where s.ticket = r.ticket and s.ds = d.ds and mon = 1
   says: joins and conditions stay as they are written
+- name: preview-in-strict-mode
+  source: https://github.com/metatron-app/metatron-discovery/issues/2997
+  story: Strict mode refused the preview of a partitioned table.
+  setup:
+  - create external table table_name (id int, v string) partitioned by (dt string) stored as orc
+  - insert into table_name partition (dt) select i, md5(cast(i as string)), cast(20191201+i%12 as string) from (select posexplode(split(space(119999),' ')) as (i,x))
+    g
+  query: set hive.mapred.mode=strict; select * from table_name limit 50
+  says: a partition filter, a LIMIT or a join key
+- name: json-pretty-array
+  source: https://github.com/rcongiu/Hive-JSON-Serde/issues/224
+  story: A JSON table could not be read because its file was an indented array, not one record a line.
+  setup:
+  - CREATE EXTERNAL TABLE w (l string) STORED AS TEXTFILE LOCATION 'file:/proc/self/cwd/hive-warehouse/external/field.db/plays'
+  - INSERT INTO w VALUES ('['),('   {'),('      "liked":"true",'),('      "user_id":"101",'),('      "geo_cd":"AP"'),('   },'),('   {'),('      "liked":"true",'),('      "user_id":"102",'),('      "geo_cd":"AP"'),('   }'),(']')
+  - DROP TABLE w
+  - CREATE EXTERNAL TABLE plays (liked string, user_id string, geo_cd string) ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.JsonSerDe' STORED AS TEXTFILE LOCATION
+    'file:/proc/self/cwd/hive-warehouse/external/field.db/plays'
+  says: Each line must be one complete object
+- name: json-over-lines
+  source: https://github.com/rcongiu/Hive-JSON-Serde/issues/133
+  story: A JSON table could not be read because its records ran over several lines.
+  setup:
+  - CREATE EXTERNAL TABLE raw (l string) LOCATION 'file:/proc/self/cwd/hive-warehouse/external/field.db/students'
+  - 'INSERT INTO raw VALUES (''[''),(''  {''),(''    "id": 1,''),(''    "name": "Ann"''),(''  },''),(''  {''),(''    "id": 2,''),(''    "name": "Bo"''),(''  }''),('']'')'
+  - DROP TABLE raw
+  - CREATE EXTERNAL TABLE students (id int, name string) ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.JsonSerDe' LOCATION 'file:/proc/self/cwd/hive-warehouse/external/field.db/students'
+  says: Each line must be one complete object
+- name: json-record-split
+  source: https://github.com/rcongiu/Hive-JSON-Serde/issues/33
+  story: Line breaks in strings split JSON records.
+  setup:
+  - CREATE EXTERNAL TABLE raw_lines (line string) STORED AS TEXTFILE LOCATION 'file:/proc/self/cwd/hive-warehouse/external/field.db/posts'
+  - INSERT INTO raw_lines SELECT concat('{"id":',i,',"content":"hello',if(i%20=7,'\n',' '),'world"}') FROM (SELECT posexplode(split(space(199),' ')) AS (i,x)) a
+  - DROP TABLE raw_lines
+  - CREATE EXTERNAL TABLE posts (id int, content string) ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.JsonSerDe' STORED AS TEXTFILE LOCATION 'file:/proc/self/cwd/hive-warehouse/external/field.db/posts'
+    TBLPROPERTIES ('external.table.purge'='true')
+  says: Each line must be one complete object
+- name: datax-orc-timestamp-written-as-struct
+  source: https://github.com/alibaba/DataX/issues/1556
+  story: DataX wrote ORC timestamps as structs, which Hive could not read.
+  setup:
+  - CREATE EXTERNAL TABLE ods_orders STORED AS ORC TBLPROPERTIES('external.table.purge'='true') AS SELECT i id, named_struct('nanos',0) created FROM (SELECT posexplode(split(space(99999),' ')) AS (i,x)) s
+  - SET metaconf:hive.metastore.disallow.incompatible.col.type.changes=false
+  - SET hive.exec.schema.evolution=false
+  - ALTER TABLE ods_orders CHANGE created created timestamp
+  options:
+  - --sample
+  says: Rewrite that partition from its source
