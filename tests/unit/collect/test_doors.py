@@ -184,7 +184,7 @@ SIMPLE = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
     ("exception", "text", "state", "said", "change"),
     [
         ("security.AccessControlException", SIMPLE, "shut", "KERBEROS", "security: kerberos"),
-        ("ipc.RpcNoSuchProtocolException", "Unknown protocol: X", "shut", "another of Hadoop's servers", None),
+        ("ipc.RpcNoSuchProtocolException", "Unknown protocol: X", "shut", "another Hadoop server", None),
         ("ipc.RetriableException", "NameNode still not started", "open", "not started", None),
     ],
 )
@@ -210,7 +210,7 @@ def test_a_silent_server_costs_no_more_than_its_time(tls: dict[str, str] | None)
     with serving(silent) as port:
         found = visit("es", port, tls=tls)
     assert (found.state, found.listens, found.speaks, found.change) == ("shut", True, None, None)
-    assert "no answer" in found.said
+    assert "no response" in found.said
     assert time.monotonic() - started < 12
 
 

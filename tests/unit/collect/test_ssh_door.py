@@ -41,7 +41,7 @@ def test_who_is_let_in(host: Host) -> None:
     [
         ({"known_hosts": "/dev/null"}, "the host key is not known", "then accept it"),
         ({"keys": ("/nowhere",)}, "; key /nowhere", "Set ssh.user and ssh.keys"),
-        ({"port": 1}, "nothing listens there", "Is this its port?"),
+        ({"port": 1}, "nothing listens there", "that this is its port"),
     ],
 )
 def test_who_is_not(host: Host, ssh: dict[str, object], said: str, hint: str) -> None:
