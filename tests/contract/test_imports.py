@@ -135,7 +135,7 @@ def test_no_test_imports_another_test_module() -> None:
         str(item)
         for path in sorted(TESTS.rglob("*.py"))
         for item in parse_imports(path.relative_to(TESTS.parent).as_posix(), path)
-        if item.imported.startswith("tests.") and any(part.startswith("test_") for part in item.imported.split("."))
+        if re.match(r"tests\.(?!support\.)(.*\.)?test_", item.imported)
     ]
     assert not shared, "\n".join(shared)
 

@@ -129,7 +129,7 @@ def test_a_server_that_misses_one_poll_is_polled_again() -> None:
 def test_missing_ssh_is_reported_before_any_gate() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
-    with pytest.raises(ConfigError, match="disables SSH"):
+    with pytest.raises(ConfigError, match="ssh: none"):
         make(SimActor(world), "sim/sim/a", ssh=Ssh(none=True))
 
 

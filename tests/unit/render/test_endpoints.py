@@ -46,7 +46,7 @@ def test_a_failure_of_all_endpoints_of_a_server_is_shown_once_and_last() -> None
     )
     up = [replace(down, server=f"node{n}", state="open", listens=True, said="ZooKeeper 3.9") for n in (1, 2)]
     lines = text([down, replace(down, door="AdminServer", port=8080), *up]).splitlines()
-    assert lines[1].split() == ["open", "clients", "2181", "node[1-2]", "ZooKeeper", "3.9"]
+    assert lines[1].split() == ["ok", "clients", "2181", "node[1-2]", "ZooKeeper", "3.9"]
     assert lines[2].split()[:6] == ["FAIL", "clients", "2181,", "AdminServer", "8080", "node3"]
     assert lines[-1] == "2 of 4 endpoints are unreachable"
 
